@@ -44,6 +44,12 @@ test('the default has a control plane with a volume claim, and CoreDNS', async (
 test('limits are added up only if every container has one', async () =>
   expect((await of({})).limits).toEqual({ cpu: null, memory: 4 * gibi + 170 * mebi, ephemeral: null }))
 
+test('a limit counts as the request that is missing', () => {
+  const resources = { requests: { cpu: '100m' }, limits: { cpu: '2', memory: '1Gi' } }
+  const { workloads } = footprint([pods(1, { containers: [{ name: 'c', resources }] })], {})
+  expect(workloads[0]?.pod.requests).toEqual({ cpu: 0.1, memory: gibi, ephemeral: 0 })
+})
+
 test.each([
   { coredns: { enabled: false } },
   { coredns: { embedded: true } },

@@ -50,6 +50,16 @@ test('an empty text overrides a variable, and is no missing file', () => {
   expect(found).toMatchObject({ values: [{ a: 'default' }], missing: [] })
 })
 
+test('later valuesFrom win over earlier ones, and the values of the release over both', () => {
+  const found = evaluate(
+    fluxEntryPoint,
+    release('a', `valuesFrom: [${from('ConfigMap', 'v')}, ${from('ConfigMap', 'w')}], values: {c: own}`),
+    holder('ConfigMap', 'v', '{values.yaml: "{a: first, b: first, c: first}"}'),
+    holder('ConfigMap', 'w', '{values.yaml: "{b: second, c: second}"}'),
+  )
+  expect(found.values).toEqual([{ a: 'first', b: 'second', c: 'own' }])
+})
+
 test('an encrypted variable hides only its own value in a ConfigMap', () => {
   const { clusters, values, missing } = evaluate(
     fluxEntryPoint,
