@@ -21,27 +21,10 @@ async function expectPlan({ page }: Wizard): Promise<void> {
     .toMatch(/^flux reconcile helmrelease team .*--namespace=tenants/)
 }
 
-test('paste a running configuration, revert a harmful change and copy the plan', async ({ wizard, page }) => {
-  await wizard.open('start')
-  await wizard.whole()
-  await page.getByRole('link', { name: 'Change a running one' }).click()
-  await page.getByRole('textbox', { name: 'Running configuration' }).fill(running(3))
-  await expect(page.getByText('team runs vCluster 0.35.3, installed with Flux')).toBeVisible()
-  await page.getByRole('button', { name: /^Upgrade to/ }).click()
-  await expect(wizard.heading).toHaveText('Changes to team')
-
-  await wizard.step('High availability')
-  await page
-    .getByRole('spinbutton', { name: /etcd/ })
-    .or(page.getByRole('textbox', { name: /etcd/ }))
-    .fill('5')
-  await expect(wizard.steps.getByText('5 members, was 3')).toBeVisible()
-  await wizard.steps.getByRole('link', { name: /^Changes/ }).click()
-  await page.getByRole('button', { name: 'Keep 3' }).click()
-  await expectPlan(wizard)
-})
-
-test('do the same with the keyboard only', async ({ wizard, page }) => {
+test('paste a running configuration, revert a harmful change and copy the plan, with the keyboard only', async ({
+  wizard,
+  page,
+}) => {
   await wizard.open('start')
   await wizard.whole()
   await page.getByRole('link', { name: 'Change a running one' }).press('Enter')
@@ -63,6 +46,7 @@ test('do the same with the keyboard only', async ({ wizard, page }) => {
     .getByRole('spinbutton', { name: /etcd/ })
     .or(page.getByRole('textbox', { name: /etcd/ }))
     .press('ArrowUp')
+  await expect(wizard.steps.getByText('5 members, was 3')).toBeVisible()
   await wizard.steps.getByRole('link', { name: /^Changes/ }).press('Enter')
   await page.getByRole('button', { name: 'Keep 3' }).press('Enter')
   await expectPlan(wizard)

@@ -117,28 +117,32 @@ test('typing at normal speed keeps the cursor in sight, while the picture change
   }
 })
 
-test('completes keys and values offline and explains a setting', async ({ wizard, page, context }) => {
-  await write(page, 'controlPlane:\n  statefulSet:\n    persistence:\n      volumeClaim:\n        ')
-  await suggest(page)
-  await expect(suggestion(page, 'retentionPolicy')).toContainText('string · default Retain')
-  // The pane must not clip it.
-  await suggestion(page, 'retentionPolicy').click({ trial: true })
-  await context.setOffline(true)
-  await page.keyboard.type('ena')
-  await expect(suggestion(page, 'enabled')).toBeVisible()
-  await page.keyboard.press('Enter')
-  await expect(suggestion(page, 'auto')).toBeVisible()
-  await page.keyboard.type('f')
-  await page.keyboard.press('Tab')
-  expect(await wizard.values()).toContain('volumeClaim:\n        enabled: false')
-  await expect(async () => {
-    await page.mouse.move(0, 0)
-    await pane(page).locator('.view-line').getByText('volumeClaim').hover()
-    await expect(page.locator('.monaco-hover').filter({ hasText: 'volumeClaim' })).toBeVisible({
-      timeout: 1500,
-    })
-  }).toPass()
-})
+test(
+  'completes keys and values offline and explains a setting',
+  { tag: '@network' },
+  async ({ wizard, page, context }) => {
+    await write(page, 'controlPlane:\n  statefulSet:\n    persistence:\n      volumeClaim:\n        ')
+    await suggest(page)
+    await expect(suggestion(page, 'retentionPolicy')).toContainText('string · default Retain')
+    // The pane must not clip it.
+    await suggestion(page, 'retentionPolicy').click({ trial: true })
+    await context.setOffline(true)
+    await page.keyboard.type('ena')
+    await expect(suggestion(page, 'enabled')).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect(suggestion(page, 'auto')).toBeVisible()
+    await page.keyboard.type('f')
+    await page.keyboard.press('Tab')
+    expect(await wizard.values()).toContain('volumeClaim:\n        enabled: false')
+    await expect(async () => {
+      await page.mouse.move(0, 0)
+      await pane(page).locator('.view-line').getByText('volumeClaim').hover()
+      await expect(page.locator('.monaco-hover').filter({ hasText: 'volumeClaim' })).toBeVisible({
+        timeout: 1500,
+      })
+    }).toPass()
+  },
+)
 
 test('marks an unknown key once and renames it with the keyboard in one undo step', async ({
   wizard,

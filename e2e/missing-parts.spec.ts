@@ -42,46 +42,47 @@ test('without the editor, all outputs are there and the values can be edited as 
   wizard.complaints.length = 0
 })
 
-test('reports missing dialogs and chart versions, does not block while loading, and keeps edits', async ({
-  wizard,
-  page,
-}) => {
-  const stopped: Route[] = []
-  let isOpen = false
-  await page.route(fileOf('ShareNote'), (route) => route.abort())
-  await page.route(fileOf('0\\.24'), (route) => route.abort())
-  await page.route(fileOf('0\\.25'), (route) => (isOpen ? route.continue() : void stopped.push(route)))
-  await wizard.open('distro')
-  await wizard.whole()
-  const failure = page.getByRole('banner').getByText(says)
-  await page.getByRole('button', { name: 'Share' }).click()
-  await expect(failure).toBeVisible()
-  await page.getByRole('button', { name: 'Dismiss' }).click()
+test(
+  'reports missing dialogs and chart versions, does not block while loading, and keeps edits',
+  { tag: '@network' },
+  async ({ wizard, page }) => {
+    const stopped: Route[] = []
+    let isOpen = false
+    await page.route(fileOf('ShareNote'), (route) => route.abort())
+    await page.route(fileOf('0\\.24'), (route) => route.abort())
+    await page.route(fileOf('0\\.25'), (route) => (isOpen ? route.continue() : void stopped.push(route)))
+    await wizard.open('distro')
+    await wizard.whole()
+    const failure = page.getByRole('banner').getByText(says)
+    await page.getByRole('button', { name: 'Share' }).click()
+    await expect(failure).toBeVisible()
+    await page.getByRole('button', { name: 'Dismiss' }).click()
 
-  const version = page.getByRole('combobox', { name: 'vCluster version' })
-  const replicas = page.getByRole('spinbutton', { name: 'Control-plane replicas' })
-  await wizard.step('High availability')
-  await replicas.fill('4')
-  await wizard.step('Kubernetes')
-  await version.selectOption('0.24')
-  await expect(failure).toBeVisible()
-  await expect(version).toHaveValue('0.38')
-  // The previous page would answer the next questions as well.
-  const reloaded = page.waitForEvent('load')
-  await page.getByRole('button', { name: 'Reload' }).click()
-  await reloaded
-  await expect(failure).toHaveCount(0)
-  await wizard.whole()
+    const version = page.getByRole('combobox', { name: 'vCluster version' })
+    const replicas = page.getByRole('spinbutton', { name: 'Control-plane replicas' })
+    await wizard.step('High availability')
+    await replicas.fill('4')
+    await wizard.step('Kubernetes')
+    await version.selectOption('0.24')
+    await expect(failure).toBeVisible()
+    await expect(version).toHaveValue('0.38')
+    // The previous page would answer the next questions as well.
+    const reloaded = page.waitForEvent('load')
+    await page.getByRole('button', { name: 'Reload' }).click()
+    await reloaded
+    await expect(failure).toHaveCount(0)
+    await wizard.whole()
 
-  await version.selectOption('0.25')
-  await expect(version).toHaveValue('0.25')
-  await wizard.step('High availability')
-  await expect(replicas).toHaveValue('4')
-  await replicas.fill('5')
-  await wizard.tab(/^Manifests/)
-  await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.38\.[^]*replicas: 5/)
-  isOpen = true
-  for (const route of stopped) await route.continue()
-  await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.25\.[^]*replicas: 5/)
-  wizard.complaints.length = 0
-})
+    await version.selectOption('0.25')
+    await expect(version).toHaveValue('0.25')
+    await wizard.step('High availability')
+    await expect(replicas).toHaveValue('4')
+    await replicas.fill('5')
+    await wizard.tab(/^Manifests/)
+    await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.38\.[^]*replicas: 5/)
+    isOpen = true
+    for (const route of stopped) await route.continue()
+    await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.25\.[^]*replicas: 5/)
+    wizard.complaints.length = 0
+  },
+)

@@ -17,10 +17,13 @@ const fileCount = readdirSync(dist, { recursive: true, withFileTypes: true }).fi
     !/(\.vite|charts)$/.test(file.parentPath),
 ).length
 
+/** The number of files in each cache. The rules of a team are there only if the worker started before the page requested them. */
 const kept = (page: Page): Promise<readonly number[]> =>
   page.evaluate(async () => {
-    const open = (await caches.keys()).map((name) => caches.open(name))
-    return Promise.all(open.map(async (cache) => (await (await cache).keys()).length))
+    const all = (await caches.keys()).map(async (name) => (await caches.open(name)).keys())
+    return (await Promise.all(all)).map(
+      (requests) => requests.filter(({ url }) => !url.endsWith('/standard.yaml')).length,
+    )
   })
 
 const isWhole = (page: Page) => expect.poll(() => kept(page)).toEqual([fileCount])
@@ -42,35 +45,39 @@ test.beforeEach(async () => {
 })
 test.afterEach(() => site.stop())
 
-test('after one visit, the whole site works offline for every chart version', async ({ wizard, page }) => {
-  test.slow()
-  await page.goto(site.url)
-  await isWhole(page)
-  await site.stop()
+test(
+  'after one visit, the whole site works offline for every chart version',
+  { tag: '@network' },
+  async ({ wizard, page }) => {
+    test.slow()
+    await page.goto(site.url)
+    await isWhole(page)
+    await site.stop()
 
-  await page.goto(`${site.url}?from=elsewhere#start`)
-  await expect(wizard.heading).toHaveText('Set up a virtual cluster')
-  await wizard.step('Kubernetes')
-  const chart = page.getByRole('combobox', { name: 'vCluster version' })
-  await expect(chart.locator('option').nth(10)).toBeAttached()
-  const minors = await chart
-    .locator('option')
-    .evaluateAll((all) => all.map((one) => one.getAttribute('value')))
-  for (const minor of minors) {
-    await chart.selectOption(minor)
-    await expect(chart.locator('option:checked')).toContainText(`${minor}.`)
-  }
-  await expect(page.getByTestId('code-pane')).toBeVisible()
-  for (const title of ['Backing store', 'Persistence', 'Install']) await wizard.step(title)
-  await wizard.share()
-  await expect(page.getByRole('dialog')).toBeVisible()
-  await page.goto(`${site.url}no/such/page`)
-  await expect(wizard.heading).toHaveText('Set up a virtual cluster')
-  // Newer charts are requested but optional.
-  const others = wizard.complaints.filter((one) => !one.endsWith('/charts/index.json'))
-  expect(others).toEqual([])
-  wizard.complaints.length = 0
-})
+    await page.goto(`${site.url}?from=elsewhere#start`)
+    await expect(wizard.heading).toHaveText('Set up a virtual cluster')
+    await wizard.step('Kubernetes')
+    const chart = page.getByRole('combobox', { name: 'vCluster version' })
+    await expect(chart.locator('option').nth(10)).toBeAttached()
+    const minors = await chart
+      .locator('option')
+      .evaluateAll((all) => all.map((one) => one.getAttribute('value')))
+    for (const minor of minors) {
+      await chart.selectOption(minor)
+      await expect(chart.locator('option:checked')).toContainText(`${minor}.`)
+    }
+    await expect(page.getByTestId('code-pane')).toBeVisible()
+    for (const title of ['Backing store', 'Persistence', 'Install']) await wizard.step(title)
+    await wizard.share()
+    await expect(page.getByRole('dialog')).toBeVisible()
+    await page.goto(`${site.url}no/such/page`)
+    await expect(wizard.heading).toHaveText('Set up a virtual cluster')
+    // Newer charts are requested but optional.
+    const others = wizard.complaints.filter((one) => !one.endsWith('/charts/index.json'))
+    expect(others).toEqual([])
+    wizard.complaints.length = 0
+  },
+)
 
 /** The new worker caches the whole site before it is offered. */
 const isOffered = (page: Page) => expect(page.getByText('A new version is ready')).toBeVisible()

@@ -46,7 +46,8 @@ const link = (words: string): string => `//a[starts-with(normalize-space(.), "${
 const button = (words: string): string => `//main//button[contains(., "${words}")]`
 
 /** From the first question to the install command, then an upgrade, whose text is not ready when its button is clicked. */
-async function journey({ open, reload, evaluate, click, type, shows }: Session, url: string): Promise<void> {
+async function journey(session: Session, url: string): Promise<void> {
+  const { open, reload, evaluate, click, type, shows, confirms } = session
   await open(url)
   await evaluate(
     `void (window.errors = [], ['error', 'unhandledrejection'].forEach((type) => addEventListener(type, (event) => errors.push(String(event.message ?? event.reason)))))`,
@@ -60,16 +61,14 @@ async function journey({ open, reload, evaluate, click, type, shows }: Session, 
   await click('//*[@role="option"][contains(., "standard-rwo")]')
   await shows(editor, 'standard-rwo')
   await click(link('Steps to install'))
-  await click(button('Copy install command'))
-  await shows('header', 'Command copied')
+  await confirms(button('Copy install command'), 'Command copied')
   await click('//header//button[contains(., "Share")]')
   await shows('dialog', 'Link copied')
   await open(`${url}#runs-now`)
   await type('//main//textarea', running)
   await click(button('Upgrade to'))
   await click(link('Steps to apply'))
-  await click(button('Copy for the pull request'))
-  await shows('main', 'Copied')
+  await confirms(button('Copy for the pull request'), 'Copied')
   deepEqual(await evaluate('window.errors'), [])
   await reload()
   await shows('main', 'flux reconcile helmrelease team')
@@ -80,12 +79,7 @@ try {
   for (const [index, browser] of browsers.entries()) {
     const place = { site: site.url, port: 4801 + index }
     const play = () => withBrowser(browser, place, (session) => journey(session, site.url))
-    // Like the other browser tests, a journey that fails is played once more, and its first failure is printed.
-    const again = (error: unknown) => {
-      process.stdout.write(`${browser.name}: flaky: ${String(error)}\n`)
-      return play()
-    }
-    const version = browser.isInstalled && (await play().catch(again))
+    const version = browser.isInstalled && (await play())
     process.stdout.write(`${browser.name}${version ? ` ${version}: passed` : ': not installed, skipped'}\n`)
   }
 } finally {

@@ -1,5 +1,8 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test'
 
+/** The full browser requests the icon again whenever the address changes, also while a test has cut the network. */
+const isIconWithoutNetwork = /net::ERR_INTERNET_DISCONNECTED \S+\/favicon\.svg$/
+
 /** Operates the wizard in a browser through its visible texts. */
 export class Wizard {
   /** Requests to other hosts. */
@@ -14,7 +17,8 @@ export class Wizard {
         this.foreign.push(request.url())
     })
     page.on('console', (message) => {
-      if (message.type() === 'error') this.complaints.push(`${message.text()} ${message.location().url}`)
+      const complaint = `${message.text()} ${message.location().url}`
+      if (message.type() === 'error' && !isIconWithoutNetwork.test(complaint)) this.complaints.push(complaint)
     })
     page.on('pageerror', (error) => this.complaints.push(String(error)))
   }
@@ -132,9 +136,11 @@ export class Wizard {
   /** The complete text of the current output pane. Copied, because the editor renders only visible lines. */
   async outputText(): Promise<string> {
     await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-    await this.output.getByRole('tabpanel').getByRole('button', { name: /^Copy/ }).first().click()
-    await expect(this.output.getByRole('button', { name: /^Copied/ })).toBeVisible()
-    return this.page.evaluate(() => navigator.clipboard.readText())
+    await this.page.evaluate(() => navigator.clipboard.writeText('nothing yet'))
+    await this.output.getByRole('tabpanel').getByRole('button', { name: /^Cop/ }).first().click()
+    const copied = () => this.page.evaluate(() => navigator.clipboard.readText())
+    await expect.poll(copied).not.toBe('nothing yet')
+    return copied()
   }
 
   /** Checks that there were no requests to other hosts and no errors. */

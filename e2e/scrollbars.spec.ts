@@ -1,10 +1,12 @@
-import config from '../playwright.config.ts'
 import { steps } from '../src/wizard/index.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test } from './page.ts'
 
 // Playwright hides scrollbars. On Windows, they take space from the form.
-test.use({ launchOptions: { ...config.use?.launchOptions, ignoreDefaultArgs: ['--hide-scrollbars'] } })
+test.use({
+  launchOptions: ({ launchOptions }, use) =>
+    use({ ...launchOptions, ignoreDefaultArgs: ['--hide-scrollbars'] }),
+})
 
 for (const locale of ['en-GB', 'de-DE'])
   test.describe(locale, () => {

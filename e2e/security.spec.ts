@@ -34,20 +34,24 @@ test('the content security policy blocks external scripts, eval and inline handl
   expect(stopped).not.toContain('text was run as code')
 })
 
-test('a complete visit stays on the site’s path and violates no policy', async ({ wizard, page }) => {
-  const missing: string[] = []
-  page.on('response', (response) => {
-    if (response.status() >= 400 || !new URL(response.url()).pathname.startsWith('/vcluster-wizard/'))
-      missing.push(response.url())
-  })
-  await wizard.open()
-  await expect(page.getByTestId('code-pane')).toBeVisible()
-  for (const title of steps.slice(1)) await wizard.step(title)
-  await wizard.tab(/^Manifests/)
-  await expect(page.getByTestId('code-pane')).toBeVisible()
-  await wizard.more('About')
-  const address = await page.getByRole('link', { name: 'third-party software' }).getAttribute('href')
-  const licences = await page.request.get(address ?? '')
-  expect(await licences.text()).toContain('monaco-editor')
-  expect(missing).toEqual([])
-})
+test(
+  'a complete visit stays on the site’s path and violates no policy',
+  { tag: '@network' },
+  async ({ wizard, page }) => {
+    const missing: string[] = []
+    page.on('response', (response) => {
+      if (response.status() >= 400 || !new URL(response.url()).pathname.startsWith('/vcluster-wizard/'))
+        missing.push(response.url())
+    })
+    await wizard.open()
+    await expect(page.getByTestId('code-pane')).toBeVisible()
+    for (const title of steps.slice(1)) await wizard.step(title)
+    await wizard.tab(/^Manifests/)
+    await expect(page.getByTestId('code-pane')).toBeVisible()
+    await wizard.more('About')
+    const address = await page.getByRole('link', { name: 'third-party software' }).getAttribute('href')
+    const licences = await page.request.get(address ?? '')
+    expect(await licences.text()).toContain('monaco-editor')
+    expect(missing).toEqual([])
+  },
+)

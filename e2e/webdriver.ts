@@ -20,6 +20,8 @@ export interface Session {
   readonly type: (xpath: string, text: string) => Promise<unknown>
   /** Waits until an element contains the words. */
   readonly shows: (selector: string, words: string) => Promise<unknown>
+  /** Clicks, and waits until the page has shown the words, even if they have disappeared since. */
+  readonly confirms: (xpath: string, words: string) => Promise<unknown>
 }
 
 /** Only against tests that hang, in milliseconds. */
@@ -33,6 +35,11 @@ async function until<T>(what: string, attempt: () => Promise<T>): Promise<T> {
   }
   throw new Error(`Gave up waiting for ${what}`, { cause })
 }
+
+/** A script that notes when the page first contains the words. Polling would miss them on a slow machine. */
+const watchFor = (words: string): string => `void ((watched) =>
+  new MutationObserver(() => (watched.isSeen ||= document.body.textContent.includes(${JSON.stringify(words)})))
+    .observe(document.body, { subtree: true, childList: true, characterData: true }))(window.watched = {})`
 
 /** Starts a browser, whose requests to other hosts end at the site's server, and stops it after `use`. Returns its version. */
 export async function withBrowser(
@@ -85,6 +92,11 @@ export async function withBrowser(
             `document.querySelector(${JSON.stringify(selector)}).innerText.replaceAll('\\xa0', ' ').includes(${JSON.stringify(words)})`,
           ),
         ),
+      confirms: async (xpath, words) => {
+        await evaluate(watchFor(words))
+        await act(xpath, 'click', {})
+        await until(`"${words}" after ${xpath}`, () => evaluate('window.watched.isSeen'))
+      },
     })
     return created.capabilities.browserVersion
   } finally {

@@ -2,14 +2,7 @@ import { chromium } from '@playwright/test'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 
-/** The headless shell runs the tests in half of the time. */
-const names = [
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-  'google-chrome-stable',
-]
+const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
 const places = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
@@ -22,8 +15,8 @@ export function onPath(name: string): string | null {
   return result.status === 0 ? (result.stdout.split('\n')[0]?.trim() ?? null) : null
 }
 
-/** An installed Chromium or Chrome, from `CHROME_PATH`, the search path, the usual locations or Playwright. Null if there is none. */
-export function installedBrowser(): string | null {
+/** The full Chromium or Chrome, from `CHROME_PATH`, the search path, the usual locations or Playwright. Null if there is none. */
+export function fullBrowser(): string | null {
   const own = process.env['CHROME_PATH']
   if (own) return own
   for (const name of names) {
@@ -32,6 +25,10 @@ export function installedBrowser(): string | null {
   }
   return [...places, chromium.executablePath()].find((path) => path && existsSync(path)) ?? null
 }
+
+/** `CHROME_PATH`; else the headless shell, which runs the tests in half of the time; else the full browser. */
+export const installedBrowser = (): string | null =>
+  process.env['CHROME_PATH'] || (onPath('chromium-headless-shell') ?? fullBrowser())
 
 const run = (command: string, args: readonly string[]): void =>
   void execFileSync(command, args, {

@@ -1,15 +1,22 @@
 #!/usr/bin/env bash
-# Installs what e2e/other-browsers.ts drives, on Debian and Ubuntu: WebKit, and the oldest supported Firefox if there is micromamba.
+# Installs the browsers that `npm test` uses if it finds them, on Debian and Ubuntu: the full Chromium beside its headless shell, WebKit, and the
+# oldest supported Firefox if there is micromamba.
 set -eu
 cd "$(dirname "$0")/.."
 
-if ! command -v WebKitWebDriver > /dev/null || ! command -v xvfb-run > /dev/null; then
+has() { command -v "$1" > /dev/null; }
+
+packages=()
+has WebKitWebDriver && has xvfb-run || packages+=(webkit2gtk-driver xvfb xauth)
+# Ubuntu has no such packages; GitHub's runners come with Chrome.
+has google-chrome || has chromium || packages+=(chromium chromium-headless-shell)
+if [ ${#packages[@]} -gt 0 ]; then
   sudo=$([ "$(id -u)" = 0 ] || echo sudo)
   $sudo apt-get update -qq
-  $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb xauth > /dev/null
+  $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${packages[@]}" > /dev/null
 fi
 
 firefox=node_modules/.cache/firefox
-if [ ! -d "$firefox" ] && command -v micromamba > /dev/null; then
+if [ ! -d "$firefox" ] && has micromamba; then
   micromamba create --yes --quiet --prefix "$PWD/$firefox" --channel conda-forge firefox=125 geckodriver=0.35
 fi

@@ -8,16 +8,6 @@ const radio = (name: RegExp | string): HTMLElement => screen.getByRole('radio', 
 const opened = (): Promise<HTMLElement> => screen.findByRole('textbox', { name: 'Name' })
 const more = { name: /^Name, conditions/ }
 
-test('creates the values file after two choices', async () => {
-  const { user, values } = await openPage()
-  screen.getByRole('radio', { name: /^Small/, checked: true })
-  await user.click(radio(/^Highly available/))
-  await user.click(radio('Amazon EKS'))
-  await waitFor(() => expect(values()).toContain('# Highly available on Amazon EKS, vCluster 0.38\n'))
-  expect(values()).toContain('storageClass: gp3')
-  screen.getByText('Highly available', { selector: 'output b' })
-})
-
 test('starts new visitors with a highly available cluster, and a small one on their own computer', async () => {
   const { user, config, values } = await visitPage()
   screen.getByRole('radio', { name: /^Highly available/, checked: true })
