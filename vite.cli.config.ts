@@ -30,6 +30,8 @@ export default defineConfig({
     outDir: folder,
     minify: true,
     rolldownOptions: {
+      // Running the examples of the rules takes most of the build, on purpose.
+      checks: { bundlerTimings: false },
       input: { [program]: 'src/cli/terminal.ts', index: 'src/cli/library.ts' },
       // Names without a hash: `release` is in Git, which then stores only what changed.
       output: { format: 'es', entryFileNames: '[name].js', chunkFileNames: 'chunks/[name].js' },

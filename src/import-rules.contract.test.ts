@@ -400,6 +400,14 @@ const doors = new Set([
   'core/operate/runbook/plan.ts',
   'core/operate/runbook/runbook.ts',
   'core/operate/upgrades/index.ts',
+  // The page loads these on demand. A dynamic import of their index would keep all its exports, and close a cycle of chunks.
+  'core/checks/team/comments.ts',
+  'core/exchange/import/import-text.ts',
+  'core/exchange/import/rewrite.ts',
+  'core/operate/upgrades/markdown.ts',
+  'core/operate/upgrades/step-file.ts',
+  'core/operate/upgrades/survey.ts',
+  'core/operate/upgrades/unzip.ts',
 ])
 
 function violation(

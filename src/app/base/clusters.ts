@@ -28,7 +28,7 @@ export const useClusters = create<OpenClusters>()(() => nothing)
 export async function showClusters(source: string, files: readonly NamedFile[]): Promise<void> {
   useClusters.setState({ ...nothing, source, files })
   go('clusters')
-  const { surveyClusters } = await import('../../core/operate/upgrades/index.ts')
+  const { surveyClusters } = await import('../../core/operate/upgrades/survey.ts')
   await surveyClusters(files, {
     today: today(),
     onProgress: async (fleet, read) => {

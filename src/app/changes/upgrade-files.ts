@@ -24,7 +24,7 @@ const ownFile = ({ cluster, text }: Config): string | null =>
 /** Saves the file for each version on the way: the user's own, in which only the needed lines differ. */
 export async function saveSteps({ to }: Changes, { stops }: Plan): Promise<void> {
   const { config } = current()
-  const { stepFile } = await import('../../core/operate/upgrades/index.ts')
+  const { stepFile } = await import('../../core/operate/upgrades/step-file.ts')
   const [stem = '', ending = ''] = ownNames[toolOf(config)] ?? []
   const last = stem === '' ? [] : [{ side: to, end: to }]
   const files: TargetFile[] = []
@@ -44,7 +44,10 @@ export async function saveSteps({ to }: Changes, { stops }: Plan): Promise<void>
 /** The change as Markdown for a pull request: effects, changed lines and plan, without secrets. */
 export async function requestText({ from, to, effects }: Changes, plan: Plan): Promise<string> {
   const { config } = current()
-  const { changeMarkdown, stepFile } = await import('../../core/operate/upgrades/index.ts')
+  const [{ changeMarkdown }, { stepFile }] = await Promise.all([
+    import('../../core/operate/upgrades/markdown.ts'),
+    import('../../core/operate/upgrades/step-file.ts'),
+  ])
   const { name } = config.release
   const fileAt = ({ catalog, overrides: values }: Side): ReturnType<typeof stepFile> =>
     stepFile(ownFile(config), { release: name, catalog, values })

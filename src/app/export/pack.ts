@@ -97,7 +97,7 @@ async function ownFile(choice: SecretChoice): Promise<Rewritten | null> {
   const { config, catalog } = current()
   const { previous } = (choice === 'included' ? config : redactConfig(config).config).cluster
   if (previous?.file === undefined || catalog.own) return null
-  const { rewriteFile } = await import('../../core/exchange/import/index.ts')
+  const { rewriteFile } = await import('../../core/exchange/import/rewrite.ts')
   const { valuesYaml: values } = inputFor(choice).view
   return rewriteFile(previous.file, { release: config.release.name, values, version: catalog.chartVersion })
 }

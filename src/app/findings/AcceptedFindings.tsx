@@ -23,7 +23,7 @@ function unmute(rule: string): void {
 
 /** The comment is removed with the script that reads it. */
 const removeComment = (line: number): void =>
-  void import('../../core/checks/team/index.ts').then(({ withoutComment }) =>
+  void import('../../core/checks/team/comments.ts').then(({ withoutComment }) =>
     applyPatch({ text: withoutComment(current().view.valuesYaml, line) }),
   )
 

@@ -66,7 +66,7 @@ export function handlesTransfer(
 }
 
 async function outcomeOf({ text, chart, distro, release }: Reading): Promise<Partial<Reading>> {
-  const { importText } = await import('../../core/exchange/import/index.ts')
+  const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = {
     ...(chart === null ? {} : { chart }),
     ...(distro === null ? {} : { distro }),

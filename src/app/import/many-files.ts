@@ -23,7 +23,7 @@ const fileIn = (entry: FileSystemFileEntry): Promise<File> =>
 
 /** The files in a folder that may install vCluster. */
 async function* filesBelow(folder: FileSystemDirectoryEntry, path: string): AsyncGenerator<FoundFile> {
-  const { mayInstall, zipLimits } = await import('../../core/operate/upgrades/index.ts')
+  const { mayInstall, zipLimits } = await import('../../core/operate/upgrades/unzip.ts')
   if (path.split('/').length > zipLimits.folders) throw new Refusal(messages.tooDeep(zipLimits.folders))
   for (const entry of await folderEntries(folder)) {
     const name = `${path}${entry.name}`
@@ -35,7 +35,7 @@ async function* filesBelow(folder: FileSystemDirectoryEntry, path: string): Asyn
 
 /** Reads files within the limits of zip files. Those that are no text or too long are named in the table. */
 async function readAll(found: Iterable<FoundFile> | AsyncIterable<FoundFile>): Promise<readonly NamedFile[]> {
-  const { isZip, unzip, zipLimits } = await import('../../core/operate/upgrades/index.ts')
+  const { isZip, unzip, zipLimits } = await import('../../core/operate/upgrades/unzip.ts')
   const files: NamedFile[] = []
   let total = 0
   for await (const [name, file] of found) {

@@ -66,7 +66,7 @@ async function problemOf(unread: string): Promise<Problem | null> {
   if (read.ok) return null
   const { message } = read
   // Without the network, the parser's message has to do.
-  const copied = await import('../../core/exchange/import/index.ts')
+  const copied = await import('../../core/exchange/import/import-text.ts')
     .then(({ clean }) => clean(unread))
     .catch(() => null)
   if (copied?.question) return { message: copied.question.message, cleaned: null }

@@ -1,4 +1,4 @@
-export { type Acceptance, unusedRule, unusedTexts, withComment, withoutComment } from './comments.ts'
+export { type Acceptance, unusedRule, unusedTexts, withComment } from './comments.ts'
 export { readTeam, type ReadTeam, type TeamProblem } from './read-team.ts'
 export type { Team, TeamCluster } from './team.ts'
 export { type AcceptedFinding, teamCheck, type TeamCheck } from './team-check.ts'

@@ -1,4 +1,4 @@
-export { clean, importText } from './import-text.ts'
+export { importText } from './import-text.ts'
 export { objectsOf } from './read-documents.ts'
 export { fileObject, resolvePath } from './references.ts'
 export { readInput } from './read-input.ts'

@@ -12,7 +12,7 @@ export {
 export { textOfCluster } from './text-of-cluster.ts'
 export { type ComparedCluster, compareRunning, liveCommand, runningWords } from './compare-running.ts'
 export { stepFile, type StepFile } from './step-file.ts'
-export { isZip, mayInstall, unzip, zipLimits } from './unzip.ts'
+export { isZip, mayInstall, unzip } from './unzip.ts'
 export { supportSentence } from '../../checks/rules/support.ts'
 export { endSentence, nextWords, supportWords } from './words.ts'
 export { type ChangedFile, changeMarkdown, type Hunk, hunksOf } from './markdown.ts'
