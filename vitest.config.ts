@@ -1,6 +1,7 @@
 import { defineConfig } from 'vitest/config'
 
 const pages = 'src/**/*.page.test.tsx'
+const processes = '{src,scripts}/**/*.process.test.ts'
 
 export default defineConfig({
   test: {
@@ -8,13 +9,18 @@ export default defineConfig({
     testTimeout: 60_000,
     hookTimeout: 120_000,
     benchmark: { include: ['src/**/*.bench.ts'] },
+    coverage: {
+      include: ['src/**/*.{ts,tsx}'],
+      exclude: ['**/*.{test,bench,arbitrary,fixture,setup,d}.{ts,tsx}', 'src/i18n/*/**'],
+      reporter: ['text-summary', 'html'],
+    },
     projects: [
       {
         extends: true,
         test: {
           name: 'core',
           include: ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.ts'],
-          exclude: [pages],
+          exclude: [pages, processes],
           setupFiles: ['src/properties.setup.ts'],
           // The core is pure, so one context serves all of its tests: half of the time.
           isolate: false,
@@ -29,6 +35,11 @@ export default defineConfig({
           environment: 'happy-dom',
           setupFiles: ['src/app/page.setup.ts'],
         },
+      },
+      {
+        extends: true,
+        // The built command line, started as users start it.
+        test: { name: 'process', include: [processes], globalSetup: ['src/cli/build.setup.ts'] },
       },
     ],
   },

@@ -1,13 +1,15 @@
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 
 /**
- * `npm test` runs everything, with one step per CPU core at a time. The last line is `N passed, N failed`; a check without separate cases
+ * Runs the checks of the project, with one step per CPU core at a time. The last line is `N passed, N failed`; a check without separate cases
  * (types, lint, build, sizes) counts as one.
  *
- *   npm test -- --quick   only source checks, and tests affected by changes since the last commit but one
+ *   npm run check           before a commit; also `npm test -- --quick`
+ *   npm test                for pull requests
+ *   npm run test:nightly    also what only releases need, and the rules in every chart version
  */
 
 interface Step {
@@ -26,7 +28,10 @@ interface Tally {
   readonly failed: number
 }
 
-const { values: options } = parseArgs({ options: { quick: { type: 'boolean', default: false } } })
+const { values: options } = parseArgs({
+  options: { quick: { type: 'boolean' }, nightly: { type: 'boolean' } },
+})
+const depth = options.quick ? 'quick' : options.nightly ? 'full' : 'normal'
 const cores = availableParallelism()
 
 const bin = (name: string, script: string): string => `node_modules/${name}/${script}`
@@ -34,8 +39,8 @@ const tsc = bin('typescript', 'bin/tsc')
 const tsx = bin('tsx', 'dist/cli.mjs')
 const report = (name: string): unknown => JSON.parse(readFileSync(`.tmp/${name}.json`, 'utf8'))
 
-function vitestTally(): Tally {
-  const { numPassedTests, numFailedTests } = report('vitest') as {
+function vitestTally(name: string): Tally {
+  const { numPassedTests, numFailedTests } = report(name) as {
     numPassedTests: number
     numFailedTests: number
   }
@@ -43,27 +48,41 @@ function vitestTally(): Tally {
 }
 
 function playwrightTally(): Tally {
-  const { stats } = report('playwright') as { stats: { expected: number; unexpected: number; flaky: number } }
-  return { passed: stats.expected + stats.flaky, failed: stats.unexpected }
+  const { stats } = report('playwright') as { stats: { expected: number; unexpected: number } }
+  return { passed: stats.expected, failed: stats.unexpected }
 }
 
 const sources = ['src', 'scripts', 'e2e']
 const configs = ['vite.config.ts', 'vite.cli.config.ts', 'vitest.config.ts', 'playwright.config.ts']
 
-const units = (...more: readonly string[]): Step => ({
-  name: 'unit tests and import rules',
+const vitest = (name: string, ...more: readonly string[]): Step => ({
+  name: `${name} tests`,
   command: [
     bin('vitest', 'vitest.mjs'),
     'run',
-    '--reporter=default',
+    '--reporter=minimal',
     '--reporter=json',
-    '--outputFile.json=.tmp/vitest.json',
+    `--outputFile.json=.tmp/${name}.json`,
     // The default leaves one core idle after the other checks have finished.
     `--maxWorkers=${cores}`,
     ...more,
   ],
-  count: vitestTally,
+  count: () => vitestTally(name),
 })
+
+const git = (...args: readonly string[]): string => execFileSync('git', args, { encoding: 'utf8' })
+
+/** The features of the page with changes that are not committed, or in the last commit if there are none. */
+function changedFeatures(): readonly string[] {
+  if (!existsSync('.git')) return []
+  const changes = git('status', '--porcelain') || git('show', '--name-only', '--format=')
+  return [...new Set(changes.match(/src\/app\/[\w-]+\//g))]
+}
+
+function changedPageTests(): readonly Step[] {
+  const features = changedFeatures()
+  return features.length > 0 ? [vitest('page', '--project=page', '--passWithNoTests', ...features)] : []
+}
 
 const checks: readonly Step[] = [
   { name: 'types: core', command: [tsc, '-p', 'src/core'] },
@@ -75,52 +94,54 @@ const checks: readonly Step[] = [
     command: [bin('oxlint', 'bin/oxlint'), '--type-aware', '--max-warnings=0', ...sources],
   },
   { name: 'format', command: [bin('oxfmt', 'bin/oxfmt'), '--check', ...sources, ...configs] },
+  { name: 'unused code and packages', command: [bin('knip', 'bin/knip.js')] },
 ]
 
-const whole: readonly Step[] = [
+const afterBuild = ['production build']
+
+const forPullRequests: readonly Step[] = [
+  vitest('unit'),
   { name: 'installed browser', command: [tsx, 'scripts/install-browser.ts'] },
-  units(),
   { name: 'production build', command: [bin('vite', 'bin/vite.js'), 'build', '--logLevel', 'warn'] },
-  {
-    name: 'command line build',
-    command: [bin('vite', 'bin/vite.js'), 'build', '--config', 'vite.cli.config.ts', '--logLevel', 'warn'],
-  },
-  {
-    name: 'command line that npm installs',
-    command: [tsx, 'scripts/check-release.ts'],
-    after: ['command line build'],
-  },
   ...checks,
-  { name: 'unused code and packages', command: [bin('knip', 'bin/knip.js')] },
-  { name: 'licences of shipped packages', command: [tsx, 'scripts/licences.ts'] },
   { name: 'fuzzing', command: [tsx, 'scripts/fuzz.ts', '--runs', '250', '--seed', '1'] },
   { name: 'growth of work', command: [tsx, 'scripts/growth.ts'] },
-  { name: 'size budget', command: [tsx, 'scripts/size.ts'], after: ['production build'] },
+  { name: 'size budget', command: [tsx, 'scripts/size.ts'], after: afterBuild },
+  { name: 'Firefox and WebKit', command: [tsx, 'e2e/other-browsers.ts'], after: afterBuild, alone: true },
+]
+
+const forReleases: readonly Step[] = [
+  { name: 'licences of shipped packages', command: [tsx, 'scripts/licences.ts'] },
   {
     name: 'release package',
     command: [tsx, 'scripts/package.ts', '--site', 'dist', '.tmp/package'],
-    after: ['production build'],
+    after: afterBuild,
   },
   {
     name: 'reproducible build',
     command: [tsx, 'scripts/reproducible.ts', '--site', 'dist'],
-    after: ['production build'],
+    after: afterBuild,
   },
-  { name: 'Firefox and WebKit', command: [tsx, 'e2e/other-browsers.ts'], after: ['production build'] },
-  // The repository contains a selection; the full corpus also runs if it is next to the project.
-  ...(existsSync('../shared/corpus') ? [{ name: 'full corpus', command: [tsx, 'scripts/corpus.ts'] }] : []),
-  {
-    name: 'browser tests',
-    command: [bin('@playwright/test', 'cli.js'), 'test'],
-    alone: true,
-    count: playwrightTally,
-  },
+  { name: 'recorded output of Helm', command: [tsx, 'scripts/corpus.ts'] },
 ]
+
+const browserTests: Step = {
+  name: 'browser tests',
+  command: [bin('@playwright/test', 'cli.js'), 'test'],
+  alone: true,
+  count: playwrightTally,
+}
+
+function stepsToRun(): readonly Step[] {
+  if (options.quick) return [vitest('unit', '--project=core'), ...checks, ...changedPageTests()]
+  return [...forPullRequests, ...(options.nightly ? forReleases : []), browserTests]
+}
 
 /** Prints the output of a step when it ends, with its duration in seconds. */
 async function run(step: Step): Promise<Tally> {
   const start = performance.now()
   const child = spawn(process.execPath, step.command, {
+    env: { ...process.env, TEST_DEPTH: depth },
     stdio: ['ignore', step.alone ? 'inherit' : 'pipe', step.alone ? 'inherit' : 'pipe'],
   })
   const printed: Buffer[] = []
@@ -159,8 +180,7 @@ async function runAll(steps: readonly Step[]): Promise<Map<Step, Tally>> {
 rmSync('.tmp', { recursive: true, force: true })
 mkdirSync('.tmp')
 if (!existsSync('node_modules')) throw new Error('run npm ci first')
-const steps = options.quick ? [units('--changed', 'HEAD~1', '--passWithNoTests'), ...checks] : whole
-const tallies = await runAll(steps)
+const tallies = await runAll(stepsToRun())
 for (const [{ name }, { failed }] of tallies) if (failed > 0) console.log(`FAILED ${name}: ${failed}`)
 const sum = (key: keyof Tally): number =>
   [...tallies.values()].reduce((total, tally) => total + tally[key], 0)

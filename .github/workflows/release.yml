@@ -10,7 +10,7 @@ permissions:
 jobs:
   package:
     runs-on: ubuntu-24.04
-    timeout-minutes: 15
+    timeout-minutes: 60
     permissions:
       contents: write
     steps:
@@ -21,9 +21,9 @@ jobs:
         with:
           node-version-file: .nvmrc
       - run: npm ci
-      # What is published can be built again, byte for byte, from the tag.
-      - run: npm run reproducible
-      - run: npm run version && git diff --cached --exit-code --stat
+      - run: npm run check:release
+      # Also checks the licences, and that what is published can be built again, byte for byte, from the tag.
+      - run: npm run test:nightly
       - run: npm run package
       - run: gh release create "$TAG" --verify-tag --generate-notes dist-package/*
         env:

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
+import { endsIfQuick } from '../../test-depth.setup.ts'
 import { withCard } from '../../wizard/presets/choose.ts'
 import { allCards } from '../../wizard/presets/cards.ts'
 import { apply } from '../apply.ts'
@@ -71,7 +72,7 @@ function recorded(minor: string): readonly CorpusCase[] {
 }
 
 /** A sample of versions with different features. Running all would take too long. */
-describe.each(['0.20', '0.24', '0.30', '0.36'])(
+describe.each(endsIfQuick(['0.20', '0.24', '0.30', '0.36']))(
   'safe fixes of %s lose no input and cause no error',
   async (chart) => {
     const version = await loadVersion(chart)

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { endsIfQuick } from '../../test-depth.setup.ts'
 import { derive, type LoadedChart } from '../../core/derive.ts'
 import {
   apply,
@@ -59,7 +60,7 @@ function start(point: Card, chart: string, ids: readonly string[], platform: Pla
 }
 
 const chartsOf = ({ from = '0.20' }: Card): readonly string[] =>
-  minors.filter((minor) => isAtLeast(minor, from))
+  endsIfQuick(minors.filter((minor) => isAtLeast(minor, from)))
 const asPods = allCards.filter(({ way }) => way === undefined)
 const cases = asPods.flatMap((point) => chartsOf(point).map((chart) => ({ id: point.id, chart, point })))
 

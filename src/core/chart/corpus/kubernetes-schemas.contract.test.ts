@@ -1,18 +1,13 @@
-import { validate as deployment } from 'kubernetes-models/_schemas/IoK8sApiAppsV1Deployment'
-import { validate as statefulSet } from 'kubernetes-models/_schemas/IoK8sApiAppsV1StatefulSet'
-import { validate as configMap } from 'kubernetes-models/_schemas/IoK8sApiCoreV1ConfigMap'
-import { validate as limitRange } from 'kubernetes-models/_schemas/IoK8sApiCoreV1LimitRange'
-import { validate as resourceQuota } from 'kubernetes-models/_schemas/IoK8sApiCoreV1ResourceQuota'
-import { validate as secret } from 'kubernetes-models/_schemas/IoK8sApiCoreV1Secret'
-import { validate as service } from 'kubernetes-models/_schemas/IoK8sApiCoreV1Service'
-import { validate as serviceAccount } from 'kubernetes-models/_schemas/IoK8sApiCoreV1ServiceAccount'
-import { validate as ingress } from 'kubernetes-models/_schemas/IoK8sApiNetworkingV1Ingress'
-import { validate as networkPolicy } from 'kubernetes-models/_schemas/IoK8sApiNetworkingV1NetworkPolicy'
-import { validate as podDisruptionBudget } from 'kubernetes-models/_schemas/IoK8sApiPolicyV1PodDisruptionBudget'
-import { validate as clusterRole } from 'kubernetes-models/_schemas/IoK8sApiRbacV1ClusterRole'
-import { validate as clusterRoleBinding } from 'kubernetes-models/_schemas/IoK8sApiRbacV1ClusterRoleBinding'
-import { validate as role } from 'kubernetes-models/_schemas/IoK8sApiRbacV1Role'
-import { validate as roleBinding } from 'kubernetes-models/_schemas/IoK8sApiRbacV1RoleBinding'
+import { Deployment, StatefulSet } from 'kubernetes-models/apps/v1'
+import { Ingress, NetworkPolicy } from 'kubernetes-models/networking.k8s.io/v1'
+import { PodDisruptionBudget } from 'kubernetes-models/policy/v1'
+import {
+  ClusterRole,
+  ClusterRoleBinding,
+  Role,
+  RoleBinding,
+} from 'kubernetes-models/rbac.authorization.k8s.io/v1'
+import { ConfigMap, LimitRange, ResourceQuota, Secret, Service, ServiceAccount } from 'kubernetes-models/v1'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
@@ -24,24 +19,27 @@ import { loadVersion } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
 import type { CorpusCase } from './compare-case.ts'
 
-/** Kubernetes' published schemas, precompiled, by apiVersion and kind. Each validator stores its errors in a property. */
-const validators: Readonly<Record<string, { (data: unknown): boolean; errors?: readonly Flaw[] | null }>> = {
-  'apps/v1 Deployment': deployment,
-  'apps/v1 StatefulSet': statefulSet,
-  'networking.k8s.io/v1 Ingress': ingress,
-  'networking.k8s.io/v1 NetworkPolicy': networkPolicy,
-  'policy/v1 PodDisruptionBudget': podDisruptionBudget,
-  'rbac.authorization.k8s.io/v1 ClusterRole': clusterRole,
-  'rbac.authorization.k8s.io/v1 ClusterRoleBinding': clusterRoleBinding,
-  'rbac.authorization.k8s.io/v1 Role': role,
-  'rbac.authorization.k8s.io/v1 RoleBinding': roleBinding,
-  'v1 ConfigMap': configMap,
-  'v1 LimitRange': limitRange,
-  'v1 ResourceQuota': resourceQuota,
-  'v1 Secret': secret,
-  'v1 Service': service,
-  'v1 ServiceAccount': serviceAccount,
-}
+/** Classes that validate an object with Kubernetes' published schema, by apiVersion and kind. */
+const validators: Readonly<Record<string, new (data: never) => { validate: () => void }>> =
+  Object.fromEntries(
+    [
+      Deployment,
+      StatefulSet,
+      Ingress,
+      NetworkPolicy,
+      PodDisruptionBudget,
+      ClusterRole,
+      ClusterRoleBinding,
+      Role,
+      RoleBinding,
+      ConfigMap,
+      LimitRange,
+      ResourceQuota,
+      Secret,
+      Service,
+      ServiceAccount,
+    ].map((model) => [`${model.apiVersion} ${model.kind}`, model]),
+  )
 
 /** Custom resources, whose schemas are not part of Kubernetes. */
 const customResources = [
@@ -154,15 +152,14 @@ function check(minor: string, id: string, manifest: Manifest): Problem[] {
   const kind = textOf(manifest.object?.['kind'])
   const name = `${textOf(manifest.object?.['apiVersion'])} ${kind}`
   kindsSeen.add(name)
-  const validate = validators[name]
-  if (!validate || validate(manifest.object)) return []
-  return (validate.errors ?? []).map(({ instancePath: path, keyword }) => ({
-    minor,
-    id,
-    kind,
-    path,
-    keyword,
-  }))
+  const Model = validators[name]
+  try {
+    if (Model) new Model(manifest.object as never).validate()
+    return []
+  } catch (error) {
+    const { errors } = error as { readonly errors: readonly Flaw[] }
+    return errors.map(({ instancePath: path, keyword }) => ({ minor, id, kind, path, keyword }))
+  }
 }
 
 async function checkVersion(minor: string): Promise<Problem[]> {

@@ -1,4 +1,5 @@
-import { describe as suite, expect, test } from 'vitest'
+import { beforeAll, describe as suite, expect, test } from 'vitest'
+import { endsIfQuick, testDepth } from '../../../test-depth.setup.ts'
 import { apply } from '../../apply.ts'
 import { type Catalog, installedCatalog, minors } from '../../chart/catalog/catalog.ts'
 import { describe } from '../../chart/catalog/fields.ts'
@@ -93,10 +94,18 @@ function chartsOf(rule: Rule, example: Example): readonly string[] {
   return minors.filter((chart) => (minorOf(chart) ?? 0) >= from && (minorOf(chart) ?? 0) <= to)
 }
 
-function cases(rule: Rule, kind: 'bad' | 'good'): readonly Config[] {
-  return rule.examples[kind].flatMap((example) =>
-    chartsOf(rule, example).map((chart) => ({ ...exampleConfig(rule, example), chart })),
+const cases = (rule: Rule, kind: 'bad' | 'good'): readonly (readonly Config[])[] =>
+  rule.examples[kind].map((example) =>
+    endsIfQuick(chartsOf(rule, example)).map((chart) => ({ ...exampleConfig(rule, example), chart })),
   )
+
+/** The ends of a range, and both sides of each version in which the rule reports something else. Running all rules takes much longer. */
+function whereChanged(rule: Rule, configs: readonly Config[]): readonly Config[] {
+  if (testDepth !== 'normal') return configs
+  const reports = configs.map((config) =>
+    JSON.stringify(compute(config, [rule])).replaceAll(config.chart, ''),
+  )
+  return configs.filter((_, at) => reports[at] !== reports[at - 1] || reports[at] !== reports[at + 1])
 }
 
 const own = (rule: Rule, config: Config): readonly Finding[] =>
@@ -183,28 +192,32 @@ suite('every rule', () => {
 })
 
 suite.each(rules)('$id', (rule) => {
+  let bad: readonly Config[] = []
+  beforeAll(() => {
+    bad = cases(rule, 'bad').flatMap((configs) => whereChanged(rule, configs))
+  })
+
   test('reports its bad examples in every version of its range', () => {
-    const missed = cases(rule, 'bad').filter((config) => own(rule, config).length === 0)
+    const missed = bad.filter((config) => own(rule, config).length === 0)
     expect(missed.map(show)).toEqual([])
   })
 
   test('does not report its good examples', () => {
     // Another rule may explain the finding better. To run them all is only necessary if this one reports something.
-    const hit = cases(rule, 'good').filter(
-      (config) => compute(config, [rule]).length > 0 && own(rule, config).length > 0,
-    )
+    const hit = cases(rule, 'good')
+      .flat()
+      .filter((config) => compute(config, [rule]).length > 0 && own(rule, config).length > 0)
     expect(hit.map(show)).toEqual([])
   })
 
   test('refers to existing settings, in complete sentences', () => {
-    const bad = cases(rule, 'bad')
     expect(bad.flatMap((config) => faultsOfPaths(rule, config))).toEqual([])
     const messages = bad.flatMap((config) => own(rule, config).map(({ message }) => message))
     expect(messages.filter((message) => !isPlain(message))).toEqual([])
   })
 
   test('has fixes that remove the finding, cause no error and are idempotent', () => {
-    const faults = cases(rule, 'bad').flatMap((config) =>
+    const faults = bad.flatMap((config) =>
       own(rule, config).flatMap((finding) =>
         fixesOf(finding).flatMap((fix) => faultsOfFix(rule, config, finding, fix)),
       ),

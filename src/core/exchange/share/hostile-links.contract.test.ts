@@ -1,11 +1,14 @@
 import fc from 'fast-check'
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
+import { testDepth } from '../../../test-depth.setup.ts'
 import { defaultConfig } from '../../config.ts'
 import { crc24, toBase64url } from './bytes.ts'
 import pieces from './dictionary-2.json'
 import { decodeLink, encodeLink } from './index.ts'
 import { anySecretTree } from '../../cluster/secrets/secret-tree.arbitrary.ts'
+
+const runs = (count: number) => ({ numRuns: testDepth === 'quick' ? count / 10 : count })
 
 const dictionary = strToU8(pieces.join(''))
 const open = (fragment: string): ReturnType<typeof decodeLink> => decodeLink(fragment, defaultConfig)
@@ -148,7 +151,7 @@ describe('any input returns a result and never throws', { timeout: 60_000 }, () 
       fc.property(fragments, (fragment) => {
         expect(isAnswered(fragment)).toBe(true)
       }),
-      { numRuns: 1500 },
+      runs(1500),
     )
   })
 })
@@ -168,7 +171,7 @@ describe('a damaged link', { timeout: 60_000 }, () => {
         const mayOpen = changed === fragment || at === fragment.length - 1
         expect(mayOpen ? isAnswered(changed) : !open(changed).ok).toBe(true)
       }),
-      { numRuns: 3000 },
+      runs(3000),
     )
   })
 
@@ -178,7 +181,7 @@ describe('a damaged link', { timeout: 60_000 }, () => {
         const cut = fragment.slice(0, 2 + (where % (fragment.length - 2)))
         expect(open(cut).ok).toBe(false)
       }),
-      { numRuns: 2000 },
+      runs(2000),
     )
   })
 
@@ -190,7 +193,7 @@ describe('a damaged link', { timeout: 60_000 }, () => {
         for (const bit of [one, two]) flipped[bit >> 3] = (flipped[bit >> 3] ?? 0) ^ (1 << (bit & 7))
         expect([checked(flipped), `1.${toBase64url(flipped)}`].map(isAnswered)).toEqual([true, true])
       }),
-      { numRuns: 3000 },
+      runs(3000),
     )
   })
 })

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { endsIfQuick } from '../../../test-depth.setup.ts'
 import { apply } from '../../apply.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
 import { renderSide, nestedValues } from '../../cluster/changes/side.fixture.ts'
@@ -15,7 +16,7 @@ const tools = (Object.keys(targetFor) as readonly Installer['tool'][]).filter((t
 /** Only for an upgrade that fails. */
 const isForFailure = (id: string): boolean => id === 'finish-or-roll-back' || id === 'roll-back'
 
-describe.each(tools)('with %s', (tool) => {
+describe.each(endsIfQuick(tools))('with %s', (tool) => {
   test.each(cases)('the whole plan runs in order: $name', async ({ from, to }) => {
     const [before, wanted] = [nestedValues(from[1]), nestedValues(to[1])]
     const { steps, stops } = await planBetween([from[0], before, from[2]], [to[0], wanted], tool)

@@ -1,12 +1,10 @@
-import { spawn } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
-import { build } from 'vite'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { CorpusCase } from '../core/chart/corpus/compare-case.ts'
+import { runProgram, startProgram } from './built-program.fixture.ts'
 
 const cases = join(import.meta.dirname, '../core/chart/corpus/cases')
 const records = readdirSync(cases).flatMap((file) =>
@@ -16,31 +14,6 @@ const records = readdirSync(cases).flatMap((file) =>
     .filter(Boolean)
     .map((line) => JSON.parse(line) as CorpusCase),
 )
-
-// Only the built program has worker threads.
-const folder = mkdtempSync(join(tmpdir(), 'vcluster-wizard-'))
-beforeAll(async () => {
-  const configFile = join(import.meta.dirname, '../../vite.cli.config.ts')
-  await build({ configFile, logLevel: 'silent', build: { outDir: folder, emptyOutDir: true } })
-}, 60_000)
-afterAll(() => rmSync(folder, { recursive: true }))
-
-const start = (...args: readonly string[]): ReturnType<typeof spawn> =>
-  spawn(process.execPath, [join(folder, 'vcluster-wizard.js'), ...args], { stdio: ['pipe', 'pipe', 'pipe'] })
-
-const readAll = (stream: ReturnType<typeof start>['stdout']): Promise<string> =>
-  stream ? text(stream) : Promise.resolve('')
-
-async function outcome(
-  args: readonly string[],
-  input: string,
-): Promise<{ code: unknown; out: string; err: string }> {
-  const child = start(...args)
-  const code = new Promise((settle) => child.on('close', settle))
-  child.stdin?.end(input)
-  const [out, err] = await Promise.all([readAll(child.stdout), readAll(child.stderr)])
-  return { code: await code, out, err }
-}
 
 const line = ({ id, chartVersion, chart, release, kubeVersion, values }: CorpusCase): string =>
   JSON.stringify({
@@ -72,7 +45,7 @@ function expected({
 
 describe('as a process', { timeout: 60_000 }, () => {
   it('renders every recorded case as Helm does, in order', async () => {
-    const { code, out, err } = await outcome(
+    const { code, out, err } = await runProgram(
       ['render', '--batch'],
       records.map((record) => `${line(record)}\n`).join(''),
     )
@@ -92,23 +65,23 @@ describe('as a process', { timeout: 60_000 }, () => {
   })
 
   it('answers a line before the next one arrives', async () => {
-    const child = start('render', '--batch')
+    const child = startProgram('render', '--batch')
     const ids: unknown[] = []
-    child.stdin?.write('{"id":1,"chart":"0.36"}\n')
+    child.stdin.write('{"id":1,"chart":"0.36"}\n')
     let open = ''
-    for await (const chunk of child.stdout ?? []) {
+    for await (const chunk of child.stdout) {
       open += String(chunk)
       if (!open.endsWith('\n')) continue
       ids.push((JSON.parse(open) as { id: unknown }).id)
       open = ''
-      if (ids.length === 1) child.stdin?.write('{"id":2,"chart":"0.20"}\n')
-      else child.stdin?.end()
+      if (ids.length === 1) child.stdin.write('{"id":2,"chart":"0.20"}\n')
+      else child.stdin.end()
     }
     expect(ids).toEqual([1, 2])
   })
 
   it('reads standard input and exits with 1 for rejected values', async () => {
-    expect(await outcome(['render', '-f', '-'], 'unheard: 1\n')).toEqual({
+    expect(await runProgram(['render', '-f', '-'], 'unheard: 1\n')).toEqual({
       code: 1,
       out: '',
       err: 'stdin:1:1: There is no setting "unheard" in this version.\n',
@@ -116,13 +89,13 @@ describe('as a process', { timeout: 60_000 }, () => {
   })
 
   it('exits without an error when the reader closes the pipe', async () => {
-    const child = start('render', '--batch')
+    const child = startProgram('render', '--batch')
     const code = new Promise((settle) => child.on('close', settle))
-    const complaints = readAll(child.stderr)
-    child.stdout?.once('data', () => child.stdout?.destroy())
+    const complaints = text(child.stderr)
+    child.stdout.once('data', () => child.stdout.destroy())
     // The program may exit before it has read everything.
-    child.stdin?.on('error', () => undefined)
-    child.stdin?.end('{"chart":"0.36"}\n'.repeat(2000))
+    child.stdin.on('error', () => undefined)
+    child.stdin.end('{"chart":"0.36"}\n'.repeat(2000))
     expect(await code).toBe(0)
     expect(await complaints).toBe('')
   })

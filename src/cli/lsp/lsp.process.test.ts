@@ -1,8 +1,8 @@
-import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import {
+  type ClientCapabilities,
   type CodeAction,
   type CompletionItem,
   createMessageConnection,
@@ -12,19 +12,17 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-languageserver/node'
+import { startProgram } from '../built-program.fixture.ts'
 
 const root = join(import.meta.dirname, '../../..')
 const uri = pathToFileURL(join(root, 'vcluster.yaml')).href
-/** As Visual Studio Code starts it. */
-const args = ['lsp', '--stdio', `--clientProcessId=${process.pid}`]
-const server = spawn(process.execPath, ['--import', 'tsx', 'src/cli/terminal.ts', ...args], {
-  cwd: root,
-})
 let editor: MessageConnection
 let version = 0
 let report: (found: readonly Diagnostic[]) => void = () => {}
 
-beforeAll(async () => {
+/** Starts a server as Visual Studio Code does, and opens an empty file. */
+async function connect(capabilities: ClientCapabilities): Promise<void> {
+  const server = startProgram('lsp', '--stdio', `--clientProcessId=${process.pid}`)
   editor = createMessageConnection(
     new StreamMessageReader(server.stdout),
     new StreamMessageWriter(server.stdin),
@@ -36,22 +34,21 @@ beforeAll(async () => {
     },
   )
   editor.listen()
-  await editor.sendRequest('initialize', {
-    processId: process.pid,
-    rootUri: null,
-    capabilities: { workspace: { workspaceEdit: { changeAnnotationSupport: {} } } },
-  })
+  await editor.sendRequest('initialize', { processId: process.pid, rootUri: null, capabilities })
   await editor.sendNotification('initialized', {})
   await editor.sendNotification('textDocument/didOpen', {
     textDocument: { uri, languageId: 'yaml', version: 0, text: '' },
   })
-}, 60_000)
+}
 
-afterAll(async () => {
+async function disconnect(): Promise<void> {
   await editor.sendRequest('shutdown')
   await editor.sendNotification('exit')
   editor.dispose()
-})
+}
+
+beforeAll(() => connect({ workspace: { workspaceEdit: { changeAnnotationSupport: {} } } }))
+afterAll(disconnect)
 
 /** Types a text, and returns what is underlined in it. */
 function type(text: string): Promise<readonly Diagnostic[]> {
@@ -92,10 +89,11 @@ test('underlines a misspelt setting, and its fix changes only that', async () =>
   expect(edit?.range.start.line).toBe(2)
 })
 
+const twoMembers =
+  'controlPlane:\n  backingStore:\n    etcd:\n      deploy:\n        enabled: true\n        statefulSet: {highAvailability: {replicas: 2}}\n'
+
 test('offers a fix that needs a decision only together with its difference', async () => {
-  await type(
-    'controlPlane:\n  backingStore:\n    etcd:\n      deploy:\n        enabled: true\n        statefulSet: {highAvailability: {replicas: 2}}\n',
-  )
+  await type(twoMembers)
   const all = await actions(5)
   expect(all.length).toBeGreaterThan(0)
   for (const { edit, isPreferred } of all) expect(Boolean(edit?.changes)).toBe(isPreferred)
@@ -154,4 +152,13 @@ test('completes nothing in files of other programs', async () => {
   })
   const asked = { textDocument: { uri: other }, position: at(1, 2) }
   expect(await editor.sendRequest('textDocument/completion', asked)).toEqual([])
+})
+
+test('offers only safe fixes to an editor that cannot ask for a confirmation', async () => {
+  await type(twoMembers)
+  const safe = (await actions(5)).filter(({ isPreferred }) => isPreferred)
+  await disconnect()
+  await connect({})
+  await type(twoMembers)
+  expect(await actions(5)).toEqual(safe)
 })

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { build } from 'vite'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { builtFolder } from '../src/cli/built-program.fixture.ts'
 
 const root = join(import.meta.dirname, '..')
 const scratch = mkdtempSync(join(tmpdir(), 'vcluster-wizard-install-'))
@@ -42,16 +42,14 @@ const lint = ['lint', '-f', 'vcluster.yaml']
 const works = /\n0 errors, /
 
 // A repository with the files that matter to npm, and the current command line.
-beforeAll(async () => {
-  const configFile = join(root, 'vite.cli.config.ts')
-  const outDir = join(repository, 'release')
-  await build({ root, configFile, logLevel: 'silent', build: { outDir, emptyOutDir: true } })
+beforeAll(() => {
+  cpSync(builtFolder, join(repository, 'release'), { recursive: true })
   mkdirSync(join(repository, 'scripts'))
   for (const name of ['package.json', 'package-lock.json', '.npmrc', 'LICENSE', 'scripts/describe-change.sh'])
     copyFileSync(join(root, name), join(repository, name))
   run(repository, 'git', 'init', '--quiet')
   commit(repository)
-}, 60_000)
+})
 afterAll(() => rmSync(scratch, { recursive: true }))
 
 test('npm pack gives a single package', () => {

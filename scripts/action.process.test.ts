@@ -1,10 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { load } from 'js-yaml'
-import { build } from 'vite'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { builtFolder } from '../src/cli/built-program.fixture.ts'
 
 const root = join(import.meta.dirname, '..')
 const scratch = mkdtempSync(join(tmpdir(), 'vcluster-wizard-action-'))
@@ -122,10 +122,8 @@ const others: readonly Comment[] = Array.from({ length: 130 }, (_, index) => ({
 const values = (host: string): string =>
   `controlPlane:\n  ingress:\n    enabled: true\n    host: ${host}.example.com\n`
 
-beforeAll(async () => {
-  const outDir = join(action, 'release')
-  const configFile = join(root, 'vite.cli.config.ts')
-  await build({ root, configFile, logLevel: 'silent', build: { outDir, emptyOutDir: true } })
+beforeAll(() => {
+  cpSync(builtFolder, join(action, 'release'), { recursive: true })
   for (const folder of ['scripts', '.github']) mkdirSync(join(action, folder))
   for (const name of ['action.sh', 'describe-change.sh', 'comment-change.mjs'])
     copyFileSync(join(root, 'scripts', name), join(action, 'scripts', name))
@@ -133,7 +131,7 @@ beforeAll(async () => {
   writeFileSync(join(scratch, 'bin/gh'), gh, { mode: 0o755 })
   mkdirSync(repository)
   git('init', '--quiet')
-}, 60_000)
+})
 beforeEach(() => write(others))
 afterAll(() => rmSync(scratch, { recursive: true }))
 
