@@ -76,6 +76,8 @@ export interface FieldEntry {
   /** Adds buttons that change a number by one, or to the next odd number. */
   readonly steps?: 'all' | 'odd'
   readonly lens?: Lens
+  /** Dotted paths that get the same value, such as the same setting of the other components. */
+  readonly mirrors?: (config: Config, view: View) => readonly string[]
   /** Shown only if it is set, because few people need it. */
   readonly rare?: true
 }
