@@ -1,12 +1,12 @@
 /** The steps of the wizard by their headings, in order. */
 export const steps = [
   'Start',
-  'Kubernetes',
-  'Access',
+  'Distro',
   'Backing store',
   'High availability',
   'Scheduling',
   'Persistence',
   'Pods and images',
+  'Access',
   'Install',
 ]

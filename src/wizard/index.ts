@@ -3,6 +3,8 @@ interface StepName {
   /** Also used in the URL fragment: `backing-store`. */
   readonly id: string
   readonly title: string
+  /** Heading above it and its neighbours in the step list. */
+  readonly group?: 'Control plane' | 'Usage'
   /** It is only about pods, so Standalone and Docker skip it. */
   readonly needsHost?: true
 }
@@ -10,12 +12,12 @@ interface StepName {
 /** The steps of the wizard in display order. */
 export const steps: readonly StepName[] = [
   { id: 'start', title: 'Start' },
-  { id: 'distro', title: 'Kubernetes' },
-  { id: 'access', title: 'Access', needsHost: true },
-  { id: 'backing-store', title: 'Backing store' },
-  { id: 'high-availability', title: 'High availability', needsHost: true },
-  { id: 'scheduling', title: 'Scheduling', needsHost: true },
-  { id: 'persistence', title: 'Persistence', needsHost: true },
-  { id: 'pods-and-image', title: 'Pods and images', needsHost: true },
+  { id: 'distro', title: 'Distro', group: 'Control plane' },
+  { id: 'backing-store', title: 'Backing store', group: 'Control plane' },
+  { id: 'high-availability', title: 'High availability', group: 'Control plane', needsHost: true },
+  { id: 'scheduling', title: 'Scheduling', group: 'Control plane', needsHost: true },
+  { id: 'persistence', title: 'Persistence', group: 'Control plane', needsHost: true },
+  { id: 'pods-and-image', title: 'Pods and images', group: 'Control plane', needsHost: true },
+  { id: 'access', title: 'Access', group: 'Usage', needsHost: true },
   { id: 'install', title: 'Install' },
 ]
