@@ -17,8 +17,9 @@ import { allCards, boxes, withYourOwn } from '../../wizard/presets/cards.ts'
 import { tellFailure } from './load-failure.ts'
 import { type Notice, notify } from './notices.ts'
 import { afterFirstPaint } from './first-paint.tsx'
-import { applyPatch, current } from './store.ts'
+import { applyPatch, comingConfig, current } from './store.ts'
 import { startMessages as messages } from './messages.ts'
+import { newConfig } from './support.ts'
 
 type Choosing = typeof import('../../wizard/presets/choose.ts')
 
@@ -160,3 +161,16 @@ export const chooseName = (name: string): void =>
 
 export const chooseChart = (chart: string): void =>
   withChoosing((module) => applyPatch(keepGiven(module.withChart(current().config, chart))))
+
+/** Returns to the configuration of a first visit, as one undo step. */
+export function startOver(): void {
+  const { release, cluster } = comingConfig(current())
+  // A patch is merged, so answers that a first visit lacks must be named.
+  const cleared = (part: object): object =>
+    Object.fromEntries(Object.keys(part).map((key) => [key, undefined]))
+  applyPatch({
+    ...newConfig,
+    release: { ...cleared(release), ...newConfig.release },
+    cluster: { ...cleared(cluster), ...newConfig.cluster },
+  })
+}
