@@ -123,11 +123,10 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
 
 type Counts = Readonly<Record<Severity, number>>
 
-/** Counts findings by severity. The same advice for two components counts once. */
+/** Counts findings by severity. */
 export function countFindings(findings: readonly Finding[]): Counts {
   const counts = { error: 0, warning: 0, info: 0 }
-  const advice = new Map(findings.map(({ rule, severity }) => [`${severity} ${rule}`, severity]))
-  for (const severity of advice.values()) counts[severity]++
+  for (const { severity } of findings) counts[severity]++
   return counts
 }
 

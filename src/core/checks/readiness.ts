@@ -1,125 +1,131 @@
 import { t } from '../../i18n/index.ts'
-import type { Severity } from '../cluster/topology/severity.ts'
+import { wayOf } from '../cluster/situation/assume.ts'
 import type { Config } from '../config.ts'
 import type { View } from '../outline.ts'
 import type { Finding } from './rules/rule.ts'
-import { wayOf } from '../cluster/situation/assume.ts'
 
 /** The single status of a configuration, with the same wording everywhere. */
 export interface Readiness {
-  /** `unplaced`: some pods cannot run. `unfilled`: values that only the user knows are missing. */
-  readonly state: 'loading' | 'refused' | 'broken' | 'unplaced' | 'unfilled' | 'checks' | 'ready'
-  /** `ok`, a green tick, only if every pod runs. */
+  /**
+   * `unplaced`: some pods cannot run. `unfilled`: values that only the user knows are missing. `unchecked`: the host cluster is not known to
+   * have all that is needed.
+   */
+  readonly state:
+    | 'loading'
+    | 'refused'
+    | 'broken'
+    | 'unplaced'
+    | 'unfilled'
+    | 'warnings'
+    | 'unchecked'
+    | 'ready'
+  /** `ok`, a green tick, only for `ready`. */
   readonly tone: 'plain' | 'ok' | 'warning' | 'error'
-  /** `Almost ready: 2 questions left` */
+  /** `No warnings · host not checked` */
   readonly title: string
+  /** A short version for narrow places: `No warnings`. */
+  readonly short: string
   /** The reason, for `refused` and `broken`; else null. */
   readonly detail: string | null
-  /** Number of open checks and questions. */
-  readonly open: number
   readonly errors: number
   readonly warnings: number
-  /** A short version for lists: `2 questions left`. */
-  readonly short: string
   /** Whether the steps to install are what to do next, so that their button stands out. */
   readonly isInstallable: boolean
-  /** Whether Install asks for something before it shows the steps. */
   readonly asksFirst: boolean
 }
 
-/** Number of different messages: the same advice for two components counts once. */
-const adviceOf = (findings: readonly Finding[], severity: Severity): number =>
-  new Set(findings.filter((one) => one.severity === severity).map(({ rule }) => rule)).size
-
-type Words = Pick<Readiness, 'title' | 'short' | 'detail'>
-
-/** Only rules of the team are violated: Helm and Kubernetes accept the values. */
-function teamSays(findings: readonly Finding[]): Words | null {
-  const errors = findings.filter(({ severity }) => severity === 'error')
-  const [first] = errors
-  if (!first?.team || errors.some(({ team }) => team === undefined)) return null
-  return { title: t`Breaks a rule of your team`, short: t`Breaks a team rule`, detail: first.message }
-}
-
-const same = (title: string): Words => ({ title, short: title, detail: null })
-
-/** The first question of a starting point that wrote a file: its values depend on the answer. */
-const lacksPlace = ({ start, cluster }: Config): boolean =>
-  start.text !== '' && cluster.platform === null && cluster.previous === null
-
-const blocked = { isInstallable: false, asksFirst: false }
-const asking = { isInstallable: true, asksFirst: true, tone: 'warning' } as const
+type Status = Pick<Readiness, 'state' | 'tone' | 'title'> & Partial<Pick<Readiness, 'short' | 'detail'>>
 
 /**
- * The first status that holds: rejected, broken, pods that cannot run, values to fill in, open questions, ready. For a running virtual
- * cluster, broken describes what the change would break.
+ * The findings that are listed and counted, one for each row. Values to fill in have a status of their own, and a note about a requirement
+ * is with the other requirements on the host cluster.
  */
+export const listedFindings = ({ findings, checks }: Pick<View, 'findings' | 'checks'>): readonly Finding[] =>
+  findings.filter(
+    ({ rule, severity, isOpen }) =>
+      isOpen !== true && (severity !== 'info' || !checks.some((check) => check.rule === rule)),
+  )
+
+/** The first status that holds: rejected, broken, pods that cannot run, values to fill in, warnings, host not checked, ready. */
 export function readiness(view: View, config: Config): Readiness {
-  const { unread, ticks } = config
-  const { checks, questions, manifests, refusals, changes, shortage, openValues } = view
-  // A value that is still to fill in has a status of its own.
-  const findings = view.findings.filter(({ isOpen }) => isOpen !== true)
-  const facts = new Set([...questions.map(({ fact }) => fact), ...(lacksPlace(config) ? ['platform'] : [])])
-  const open = checks.filter(({ id }) => !ticks.includes(id)).length + facts.size
-  const first = findings.find(({ severity }) => severity === 'error')
-  const warnings = adviceOf(findings, 'warning')
-  const counts = { open, errors: adviceOf(findings, 'error'), warnings }
-  if (unread !== null || refusals.length > 0)
-    return {
-      ...counts,
-      ...blocked,
-      state: 'refused',
-      tone: 'error',
-      title: wayOf(config) ? t`vCluster rejects this file` : t`Helm rejects this file`,
-      detail:
-        unread === null ? (first?.message ?? refusals[0]?.message ?? null) : t`Its YAML cannot be read.`,
-      short: wayOf(config) ? t`Will not start` : t`Helm rejects it`,
-    }
-  if (first) {
-    const isChange = changes?.effects.some(({ severity }) => severity === 'error')
-    const says = (isChange ? changes?.headline() : null) ?? teamSays(findings)
-    return {
-      ...counts,
-      ...blocked,
-      state: 'broken',
-      tone: 'error',
-      ...(says ?? { title: t`It will not start`, short: t`Will not start`, detail: first.message }),
-    }
-  }
-  // A chart either renders something or rejects the values: if neither is the case, rules and templates are not loaded yet.
-  if (manifests.length === 0)
-    return { ...counts, ...blocked, state: 'loading', tone: 'plain', ...same(t`Checking…`) }
-  if (shortage && !shortage.isAccepted) {
-    const count = shortage.pods.length
-    const words = same(count === 1 ? t`1 pod cannot run` : t`${count} pods cannot run`)
-    return { ...counts, ...blocked, state: 'unplaced', tone: shortage.starts ? 'warning' : 'error', ...words }
-  }
-  const unfilled = openValues.length
-  if (unfilled > 0) {
-    const words = same(unfilled === 1 ? t`1 value to fill in` : t`${unfilled} values to fill in`)
-    return { ...counts, ...asking, state: 'unfilled', ...words }
-  }
-  if (open > 0)
-    return {
-      ...counts,
-      ...asking,
-      state: 'checks',
-      tone: 'plain',
-      title: open === 1 ? t`Almost ready: 1 question left` : t`Almost ready: ${open} questions left`,
-      short: open === 1 ? t`1 question left` : t`${open} questions left`,
-      detail: null,
-    }
-  const waiting = shortage?.pods.length ?? 0
-  const after = warnings === 0 ? '' : warnings === 1 ? t`, 1 warning` : t`, ${warnings} warnings`
+  const listed = listedFindings(view)
+  const errors = listed.filter(({ severity }) => severity === 'error')
+  const warnings = listed.filter(({ severity }) => severity === 'warning').length
+  const blocked = failure(view, config, errors) ?? obstacle(view)
+  const status = blocked ?? advice(view, warnings) ?? hostStatus(view, config)
+  const counts = { errors: errors.length, warnings }
   return {
+    short: status.title,
+    detail: null,
+    ...status,
     ...counts,
-    state: 'ready',
-    tone: waiting + warnings > 0 ? 'warning' : 'ok',
-    ...same((waiting > 0 ? waitingText(waiting) : t`Ready`) + after),
-    isInstallable: true,
+    isInstallable: !blocked,
     asksFirst: false,
   }
 }
 
-const waitingText = (count: number): string =>
-  count === 1 ? t`1 pod waits for a node` : t`${count} pods wait for a node`
+/** For a running virtual cluster, `broken` describes what the change would break. */
+function failure({ refusals, changes }: View, config: Config, errors: readonly Finding[]): Status | null {
+  const [first] = errors
+  if (config.unread !== null || refusals.length > 0)
+    return {
+      state: 'refused',
+      tone: 'error',
+      title: wayOf(config) ? t`vCluster rejects this file` : t`Helm rejects this file`,
+      short: wayOf(config) ? t`Will not start` : t`Helm rejects it`,
+      detail:
+        config.unread === null
+          ? (first?.message ?? refusals[0]?.message ?? null)
+          : t`Its YAML cannot be read.`,
+    }
+  if (!first) return null
+  const broken = { state: 'broken', tone: 'error', detail: first.message } as const
+  const headline = changes?.effects.some(({ severity }) => severity === 'error') ? changes.headline() : null
+  if (headline) return { ...broken, ...headline }
+  return errors.every(({ team }) => team !== undefined)
+    ? { ...broken, title: t`Breaks a rule of your team`, short: t`Breaks a team rule` }
+    : { ...broken, title: t`It will not start`, short: t`Will not start` }
+}
+
+function obstacle({ manifests, shortage }: View): Status | null {
+  // A chart either renders something or rejects the values: if neither is the case, rules and templates are not loaded yet.
+  if (manifests.length === 0) return { state: 'loading', tone: 'plain', title: t`Checking…` }
+  if (!shortage || shortage.isAccepted) return null
+  const count = shortage.pods.length
+  return {
+    state: 'unplaced',
+    tone: shortage.starts ? 'warning' : 'error',
+    title: count === 1 ? t`1 pod cannot run` : t`${count} pods cannot run`,
+  }
+}
+
+function advice({ openValues, shortage }: View, warnings: number): Status | null {
+  const unfilled = openValues.length
+  if (unfilled > 0) {
+    const title = unfilled === 1 ? t`1 value to fill in` : t`${unfilled} values to fill in`
+    return { state: 'unfilled', tone: 'warning', title }
+  }
+  const waiting = shortage?.pods.length ?? 0
+  const parts = [
+    warnings > 0 && (warnings === 1 ? t`1 warning` : t`${warnings} warnings`),
+    waiting > 0 && (waiting === 1 ? t`1 pod waits for a node` : t`${waiting} pods wait for a node`),
+  ].filter((part) => part !== false)
+  const [short] = parts
+  return short === undefined ? null : { state: 'warnings', tone: 'warning', title: parts.join(' · '), short }
+}
+
+/** Only the output of kubectl makes it ready. A tick settles what that output cannot tell, such as a Secret. */
+function hostStatus({ answers, questions }: View, config: Config): Status {
+  const { host, ticks } = config
+  const unchecked = { state: 'unchecked', tone: 'plain', short: t`No warnings` } as const
+  if (wayOf(config)) return { ...unchecked, title: unchecked.short }
+  if (!host || host.isVirtual) return { ...unchecked, title: t`No warnings · host not checked` }
+  const lacking = answers.filter(({ isMet }) => isMet === false).length
+  if (lacking > 0) {
+    const title = lacking === 1 ? t`The host lacks 1 thing` : t`The host lacks ${lacking} things`
+    return { state: 'unchecked', tone: 'warning', title }
+  }
+  return questions.length > 0 || answers.some(({ id, isMet }) => isMet === null && !ticks.includes(id))
+    ? { ...unchecked, title: t`No warnings · host partly checked` }
+    : { state: 'ready', tone: 'ok', title: t`Ready` }
+}

@@ -1,0 +1,10 @@
+import type { Translations } from '../../index.ts'
+
+/** The status, Findings and the picture. */
+export const status: Translations = {
+  'No warnings': 'Keine Warnungen',
+  'No warnings · host not checked': 'Keine Warnungen · Host ungeprüft',
+  'No warnings · host partly checked': 'Keine Warnungen · Host teils geprüft',
+  'The host lacks 1 thing': 'Dem Host fehlt 1 Voraussetzung',
+  'The host lacks {0} things': 'Dem Host fehlen {0} Voraussetzungen',
+}
