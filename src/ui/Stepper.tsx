@@ -11,9 +11,9 @@ interface StepperProps {
   readonly value: string
   readonly fallback: string
   readonly onChange: (text: string) => void
-  /** Next value for the buttons and arrow keys; null at the limit. */
-  readonly next: (from: number, up: boolean) => number | null
-  /** The number was set by the user and is not the default. */
+  /** The buttons and arrow keys stop here. */
+  readonly least?: number
+  readonly next?: (from: number, up: boolean) => number | null
   readonly isSet?: boolean
   readonly invalid?: boolean
   readonly describedBy?: string | undefined
@@ -23,10 +23,10 @@ interface StepperProps {
 
 /** A small number with buttons on both sides. Any other number can be typed. */
 export function Stepper(props: StepperProps): React.JSX.Element {
-  const { id, label, value, fallback, onChange, next, isSet, invalid, describedBy, onFocus, onBlur } = props
+  const { id, label, value, fallback, onChange, least = 0, invalid, describedBy, onFocus, onBlur } = props
   const shown = value.trim() || fallback
   const count = /^\d+$/.test(shown) ? Number(shown) : null
-  const [less, more] = count === null ? [null, null] : [next(count, false), next(count, true)]
+  const [less, more] = count === null ? [null, null] : [count > least ? count - 1 : null, count + 1]
   const go = (to: number | null): void => {
     if (to !== null) onChange(String(to))
   }
@@ -41,7 +41,7 @@ export function Stepper(props: StepperProps): React.JSX.Element {
     go(event.key === 'ArrowUp' ? more : less)
   }
   return (
-    <span className={classNames(styles['stepper'], isSet && styles['isSet'], invalid && styles['invalid'])}>
+    <span className={classNames(styles['stepper'], invalid && styles['invalid'])}>
       <button
         type="button"
         // The arrow keys do the same in the input.

@@ -8,7 +8,7 @@ import { useWizard } from '../base/store.ts'
 import { type ControlKind, controlKind } from './control-kind.ts'
 import {
   CheckField,
-  CommonField,
+  StepperField,
   type ControlProps,
   ListField,
   MapField,
@@ -37,7 +37,7 @@ const controls: Readonly<Record<ControlKind, React.ComponentType<ControlProps>>>
   number: TextField,
   text: TextField,
   suggest: SuggestField,
-  common: CommonField,
+  stepper: StepperField,
   list: ListField,
   checks: CheckField,
   map: MapField,

@@ -11,7 +11,7 @@ import { yamlCodec } from './yaml-codec.ts'
 /** Edits any value as YAML. An empty field shows the default and offers an example. */
 export default function YamlField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => yamlCodec(facts), [facts])
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry.lens)
+  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
   const reading = error === null ? null : codec.read(content)
   const fallback = facts.default !== undefined && printDefault(facts.default) === undefined
   const start = fallback && facts.default !== undefined ? fragmentYaml(facts.default) : entry.example

@@ -7,7 +7,7 @@ export type ControlKind =
   | 'number'
   | 'text'
   | 'suggest'
-  | 'common'
+  | 'stepper'
   | 'list'
   | 'checks'
   | 'map'
@@ -26,7 +26,7 @@ const shows: Readonly<Record<Exclude<ControlKind, 'yaml'>, (value: Json) => bool
   number: isScalar,
   text: isScalar,
   suggest: isScalar,
-  common: isScalar,
+  stepper: isScalar,
   list: isTextList,
   checks: isTextList,
   map: isTextMap,
@@ -37,15 +37,14 @@ function wanted({ type, of, default: fallback }: Field, entry: FieldEntry): Cont
   if (entry.lens) return 'text'
   if (type === 'boolean') return 'switch'
   if (type === 'string|boolean') return 'options'
-  if (type === 'integer' || type === 'number') return 'number'
+  if (type === 'integer' || type === 'number') return entry.steps ? 'stepper' : 'number'
   if (type === 'array' && of === 'string') return options ? 'checks' : 'list'
   // Removing a default entry requires null, which only the YAML field can express.
   if (type === 'object' && of === 'string')
     return isObject(fallback) && Object.keys(fallback).length > 0 ? 'yaml' : 'map'
   if (type !== 'string' && type !== 'any') return 'yaml'
   if (options) return 'options'
-  if (entry.common) return 'common'
-  return entry.suggestions ? 'suggest' : 'text'
+  return entry.suggestions || entry.common ? 'suggest' : 'text'
 }
 
 /** Selects the control for a field. Falls back to YAML if no other control can display the current value. */

@@ -1,23 +1,22 @@
-import { use, useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import type { Field } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { SelectInput, NumberInput, TextInput, type FieldIds } from '../../ui/Field.tsx'
 import { CheckList, ListInput, MapInput, Switch } from '../../ui/ListInput.tsx'
+import { Stepper } from '../../ui/Stepper.tsx'
 import { SuggestInput } from '../../ui/SuggestInput.tsx'
 import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import type { FieldEntry } from '../../wizard/step.ts'
-import { quantityWords } from '../../wizard/words.ts'
 import { useJson, useWizard } from '../base/store.ts'
 import { listCodec, badLines, mapCodec, choiceCodec, textCodec, switchCodec, optionWords } from './codecs.ts'
 import { formMessages, messages } from './messages.ts'
-import { FormFrame } from './shown.ts'
 import { useValueField, printDefault } from './use-field.ts'
 import { ValueField } from './ValueField.tsx'
 
 export function CheckField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => listCodec(facts.default), [facts])
-  const { content, error, change, reset } = useValueField(facts, codec, entry.lens)
+  const { content, error, change, reset } = useValueField(facts, codec, entry)
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} group>
       <CheckList
@@ -37,7 +36,7 @@ const firstEntry = (example: string | undefined): string | undefined => example?
 
 export function ListField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => listCodec(facts.default), [facts])
-  const { content, error, change, reset } = useValueField(facts, codec, entry.lens)
+  const { content, error, change, reset } = useValueField(facts, codec, entry)
   const example = firstEntry(entry.example)
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} group wide>
@@ -54,7 +53,7 @@ export function ListField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
 }
 
 export function MapField({ facts, entry, ids }: ControlProps): React.JSX.Element {
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, mapCodec, entry.lens)
+  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, mapCodec, entry)
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} group wide>
       <MapInput
@@ -90,7 +89,7 @@ const mostSegments = 4
 /** Selects one of the values that Kubernetes or the chart accepts. */
 export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => choiceCodec(facts), [facts])
-  const { content, error, change, onBlur, reset } = useValueField(facts, codec, entry.lens)
+  const { content, error, change, onBlur, reset } = useValueField(facts, codec, entry)
   const fallback = codec.write(undefined)
   const options = optionsOf(entry, fallback, content)
   const isShort = options.length <= mostSegments
@@ -127,17 +126,20 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
 function placeholder(facts: Field, { example, lens }: FieldEntry): string {
   const fallback = lens ? lens.usual : facts.default
   const shown = fallback === undefined || fallback === '' ? undefined : printDefault(fallback)
-  if (shown !== undefined) return t`${shown} (default)`
+  if (shown !== undefined) return shown
   return example ? t`e.g. ${example}` : t`not set`
 }
 
 /** Text input with suggestions. */
 export function SuggestField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => textCodec(entry.lens ?? facts, entry.format), [facts, entry])
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry.lens)
-  const suggestions = useJson((state) => entry.suggestions?.(state.config, state.catalog) ?? [])
-  // The only field of a cell: one click on the cell shows the list.
-  const { isBare } = use(FormFrame)
+  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
+  const suggestions = useJson(
+    (state) =>
+      entry.suggestions?.(state.config, state.catalog) ??
+      entry.common?.map((value) => ({ value, note: '' })) ??
+      [],
+  )
   const input = {
     id: ids.control,
     value: content,
@@ -151,7 +153,7 @@ export function SuggestField({ facts, entry, ids }: ControlProps): React.JSX.Ele
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset}>
       {suggestions.length > 0 ? (
-        <SuggestInput {...input} suggestions={suggestions} opensOnFocus={isBare} onChange={change} />
+        <SuggestInput {...input} suggestions={suggestions} onChange={change} />
       ) : (
         <TextInput {...input} onChange={(event) => change(event.target.value)} />
       )}
@@ -159,49 +161,24 @@ export function SuggestField({ facts, entry, ids }: ControlProps): React.JSX.Ele
   )
 }
 
-/** Buttons for common values, and a text input for others. */
-export function CommonField({ facts, entry, ids }: ControlProps): React.JSX.Element {
+/** A small number with plus and minus. */
+export function StepperField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => textCodec(facts, entry.format), [facts, entry])
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec)
-  // While typing, the user may enter a value that matches a common one.
-  const [isTyped, setTyped] = useState(false)
-  const { common = [] } = entry
-  const fallback = printDefault(facts.default) ?? ''
-  const value = content || fallback
-  const isOther = isTyped || !common.includes(value)
+  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
   return (
-    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} group>
-      <Segments
-        name={ids.control}
-        options={[
-          ...common.map((one) => ({ value: one, label: quantityWords(one) })),
-          { value: '', label: t`Other` },
-        ]}
-        value={isOther ? '' : value}
-        labelledBy={ids.title}
-        describedBy={ids.describedBy(false)}
-        isDefault={value === fallback}
-        onChange={(chosen) => {
-          setTyped(chosen === '')
-          if (chosen !== '') change(chosen)
-        }}
+    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset}>
+      <Stepper
+        id={ids.control}
+        label={entry.title}
+        value={content}
+        fallback={codec.write(facts.default)}
+        least={entry.format === 'positive' ? 1 : 0}
+        invalid={error !== null}
+        describedBy={ids.describedBy(error !== null)}
+        onChange={change}
+        onFocus={onFocus}
         onBlur={onBlur}
       />
-      {isOther && (
-        <TextInput
-          value={content}
-          placeholder={placeholder(facts, entry)}
-          invalid={error !== null}
-          aria-labelledby={ids.title}
-          aria-describedby={ids.describedBy(error !== null)}
-          onChange={(event) => change(event.target.value)}
-          onFocus={() => {
-            setTyped(true)
-            onFocus()
-          }}
-          onBlur={onBlur}
-        />
-      )}
     </ValueField>
   )
 }
@@ -209,7 +186,7 @@ export function CommonField({ facts, entry, ids }: ControlProps): React.JSX.Elem
 /** Switch that shows the effective value and whether it is the default. */
 export function SwitchField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => switchCodec(facts.default), [facts])
-  const { content, error, change, onBlur, reset } = useValueField(facts, codec, entry.lens)
+  const { content, error, change, onBlur, reset } = useValueField(facts, codec, entry)
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset}>
       <Switch
@@ -226,7 +203,7 @@ export function SwitchField({ facts, entry, ids }: ControlProps): React.JSX.Elem
 
 export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => textCodec(entry.lens ?? facts, entry.format), [facts, entry])
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry.lens)
+  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
   const { type } = entry.lens ?? facts
   const isOpen = useWizard(({ view }) =>
     view.openValues.some(({ path }) => path.join('.') === facts.path.join('.')),

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useMemo, useRef } from 'react'
 import { useController, useFormContext } from 'react-hook-form'
 import { type Edit, equals, type Field, get, type Json, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { Lens } from '../../wizard/step.ts'
+import type { FieldEntry, Lens } from '../../wizard/step.ts'
 import { applyPatch, current, subscribe, type WizardState } from '../base/store.ts'
 import type { ControlCodec } from './codecs.ts'
 import { fieldName } from './field-name.ts'
@@ -107,14 +107,21 @@ function useBoundField<Content>(
   }
 }
 
-/** Binds a field to a path. A value equal to the default unsets it. */
-function bind(path: Path, fallback: Json | undefined): Binding {
+/** Binds a field to a path, and to those that mirror it. A value equal to the default unsets it. */
+function bind({ path, default: fallback }: Field, mirrors: FieldEntry['mirrors']): Binding {
   return {
     select: (state) => get(state.view.minimal, path),
     commit: (value) => {
-      const unset = value === undefined || equals(value, fallback)
+      const { config, view, catalog } = current()
+      const edit = (at: Path, usual: Json | undefined): Edit =>
+        value === undefined || equals(value, usual)
+          ? { op: 'unset', path: at }
+          : { op: 'set', path: at, value }
+      const others = (mirrors?.(config, view) ?? []).map((other) => other.split('.'))
       applyPatch(
-        { edits: [unset ? { op: 'unset', path } : { op: 'set', path, value }] },
+        {
+          edits: [edit(path, fallback), ...others.map((other) => edit(other, get(catalog.defaults, other)))],
+        },
         { burst: path.join('\0'), inField: true },
       )
     },
@@ -140,11 +147,11 @@ function bindPart(path: Path, lens: Lens): Binding {
 export function useValueField<Content>(
   facts: Field,
   codec: ControlCodec<Content>,
-  lens?: Lens,
+  { lens, mirrors }: Partial<FieldEntry> = {},
 ): BoundField<Content> {
   const binding = useMemo(
-    () => (lens ? bindPart(facts.path, lens) : bind(facts.path, facts.default)),
-    [facts, lens],
+    () => (lens ? bindPart(facts.path, lens) : bind(facts, mirrors)),
+    [facts, lens, mirrors],
   )
   return useBoundField(fieldName(lens ? [...facts.path, lens.name] : facts.path), codec, binding)
 }
