@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { installerOf, targetFor, wayOf } from '../../core/index.ts'
+import { installerOf, targetFor, toolFor, wayOf } from '../../core/index.ts'
 import type { Shell, System } from '../../core/exchange/targets/targets.ts'
 import { readStored, store as keep } from '../base/storage.ts'
 import { exportKey } from '../base/support.ts'
@@ -64,7 +64,8 @@ function targetIn(state: WizardState, chosen: string | null): string {
   const config = comingConfig(state)
   const { previous, tool } = config.cluster
   const isOpen = previous === null && tool === undefined && wayOf(config) === null
-  return (isOpen ? chosen : null) ?? targetFor[installerOf(config).tool]
+  const isByHand = isOpen && chosen !== null && toolFor(chosen) === undefined
+  return isByHand ? chosen : targetFor[installerOf(config).tool]
 }
 
 /** The current options, outside React. */

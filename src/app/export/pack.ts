@@ -125,24 +125,17 @@ async function toolFiles(choice: SecretChoice): Promise<readonly TargetFile[]> {
 }
 
 /** Users with an existing file must not lose its other content. */
-const withWarning = (file: TargetFile): TargetFile => ({
+export const withWarning = (file: TargetFile): TargetFile => ({
   ...file,
   text: `# ${t`If you already have this file, copy only the version and values: yours may contain more.`}\n${file.text}`,
 })
-
-/** The name under which the installation steps use the file. Others say nothing about the virtual cluster. */
-const fileNames = ['application.yaml', 'release.yaml', 'cluster.yaml', 'manifests.yaml']
-export const ownFileName = (name: string): string => (fileNames.includes(name) ? `${fileStem()}.yaml` : name)
 
 /** Saves a single file directly, several as a zip. */
 async function packTool(choice: SecretChoice): Promise<void> {
   const [first, ...others] = await toolFiles(choice)
   if (!first) return packManifests(choice)
-  if (others.length === 0) download(ownFileName(first.name), first.text)
-  else {
-    const files = [first, ...others].map((file) => ({ ...file, name: ownFileName(file.name) }))
-    await saveZip(`${fileStem()}-${exportChoices().target}.zip`, files)
-  }
+  if (others.length === 0) download(first.name, first.text)
+  else await saveZip(`${fileStem()}-${exportChoices().target}.zip`, [first, ...others])
   return undefined
 }
 

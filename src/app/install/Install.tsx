@@ -21,10 +21,11 @@ import { Lasting } from './Lasting.tsx'
 import { messages } from './messages.ts'
 import { MissingPrograms } from './MissingPrograms.tsx'
 import { Questions } from './Questions.tsx'
-import { fromValues, useAsksFirst, useGuide, useSecrets } from './use-guide.ts'
+import { fromValues, useSecrets } from '../export/use-secrets.ts'
+import { useAsksFirst, useGuide } from './use-guide.ts'
 
 const UpgradePane = later(() => import('../changes/UpgradePane.tsx'))
-const RunbookPane = later(() => import('../runbook/RunbookPane.tsx'))
+const RunbookPane = later(() => import('../runbook/RunbookPage.tsx'))
 
 const id = steps.at(-1)?.id ?? 'install'
 

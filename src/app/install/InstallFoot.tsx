@@ -6,7 +6,8 @@ import { comingConfig, useWizard } from '../base/store.ts'
 import { saveMain } from '../export/save-main.ts'
 import { mainStep, sayCopied } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
-import { useAsksFirst, useGuide, useSecrets } from './use-guide.ts'
+import { useSecrets } from '../export/use-secrets.ts'
+import { useAsksFirst, useGuide } from './use-guide.ts'
 
 /** The actions of the last step, at the foot of the page: copy the install command, or save what it needs. */
 export default function InstallFoot(): React.JSX.Element {

@@ -8,13 +8,12 @@ import {
   targets,
   targetValues,
 } from '../../core/exchange/targets/targets.ts'
-import type { SecretChoice } from '../base/open-dialog.ts'
 import { useStanding } from '../base/readiness.ts'
 import { useWizard } from '../base/store.ts'
 import { useChoices } from '../export/choices.ts'
 import { withLink } from '../export/file-notes.ts'
-import { exportInput, ownFileName, shareLink } from '../export/pack.ts'
-import { type FoundSecret, secretsOf } from '../export/secrets.ts'
+import { exportInput, shareLink } from '../export/pack.ts'
+import type { HandledSecrets } from '../export/use-secrets.ts'
 import { messages } from './messages.ts'
 
 /** How to install the configuration with the selected tool. */
@@ -25,37 +24,6 @@ export interface InstallGuide {
   readonly notes: readonly string[]
   /** Why the command does not contain the values. */
   readonly inFile: 'secret' | 'unsuitable' | null
-}
-
-/** Secrets in the files, and what to do with them. */
-export interface HandledSecrets {
-  readonly found: readonly FoundSecret[]
-  readonly choices: readonly SecretChoice[]
-  readonly choice: SecretChoice
-  readonly choose: (choice: SecretChoice) => void
-}
-
-/** The decision of this visit, which is never saved. */
-const useWanted = create<{ readonly choice: SecretChoice }>()(() => ({ choice: 'apart' }))
-const choose = (choice: SecretChoice): void => useWanted.setState({ choice })
-
-/** Tools that read a file on the visitor's own computer, which only works with the secrets in it. */
-export const fromValues = ['helm', 'vcluster', 'standalone', 'docker']
-
-/** Keeps secrets out of the files for a repository, unless the visitor decides otherwise. */
-export function useSecrets(): HandledSecrets {
-  const { choice: wanted } = useWanted()
-  const { target } = useChoices()
-  const config = useWizard((state) => state.config)
-  const view = useWizard((state) => state.view)
-  const { found, choices } = useMemo(() => secretsOf('everything', { config, view }), [config, view])
-  const isIncluded = found.length === 0 || fromValues.includes(target)
-  return {
-    found,
-    choices,
-    choose,
-    choice: isIncluded ? 'included' : choices.includes(wanted) ? wanted : 'hidden',
-  }
 }
 
 /** The guide, or the reason why there is none. */
@@ -70,9 +38,7 @@ export function useGuide({ found, choice }: Pick<HandledSecrets, 'found' | 'choi
     const result = targets.find((target) => target.id === id)?.files(input)
     if (result?.ok !== true) return result?.message ?? messages.noSuchTarget()
     const link = isLinked ? shareLink(config) : null
-    const files = result.files
-      .filter(({ language }) => language !== 'shell')
-      .map((file) => ({ ...file, name: ownFileName(file.name) }))
+    const files = result.files.filter(({ language }) => language !== 'shell')
     const reader = id === 'standalone' ? 'helm' : id === 'helm' || id === 'vcluster' ? id : null
     const given = reader && giveValues(reader, targetValues(input), hasSecrets)
     const steps = installSteps(

@@ -10,11 +10,9 @@ export const messages = {
   runbook: () => t`Runbook`,
   chapters: () => t`Chapters`,
   warning: () => t`Warning`,
-  asMarkdown: () => t`As Markdown`,
   /** Follows the word "Copy". */
   copiedMarkdown: () => t`Markdown`,
-  saveMarkdown: () => t`Save as Markdown`,
-  save: () => t`Save`,
+  download: () => t`Download Markdown`,
   print: () => t`Print`,
   whyNone: () => t`Why there is no runbook`,
   none: () => t`No runbook yet`,

@@ -13,6 +13,7 @@ import {
   targetValues,
   yamlDocuments,
 } from './target.ts'
+import { objectFile } from './tool-targets.ts'
 
 const kind = 'VCluster'
 const apiVersion = 'infrastructure.cluster.x-k8s.io/v1alpha1'
@@ -61,7 +62,7 @@ export const clusterApi: Target = {
     const privateNodes = get(view.minimal, ['privateNodes', 'enabled']) === true
     return {
       ok: true,
-      files: [{ name: 'cluster.yaml', text: yamlDocuments(objects), language: 'yaml' }],
+      files: [{ name: objectFile(input.config.release), text: yamlDocuments(objects), language: 'yaml' }],
       notes: [
         ...releaseNotes(input),
         ...inlineSecretNotes(input),

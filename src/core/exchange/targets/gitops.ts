@@ -17,6 +17,7 @@ import {
   type TargetInput,
   yamlDocuments,
 } from './target.ts'
+import { objectFile } from './tool-targets.ts'
 
 /** Values with a null are passed as text, because Argo CD drops nulls in `valuesObject` (argoproj/argo-cd issues 16312 and 19781). */
 function helmValues(values: JsonObject): JsonObject {
@@ -56,7 +57,7 @@ export const argocd: Target = {
     }
     return {
       ok: true,
-      files: [{ name: 'application.yaml', text: dumpYaml(application), language: 'yaml' }],
+      files: [{ name: objectFile(owner), text: dumpYaml(application), language: 'yaml' }],
       notes: [
         ...releaseNotes(input),
         ...inlineSecretNotes(input),
@@ -192,7 +193,7 @@ export const fluxTarget: Target = {
     const isLiteral = [...objects, ...(values.secret ? [values.secret] : [])].some(hasVariable)
     return {
       ok: true,
-      files: [{ name: 'release.yaml', text: yamlDocuments(objects), language: 'yaml' }, ...secretFile],
+      files: [{ name: objectFile(owner), text: yamlDocuments(objects), language: 'yaml' }, ...secretFile],
       notes: [
         ...releaseNotes(input),
         ...(isLiteral

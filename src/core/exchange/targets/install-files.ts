@@ -21,8 +21,9 @@ import {
   terraformOverride,
   waitForMembers,
 } from './first-member.ts'
-import { applicationOf } from './owner.ts'
+import { applicationOf, owningObject } from './owner.ts'
 import { placed } from './own-registry.ts'
+import { objectFile } from './tool-targets.ts'
 
 /** What is installed, and where. */
 export interface InstallPlace {
@@ -143,11 +144,11 @@ const installers: Readonly<Record<string, () => FileInstaller>> & { readonly hel
   }),
   argocd: () => ({
     ...byObjects(({ config }) => [argoCommand(applicationOf(config), 'sync')]),
-    note: t`Or commit the file to the repository that Argo CD watches, and click Sync.`,
+    note: t`If another Application creates this one, sync that one instead of applying the file.`,
   }),
   flux: () => ({
     ...byObjects(),
-    note: t`Or commit the file to the repository that Flux watches. Flux installs it within minutes.`,
+    note: t`Flux installs it within minutes.`,
     isLate: true,
   }),
   terraform: () => ({
@@ -241,27 +242,21 @@ export function installStages(
       ].join('\n'),
       note: [
         t`The other members join: ${members.count} pods are ready.`,
-        ...(target === 'argocd' || target === 'flux'
-          ? [t`If you commit the files instead, commit them with 1 replica first.`]
-          : []),
+        ...(target === 'argocd' || target === 'flux' ? [t`Do not commit the file before they are.`] : []),
       ].join(' '),
     },
   ]
 }
 
-/** The file that a target's commands use, if it is not the values file. */
-const mainFiles: Readonly<Record<string, string>> = {
-  argocd: 'application.yaml',
-  flux: 'release.yaml',
-  manifests: 'manifests.yaml',
-  'cluster-api': 'cluster.yaml',
-}
-
 /** The files that a target's commands use, unless secrets are in a separate one. */
-export const usualFiles = (target: string): readonly string[] => [mainFiles[target] ?? 'values.yaml']
+export function usualFiles(target: string, config: InstallPlace['config']): readonly string[] {
+  if (target === 'argocd') return [objectFile(applicationOf(config))]
+  if (target === 'flux') return [objectFile(owningObject(config, 'flux', config.release))]
+  return [target === 'manifests' || target === 'cluster-api' ? objectFile(config.release) : 'values.yaml']
+}
 
 /** All commands that install a target without a separate secrets file. Available before the files are created. */
 export const installCommands = (target: string, installation: Omit<InstallPlace, 'files'>): string =>
-  installStages(target, { ...installation, files: usualFiles(target) })
+  installStages(target, { ...installation, files: usualFiles(target, installation.config) })
     .map(({ commands }) => commands)
     .join('\n')

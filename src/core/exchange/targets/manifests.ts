@@ -5,6 +5,7 @@ import { get } from '../../text/values/tree.ts'
 import { dumpYaml, sourceLine } from '../../text/values/write-yaml.ts'
 import { applyCommands, kustomizeCommands, namespacesOf } from './apply.ts'
 import { type TargetInput, releaseNotes, type TargetFile, type Target } from './target.ts'
+import { objectFile } from './tool-targets.ts'
 
 /** How to apply the files with kubectl. */
 function applyNotes(
@@ -185,9 +186,9 @@ export const manifestsTarget: Target = {
       .join('')
     return {
       ok: true,
-      files: [{ name: 'manifests.yaml', text, language: 'yaml' }],
+      files: [{ name: objectFile(input.config.release), text, language: 'yaml' }],
       notes: [
-        ...applyNotes(input, rendered.objects, 'manifests.yaml'),
+        ...applyNotes(input, rendered.objects, objectFile(input.config.release)),
         ...manifestNotes(input, rendered.objects),
       ],
     }

@@ -4,6 +4,7 @@ import { chartSource } from './commands.ts'
 import { hclQuote, valuesArgument } from './hcl-quote.ts'
 import { ownChartFolder } from './own-registry.ts'
 import { releaseNotes, type Target, type TargetFile, type TargetInput, targetValues } from './target.ts'
+import { terraformFile } from './tool-targets.ts'
 
 function mainText({ config, catalog }: TargetInput, files: readonly TargetFile[]): string {
   const { name, namespace, isUpgrade } = config.release
@@ -51,7 +52,7 @@ export const terraform: Target = {
     const { name, namespace, isUpgrade } = input.config.release
     return {
       ok: true,
-      files: [{ name: 'main.tf', text, language: 'hcl' }, ...values.files],
+      files: [{ name: terraformFile, text, language: 'hcl' }, ...values.files],
       notes: [
         ...releaseNotes(input),
         ...values.notes,

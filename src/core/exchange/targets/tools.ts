@@ -12,6 +12,7 @@ import {
 import { dockerTool } from './docker.ts'
 import type { InstallerTool } from './installer-tool.ts'
 import { standaloneTool } from './standalone.ts'
+import { objectFile } from './tool-targets.ts'
 
 const withValuesFile = (
   upgrade: NonNullable<InstallerTool['upgrade']>,
@@ -105,13 +106,14 @@ const flux: InstallerTool = {
 }
 
 /** The user's file is the only place that still has the sync policy after a pause. */
-const applyApplication = (): string => command('kubectl apply', ['--filename', 'application.yaml'])
+const applyFile = (installer: Installer): string =>
+  command('kubectl apply', ['--filename', objectFile(installer)])
 
 const argoCd: InstallerTool = {
   apply: ({ installer, isPaused }) => [
     {
       text: t`Commit the changed Application, then apply and sync it.`,
-      commands: [applyApplication(), argoCommand(installer, 'sync')],
+      commands: [applyFile(installer), argoCommand(installer, 'sync')],
       note: [
         ...(isPaused ? [t`The file also restores the sync policy.`] : []),
         t`If another Application creates this one, sync that one instead of applying the file.`,
@@ -134,7 +136,7 @@ const argoCd: InstallerTool = {
     }),
     resume: (installer) => ({
       text: t`Sync the Application, and restore its sync policy.`,
-      commands: [argoCommand(installer, 'sync'), applyApplication()],
+      commands: [argoCommand(installer, 'sync'), applyFile(installer)],
       note: t`If another Application creates this one, resume that one instead of applying the file.`,
     }),
   },
@@ -170,10 +172,10 @@ const terraform: InstallerTool = {
 }
 
 const clusterApi: InstallerTool = {
-  apply: () => [
+  apply: ({ installer }) => [
     {
       text: t`Apply the changed VCluster.`,
-      commands: [command('kubectl apply', ['--filename', 'cluster.yaml'])],
+      commands: [applyFile(installer)],
     },
   ],
   // The Cluster owns the VCluster, and usually has its name. The provider deletes the first claim with the VCluster

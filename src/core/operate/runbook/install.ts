@@ -6,7 +6,7 @@ import { command, into, shellQuote } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/situation/assume.ts'
 import { connectCommand, toolNames } from '../../exchange/targets/commands.ts'
 import { connects, installStages, usualFiles } from '../../exchange/targets/install-files.ts'
-import { targetFor } from '../../exchange/targets/tool-targets.ts'
+import { targetFor, terraformFile } from '../../exchange/targets/tool-targets.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { kubectlSelector, objectName, flagAt, runtimeNames, type RunbookFacts } from './situation.ts'
@@ -129,12 +129,12 @@ export const installSection: SectionWriter = (situation) => {
   if (config.release.isUpgrade) return null
   const installer = installerOf(config)
   const target = targetFor[installer.tool]
-  const hasValuesFile = usualFiles(target).includes('values.yaml') && target !== 'terraform'
-  const name = toolNames[installer.tool]
+  const files = usualFiles(target, config)
+  const names = (target === 'terraform' ? [terraformFile, ...files] : files).join(', ')
   const stages = installStages(target, {
     config,
     chart: catalog,
-    files: usualFiles(target),
+    files,
     manifests: view.manifests,
   })
   return {
@@ -142,11 +142,11 @@ export const installSection: SectionWriter = (situation) => {
     title: t`Install`,
     blocks: [
       write.text(
-        hasValuesFile
+        names === 'values.yaml'
           ? t`Save this configuration as values.yaml in the current directory. Other versions of the chart may not support all of its keys.`
           : isGitOps(installer)
-            ? t`Commit the files for ${name} to the repository that it watches, or save them in the current directory and apply them.`
-            : t`Save the files for ${name} in the current directory.`,
+            ? t`Save ${names} in the current directory. Commit it to the repository that ${toolNames[installer.tool]} watches after these commands.`
+            : t`Save ${names} in the current directory.`,
       ),
       ...stages.map(({ commands, note }) => write.command(commands, note)),
       ...(connects(target)

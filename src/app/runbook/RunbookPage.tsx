@@ -10,21 +10,21 @@ import { CommandBlock, CopyButton, DownloadButton } from '../../ui/CopyButton.ts
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { PathCode, VisuallyHidden, RichText } from '../../ui/Text.tsx'
-import { PaneBar } from '../base/PaneBar.tsx'
 import { busy } from '../base/first-paint.tsx'
 import { endChapter, useChapter } from '../base/output-view.ts'
+import { useStepTitle } from '../base/step-title.ts'
 import { useWizard } from '../base/store.ts'
 import { messages, missingReason, runbookName, runbookOf } from './runbook-files.ts'
-import styles from './RunbookPane.module.css'
+import styles from './RunbookPage.module.css'
 
 const chapterAnchor = (id: string): string => `runbook-${id}`
 
 function Chapter({ id, title, blocks }: RunbookSection): React.JSX.Element {
   return (
     <section className={styles['chapter']} aria-labelledby={chapterAnchor(id)}>
-      <h3 id={chapterAnchor(id)} tabIndex={-1} className={styles['chapterTitle']}>
+      <h2 id={chapterAnchor(id)} tabIndex={-1} className={styles['chapterTitle']}>
         {title}
-      </h3>
+      </h2>
       {blocks.map((block, index) => (
         // Blocks have no other identity than their position.
         // oxlint-disable-next-line react/no-array-index-key
@@ -127,43 +127,48 @@ function NoRunbook({ reason }: { readonly reason: string }): React.JSX.Element {
 }
 
 /** Instructions from the first check to removal, with the actual names of the release. */
-export default function RunbookPane(): React.JSX.Element {
+export default function RunbookPage(): React.JSX.Element {
   // Deferred so that typing stays responsive: a runbook is long.
-  const state = useDeferredValue(useWizard((all) => all))
+  const { ready, config, catalog, view } = useDeferredValue(useWizard((all) => all))
   // Names are known only after the templates are loaded.
-  return state.ready ? <ReadyPane {...state} /> : busy
+  const book = useMemo(
+    () => (ready ? runbookOf({ config, catalog, view }) : null),
+    [ready, config, catalog, view],
+  )
+  const reason = book && missingReason(book)
+  const heading = useStepTitle('runbook', messages.runbook())
+  return (
+    <article className={styles['page']} aria-label={messages.runbook()}>
+      <h1 ref={heading} tabIndex={-1}>
+        {book && reason === null ? book.title : messages.runbook()}
+      </h1>
+      {!book ? busy : reason === null ? <Book book={book} /> : <NoRunbook reason={reason} />}
+    </article>
+  )
 }
 
-function ReadyPane({ config, catalog, view }: Parameters<typeof runbookOf>[0]): React.JSX.Element {
-  const book = useMemo(() => runbookOf({ config, catalog, view }), [config, catalog, view])
-  const reason = missingReason(book)
+function Book({ book }: { readonly book: Runbook }): React.JSX.Element {
   const chapter = useChapter()
   useEffect(() => {
     if (chapter === null) return undefined
-    // Afterwards, because the view beside it may take the focus at the same time.
+    // Afterwards, because the title of the page takes the focus at the same time.
     const timer = setTimeout(() => {
       goTo(chapter)
       endChapter()
     }, 50)
     return () => clearTimeout(timer)
   }, [chapter])
-  if (reason !== null) return <NoRunbook reason={reason} />
   return (
     <>
-      <PaneBar note={messages.asMarkdown()} actions={<Actions book={book} />} />
-      {/* Scrollable content must be focusable with the keyboard. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
-      <article className={styles['page']} aria-label={messages.runbook()} tabIndex={0}>
-        <h2 className={styles['title']}>{book.title}</h2>
-        <div className={styles['columns']}>
-          <Contents chapters={book.sections} />
-          <div className={styles['chapters']}>
-            {book.sections.map((section) => (
-              <Chapter key={section.id} {...section} />
-            ))}
-          </div>
+      <Actions book={book} />
+      <div className={styles['columns']}>
+        <Contents chapters={book.sections} />
+        <div className={styles['chapters']}>
+          {book.sections.map((section) => (
+            <Chapter key={section.id} {...section} />
+          ))}
         </div>
-      </article>
+      </div>
     </>
   )
 }
@@ -171,20 +176,14 @@ function ReadyPane({ config, catalog, view }: Parameters<typeof runbookOf>[0]): 
 function Actions({ book }: { readonly book: Runbook }): React.JSX.Element {
   const markdown = (): string => runbookMarkdown(book)
   return (
-    <>
-      <CopyButton text={markdown} what={messages.copiedMarkdown()} size="small" />
-      <DownloadButton
-        fileName={runbookName()}
-        text={markdown}
-        variant="quiet"
-        size="small"
-        aria-label={messages.saveMarkdown()}
-      >
-        {messages.save()}
+    <div className={styles['actions']}>
+      <CopyButton text={markdown} what={messages.copiedMarkdown()} variant="plain" size="small" look="name" />
+      <DownloadButton fileName={runbookName()} text={markdown} size="small">
+        {messages.download()}
       </DownloadButton>
-      <Button variant="quiet" size="small" onClick={() => window.print()}>
+      <Button size="small" onClick={() => window.print()}>
         {messages.print()}
       </Button>
-    </>
+    </div>
   )
 }
