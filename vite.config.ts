@@ -19,7 +19,6 @@ const policies = [
   'defaultWorkerFactory',
   'editorViewLayer',
   'domLineBreaksComputer',
-  'stickyScrollViewLayer',
   'diffEditorWidget',
   'diffReview',
   'standaloneColorizer',
@@ -79,7 +78,7 @@ const soonAfter = [
   {
     name: 'facts',
     priority: 2,
-    test: /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|situation\/node-plan)|wizard\/block-words|app\/base\/open-field|ui\/CopyButton)\.tsx?$/,
+    test: /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|situation\/node-plan)|app\/base\/open-field)\.ts$/,
   },
   // The contents of the steps, which the form, the list of steps and the output need.
   { name: 'steps', priority: 2, test: /src\/wizard\/pages\.ts$/ },

@@ -23,7 +23,7 @@ test('loads charts on demand, retries after a reload, and shows differences in t
   await expect(page.getByTestId('code-pane')).toBeVisible()
   const of = (name: RegExp): string[] => asked.filter((url) => name.test(url))
   expect(of(/ComparePane|DiffPane|\/0\.24-/)).toEqual([])
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await wizard.outputMenu('Compare')
   await expect(summary(page)).toBeVisible()
   expect(of(/\/0\.24-/)).toEqual([])
 
@@ -61,8 +61,7 @@ test('on phones, differences are plain lines that fit, with large enough buttons
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' })
   await page.setViewportSize({ width: 390, height: 800 })
   await wizard.openSmall('output')
-  await page.getByRole('button', { name: 'More', exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Compare' }).click()
+  await wizard.outputMenu('Compare')
   for (const other of ['defaults', '0.24'])
     for (const name of ['Values', 'Manifests'] as const) {
       await against(page).selectOption(other)

@@ -82,21 +82,14 @@ test('text and form stay in sync, with one undo history and a stable cursor', as
   await expect(replicas(wizard)).toHaveValue('3')
 })
 
-test('typing unfolds nothing, and Tab leaves the editor until then', async ({ wizard, page }) => {
-  const labels = Array.from({ length: 60 }, (_, index) => `      label-${index}: "${index}"\n`).join('')
-  await write(page, `controlPlane:\n  statefulSet:\n    labels:\n${labels}telemetry:\n  enabled: false\n`)
-  await replicas(wizard).focus()
-  const folded = pane(page).locator('.codicon-chevron-right')
-  await expect(folded).not.toHaveCount(0)
-  const count = await folded.count()
+test('Tab leaves the editor until something is typed', async ({ page }) => {
   await pane(page).locator('textarea, .native-edit-context').first().focus()
   await page.keyboard.press('Tab')
   await expect(pane(page).locator(':focus')).toHaveCount(0)
   await enter(page)
-  await page.keyboard.type('lo', { delay: 80 })
-  await page.waitForTimeout(500)
-  await expect(folded).toHaveCount(count)
-  await expect(pane(page).locator('.cursor').first()).toBeInViewport()
+  await page.keyboard.type('# Mine')
+  await page.keyboard.press('Tab')
+  await expect(pane(page).locator(':focus')).toHaveCount(1)
 })
 
 test('typing at normal speed keeps the cursor in sight, while the picture changes and lines are incomplete', async ({
@@ -106,14 +99,10 @@ test('typing at normal speed keeps the cursor in sight, while the picture change
   await page.setViewportSize({ width: 1366, height: 620 })
   await wizard.step('Start')
   await page.getByRole('radio', { name: /^Highly available/ }).check()
-  const folded = pane(page).locator('.wizard-summary')
-  await expect(folded).not.toHaveCount(0)
-  await pane(page).locator('.view-line').first().click()
-  await page.keyboard.press('ControlOrMeta+End')
+  await enter(page)
   for (const key of 'telemetry:\nenabled: false') {
     await page.keyboard.type(key, { delay: 150 })
     await expect(pane(page).locator('.cursor').first()).toBeInViewport()
-    await expect(pane(page)).not.toContainText('podAntiAffinity')
   }
 })
 

@@ -1,70 +1,96 @@
 import type { Locator, Page } from '@playwright/test'
 import { readFileSync } from 'node:fs'
 import { expectFit } from './overflow.ts'
-import { expect, test, type Wizard } from './page.ts'
+import { expect, test } from './page.ts'
 
 const pane = (page: Page): Locator => page.getByTestId('code-pane')
 
-/** Selects a preset whose values file has blocks to fold. */
-async function highlyAvailable(wizard: Wizard): Promise<void> {
-  await wizard.open('start')
-  await wizard.page.getByRole('radio', { name: /^Highly available/ }).check()
-  await expect(pane(wizard.page)).toContainText('controlPlane')
+const etcd = (page: Page): Locator => page.getByRole('spinbutton', { name: 'etcd members' })
+const line = (page: Page, text: string): Locator => pane(page).locator('.view-line', { hasText: text })
+
+/** The rendered lines of the editor from top to bottom, or only the marked ones. */
+const linesIn = (page: Page, onlyMarked = false): Promise<string[]> =>
+  pane(page).evaluate((editor, isMarked) => {
+    const marks = [...editor.querySelectorAll('.view-overlays .wizard-marked-line')]
+    const tops = marks.map((mark) => mark.getBoundingClientRect().top)
+    return [...editor.querySelectorAll('.view-line')]
+      .map((row) => ({
+        top: row.getBoundingClientRect().top,
+        text: row.textContent.replaceAll('\u00A0', ' '),
+      }))
+      .filter(({ top }) => !isMarked || tops.includes(top))
+      .toSorted((a, b) => a.top - b.top)
+      .map(({ text }) => text)
+  }, onlyMarked)
+
+async function expectMarked(page: Page, text: string): Promise<void> {
+  await expect.poll(async () => (await linesIn(page, true)).map((one) => one.trim())).toEqual([text])
+  await expect(pane(page).locator('.view-overlays .wizard-marked-line')).toBeInViewport()
 }
 
-test('the output scrolls to the field in use without taking the focus', async ({ wizard, page }) => {
-  await highlyAvailable(wizard)
+test('the editor shows the lines of the downloaded file, and no others', async ({ wizard, page }) => {
+  // The editor renders only the lines in view.
+  await page.setViewportSize({ width: 1440, height: 3200 })
+  await wizard.open('persistence')
+  await expect(pane(page)).toContainText('controlPlane')
+  const downloading = page.waitForEvent('download')
+  await wizard.output.getByRole('button', { name: 'Download values.yaml' }).click()
+  const saved = readFileSync(await (await downloading).path(), 'utf8')
+  // A download starts with the link that opens it again.
+  const file = saved.replace(/^# Made with vCluster Wizard.*\n# http.*\n/, '')
+  expect(file).toContain('requiredDuringScheduling')
+  await expect.poll(async () => (await linesIn(page)).join('\n').trimEnd()).toBe(file.trimEnd())
+})
+
+test('the editor follows the step, the field in use and the last change, without taking the focus', async ({
+  wizard,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await wizard.open('backing-store')
+  await expect(line(page, 'backingStore:')).toBeInViewport()
   await wizard.step('High availability')
-  const field = page.getByRole('spinbutton', { name: /etcd/ }).first()
-  await field.focus()
-  const marked = pane(page).locator('.view-overlays .wizard-line-in-use')
+  await page.getByRole('spinbutton', { name: 'CoreDNS replicas' }).focus()
+  await expectMarked(page, 'replicas: 2')
+  await etcd(page).fill('4')
+  await expectMarked(page, 'replicas: 4')
+  await expect(pane(page).locator('.squiggly-warning').first()).toBeInViewport()
+  await expect(etcd(page)).toBeFocused()
+  await wizard.step('Access')
+  await page.getByRole('radio', { name: /^Load balancer/ }).check()
+  await expect(line(page, 'type: LoadBalancer')).toBeInViewport()
+})
+
+test('a block that was folded by hand opens for a change in it', async ({ wizard, page }) => {
+  await wizard.open('high-availability')
+  await pane(page).locator('.margin').hover()
+  await pane(page).locator('.codicon-folding-expanded').first().click()
+  await expect(pane(page).locator('.codicon-folding-collapsed')).toHaveCount(1)
+  await page.getByRole('spinbutton', { name: 'Control-plane replicas' }).fill('5')
+  await expectMarked(page, 'replicas: 5')
+})
+
+test('on phones, the result shows the changed line and underlines its warning', async ({ wizard, page }) => {
+  await page.setViewportSize({ width: 390, height: 700 })
+  await wizard.open('high-availability')
+  await wizard.whole()
+  await etcd(page).fill('4')
+  await page.getByRole('link', { name: /^Result/ }).click()
+  const marked = page.getByTestId('plain-text').locator('[data-marked]')
+  await expect(marked.locator('[data-severity="warning"]')).toHaveText('replicas: 4')
   await expect(marked).toBeInViewport()
-  await expect(field).toBeFocused()
-  await expect(page.getByRole('tab', { name: 'values.yaml' })).toHaveAttribute('aria-selected', 'true')
-})
-
-test('copies do not include summaries and defaults shown over the text', async ({ wizard, page }) => {
-  await highlyAvailable(wizard)
-  await wizard.step('Persistence')
-  const summary = pane(page).locator('.wizard-summary').first()
-  await expect(summary).toBeVisible()
-  const words = await summary.innerText()
-  const text = await wizard.values()
-  expect(text).toContain('requiredDuringScheduling')
-  expect(text).not.toContain(words.trim())
-  // Clicking the summary unfolds the block.
-  const resources = pane(page).locator('.view-line', { hasText: 'resources:' }).first()
-  await expect(pane(page)).not.toContainText('requests:')
-  await resources.locator('.wizard-summary').click()
-  await expect(pane(page)).toContainText('requests:')
-})
-
-test('clicking a default in the output opens its field', async ({ wizard, page }) => {
-  for (const [line, path] of [
-    ['memory: 4Gi', 'resources.limits.memory'],
-    ['replicas: 1', 'highAvailability.replicas'],
-  ] as const) {
-    await page.goto('about:blank')
-    await wizard.openSmall('high-availability')
-    const box = await pane(page).locator('.wizard-ghosts div', { hasText: line }).first().boundingBox()
-    // The editor's own layer covers its lines, so click at the position.
-    if (box) await page.mouse.click(box.x + 60, box.y + box.height / 2)
-    const field = page.locator(`[data-path="controlPlane.statefulSet.${path}"]`)
-    await expect(field.locator('input')).toBeFocused()
-    await expect(page.getByRole('main').locator('code')).toHaveText(`controlPlane.statefulSet.${path}`)
-  }
 })
 
 test('the full-width output shows its content', async ({ wizard, page }) => {
   await wizard.open('start')
   await expect(pane(page)).toBeVisible()
-  await page.getByRole('button', { name: 'Full-width output' }).click()
+  await wizard.outputMenu('Full-width output')
   await expect.poll(async () => (await pane(page).boundingBox())?.width).toBeGreaterThan(1000)
   await expect(page.getByRole('main')).toHaveAccessibleName('Output')
   await wizard.tab(/^Manifests/)
   await expect(pane(page)).toContainText('kind')
   expect((await pane(page).boundingBox())?.width).toBeGreaterThan(1000)
-  await page.getByRole('button', { name: 'Show the form' }).click()
+  await wizard.outputMenu('Show the form')
   await expect(wizard.heading).toHaveText('Set up a virtual cluster')
 })
 
@@ -93,16 +119,14 @@ test('on phones, the output is a view whose text can be read and edited', async 
   await page.getByRole('button', { name: 'Done' }).click()
   await expect(page.getByTestId('plain-text')).toContainText('enabled: false')
   const downloading = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Download' }).click()
+  await page.getByRole('button', { name: 'Download values.yaml' }).click()
   expect(readFileSync(await (await downloading).path(), 'utf8')).toContain('telemetry:\n  enabled: false\n')
-  await page.getByRole('link', { name: 'Settings', exact: true }).click()
-  await expect(wizard.heading).toHaveText('Set up a virtual cluster')
   await expectFit(page)
 })
 
 test('replacing a comparison while it is running causes no errors', async ({ wizard, page }) => {
   await wizard.openSmall()
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await wizard.outputMenu('Compare')
   await page.getByRole('combobox', { name: 'Compare with' }).selectOption('0.24')
   await page.getByRole('radio', { name: 'Manifests' }).check()
   await expect(page.getByTestId('diff-pane').locator('.view-lines').last()).toBeVisible()
@@ -130,13 +154,4 @@ test('the layout does not shift while the page loads', async ({ page }) => {
   await page.goto('./')
   await expect(pane(page)).toBeVisible()
   expect(await page.evaluate(() => (window as unknown as { shift: number }).shift)).toBeLessThan(0.02)
-})
-
-test('a setting that is added behind a folded block is shown', async ({ wizard, page }) => {
-  await wizard.open('access')
-  await expect(pane(page).locator('.wizard-summary').last()).toBeVisible()
-  await page.getByRole('radio', { name: /^Ingress/ }).check()
-  await expect(pane(page)).toContainText('TO FILL IN')
-  await page.getByRole('textbox', { name: 'Address of the API' }).fill('vc.acme.eu')
-  await expect(pane(page)).toContainText('exportKubeConfig')
 })

@@ -123,8 +123,18 @@ export class Wizard {
     }).toPass()
   }
 
+  /** Selects a tab of the output. */
   async tab(name: string | RegExp): Promise<void> {
-    await this.page.getByRole('tab', { name }).click()
+    await this.page
+      .getByRole('tablist', { name: /^(Output|Ausgabe)$/ })
+      .getByRole('tab', { name })
+      .click()
+  }
+
+  /** Selects an item of the menu next to the tabs of the output. */
+  async outputMenu(title: string): Promise<void> {
+    await this.page.getByRole('button', { name: 'More for the output' }).click()
+    await this.page.getByRole('menuitem', { name: title }).click()
   }
 
   /** The output pane, next to the form or on its own. */
@@ -137,7 +147,7 @@ export class Wizard {
   async outputText(): Promise<string> {
     await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await this.page.evaluate(() => navigator.clipboard.writeText('nothing yet'))
-    await this.output.getByRole('tabpanel').getByRole('button', { name: /^Cop/ }).first().click()
+    await this.output.getByRole('button', { name: /^Cop/ }).first().click()
     const copied = () => this.page.evaluate(() => navigator.clipboard.readText())
     await expect.poll(copied).not.toBe('nothing yet')
     return copied()

@@ -3,7 +3,6 @@ import { createEditor, type Editor, bindKeys, type Writing, editModel } from './
 import './editor.css'
 import { type LanguageService, registerLanguage } from './language-service.ts'
 import { monaco } from './monaco.ts'
-import { OverTextLayer, type OverText } from './over-text.ts'
 import { fromEditor, toEditor } from './text.ts'
 
 /** Position of a finding in the text. Lines and columns start at 1. */
@@ -19,7 +18,7 @@ export interface EditorMarker {
 /** A line to go to, starting at 1. Pass a new object to repeat the request. */
 export interface LineRequest {
   readonly line: number
-  /** Only scrolls it to this place. Otherwise, it is selected and gets the focus. */
+  /** Only scrolls: to the top, or to the middle unless it is in view. Otherwise, it is selected and gets the focus. */
   readonly place?: 'top' | 'middle'
 }
 
@@ -29,16 +28,12 @@ export interface CodePaneProps {
   readonly text: string
   /** YAML by default. */
   readonly syntax?: 'yaml' | 'plaintext'
-  readonly markers: readonly EditorMarker[]
+  readonly markers?: readonly EditorMarker[]
   /** Problems of the text, which may have changed since. The same list is not displayed again. */
   readonly problems?: readonly EditorMarker[]
-  /** Lines changed by the last edit, starting at 1. */
-  readonly changedLines: readonly number[]
+  /** Highlighted lines, starting at 1. */
+  readonly markedLines?: readonly number[]
   readonly theme: 'light' | 'dark'
-  /** Annotations over the text. If unset, the editor folds blocks by indentation. */
-  readonly over?: OverText | undefined
-  /** Called when a line that is not part of the text is clicked. */
-  readonly onGhost?: (id: string) => void
   readonly reveal?: LineRequest | null
   /** Unset if the text is read-only. */
   readonly writing?: Writing | undefined
@@ -51,7 +46,7 @@ const none: readonly EditorMarker[] = []
 const severities = {
   error: monaco.MarkerSeverity.Error,
   warning: monaco.MarkerSeverity.Warning,
-  // Not underlined: a dot in the margin marks the line.
+  // Not underlined, but explained on hover.
   info: monaco.MarkerSeverity.Hint,
 }
 
@@ -72,11 +67,8 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   /** Set while the page updates the editor, so that its own edits are not reported as user input. */
   const showing = useRef(false)
   const [editor, setEditor] = useState<Editor | null>(null)
-  const [layer, setLayer] = useState<OverTextLayer | null>(null)
-  const { service, problems = none, over } = props
+  const { service, markers = none, problems = none } = props
   const canWrite = props.writing !== undefined
-  const hasLayer = over !== undefined
-  const press = useEffectEvent((id: string) => props.onGhost?.(id))
   const typed = useEffectEvent((text: string) => {
     if (!showing.current) props.writing?.onEdit(fromEditor(text, props.text))
   })
@@ -84,37 +76,32 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   const redo = useEffectEvent(() => props.writing?.onRedo())
   useEffect(() => {
     if (!host.current) return undefined
-    const created = createEditor(host.current, props.label, { canWrite, canFold: !hasLayer })
+    const created = createEditor(host.current, props.label, canWrite)
     const model = created.getModel()
     const unbind = canWrite ? bindKeys(created, { onUndo: () => undo(), onRedo: () => redo() }) : undefined
     model?.onDidChangeContent(() => typed(model.getValue()))
-    const above = hasLayer ? new OverTextLayer(created, (id) => press(id)) : null
     setEditor(created)
-    setLayer(above)
     return () => {
-      above?.dispose()
       unbind?.()
       model?.dispose()
       created.dispose()
     }
-  }, [props.label, canWrite, hasLayer])
+  }, [props.label, canWrite])
   useEffect(() => {
     showing.current = true
     showText(editor, toEditor(props.text))
     showing.current = false
   }, [editor, props.text])
-  useEffect(() => {
-    if (over) layer?.show(over)
-  }, [layer, over])
   useEffect(() => showSyntax(editor, props.syntax ?? 'yaml'), [editor, props.syntax])
-  useEffect(() => showMarkers(editor, 'findings', props.markers), [editor, props.markers])
+  useEffect(() => showMarkers(editor, 'findings', markers), [editor, markers])
   useEffect(() => showMarkers(editor, 'problems', problems), [editor, problems])
   useEffect(() => (editor && service ? registerLanguage(editor, service) : undefined), [editor, service])
-  useEffect(() => showChanges(editor, props.changedLines), [editor, props.changedLines])
+  useEffect(() => markLines(editor, props.markedLines), [editor, props.markedLines])
   useEffect(() => monaco.editor.setTheme(`wizard-${props.theme}`), [props.theme])
-  useEffect(() => {
-    if (editor && props.reveal) showLine(editor, props.reveal)
-  }, [editor, props.reveal])
+  useEffect(
+    () => (editor && props.reveal ? showLine(editor, props.reveal) : undefined),
+    [editor, props.reveal],
+  )
   return <div ref={host} style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
 }
 
@@ -128,50 +115,46 @@ function showSyntax(editor: Editor | null, syntax: string): void {
   if (model) monaco.editor.setModelLanguage(model, syntax)
 }
 
-function showLine(editor: Editor, { line, place }: LineRequest): void {
-  if (place === 'top') editor.revealLineNearTop(line)
-  else editor.revealLineInCenter(line)
-  if (place) return
-  editor.setSelection(new monaco.Range(line, 1, line, editor.getModel()?.getLineMaxColumn(line) ?? 1))
-  editor.focus()
+/** How long a requested line is kept in view, in milliseconds: the picture above the editor changes its height after an edit. */
+const kept = 1000
+
+/** Goes to a line, but does not scroll while the user is in the editor. Returns a function to stop keeping it in view. */
+function showLine(editor: Editor, { line, place }: LineRequest): (() => void) | undefined {
+  const model = editor.getModel()
+  if (!model || line > model.getLineCount() || (place && editor.hasTextFocus())) return undefined
+  const { Immediate } = monaco.editor.ScrollType
+  const scroll = (): void => {
+    if (place === 'top') editor.setScrollTop(editor.getTopForLineNumber(Math.max(1, line - 2)), Immediate)
+    else editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 1), line + 2, Immediate)
+  }
+  const isFolded = line > 1 && editor.getTopForLineNumber(line) === editor.getTopForLineNumber(line - 1)
+  if (isFolded && place === 'middle') {
+    const around = { selectionLines: [line - 1], direction: 'up', levels: line }
+    void editor.getAction('editor.unfold')?.run(around).then(scroll)
+  } else scroll()
+  if (!place) {
+    editor.setSelection(new monaco.Range(line, 1, line, model.getLineMaxColumn(line)))
+    editor.focus()
+  }
+  const until = performance.now() + kept
+  const listener = editor.onDidLayoutChange(() => {
+    if (performance.now() < until && !editor.hasTextFocus()) scroll()
+  })
+  return () => listener.dispose()
 }
 
-/** Underlines errors and warnings and marks notes with a dot in the margin. Returns a function to remove the dots. */
-function showMarkers(
-  editor: Editor | null,
-  owner: string,
-  markers: readonly EditorMarker[],
-): (() => void) | undefined {
+/** Underlines errors and warnings. */
+function showMarkers(editor: Editor | null, owner: string, markers: readonly EditorMarker[]): void {
   const model = editor?.getModel()
   if (model) monaco.editor.setModelMarkers(model, owner, markers.map(toMarkerData))
-  const notes = markers.filter(({ severity }) => severity === 'info')
-  const dots = editor?.createDecorationsCollection(
-    notes.map(({ startLine }) => ({
-      range: new monaco.Range(startLine, 1, startLine, 1),
-      options: { lineNumberClassName: 'wizard-note-dot' },
-    })),
-  )
-  return () => dots?.clear()
 }
 
-/** How long changed lines are highlighted, in milliseconds, including the half-second fade. */
-const marked = 3500
+const mark = { isWholeLine: true, className: 'wizard-marked-line', marginClassName: 'wizard-marked-line' }
 
-function showChanges(editor: Editor | null, lines: readonly number[]): (() => void) | undefined {
-  if (!editor || lines.length === 0) return undefined
-  const decorations = editor.createDecorationsCollection(
-    lines.map((line) => ({
-      range: new monaco.Range(line, 1, line, 1),
-      options: {
-        isWholeLine: true,
-        className: 'wizard-changed-line',
-        marginClassName: 'wizard-changed-line',
-      },
-    })),
+/** Returns a function to remove the marks. */
+function markLines(editor: Editor | null, lines: readonly number[] = []): () => void {
+  const marks = editor?.createDecorationsCollection(
+    lines.map((line) => ({ range: new monaco.Range(line, 1, line, 1), options: mark })),
   )
-  const timer = setTimeout(() => decorations.clear(), marked)
-  return () => {
-    clearTimeout(timer)
-    decorations.clear()
-  }
+  return () => marks?.clear()
 }

@@ -22,11 +22,7 @@ const nameOf = (label: string, canWrite: boolean): string =>
     : t`${label}. Read only. Press Control M to let Tab leave the editor.`
 
 /** Creates a YAML editor. Tab leaves it until the user types. */
-export function createEditor(
-  host: HTMLElement,
-  label: string,
-  { canWrite, canFold }: { readonly canWrite: boolean; readonly canFold: boolean },
-): Editor {
+export function createEditor(host: HTMLElement, label: string, canWrite: boolean): Editor {
   const layer = widgetLayer(host)
   const editor = monaco.editor.create(host, {
     model: monaco.editor.createModel('', 'yaml'),
@@ -45,10 +41,8 @@ export function createEditor(
     tabSize: 2,
     insertSpaces: true,
     detectIndentation: false,
-    stickyScroll: { enabled: true, maxLineCount: 4 },
-    folding: canFold,
     lineNumbersMinChars: 4,
-    lineDecorationsWidth: canFold ? 0 : 14,
+    lineDecorationsWidth: 0,
     guides: { indentation: false },
     occurrencesHighlight: 'off',
     renderLineHighlight: 'none',

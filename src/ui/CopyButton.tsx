@@ -12,8 +12,8 @@ interface CopyButtonProps {
   readonly what?: string
   readonly variant?: 'plain' | 'quiet' | 'primary'
   readonly size?: 'medium' | 'small'
-  /** Visible label: "Copy", "Copy" with the name of the content, or only the icon. */
-  readonly look?: 'word' | 'name' | 'picture'
+  /** Visible label: the icon with "Copy", also with the name of the content, only the icon, or only the word. */
+  readonly look?: 'word' | 'name' | 'picture' | 'text'
   /** Custom text that replaces the label. */
   readonly label?: string
   readonly disabled?: boolean
@@ -55,7 +55,7 @@ export function CopyButton({
       <Button
         variant={variant}
         size={size}
-        icon={outcome === 'copied' ? 'check' : 'copy'}
+        {...(look !== 'text' && { icon: outcome === 'copied' ? 'check' : 'copy' })}
         onClick={copy}
         disabled={disabled}
         aria-label={what && copyNames[outcome](what)}

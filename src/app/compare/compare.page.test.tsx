@@ -18,7 +18,8 @@ const openPart = ({ user }: TestPage, name: 'Values' | 'Manifests'): Promise<voi
 
 async function compare(at: string): Promise<TestPage> {
   const page = await openPage({ at, config: { ...defaultConfig, chart: '0.36' } })
-  await page.user.click(screen.getByRole('button', { name: 'Compare' }))
+  await page.user.click(screen.getByRole('button', { name: 'More for the output' }))
+  await page.user.click(screen.getByRole('menuitem', { name: 'Compare' }))
   await waitFor(summary)
   await openPart(page, 'Values')
   return page
@@ -75,7 +76,8 @@ test('compares with the user’s version and the link, once the link was edited'
   saveDraft('another-tab', shop(5))
   const page = await visitPage(encodeLink(shop(3), defaultConfig).fragment)
   const { user } = page
-  await user.click(screen.getByRole('button', { name: 'Compare' }))
+  await user.click(screen.getByRole('button', { name: 'More for the output' }))
+  await user.click(screen.getByRole('menuitem', { name: 'Compare' }))
   const other = await screen.findByRole('combobox', { name: 'Compare with' })
   await openPart(page, 'Values')
   await user.selectOptions(other, 'Your version')

@@ -2,10 +2,10 @@ import { useMemo, useState } from 'react'
 import { defaultKubeVersion, isAtLeast, type View } from '../../core/index.ts'
 import { Button, IconButton } from '../../ui/Button.tsx'
 import { Combobox } from '../../ui/Combobox.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
 import { RichText } from '../../ui/Text.tsx'
 import { openDialog } from '../base/open-dialog.ts'
 import { useWizard } from '../base/store.ts'
+import { useOffer } from './FileActions.tsx'
 import {
   groupObjects,
   type ListedObject,
@@ -24,9 +24,6 @@ const marks = {
     </Button>
   ),
 }
-
-/** Asks how to handle secrets if there are any. */
-const saveAll = (): Promise<void> => import('../export/save.ts').then(({ save }) => save('manifests'))
 
 /** Where the user went since the last edit: to one of its changes, or to an object. */
 interface Visit {
@@ -56,13 +53,13 @@ export default function ManifestsPane(): React.JSX.Element {
       line === undefined ? null : { line, place: visit?.object ? ('top' as const) : ('middle' as const) },
     [line, visit],
   )
-  // Going back to a change marks it again.
   const changed = useMemo(
     () => (visit?.object ? [] : changes.flatMap(({ lines }) => lines)),
     [changes, visit],
   )
   const move = (step: number): void =>
     setVisit({ since: changes, change: (index + step + changes.length) % changes.length })
+  useOffer(useMemo(() => (text === '' ? null : () => text), [text]))
   if (refusals.length > 0) return <Refused refusals={refusals} />
   return (
     <>
@@ -83,11 +80,9 @@ export default function ManifestsPane(): React.JSX.Element {
             <IconButton icon="arrow-right" label={messages.nextChange()} onClick={() => move(1)} />
           </>
         )}
-        <CopyButton text={() => text} what={messages.copiedManifests()} size="small" look="picture" />
-        <IconButton icon="download" label={messages.downloadManifests()} onClick={() => void saveAll()} />
       </div>
       <div className={styles['body']}>
-        <TextPane label={messages.manifests()} text={text} changedLines={changed} reveal={reveal} />
+        <TextPane label={messages.manifests()} text={text} markedLines={changed} reveal={reveal} />
         <KubeVersion />
       </div>
     </>

@@ -1,122 +1,81 @@
-import { memo, useEffect, useRef, useState } from 'react'
-import type { LineRequest } from '../../editor/CodePane.tsx'
-import type { GhostLine, OverText } from '../../editor/over-text.ts'
-import { classNames } from '../../ui/Button.tsx'
+import { memo, useEffect, useRef } from 'react'
+import type { EditorMarker, LineRequest } from '../../editor/CodePane.tsx'
 import styles from './PlainText.module.css'
 
 interface PlainTextProps {
   readonly label: string
   readonly text: string
-  /** Annotations shown over the text. */
-  readonly over?: OverText | undefined
-  /** Called when a line that is not part of the text is clicked. */
-  readonly onGhost?: (id: string) => void
-  readonly changedLines?: readonly number[]
-  readonly reveal?: LineRequest | null
+  readonly markers?: readonly EditorMarker[] | undefined
+  readonly markedLines?: readonly number[] | undefined
+  readonly reveal?: LineRequest | null | undefined
 }
 
-const none: readonly number[] = []
-
 /** Displays text like the editor does: immediately, and on screens too narrow for the editor. */
-export const PlainText = memo(function PlainText(props: PlainTextProps): React.JSX.Element {
-  const { label, text, over, onGhost, changedLines = none, reveal } = props
-  const shown = useRef<HTMLPreElement>(null)
-  const [toggled, setToggled] = useState<ReadonlySet<string>>(new Set())
+export function PlainText({ label, text, markers, markedLines, reveal }: PlainTextProps): React.JSX.Element {
+  const frame = useRef<HTMLElement>(null)
   useEffect(() => {
-    const line = reveal && shown.current?.querySelector(`[data-line="${reveal.line}"]`)
-    line?.scrollIntoView({ block: reveal?.place === 'top' ? 'start' : 'center' })
+    if (frame.current && reveal) scrollToLine(frame.current, reveal)
   }, [reveal])
-  const blocks = new Map(over?.blocks.map((block) => [block.startLine, block]))
-  const changed = new Set(changedLines)
-  const rows: React.JSX.Element[] = []
-  const lines = text.replace(/\n$/, '').split('\n')
-  for (let line = 1; line <= lines.length; line++) {
-    const block = blocks.get(line)
-    const isFolded = block && block.isFolded !== toggled.has(block.id)
-    rows.push(
-      <Line
-        key={line}
-        number={line}
-        text={text === '' ? (over?.note ?? '') : (lines[line - 1] ?? '')}
-        mark={over?.lineInUse === line ? 'inUse' : changed.has(line) ? 'changed' : undefined}
-        summary={isFolded ? block.summary : undefined}
-        onUnfold={() => block && setToggled(new Set([...toggled, block.id]))}
-      />,
-    )
-    const last = isFolded ? block.endLine : line
-    const below = over?.ghosts.filter(
-      ({ blockLine, afterLine }) => afterLine === last && !(isFolded && blockLine >= line),
-    )
-    for (const { blockLine, lines: ghosts } of below ?? [])
-      rows.push(<Ghosts key={`below ${blockLine}`} lines={ghosts} onPress={onGhost} />)
-    line = last
-  }
+  const marked = new Set(markedLines)
+  const underlined = new Map(
+    (['warning', 'error'] as const).flatMap((severity) =>
+      (markers ?? []).filter((one) => one.severity === severity).map((one) => [one.startLine, severity]),
+    ),
+  )
+  const lines = text.replace(/\r?\n$/, '').split(/\r?\n/)
   return (
     // Scrollable text must be focusable with the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <section className={styles['frame']} aria-label={label} tabIndex={0}>
-      <pre ref={shown} className={styles['text']} data-testid="plain-text">
-        {rows}
+    <section ref={frame} className={styles['frame']} aria-label={label} tabIndex={0}>
+      <pre className={styles['text']} data-testid="plain-text">
+        {lines.map((line, index) => (
+          <Line
+            // Lines have no other identity than their position.
+            // oxlint-disable-next-line react/no-array-index-key
+            key={index}
+            number={index + 1}
+            text={line}
+            isMarked={marked.has(index + 1)}
+            severity={underlined.get(index + 1)}
+          />
+        ))}
       </pre>
     </section>
   )
-})
+}
+
+/** Scrolls only the frame: `scrollIntoView` would also move the page, and the start of the keyboard's tab order. */
+function scrollToLine(frame: HTMLElement, { line, place }: LineRequest): void {
+  const row = frame.querySelector<HTMLElement>(`[data-line="${line}"]`)
+  if (!row) return
+  const margin = 2 * row.offsetHeight
+  const top = row.offsetTop - frame.scrollTop
+  if (place === 'top') frame.scrollTop = row.offsetTop - margin
+  else if (top < margin || top > frame.clientHeight - 2 * margin)
+    frame.scrollTop = row.offsetTop - frame.clientHeight / 2
+}
 
 interface LineProps {
   readonly number: number
   readonly text: string
-  readonly mark: 'inUse' | 'changed' | undefined
-  /** Summary of the block that starts here, if it is folded. */
-  readonly summary: string | undefined
-  readonly onUnfold: () => void
+  readonly isMarked: boolean
+  readonly severity: 'error' | 'warning' | undefined
 }
 
-/** A key with its indentation and the rest of the line. */
-const setting = /^((?:\s|- )*)((?:"[^"]*"|'[^']*'|[\w./-]+):)(?=\s|$)(.*)$/
+/** The indentation, the key if there is one, and the rest of the line. */
+const parts = /^((?:\s|- )*)((?:"[^"]*"|'[^']*'|[\w./-]+):(?=\s|$))?(.*)$/s
 
-function Line({ number, text, mark, summary, onUnfold }: LineProps): React.JSX.Element {
-  const [, before = '', key, after = ''] = setting.exec(text) ?? []
+const Line = memo(function Line({ number, text, isMarked, severity }: LineProps): React.JSX.Element {
+  const [, indent, key, rest = ''] = parts.exec(text) ?? []
+  const isComment = key === undefined && rest.startsWith('#')
   return (
-    <span className={classNames(styles['line'], mark && styles[mark])} data-line={number}>
-      {key === undefined ? (
-        <span className={/^\s*#/.test(text) ? styles['comment'] : undefined}>{text}</span>
-      ) : (
-        <>
-          {before}
-          <span className={styles['key']}>{key}</span>
-          {after}
-        </>
-      )}
-      {summary !== undefined && (
-        <button type="button" className={styles['summary']} aria-expanded={false} onClick={onUnfold}>
-          {summary}
-        </button>
-      )}
+    <span className={styles['line']} data-line={number} data-marked={isMarked || undefined}>
+      {indent}
+      <span className={isComment ? styles['comment'] : undefined} data-severity={severity}>
+        {key && <span className={styles['key']}>{key}</span>}
+        {rest}
+      </span>
       {'\n'}
     </span>
   )
-}
-
-interface GhostsProps {
-  readonly lines: readonly GhostLine[]
-  readonly onPress: ((id: string) => void) | undefined
-}
-
-/** Links to fields. They are hidden from the keyboard and screen readers because the form offers the same fields. */
-function Ghosts({ lines, onPress }: GhostsProps): React.JSX.Element {
-  return (
-    <span className={styles['ghosts']} aria-hidden="true">
-      {lines.map(({ id, text, isInUse }) => (
-        <button
-          key={id}
-          type="button"
-          tabIndex={-1}
-          className={isInUse ? styles['inUse'] : undefined}
-          onClick={() => onPress?.(id)}
-        >
-          {text}
-        </button>
-      ))}
-    </span>
-  )
-}
+})

@@ -1,22 +1,17 @@
-import { lazy, useDeferredValue, useEffect, useMemo, useState } from 'react'
-import { locator, nestValuesText, readValues, type Path } from '../../core/index.ts'
+import { lazy, useEffect, useMemo, useState } from 'react'
+import { nestValuesText, readValues } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
-import type { OverText } from '../../editor/over-text.ts'
 import { toEditor } from '../../editor/text.ts'
-import { Button, IconButton } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
+import { Button } from '../../ui/Button.tsx'
 import { Kbd, RichText } from '../../ui/Text.tsx'
-import { steps } from '../../wizard/index.ts'
-import { useFieldInUse, whenReleased } from '../base/field-in-use.ts'
-import { openField } from '../base/open-field.ts'
-import { useView } from '../base/route.ts'
-import { applyPatch, current, redo, undo, useJson, useSteady, useWizard, valuesText } from '../base/store.ts'
 import { editValues, settleValues, shownValues } from '../base/edit-values.ts'
-import { saveMain } from '../export/save-main.ts'
+import { useNarrow } from '../base/output-view.ts'
+import { type FindingMarker, findMarkers } from '../base/place-finding.ts'
+import { applyPatch, current, redo, undo, useWizard, valuesText } from '../base/store.ts'
+import { useOffer } from './FileActions.tsx'
+import { useFollowed } from './follow-form.ts'
 import { messages } from './messages.ts'
-import { overValues, settingsOf } from './over-values.ts'
-import { useReveal } from '../base/place-finding.ts'
-import { fewLinesChanged, TextPane } from './TextPane.tsx'
+import { TextPane } from './TextPane.tsx'
 import styles from './ValuesPane.module.css'
 
 const ValuesEditor = lazy(() => loadEditor(() => import('../language/ValuesEditor.tsx')))
@@ -26,9 +21,6 @@ const settled = (step: () => void) => (): void => {
   settleValues()
   step()
 }
-const ids = steps.map(({ id }) => id)
-/** Waits for the button release, because pressing the button takes the focus. */
-const openGhost = (id: string): void => whenReleased(() => openField(JSON.parse(id) as Path))
 const marks = { key: (words: string) => <Kbd>{words}</Kbd> }
 const writing = { onEdit: editValues, onUndo: settled(undo), onRedo: settled(redo) }
 
@@ -74,33 +66,13 @@ async function problemOf(unread: string): Promise<Problem | null> {
   return damage && copied ? { message: damage.message, cleaned: copied.file } : { message, cleaned: null }
 }
 
-/** Annotations for the text, computed with a delay because parsing a long text takes time. An unreadable one has no defaults below it. */
-function useOver(text: string, isUnread: boolean): OverText {
-  const view = useView(ids)
-  const inUse = useFieldInUse(({ path }) => path)
-  const settings = useMemo(() => settingsOf(view), [view])
-  const values = useWizard((state) => state.config.overrides)
-  const defaults = useWizard((state) => state.catalog.defaults)
-  const isInvalid = useWizard((state) => state.config.unread !== null)
-  const wrong = useJson(({ view: { findings, openValues } }) => [
-    ...findings.filter(({ severity }) => severity === 'error').flatMap(({ paths }) => paths),
-    ...openValues.map(({ path }) => path),
-  ])
-  const shown = useDeferredValue(
-    useMemo(
-      () => ({ text, values, defaults, view, settings, inUse, wrong, isInvalid }),
-      [text, values, defaults, view, settings, inUse, wrong, isInvalid],
-    ),
-  )
-  const over = useMemo(
-    () => ({ ...overValues({ ...shown, text: toEditor(shown.text) }, shown), isUnread: shown.isInvalid }),
-    [shown],
-  )
-  return useSteady(
-    useMemo(
-      () => (isUnread ? { ...over, ghosts: over.ghosts.filter(({ blockLine }) => blockLine > 0) } : over),
-      [over, isUnread],
-    ),
+/** The findings to underline on phones. The editor finds its own, together with the problems of the text. */
+function usePhoneMarkers(text: string): readonly FindingMarker[] {
+  const isPhone = useNarrow(true)
+  const findings = useWizard(({ config, view }) => (isPhone && config.unread === null ? view.findings : null))
+  return useMemo(
+    () => (findings ? findMarkers(toEditor(text), findings).map(({ marker }) => marker) : []),
+    [text, findings],
   )
 }
 
@@ -111,23 +83,33 @@ const wholeFile = (): string => nestValuesText(shownValues(), current().catalog.
 function Below(): React.JSX.Element | null {
   const own = useWizard((state) => state.catalog.own)
   if (!own || own.below.length === 0) return null
-  return <p className={styles['below']}>{messages.below(own.below.join('.'), own.name)}</p>
+  return <p className={styles['note']}>{messages.below(own.below.join('.'), own.name)}</p>
 }
 
 /** Shows and edits the values file, and follows the field in use. */
 export default function ValuesPane(): React.JSX.Element {
-  const shown = useWizard((state) => state)
-  const good = shown.view.valuesYaml
-  const text = valuesText(shown)
-  const before = shown.before?.valuesYaml ?? null
+  const text = useWizard(valuesText)
+  // Before that, the text of a link has not been computed yet.
+  const ready = useWizard((state) => state.ready)
   const problem = useUnread()
-  const isUnread = shown.config.unread !== null
-  const changed = useMemo(() => (isUnread ? [] : fewLinesChanged(before, good)), [isUnread, before, good])
-  const wanted = useReveal()
-  const reveal = useMemo(() => wanted && lineOf(wanted.at), [wanted])
-  const over = useOver(text, problem !== null)
+  const followed = useFollowed()
+  const markers = usePhoneMarkers(text)
+  useOffer(ready ? wholeFile : null)
   return (
     <div className={styles['body']}>
+      <TextPane
+        label="values.yaml"
+        text={text}
+        {...followed}
+        markers={markers}
+        writing={writing}
+        editor={ValuesEditor}
+      />
+      <p className={styles['leave']}>
+        <RichText text={messages.leaveEditor()} marks={marks} />
+      </p>
+      {ready && text === '' && <p className={styles['note']}>{messages.nothingSet()}</p>}
+      <Below />
       {problem && (
         <div className={styles['unread']} role="alert">
           <p>
@@ -143,37 +125,6 @@ export default function ValuesPane(): React.JSX.Element {
           </Button>
         </div>
       )}
-      <Below />
-      <TextPane
-        label="values.yaml"
-        text={text}
-        changedLines={changed}
-        over={over}
-        onGhost={openGhost}
-        reveal={reveal}
-        writing={writing}
-        editor={ValuesEditor}
-      />
-      <p className={styles['leave']}>
-        <RichText text={messages.leaveEditor()} marks={marks} />
-      </p>
-      <div className={styles['copy']}>
-        {/* Before that, the text of a link has not been computed yet. */}
-        <CopyButton text={wholeFile} what="values.yaml" size="small" look="picture" disabled={!shown.ready} />
-        <IconButton
-          icon="download"
-          label={messages.download()}
-          onClick={() => saveMain()}
-          disabled={!shown.ready}
-        />
-      </div>
     </div>
   )
-}
-
-/** The line of a setting, or of the closest parent in the text. */
-function lineOf(at: Path | number): { readonly line: number } | null {
-  if (typeof at === 'number') return { line: at }
-  const place = locator(toEditor(shownValues()))(at)
-  return place && { line: place.startLine }
 }

@@ -1,9 +1,16 @@
 import { t } from '../../i18n/index.ts'
 
-export const messages = {
-  download: () => t`Download the file`,
+/** The row of tabs, which is part of the first page. */
+export const actionMessages = {
+  /** Follows the words "Copy" and "Download". */
+  manifests: () => t`manifests`,
+  download: () => t`Download`,
+  downloadNamed: (name: string) => t`Download ${name}`,
+  more: () => t`More for the output`,
+}
 
-  nothingSet: () => t`# No changes: the chart defaults apply.`,
+export const messages = {
+  nothingSet: () => t`The file is empty: the chart defaults apply.`,
   below: (key: string, chart: string) =>
     t`In the file, these values are nested under "${key}", where ${chart} expects them.`,
   edit: () => t`Edit`,
@@ -14,9 +21,6 @@ export const messages = {
   leaveEditor: () => t`<key>Esc</key>, then <key>Tab</key> leaves the editor`,
 
   manifests: () => t`Manifests`,
-  /** Follows the word "Copy". */
-  copiedManifests: () => t`manifests`,
-  downloadManifests: () => t`Download the manifests`,
   goToObject: () => t`Go to an object`,
   objects: (count: number) => t`${count} objects`,
   changed: () => t`changed`,

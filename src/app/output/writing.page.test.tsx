@@ -29,17 +29,6 @@ test('edits text on a phone and keeps the last valid values and all input if it 
   expect(values()).toBe(`${text}sync: [\n  ]\n`)
 })
 
-test('shows no defaults below a text that cannot be read', async () => {
-  const { user } = await openPage({ width: 390 })
-  await user.click(await screen.findByRole('button', { name: 'Edit' }))
-  await user.click(screen.getByRole('textbox', { name: 'values.yaml' }))
-  await user.paste('controlPlane: [')
-  await screen.findByRole('alert')
-  await user.click(screen.getByRole('button', { name: 'Done' }))
-  await screen.findByText('[', { exact: false, selector: '[data-line]' })
-  expect(screen.queryByText('replicas: 1', { exact: false })).toBeNull()
-})
-
 test('offers to clean up text that was copied with its surroundings', async () => {
   const { user, values } = await openPage({ at: 'high-availability', width: 390 })
   await user.click(await screen.findByRole('button', { name: 'Edit' }))

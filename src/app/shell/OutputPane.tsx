@@ -1,12 +1,15 @@
 import { Suspense } from 'react'
-import { Button, IconButton } from '../../ui/Button.tsx'
+import { Menu } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
 import { afterPicture, busy, later } from '../base/first-paint.tsx'
 import { useWizard } from '../base/store.ts'
-import { type OutputSize, openTab, useOutputTab } from '../base/output-view.ts'
+import { isNarrow, type OutputSize, openTab, useOutputTab } from '../base/output-view.ts'
+import { toolFileName } from '../base/tool-file-name.ts'
 import { useWay } from '../base/way.ts'
 import { outputMessages as messages } from './messages.ts'
 import styles from './OutputPane.module.css'
+import { FileActions } from '../output/FileActions.tsx'
+import { actionMessages } from '../output/messages.ts'
 import { FirstValues } from '../output/FirstValues.tsx'
 
 /** Has the height of the diagram for the default configuration, to avoid a layout shift. */
@@ -15,52 +18,46 @@ const Picture = afterPicture(() => import('../picture/Picture.tsx'), frame)
 
 const ValuesPane = afterPicture(() => import('../output/ValuesPane.tsx'), <FirstValues />)
 const ManifestsPane = later(() => import('../output/ManifestsPane.tsx'))
+const ToolPane = later(() => import('../output/ToolPane.tsx'))
 const ComparePane = later(() => import('../compare/ComparePane.tsx'))
 
-const panes: Readonly<Record<string, React.ComponentType>> = {
-  values: ValuesPane,
-  manifests: ManifestsPane,
-  compare: ComparePane,
-}
-
-/** Shows the generated values and manifests. */
+/** Shows the generated files, with Copy and Download for the one in sight. */
 export function OutputPane({ size }: { readonly size: OutputSize }): React.JSX.Element {
   const asked = useOutputTab()
   const hasManifests = useWay() === null
+  const objects = useWizard(({ ready, view }) => (ready ? view.manifests.length : null))
+  const toolFile = useWizard(({ config }) => toolFileName(config))
+  const values = { id: 'values', title: 'values.yaml', Content: ValuesPane }
+  const tabs = [
+    values,
+    ...(toolFile === null ? [] : [{ id: 'tool', title: toolFile, Content: ToolPane }]),
+    ...(hasManifests
+      ? [{ id: 'manifests', title: messages.manifests(), count: objects, Content: ManifestsPane }]
+      : []),
+    ...(asked === 'compare' ? [{ id: 'compare', title: messages.compare(), Content: ComparePane }] : []),
+  ]
   // A link may name a tab of another version.
-  const tab = Object.hasOwn(panes, asked) && (hasManifests || asked !== 'manifests') ? asked : 'values'
-  const ready = useWizard((state) => state.ready)
-  const objects = useWizard((state) => state.view.manifests.length)
-  const Content = panes[tab] ?? ValuesPane
-  const maximised = size.state === 'maximised'
+  const { id: tab, title, Content } = tabs.find(({ id }) => id === asked) ?? values
+  const width = size.state === 'maximised' ? messages.showForm() : messages.maximise()
   return (
     <div className={styles['pane']}>
       <div className={styles['head']}>
-        <Tabs
-          name="output"
-          label={messages.output()}
-          tabs={[
-            { id: 'values', title: 'values.yaml' },
-            ...(hasManifests
-              ? [{ id: 'manifests', title: messages.manifests(), count: ready ? objects : null }]
-              : []),
-          ]}
-          selected={tab}
-          onSelect={openTab}
-        />
-        <Button
-          variant="quiet"
-          size="small"
-          aria-pressed={tab === 'compare'}
-          onClick={() => openTab(tab === 'compare' ? 'values' : 'compare')}
-        >
-          {messages.compare()}
-        </Button>
-        <IconButton
-          icon={maximised ? 'restore' : 'maximise'}
-          label={maximised ? messages.showForm() : messages.maximise()}
-          onClick={size.toggle}
-        />
+        <Tabs name="output" label={messages.output()} tabs={tabs} selected={tab} onSelect={openTab} />
+        <div className={styles['actions']}>
+          {tab === 'values' && <FileActions name={title} parcel="text" />}
+          {tab === 'tool' && <FileActions name={title} parcel="tool" />}
+          {tab === 'manifests' && <FileActions name={actionMessages.manifests()} parcel="manifests" />}
+          <Menu
+            icon="more"
+            variant="quiet"
+            size="small"
+            label={actionMessages.more()}
+            items={() => [
+              { title: messages.compare(), onSelect: () => openTab('compare') },
+              ...(isNarrow() ? [] : [{ title: width, onSelect: size.toggle }]),
+            ]}
+          />
+        </div>
       </div>
       <TabPanel name="output" id={tab} className={styles['panel']}>
         {tab === 'values' && <Picture />}

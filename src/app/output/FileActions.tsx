@@ -1,0 +1,46 @@
+import { useEffect } from 'react'
+import { create } from 'zustand'
+import { Button } from '../../ui/Button.tsx'
+import { CopyButton } from '../../ui/CopyButton.tsx'
+import { tellFailure } from '../base/load-failure.ts'
+import type { Parcel } from '../base/open-dialog.ts'
+import { actionMessages as messages } from './messages.ts'
+
+type Text = (() => string) | null
+
+const store = create<{ readonly text: Text }>()(() => ({ text: null }))
+
+/** Offers the text of a pane to Copy and Download, which are on the page before any pane is loaded. Null if it has none. */
+export function useOffer(text: Text): void {
+  useEffect(() => {
+    store.setState({ text })
+    return () => store.setState({ text: null })
+  }, [text])
+}
+
+interface FileActionsProps {
+  /** Follows the words "Copy" and "Download" for screen readers. */
+  readonly name: string
+  readonly parcel: Parcel
+}
+
+/** Copies or downloads the tab in sight. A download asks first if the file has secrets or errors. */
+export function FileActions({ name, parcel }: FileActionsProps): React.JSX.Element {
+  const { text } = store()
+  const save = (): void => void import('../export/save.ts').then((module) => module.save(parcel), tellFailure)
+  return (
+    <>
+      <CopyButton
+        text={() => text?.() ?? ''}
+        what={name}
+        variant="plain"
+        size="small"
+        look="text"
+        disabled={!text}
+      />
+      <Button size="small" aria-label={messages.downloadNamed(name)} disabled={!text} onClick={save}>
+        {messages.download()}
+      </Button>
+    </>
+  )
+}

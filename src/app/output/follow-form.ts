@@ -1,0 +1,108 @@
+import { useEffect } from 'react'
+import { create } from 'zustand'
+import { locator, type Path } from '../../core/index.ts'
+import type { LineRequest } from '../../editor/CodePane.tsx'
+import { toEditor } from '../../editor/text.ts'
+import { steps } from '../../wizard/index.ts'
+import { fieldsOf, pages } from '../../wizard/pages.ts'
+import { stores } from '../../wizard/stores.ts'
+import { useFieldInUse } from '../base/field-in-use.ts'
+import { useReveal } from '../base/place-finding.ts'
+import { useView } from '../base/route.ts'
+import { current, subscribe, useWizard, valuesText } from '../base/store.ts'
+import { changedLines } from './changed-lines.ts'
+
+/** The place in the values file that the form is about. */
+interface Followed {
+  readonly markedLines: readonly number[]
+  readonly reveal: LineRequest | null
+}
+
+const none: readonly number[] = []
+const store = create<Followed>()(() => ({ markedLines: none, reveal: null }))
+const ids = steps.map(({ id }) => id)
+
+const locate = (path: Path) => locator(toEditor(valuesText(current())))(path)
+
+/** The line of a setting; null if the file does not have it. */
+function lineOf(path: Path): number | null {
+  const place = locate(path)
+  return place?.depth === path.length ? place.startLine : null
+}
+
+/** The line above the first field of a step that the file has, which opens its block; the first line if there is none. */
+function lineOfStep(id: string): number {
+  const step = pages.find((one) => one.id === id)
+  const paths = [
+    ...(id === 'backing-store' ? stores.map(({ enabled }) => enabled) : []),
+    ...(step ? fieldsOf(step).map(({ path }) => path) : []),
+  ]
+  const line = paths.map((path) => lineOf(path.split('.'))).find((one) => one !== null)
+  return Math.max(1, (line ?? 1) - 1)
+}
+
+function showView(view: string): void {
+  const { reveal } = store.getState()
+  if (ids.includes(view))
+    store.setState({ markedLines: none, reveal: { line: lineOfStep(view), place: 'top' } })
+  // On phones, the text was hidden until now, and could not scroll.
+  else if (view === 'output') store.setState({ reveal: reveal && { ...reveal } })
+}
+
+/** Follows edits and the field in use, whichever came last. Returns a function to stop. */
+function followFields(): () => void {
+  let last = current()
+  let changed = none
+  /** A clicked control is reported as in use after its edit, which must stay in view. */
+  let editedIn: Element | null = null
+  const stopEdits = subscribe((state) => {
+    const before = last
+    last = state
+    if (valuesText(state) === valuesText(before) || !before.ready) return
+    if (state.config.text !== before.config.text || state.config.unread !== null) {
+      // The text was typed or replaced.
+      changed = none
+      store.setState({ markedLines: none, reveal: null })
+      return
+    }
+    const { lines, main } = changedLines(valuesText(before), valuesText(state))
+    const { path } = useFieldInUse.getState()
+    const own = path && lines.length > 1 ? lineOf(path) : null
+    const line = own !== null && lines.includes(own) ? own : main
+    changed = lines
+    editedIn = document.activeElement
+    store.setState({ markedLines: lines, reveal: line === null ? null : { line, place: 'middle' } })
+  })
+  const stopFields = useFieldInUse.subscribe(({ path }) => {
+    if (!path || document.activeElement === editedIn) return
+    editedIn = null
+    const line = lineOf(path)
+    if (line === null) store.setState({ markedLines: changed })
+    else store.setState({ markedLines: [line], reveal: { line, place: 'middle' } })
+  })
+  return () => {
+    stopEdits()
+    stopFields()
+  }
+}
+
+/** The last request that was answered. The pane must not take the focus again when its tab is selected. */
+let answered: unknown = null
+
+/** Follows the step, the field in use, the last change, and requests for a line. */
+export function useFollowed(): Followed {
+  const view = useView(ids)
+  const ready = useWizard((state) => state.ready)
+  const wanted = useReveal()
+  useEffect(followFields, [])
+  useEffect(() => (ready ? showView(view) : undefined), [view, ready])
+  useEffect(() => {
+    if (!wanted || wanted === answered) return
+    answered = wanted
+    const line = typeof wanted.at === 'number' ? wanted.at : locate(wanted.at)?.startLine
+    if (line !== undefined) store.setState({ markedLines: [line], reveal: { line } })
+  }, [wanted])
+  // The text can change while another tab is in sight.
+  useEffect(() => () => store.setState(store.getInitialState()), [])
+  return store()
+}
