@@ -21,15 +21,13 @@ interface ComboboxProps extends Omit<TextInputProps, 'value' | 'onChange' | 'onS
   readonly options: readonly ComboboxOption[]
   readonly listLabel: string
   readonly onSelect: (id: string) => void
-  /** Whether the focus is enough to open the list. */
-  readonly opensOnFocus?: boolean | undefined
   /** Whether only options count, so that Enter takes the first one. */
   readonly isClosed?: boolean
 }
 
 /** A text input with a list. Arrow keys open the list and move, Enter selects, Escape closes only the list. */
 export function Combobox(props: ComboboxProps): React.JSX.Element {
-  const { options, listLabel, onChange, onSelect, onFocus, onBlur, opensOnFocus, isClosed, ...input } = props
+  const { options, listLabel, onChange, onSelect, onBlur, isClosed, ...input } = props
   const listId = useId()
   const [isWanted, setWanted] = useState(false)
   const [moved, setMoved] = useState(-1)
@@ -70,17 +68,16 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
           onChange(target.value)
           show(true)
         }}
-        onClick={() => setWanted(true)}
+        onClick={(event) => {
+          setWanted(true)
+          input.onClick?.(event)
+        }}
         onKeyDown={(event) => {
           const act = Object.hasOwn(keys, event.key) ? keys[event.key] : undefined
           if (!act || event.nativeEvent.isComposing) return
           event.preventDefault()
           event.stopPropagation()
           act()
-        }}
-        onFocus={(event) => {
-          if (opensOnFocus) show(true)
-          onFocus?.(event)
         }}
         onBlur={(event) => {
           show(false)

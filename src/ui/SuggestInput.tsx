@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { Combobox } from './Combobox.tsx'
 import type { TextInputProps } from './Field.tsx'
 import { messages } from './messages.ts'
@@ -16,16 +17,14 @@ interface SuggestInputProps extends Omit<TextInputProps, 'value' | 'onChange' | 
   readonly value: string
   readonly onChange: (value: string) => void
   readonly suggestions: readonly SuggestedValue[]
-  readonly opensOnFocus?: boolean
 }
 
 /** A text input with suggestions that accepts any value. */
 export function SuggestInput({ suggestions, ...input }: SuggestInputProps): React.JSX.Element {
-  const typed = input.value.toLowerCase()
-  // A selected value must not filter out the other suggestions. They would cover the warning about text that matches none.
-  const shown = suggestions.some(({ value }) => value === input.value)
-    ? suggestions
-    : suggestions.filter(({ value }) => value.toLowerCase().includes(typed))
+  // Only typing filters the list. A click shows all of it.
+  const [typed, setTyped] = useState('')
+  const filter = typed === input.value ? typed.toLowerCase() : ''
+  const shown = suggestions.filter(({ value }) => value.toLowerCase().includes(filter))
   const options = shown.map(({ value, note, isPoor }) => ({
     id: value,
     isSelected: value === input.value,
@@ -39,6 +38,19 @@ export function SuggestInput({ suggestions, ...input }: SuggestInputProps): Reac
     ),
   }))
   return (
-    <Combobox {...input} options={options} listLabel={messages.suggestions()} onSelect={input.onChange} />
+    <Combobox
+      {...input}
+      options={options}
+      listLabel={messages.suggestions()}
+      onChange={(text) => {
+        setTyped(text)
+        input.onChange(text)
+      }}
+      onClick={() => setTyped('')}
+      onSelect={(value) => {
+        setTyped('')
+        input.onChange(value)
+      }}
+    />
   )
 }

@@ -1,7 +1,8 @@
-import { lazy, memo, Suspense, useId, useMemo } from 'react'
+import { lazy, memo, Suspense, useId, useMemo, useState } from 'react'
 import { FormProvider, useForm } from 'react-hook-form'
 import { type Field, get } from '../../core/index.ts'
 import { fieldIds } from '../../ui/Field.tsx'
+import { anchorOf } from '../../wizard/pages.ts'
 import type { FieldEntry } from '../../wizard/step.ts'
 import { factsOf } from '../base/setting-facts.ts'
 import { useWizard } from '../base/store.ts'
@@ -10,14 +11,13 @@ import {
   CheckField,
   StepperField,
   type ControlProps,
-  ListField,
-  MapField,
+  LinesField,
   OptionField,
-  SuggestField,
   SwitchField,
   TextField,
 } from './controls.tsx'
 import styles from './FieldRow.module.css'
+import { RowsField } from './RowsField.tsx'
 
 /**
  * Holds the inputs and errors of a step's fields; valid input is written to the store. An error first appears when the field loses focus,
@@ -34,13 +34,11 @@ const YamlField = lazy(() => import('./YamlField.tsx'))
 const controls: Readonly<Record<ControlKind, React.ComponentType<ControlProps>>> = {
   switch: SwitchField,
   options: OptionField,
-  number: TextField,
   text: TextField,
-  suggest: SuggestField,
   stepper: StepperField,
-  list: ListField,
+  lines: LinesField,
   checks: CheckField,
-  map: MapField,
+  rows: RowsField,
   yaml: YamlField,
 }
 
@@ -57,13 +55,17 @@ export const FieldRow = memo(function FieldRow({
 }: FieldRowProps): React.JSX.Element | null {
   const catalog = useWizard((state) => state.catalog)
   const facts = given ?? factsOf(catalog, entry.path)
-  return facts && <Row entry={entry} facts={facts} />
+  return facts && <Row key={anchorOf(entry)} entry={entry} facts={facts} />
 })
 
 function Row({ entry, facts }: { readonly entry: FieldEntry; readonly facts: Field }): React.JSX.Element {
-  const kind = useWizard((state) =>
+  const fitting = useWizard((state) =>
     controlKind(facts, entry, entry.lens ? undefined : get(state.view.minimal, facts.path)),
   )
+  // A box stays once it is shown, so that it does not turn into another control while the user types in it.
+  const [box, setBox] = useState<ControlKind | null>(null)
+  if (box !== fitting && (fitting === 'yaml' || (fitting === 'lines' && box === null))) setBox(fitting)
+  const kind = box ?? fitting
   const id = useId()
   const ids = useMemo(() => fieldIds(id), [id])
   const Control = controls[kind]

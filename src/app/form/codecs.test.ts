@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Json } from '../../core/index.ts'
-import { badLines, choiceCodec, listCodec, mapCodec, textCodec } from './codecs.ts'
+import { choiceCodec, textCodec } from './codecs.ts'
 import { yamlCodec } from './yaml-codec.ts'
 
 const value = (read: { ok: boolean; value?: Json | undefined }): unknown =>
@@ -85,33 +85,6 @@ test('reads back YAML that it wrote', () => {
     }),
     { numRuns: 50 },
   )
-})
-
-test('shows the default of a list and drops empty lines', () => {
-  expect(listCodec(['ReadWriteOnce']).write(undefined)).toEqual(['ReadWriteOnce'])
-  expect(listCodec([]).read(['a', '', 'b'])).toEqual({ ok: true, value: ['a', 'b'] })
-  expect(listCodec([]).read([''])).toEqual({ ok: true, value: undefined })
-})
-
-test('keeps map keys with dots and rejects duplicate and missing keys', () => {
-  const lines = [
-    { key: 'example.com/a.b', value: '1' },
-    { key: '', value: '' },
-  ]
-  expect(mapCodec.read(lines)).toEqual({ ok: true, value: { 'example.com/a.b': '1' } })
-  expect(
-    badLines([
-      { key: 'a', value: '' },
-      { key: '', value: 'x' },
-      { key: 'a', value: '' },
-    ]),
-  ).toEqual([1, 2])
-  expect(mapCodec.read([{ key: '', value: 'x' }])).toMatchObject({ ok: false })
-})
-
-test('keeps map keys that match built-in object properties', () => {
-  const read = mapCodec.read([{ key: '__proto__', value: 'x' }])
-  expect(read.ok && Object.keys(read.value as object)).toEqual(['__proto__'])
 })
 
 test('shows the default of a choice and supports booleans', () => {

@@ -1,15 +1,6 @@
 import * as z from 'zod/mini'
-import {
-  type Json,
-  type Field,
-  fitsPattern,
-  isObject,
-  formats,
-  type FormatName,
-  get,
-} from '../../core/index.ts'
+import { type Json, type Field, fitsPattern, formats, type FormatName, get } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import type { MapLine } from '../../ui/ListInput.tsx'
 import type { StepEntry, FieldEntry, FieldSet } from '../../wizard/step.ts'
 import { entryCountWords, quantityWords } from '../../wizard/words.ts'
 import type { WizardState } from '../base/store.ts'
@@ -46,41 +37,14 @@ export interface ControlCodec<Content> {
   readonly read: (content: Content) => ControlReading
 }
 
-/** Codec for a list of strings. Empty lines are ignored; an empty list unsets the value, and `fallback` applies. */
+/** Codec for a list of options. An unset value shows the default. */
 export const listCodec = (fallback: Json | undefined): ControlCodec<readonly string[]> => ({
   write: (value) => {
     const list = value ?? fallback
     return Array.isArray(list) ? list.map((item) => scalarText(item)) : []
   },
-  read: (lines) => {
-    const value = lines.filter((line) => line !== '')
-    return { ok: true, value: value.length > 0 ? value : undefined }
-  },
+  read: (value) => ({ ok: true, value }),
 })
-
-/** Indices of lines with a value but no key, or with a duplicate key. */
-export function badLines(lines: readonly MapLine[]): readonly number[] {
-  const seen = new Set<string>()
-  return lines.flatMap(({ key, value }, index) => {
-    const bad = (key === '' && value !== '') || seen.has(key)
-    if (key !== '') seen.add(key)
-    return bad ? [index] : []
-  })
-}
-
-/** Codec for a map of strings, edited as lines. Keys may contain dots, which react-hook-form would split. */
-export const mapCodec: ControlCodec<readonly MapLine[]> = {
-  write: (value) =>
-    isObject(value) ? Object.entries(value).map(([key, text]) => ({ key, value: scalarText(text) })) : [],
-  read: (lines): ControlReading => {
-    const [bad] = badLines(lines)
-    const key = bad === undefined ? undefined : lines[bad]?.key
-    if (key === '') return { ok: false, message: t`Line ${(bad ?? 0) + 1} has no key.` }
-    if (key !== undefined) return { ok: false, message: t`The key ${key} appears twice.` }
-    const entries = lines.filter((line) => line.key !== '').map((line) => [line.key, line.value] as const)
-    return { ok: true, value: entries.length > 0 ? Object.fromEntries(entries) : undefined }
-  },
-}
 
 /** Codec for a switch. An unset value shows the default. */
 export const switchCodec = (fallback: Json | undefined): ControlCodec<boolean> => ({
@@ -149,13 +113,12 @@ const words: Readonly<Record<string, () => string>> = {
   false: messages.off,
 }
 
-/** Label of an option. `fallback` is the value that applies if the setting is unset. */
-export function optionWords(option: string, { names }: FieldEntry, fallback: string): string {
+/** Label of an option. */
+export function optionWords(option: string, { names }: FieldEntry): string {
   const name = names?.[option]
   if (name !== undefined) return translate(name)
   if (words[option]) return words[option]()
-  if (option === '') return messages.notSet()
-  return option === fallback ? messages.byDefault(option) : option
+  return option === '' ? messages.notSet() : option
 }
 
 function entryWords(entry: StepEntry, state: WizardState): string {
@@ -165,7 +128,7 @@ function entryWords(entry: StepEntry, state: WizardState): string {
   }
   const value = get(state.view.effective, entry.path.split('.'))
   if (typeof value === 'object' && value !== null) return entryCountWords(value)
-  if (entry.options) return optionWords(String(value ?? ''), entry, '')
+  if (entry.options) return optionWords(String(value ?? ''), entry)
   if (typeof value === 'boolean') return value ? t`yes` : t`no`
   if (value === undefined || value === null || value === '') return t`none`
   return entry.format === 'quantity' ? quantityWords(value) : String(value)

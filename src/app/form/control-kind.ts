@@ -1,54 +1,44 @@
-import { type Field, isObject, type Json } from '../../core/index.ts'
+import type { Field, Json } from '../../core/index.ts'
+import { shapeOf } from '../../wizard/rows.ts'
 import type { FieldEntry } from '../../wizard/step.ts'
+import { fitsRows } from './rows-codec.ts'
 
-export type ControlKind =
-  | 'switch'
-  | 'options'
-  | 'number'
-  | 'text'
-  | 'suggest'
-  | 'stepper'
-  | 'list'
-  | 'checks'
-  | 'map'
-  | 'yaml'
+export type ControlKind = 'switch' | 'options' | 'stepper' | 'text' | 'lines' | 'checks' | 'rows' | 'yaml'
 
-const isScalar = (value: Json): boolean => typeof value === 'string' || typeof value === 'number'
-const isTextList = (value: Json): boolean =>
-  Array.isArray(value) && value.every((item) => typeof item === 'string')
-const isTextMap = (value: Json): boolean =>
-  isObject(value) && Object.values(value).every((item) => typeof item === 'string')
+/** Last keys of strings that hold a whole file. */
+const files = /^(manifests|manifestsTemplate|values|config|overwriteConfig|overwriteManifests)$/
 
-/** Values that each control can display. YAML can display everything. */
-const shows: Readonly<Record<Exclude<ControlKind, 'yaml'>, (value: Json) => boolean>> = {
-  switch: (value) => typeof value === 'boolean',
-  options: (value) => typeof value === 'string' || typeof value === 'boolean',
-  number: isScalar,
-  text: isScalar,
-  suggest: isScalar,
-  stepper: isScalar,
-  list: isTextList,
-  checks: isTextList,
-  map: isTextMap,
+const hasLines = (value: Json | undefined): boolean => typeof value === 'string' && value.includes('\n')
+
+function textKind({ path, default: fallback }: Field, entry: FieldEntry): ControlKind {
+  if (entry.options) return 'options'
+  const isFile = entry.templated || files.test(path.at(-1) ?? '') || [fallback, entry.example].some(hasLines)
+  return isFile ? 'lines' : 'text'
 }
 
-function wanted({ type, of, default: fallback }: Field, entry: FieldEntry): ControlKind {
-  const { options } = entry
+function wanted(facts: Field, entry: FieldEntry): ControlKind {
+  const { type } = facts
   if (entry.lens) return 'text'
   if (type === 'boolean') return 'switch'
   if (type === 'string|boolean') return 'options'
-  if (type === 'integer' || type === 'number') return entry.steps ? 'stepper' : 'number'
-  if (type === 'array' && of === 'string') return options ? 'checks' : 'list'
-  // Removing a default entry requires null, which only the YAML field can express.
-  if (type === 'object' && of === 'string')
-    return isObject(fallback) && Object.keys(fallback).length > 0 ? 'yaml' : 'map'
-  if (type !== 'string' && type !== 'any') return 'yaml'
-  if (options) return 'options'
-  return entry.suggestions || entry.common ? 'suggest' : 'text'
+  if (type === 'integer' || type === 'number') return entry.steps ? 'stepper' : 'text'
+  if (type === 'string' || type === 'any') return textKind(facts, entry)
+  if (type === 'array' && entry.options) return 'checks'
+  return shapeOf(facts) ? 'rows' : 'yaml'
 }
 
-/** Selects the control for a field. Falls back to YAML if no other control can display the current value. */
+function shows(kind: ControlKind, value: Json, facts: Field): boolean {
+  const shape = kind === 'rows' && shapeOf(facts)
+  if (shape) return fitsRows(shape, value, facts.default)
+  if (kind === 'checks') return Array.isArray(value) && value.every((item) => typeof item === 'string')
+  if (typeof value === 'boolean') return kind === 'switch' || kind === 'options'
+  if (typeof value === 'number') return kind === 'text' || kind === 'stepper'
+  return typeof value === 'string' && kind !== 'switch' && (kind === 'lines' || !hasLines(value))
+}
+
+/** Selects the control for a field. Falls back to a box if the usual control cannot show all of the value. */
 export function controlKind(facts: Field, entry: FieldEntry, value: Json | undefined): ControlKind {
   const kind = wanted(facts, entry)
-  return kind === 'yaml' || value === undefined || shows[kind](value) ? kind : 'yaml'
+  if (value === undefined || shows(kind, value, facts)) return kind
+  return kind === 'text' && hasLines(value) ? 'lines' : 'yaml'
 }

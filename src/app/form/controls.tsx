@@ -1,15 +1,16 @@
 import { useMemo } from 'react'
 import type { Field } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
 import { SelectInput, NumberInput, TextInput, type FieldIds } from '../../ui/Field.tsx'
-import { CheckList, ListInput, MapInput, Switch } from '../../ui/ListInput.tsx'
+import { CheckList, Switch, YamlInput } from '../../ui/ListInput.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { SuggestInput } from '../../ui/SuggestInput.tsx'
 import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import type { FieldEntry } from '../../wizard/step.ts'
 import { useJson, useWizard } from '../base/store.ts'
-import { listCodec, badLines, mapCodec, choiceCodec, textCodec, switchCodec, optionWords } from './codecs.ts'
+import { type ControlCodec, listCodec, choiceCodec, textCodec, switchCodec, optionWords } from './codecs.ts'
 import { formMessages, messages } from './messages.ts'
 import { useValueField, printDefault } from './use-field.ts'
 import { ValueField } from './ValueField.tsx'
@@ -31,45 +32,6 @@ export function CheckField({ facts, entry, ids }: ControlProps): React.JSX.Eleme
   )
 }
 
-/** First entry of a YAML example: `- --v=3`. */
-const firstEntry = (example: string | undefined): string | undefined => example?.match(/^- (.+)$/m)?.[1]
-
-export function ListField({ facts, entry, ids }: ControlProps): React.JSX.Element {
-  const codec = useMemo(() => listCodec(facts.default), [facts])
-  const { content, error, change, reset } = useValueField(facts, codec, entry)
-  const example = firstEntry(entry.example)
-  return (
-    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} group wide>
-      <ListInput
-        itemName={messages.item()}
-        values={content}
-        placeholder={example && messages.example(example)}
-        labelledBy={ids.title}
-        describedBy={ids.describedBy(error !== null)}
-        onChange={change}
-      />
-    </ValueField>
-  )
-}
-
-export function MapField({ facts, entry, ids }: ControlProps): React.JSX.Element {
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, mapCodec, entry)
-  return (
-    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} group wide>
-      <MapInput
-        itemName={messages.item()}
-        lines={content}
-        badKeys={badLines(content)}
-        labelledBy={ids.title}
-        describedBy={ids.describedBy(error !== null)}
-        onChange={change}
-        onFocus={onFocus}
-        onBlur={onBlur}
-      />
-    </ValueField>
-  )
-}
-
 /** Options without duplicate labels, because several values can mean the same. Includes unknown values from links and files. */
 function optionsOf(entry: FieldEntry, fallback: string, content: string) {
   const values = [...new Set([fallback, ...(entry.options ?? ['auto', 'true', 'false']), content])]
@@ -79,7 +41,7 @@ function optionsOf(entry: FieldEntry, fallback: string, content: string) {
   }
   const all = values
     .toSorted((one, other) => order(one) - order(other))
-    .map((value) => ({ value, label: optionWords(value, entry, fallback) }))
+    .map((value) => ({ value, label: optionWords(value, entry) }))
   return all.filter(({ label }, index) => all.findIndex((one) => one.label === label) === index)
 }
 
@@ -93,7 +55,7 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
   const fallback = codec.write(undefined)
   const options = optionsOf(entry, fallback, content)
   const isShort = options.length <= mostSegments
-  const name = optionWords(content, entry, fallback)
+  const name = optionWords(content, entry)
   const value = options.find(({ label }) => label === name)?.value ?? content
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} group={isShort}>
@@ -112,7 +74,11 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
         <SelectInput
           id={ids.control}
           value={value}
-          options={options}
+          options={options.map((one) =>
+            one.value === fallback && one.value !== ''
+              ? { ...one, label: messages.byDefault(one.label) }
+              : one,
+          )}
           aria-describedby={ids.describedBy(false)}
           onChange={(event) => change(event.target.value)}
           onBlur={onBlur}
@@ -128,37 +94,6 @@ function placeholder(facts: Field, { example, lens }: FieldEntry): string {
   const shown = fallback === undefined || fallback === '' ? undefined : printDefault(fallback)
   if (shown !== undefined) return shown
   return example ? t`e.g. ${example}` : t`not set`
-}
-
-/** Text input with suggestions. */
-export function SuggestField({ facts, entry, ids }: ControlProps): React.JSX.Element {
-  const codec = useMemo(() => textCodec(entry.lens ?? facts, entry.format), [facts, entry])
-  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
-  const suggestions = useJson(
-    (state) =>
-      entry.suggestions?.(state.config, state.catalog) ??
-      entry.common?.map((value) => ({ value, note: '' })) ??
-      [],
-  )
-  const input = {
-    id: ids.control,
-    value: content,
-    placeholder: placeholder(facts, entry),
-    mono: entry.format !== 'quantity',
-    invalid: error !== null,
-    'aria-describedby': ids.describedBy(error !== null),
-    onFocus,
-    onBlur,
-  }
-  return (
-    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset}>
-      {suggestions.length > 0 ? (
-        <SuggestInput {...input} suggestions={suggestions} onChange={change} />
-      ) : (
-        <TextInput {...input} onChange={(event) => change(event.target.value)} />
-      )}
-    </ValueField>
-  )
 }
 
 /** A small number with plus and minus. */
@@ -201,33 +136,78 @@ export function SwitchField({ facts, entry, ids }: ControlProps): React.JSX.Elem
   )
 }
 
+/** One line of text or a number, with a list if the field has suggestions. */
 export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => textCodec(entry.lens ?? facts, entry.format), [facts, entry])
   const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
-  const { type } = entry.lens ?? facts
+  const suggestions = useJson(({ config, catalog }) => entry.suggestions?.(config, catalog) ?? [])
   const isOpen = useWizard(({ view }) =>
     view.openValues.some(({ path }) => path.join('.') === facts.path.join('.')),
   )
+  const { type } = entry.lens ?? facts
   const isNumber = type === 'integer' || type === 'number'
   const Input = isNumber ? NumberInput : TextInput
   // Addresses and connection strings need the whole width.
   const isLong = !isNumber && Math.max(content.length, entry.example?.length ?? 0) > 28
+  const input = {
+    id: ids.control,
+    value: content,
+    placeholder: isOpen ? undefined : placeholder(facts, entry),
+    mono: true,
+    invalid: error !== null,
+    'aria-describedby': ids.describedBy(error !== null),
+    onFocus,
+    onBlur,
+  }
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} wide={isLong}>
       <ToFillIn id={`${ids.control}-open`} label={isOpen && content === '' ? formMessages.toFillIn() : null}>
-        <Input
-          id={ids.control}
-          value={content}
-          unit={entry.unit}
-          placeholder={isOpen ? undefined : placeholder(facts, entry)}
-          mono={!isNumber && entry.format !== 'quantity'}
-          invalid={error !== null}
-          aria-describedby={ids.describedBy(error !== null)}
-          onChange={(event) => change(event.target.value)}
-          onFocus={onFocus}
-          onBlur={onBlur}
-        />
+        {suggestions.length > 0 ? (
+          <SuggestInput {...input} suggestions={suggestions} onChange={change} />
+        ) : (
+          <Input {...input} unit={entry.unit} onChange={(event) => change(event.target.value)} />
+        )}
       </ToFillIn>
+    </ValueField>
+  )
+}
+
+/** A string of several lines, exactly as it is typed. */
+export function LinesField({ facts, entry, ids }: ControlProps): React.JSX.Element {
+  const codec = useMemo(() => textCodec({ ...facts, type: 'string' }, undefined), [facts])
+  return <BoxField facts={facts} entry={entry} ids={ids} codec={codec} />
+}
+
+interface BoxFieldProps extends ControlProps {
+  readonly codec: ControlCodec<string>
+}
+
+/** A box at full width. While it is empty, it shows the default or an example, and offers to start from that. */
+export function BoxField({ facts, entry, ids, codec }: BoxFieldProps): React.JSX.Element {
+  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
+  const reading = error === null ? null : codec.read(content)
+  const fallback = printDefault(facts.default) === printDefault(undefined) ? '' : codec.write(facts.default)
+  const start = fallback || entry.example
+  const usual = { object: 'key: value', array: '- …' }[facts.type as string] ?? t`not set`
+  return (
+    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} wide>
+      <YamlInput
+        id={ids.control}
+        value={content}
+        placeholder={
+          fallback ? `${messages.defaultComment()}\n${fallback}` : start ? `${t`# example`}\n${start}` : usual
+        }
+        errorLine={reading?.ok === false ? (reading.line ?? 1) : null}
+        aria-describedby={ids.describedBy(error !== null)}
+        onChange={(event) => change(event.target.value)}
+        onFocus={onFocus}
+        onBlur={onBlur}
+      />
+      {content === '' && start && (
+        <Button variant="link" onClick={() => change(start)} aria-describedby={ids.title}>
+          {fallback ? messages.startFromDefault() : messages.insertExample()}
+        </Button>
+      )}
     </ValueField>
   )
 }

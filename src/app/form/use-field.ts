@@ -1,11 +1,14 @@
-import { useCallback, useEffect, useMemo, useRef } from 'react'
+import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { useController, useFormContext } from 'react-hook-form'
 import { type Edit, equals, type Field, get, type Json, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { FieldEntry, Lens } from '../../wizard/step.ts'
+import type { Notice } from '../base/notices.ts'
+import { openField } from '../base/open-field.ts'
 import { applyPatch, current, subscribe, type WizardState } from '../base/store.ts'
 import type { ControlCodec } from './codecs.ts'
 import { fieldName } from './field-name.ts'
+import { dropUnfinished, keepUnfinished, unfinishedInput } from './unfinished.ts'
 
 /** Formats a default for placeholders and reset links: `1`, `on`, `empty`. Undefined for lists and maps with content. */
 export function printDefault(value: Json | undefined): string | undefined {
@@ -32,23 +35,30 @@ interface BoundField<Content> {
   readonly reset: () => void
 }
 
+/** The input that a field had when it was hidden, unless its control has changed since. */
+function keptInput<Content>(name: string, codec: ControlCodec<Content>): Content | undefined {
+  const kept = unfinishedInput(name)
+  return typeof kept === typeof codec.write(undefined) ? (kept as Content) : undefined
+}
+
 /**
  * Registers a field with react-hook-form and connects it to the config. Valid input is written to the config; invalid input stays in the
- * field, and the config keeps its previous value. Changes from elsewhere (undo, fix, preset, chart) replace the input only if they change
- * its meaning.
+ * field, also while that is hidden, and the config keeps its previous value. Changes from elsewhere (undo, fix, preset, chart) replace the
+ * input only if they change its meaning.
  */
 function useBoundField<Content>(
   name: string,
   codec: ControlCodec<Content>,
   binding: Binding,
+  noticeOf: (message: string) => Notice,
 ): BoundField<Content> {
   const { select, commit } = binding
-  const { control, getValues, setValue } = useFormContext<Record<string, unknown>>()
+  const { control, setValue } = useFormContext<Record<string, unknown>>()
+  const [first] = useState(() => keptInput(name, codec) ?? codec.write(select(current())))
   const { field, fieldState } = useController({
     name,
     control,
-    // Read only when the field is registered.
-    defaultValue: codec.write(select(current())),
+    defaultValue: first,
     rules: {
       validate: (content) => {
         const reading = codec.read(content as Content)
@@ -56,44 +66,57 @@ function useBoundField<Content>(
       },
     },
   })
+  // react-hook-form has forgotten the input by the time the field is hidden.
+  const latest = useRef(first)
   const committing = useRef(false)
   const before = useRef<Json | undefined>(undefined)
 
-  const write = useCallback(
-    (value: Json | undefined) => {
-      committing.current = true
-      commit(value)
-      committing.current = false
+  const write = (value: Json | undefined): void => {
+    committing.current = true
+    commit(value)
+    committing.current = false
+  }
+  const show = useCallback(
+    (content: Content) => {
+      latest.current = content
+      setValue(name, content, { shouldValidate: true })
     },
-    [commit],
+    [name, setValue],
   )
+  const keep = useEffectEvent((): void => {
+    const reading = codec.read(latest.current)
+    if (!reading.ok) keepUnfinished(name, latest.current, select, noticeOf(reading.message))
+  })
+  useEffect(() => {
+    dropUnfinished(name)
+    return () => keep()
+  }, [name])
 
   useEffect(() => {
     let seen = select(current())
     before.current = seen
-    const show = (value: Json | undefined): void =>
-      setValue(name, codec.write(value), { shouldValidate: true })
-    const reading = codec.read(getValues(name) as Content)
+    const reading = codec.read(latest.current)
+    if (!reading.ok) show(latest.current)
     // After a chart change, a different default can change how the same value is displayed.
-    if (reading.ok && !equals(codec.write(seen) as Json, codec.write(reading.value) as Json)) show(seen)
+    else if (!equals(codec.write(seen) as Json, codec.write(reading.value) as Json)) show(codec.write(seen))
     return subscribe((state) => {
       const value = select(state)
       if (equals(value, seen)) return
       seen = value
       if (committing.current) return
-      const read = codec.read(getValues(name) as Content)
-      if (!read.ok || !equals(read.value, value)) show(value)
+      before.current = value
+      const read = codec.read(latest.current)
+      if (!read.ok || !equals(read.value, value)) show(codec.write(value))
     })
-  }, [name, codec, select, getValues, setValue])
+  }, [codec, select, show])
 
   const change = (content: Content): void => {
+    latest.current = content
     field.onChange(content)
-    const reading = codec.read(content)
-    write(reading.ok ? reading.value : before.current)
-  }
-  const reset = (): void => {
-    write(undefined)
-    setValue(name, codec.write(undefined), { shouldValidate: true })
+    const [reading, was] = [codec.read(content), codec.read(codec.write(before.current))]
+    // Input that means the same as before keeps the value as it was written: `2` does not become `"2"`.
+    const value = reading.ok && !(was.ok && equals(was.value, reading.value)) ? reading.value : before.current
+    if (!equals(value, select(current()))) write(value)
   }
   return {
     content: field.value as Content,
@@ -103,7 +126,11 @@ function useBoundField<Content>(
       before.current = select(current())
     },
     onBlur: field.onBlur,
-    reset,
+    reset: () => {
+      write(undefined)
+      before.current = select(current())
+      show(codec.write(before.current))
+    },
   }
 }
 
@@ -147,11 +174,21 @@ function bindPart(path: Path, lens: Lens): Binding {
 export function useValueField<Content>(
   facts: Field,
   codec: ControlCodec<Content>,
-  { lens, mirrors }: Partial<FieldEntry> = {},
+  { lens, mirrors, title = '' }: Partial<FieldEntry> = {},
 ): BoundField<Content> {
   const binding = useMemo(
     () => (lens ? bindPart(facts.path, lens) : bind(facts, mirrors)),
     [facts, lens, mirrors],
   )
-  return useBoundField(fieldName(lens ? [...facts.path, lens.name] : facts.path), codec, binding)
+  return useBoundField(
+    fieldName(lens ? [...facts.path, lens.name] : facts.path),
+    codec,
+    binding,
+    (message) => ({
+      tone: 'error',
+      text: t`${title}: your input is not in the file. ${message}`,
+      subject: title,
+      action: { title: t`Go to the field`, onClick: () => openField(facts.path) },
+    }),
+  )
 }

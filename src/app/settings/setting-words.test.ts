@@ -73,21 +73,22 @@ describe('every listed path', () => {
 })
 
 test.each([
-  ['controlPlane.statefulSet.highAvailability.replicas', 'number'],
+  ['controlPlane.statefulSet.highAvailability.replicas', 'stepper'],
   ['telemetry.enabled', 'switch'],
   ['policies.resourceQuota.enabled', 'options'],
   ['controlPlane.statefulSet.resources.limits.memory', 'text'],
-  ['controlPlane.statefulSet.persistence.volumeClaim.size', 'common'],
-  ['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'suggest'],
+  ['controlPlane.statefulSet.persistence.volumeClaim.size', 'text'],
+  ['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'text'],
   ['logging.encoding', 'options'],
   ['sync.toHost.pods.patches[0].path', 'text'],
   ['plugins["a.b"].imagePullPolicy', 'options'],
-  ['controlPlane.statefulSet.labels', 'map'],
+  ['controlPlane.statefulSet.labels', 'rows'],
   ['controlPlane.statefulSet.labels["a.b/c"]', 'text'],
-  ['controlPlane.proxy.extraSANs', 'list'],
+  ['controlPlane.proxy.extraSANs', 'rows'],
   ['sync.toHost.pods.patches', 'yaml'],
   ['controlPlane.statefulSet.scheduling.affinity', 'yaml'],
-  ['controlPlane.statefulSet.scheduling.tolerations', 'yaml'],
+  ['controlPlane.statefulSet.scheduling.tolerations', 'rows'],
+  ['experimental.deploy.vcluster.manifests', 'lines'],
 ])('edits %s with a %s control', (text, kind) => {
   const facts = factsAt(text)
   expect(controlKind(facts, wizardEntry(facts.path, stateOf(catalog)) ?? plainEntry(facts), undefined)).toBe(

@@ -140,9 +140,9 @@ test('rejects a number that no chart accepts', async () => {
 
 test('edits a map with dots in its keys as a whole and by key', async () => {
   const { user, values } = await openAt('controlPlane.statefulSet.labels')
-  await user.click(setting().getByRole('button', { name: 'Add entry' }))
-  await fill(user, setting().getByRole('textbox', { name: 'Key of entry 1' }), 'team.example/owner')
-  await fill(user, setting().getByRole('textbox', { name: 'Value of entry 1' }), 'platform')
+  await user.click(setting().getByRole('button', { name: 'Add label' }))
+  await fill(user, setting().getByRole('textbox', { name: 'label 1: key' }), 'team.example/owner')
+  await fill(user, setting().getByRole('textbox', { name: 'label 1: value' }), 'platform')
   await waitFor(() => expect(values()).toContain('team.example/owner: platform'))
   location.hash = `settings/${encodeURIComponent('controlPlane.statefulSet.labels["team.example/owner"]')}`
   await waitFor(() => expect(name()).toBe('["team.example/owner"]'))

@@ -1,0 +1,58 @@
+import { useMemo } from 'react'
+import { equals } from '../../core/index.ts'
+import { RowsInput } from '../../ui/RowsInput.tsx'
+import { type RowShape, shapeOf } from '../../wizard/rows.ts'
+import type { ControlProps } from './controls.tsx'
+import { messages } from './messages.ts'
+import { faultOf, rowsCodec, spread } from './rows-codec.ts'
+import { useValueField } from './use-field.ts'
+import { ValueField } from './ValueField.tsx'
+
+/** A list of strings shows the first item of its example (`- --v=3`) as the placeholder. */
+function columnsOf({ columns }: RowShape, example: string | undefined) {
+  const first = columns.length === 1 ? example?.match(/^- (?:name: )?(.+)$/m)?.[1] : undefined
+  return columns.map(({ title, sign, options, none }) => ({
+    title: title(),
+    placeholder: first ? messages.example(first) : title(),
+    sign,
+    options: options && ['', ...options].map((value) => ({ value, label: value || (none?.() ?? '') })),
+  }))
+}
+
+/** A map or a short list as rows. */
+export function RowsField({ facts, entry, ids }: ControlProps): React.JSX.Element {
+  const shape = shapeOf(facts)
+  if (!shape) throw new Error(`${entry.path} has no rows`)
+  const codec = useMemo(() => rowsCodec(shape, facts.default), [shape, facts])
+  const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
+  const cellsOf = (rows: typeof content) => rows.map(({ cells }) => [...cells])
+  const leave = (isLeft: boolean): void => {
+    const rows = content.map((row) => spread(shape, row))
+    if (!equals(cellsOf(rows), cellsOf(content))) change(rows)
+    if (isLeft) onBlur()
+  }
+  return (
+    <ValueField
+      id={ids.control}
+      entry={entry}
+      facts={facts}
+      error={error}
+      onReset={reset}
+      group
+      wide={content.length > 0}
+    >
+      <RowsInput
+        item={shape.item()}
+        columns={columnsOf(shape, entry.example)}
+        rows={content}
+        isDefault={equals(cellsOf(content), cellsOf(codec.write(undefined)))}
+        invalid={error === null ? null : faultOf(shape, content)}
+        labelledBy={ids.title}
+        describedBy={ids.describedBy(error !== null)}
+        onChange={change}
+        onFocus={onFocus}
+        onBlur={leave}
+      />
+    </ValueField>
+  )
+}

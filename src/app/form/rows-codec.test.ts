@@ -1,0 +1,106 @@
+import { expect, test } from 'vitest'
+import type { Field, Json } from '../../core/index.ts'
+import { type RowShape, shapeOf } from '../../wizard/rows.ts'
+import { fitsRows, type Row, rowsCodec } from './rows-codec.ts'
+
+function shape(key: string, type: Field['type'], of: Field['type'] = 'any'): RowShape {
+  const found = shapeOf({ path: ['a', key], type, of })
+  if (!found) throw new Error(`${key} has no rows`)
+  return found
+}
+const shapes = {
+  labels: shape('nodeSelector', 'object'),
+  map: shape('byName', 'object', 'string'),
+  list: shape('args', 'array', 'string'),
+  tolerations: shape('tolerations', 'array'),
+  env: shape('env', 'array'),
+}
+
+function read(name: keyof typeof shapes, rows: readonly Row[], fallback?: Json): Json | undefined {
+  const reading = rowsCodec(shapes[name], fallback).read(rows)
+  return reading.ok ? reading.value : reading.message
+}
+const rowsOf = (name: keyof typeof shapes, value: Json | undefined, fallback?: Json): readonly Row[] =>
+  rowsCodec(shapes[name], fallback).write(value)
+const edit = (rows: readonly Row[], at: number, column: number, text: string): readonly Row[] =>
+  rows.map((row, index) => (index === at ? { ...row, cells: row.cells.with(column, text) } : row))
+
+test.each<[keyof typeof shapes, string[][], Json | undefined]>([
+  [
+    'labels',
+    [
+      ['example.com/a.b', '1'],
+      [' ', ''],
+    ],
+    { 'example.com/a.b': '1' },
+  ],
+  ['labels', [['pool = infra', '']], { pool: 'infra' }],
+  ['labels', [['', '']], undefined],
+  ['labels', [['', 'x']], 'The key is missing.'],
+  [
+    'labels',
+    [
+      ['a', ''],
+      ['a=b', ''],
+    ],
+    'Row 2: The key a appears twice.',
+  ],
+  ['list', [['--v=3'], [''], [' b']], ['--v=3', ' b']],
+  ['env', [['OPTS=a=b', '']], [{ name: 'OPTS', value: 'a=b' }]],
+  ['tolerations', [['a=b:NoSchedule', '', '']], [{ key: 'a', value: 'b', effect: 'NoSchedule' }]],
+  ['tolerations', [['a', 'b:NoExecute', '']], [{ key: 'a', value: 'b', effect: 'NoExecute' }]],
+  ['tolerations', [['a:NoSchedule', '', '']], [{ key: 'a', operator: 'Exists', effect: 'NoSchedule' }]],
+  ['tolerations', [['', '', 'NoSchedule']], 'The key is missing.'],
+])('%s: %j means %j', (name, rows, expected) => {
+  expect(
+    read(
+      name,
+      rows.map((cells) => ({ cells })),
+    ),
+  ).toEqual(expected)
+})
+
+test('rejects an unknown effect and an invalid label', () => {
+  expect(read('tolerations', [{ cells: ['a=b:Never', '', ''] }])).toBeTypeOf('string')
+  expect(read('labels', [{ cells: ['pool: infra', ''] }])).toBeTypeOf('string')
+})
+
+test('keeps a key that is a built-in property of objects', () => {
+  expect(Object.keys(read('map', [{ cells: ['__proto__', 'x'] }]) as object)).toEqual(['__proto__'])
+})
+
+test('keeps untouched cells as they are, with their types', () => {
+  const map = rowsOf('map', { 'a=b': 1, c: true, d: 2 })
+  expect(read('map', edit(edit(map, 1, 0, 'e'), 2, 1, '3'))).toEqual({ 'a=b': 1, e: true, d: '3' })
+  const kept: Json[] = [{ operator: 'Exists' }, { key: 'a', operator: 'Equal' }]
+  const rows = rowsOf('tolerations', [...kept, { key: 'b', operator: 'Exists' }])
+  expect(read('tolerations', edit(rows, 2, 1, 'c'))).toEqual([...kept, { key: 'b', value: 'c' }])
+})
+
+test('writes only the differences to the default of a map', () => {
+  const fallback = { a: '1', b: '2', c: '3' }
+  const rows = rowsOf('map', undefined, fallback)
+  expect(read('map', rows, fallback)).toBeUndefined()
+  const value = read('map', edit(rows, 0, 1, 'x').slice(0, 2), fallback)
+  expect(value).toEqual({ a: 'x', c: null })
+  expect(rowsOf('map', value, fallback).map(({ cells }) => cells)).toEqual([
+    ['a', 'x'],
+    ['b', ''],
+  ])
+})
+
+test('shows the default of a list, and can empty it', () => {
+  expect(read('list', rowsOf('list', undefined, ['a']), ['a'])).toBeUndefined()
+  expect(read('list', [], ['a'])).toEqual([])
+})
+
+test.each<[keyof typeof shapes, Json]>([
+  ['env', [{ name: 'A', valueFrom: { fieldRef: {} } }]],
+  ['tolerations', [{ key: 'a', tolerationSeconds: 5 }]],
+  ['tolerations', [{ key: 'a', effect: 'Never' }]],
+  ['map', { a: 'two\nlines' }],
+  ['map', { a: null }],
+  ['list', null],
+])('%s cannot show %j', (name, value) => {
+  expect(fitsRows(shapes[name], value, undefined)).toBe(false)
+})
