@@ -1,7 +1,5 @@
 import { classNames } from './Button.tsx'
 import styles from './DataTable.module.css'
-import { Icon } from './Icon.tsx'
-import { messages } from './messages.ts'
 import partsTableStyles from './PartsTable.module.css'
 
 interface TableRow {
@@ -64,7 +62,9 @@ export function DataTable({ caption, columns, rows }: DataTableProps): React.JSX
 export interface PartsColumn {
   readonly id: string
   readonly title: string
-  /** In a narrow table, rows become blocks: `main` is shown next to the row header, `hidden` is omitted. */
+  /** A second line of the title. */
+  readonly note?: string | undefined
+  /** In a narrow table, rows become blocks: `main` needs only as much room as its content, `hidden` is omitted. */
   readonly narrow?: 'main' | 'hidden' | undefined
 }
 
@@ -76,8 +76,10 @@ interface PartsRowProps {
   readonly note?: React.ReactNode
   /** By column id. */
   readonly cells: Readonly<Record<string, React.ReactNode>>
-  /** Full-width content below the row: opened fields, help, findings. */
+  /** Full-width content below the row: errors and findings. */
   readonly below?: React.ReactNode
+  /** Receives the element below the row, for content that the cells provide. */
+  readonly belowRef?: React.Ref<HTMLTableCellElement>
   /** Whether the content below belongs to the field in use. */
   readonly belowTone?: 'in-use' | 'plain'
   /** Whether the row is the selected option. */
@@ -101,9 +103,9 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
         <thead>
           <tr>
             <th scope="col">{part}</th>
-            {columns.map(({ id, title }) => (
+            {columns.map(({ id, title, note }) => (
               <th key={id} scope="col">
-                {title}
+                {title} {note && <small>{note}</small>}
               </th>
             ))}
           </tr>
@@ -116,68 +118,30 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
 
 /** A component with optional content below. */
 export function PartsRow(props: PartsRowProps): React.JSX.Element {
-  const { id, columns, title, note, cells, below, belowTone = 'in-use', isChosen } = props
-  const isInUse = below !== undefined && belowTone === 'in-use'
+  const { id, columns, title, note, cells, below, belowRef, isChosen } = props
   return (
-    <tbody
-      data-part={id}
-      className={classNames(isInUse && partsTableStyles['inUse'], isChosen && partsTableStyles['chosen'])}
-    >
-      <tr
-        className={columns.some(({ narrow }) => narrow === 'main') ? partsTableStyles['hasMain'] : undefined}
-      >
+    <tbody data-part={id} className={isChosen ? partsTableStyles['chosen'] : undefined}>
+      <tr>
         <th scope="row">
           {title}
           {note && <small>{note}</small>}
         </th>
         {columns.map((column) => (
           <td key={column.id} className={column.narrow && partsTableStyles[column.narrow]}>
-            {!column.narrow && <span className={partsTableStyles['label']}>{column.title}</span>}
-            {cells[column.id] ?? <span className={partsTableStyles['nothing']}>–</span>}
+            <span className={partsTableStyles['label']}>
+              {column.title} {column.note && <small>{column.note}</small>}
+            </span>
+            <div className={partsTableStyles['content']}>{cells[column.id] ?? '–'}</div>
           </td>
         ))}
       </tr>
-      {below && (
+      {(below || belowRef) && (
         <tr className={partsTableStyles['below']}>
-          <td colSpan={columns.length + 1}>{below}</td>
+          <td ref={belowRef} colSpan={columns.length + 1}>
+            {below}
+          </td>
         </tr>
       )}
     </tbody>
-  )
-}
-
-interface CellProps {
-  readonly id?: string
-  /** Accessible name with component and question: `etcd, memory`. */
-  readonly label: string
-  readonly value: string
-  /** Shown below the value: `was 10`. */
-  readonly was?: string | null
-  /** The value was set by the user and is not the default. */
-  readonly isSet: boolean
-  readonly open: boolean
-  readonly onToggle: () => void
-  readonly describedBy?: string | undefined
-}
-
-/** A value that opens its fields when clicked: below the row in a table, below the title in a form. */
-export function Cell(props: CellProps): React.JSX.Element {
-  const { id, label, value, was, isSet, open, onToggle, describedBy } = props
-  return (
-    <button
-      type="button"
-      id={id}
-      className={classNames(partsTableStyles['cell'], isSet && partsTableStyles['isSet'])}
-      aria-expanded={open}
-      aria-describedby={describedBy}
-      aria-label={`${label}, ${value}${was ? `, ${was}` : ''}${isSet ? `, ${messages.setByYou()}` : ''}`}
-      onClick={onToggle}
-    >
-      <span>
-        {value}
-        {was && <small>{was}</small>}
-      </span>
-      <Icon name="chevron-down" size={12} />
-    </button>
   )
 }

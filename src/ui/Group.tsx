@@ -9,16 +9,18 @@ interface GroupProps {
   readonly title: string
   /** Shows the title only to screen readers, because the content explains itself. */
   readonly hideTitle?: boolean | undefined
+  /** A few words after the title. */
+  readonly note?: string | undefined
   /** At the end of the title line: a hint or a button. */
   readonly aside?: React.ReactNode
   readonly children: React.ReactNode
 }
 
 /** A titled section of a page. */
-export function Group({ title, hideTitle, aside, children }: GroupProps): React.JSX.Element {
+export function Group({ title, hideTitle, note, aside, children }: GroupProps): React.JSX.Element {
   const id = useId()
   return (
-    <section aria-labelledby={id} className={styles['group']}>
+    <section aria-labelledby={id} className={classNames(styles['group'], hideTitle && styles['plain'])}>
       {hideTitle ? (
         <h2 id={id}>
           <VisuallyHidden>{title}</VisuallyHidden>
@@ -26,6 +28,7 @@ export function Group({ title, hideTitle, aside, children }: GroupProps): React.
       ) : (
         <div className={styles['head']}>
           <h2 id={id}>{title}</h2>
+          {note && <small>{note}</small>}
           {aside && <div className={styles['aside']}>{aside}</div>}
         </div>
       )}
@@ -40,13 +43,10 @@ interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
   readonly titleId?: string | undefined
   /** Id of the input that the title labels; unset for a group of inputs. */
   readonly htmlFor?: string | undefined
-  /** Next to the title, such as a warning. */
-  readonly mark?: React.ReactNode
-  /** A short sentence that is always visible, such as the effect of the current answer. */
+  /** One line of help. */
   readonly note?: React.ReactNode
-  readonly inUse?: boolean | undefined
-  /** Shows the title only to screen readers, because the text above already contains it. */
-  readonly hideTitle?: boolean | undefined
+  /** Id of the help, for `aria-describedby`. */
+  readonly noteId?: string | undefined
   /** Shows the control below the title at full width. */
   readonly wide?: boolean | undefined
   /** Full-width content below: help, findings, more fields. */
@@ -55,28 +55,18 @@ interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
 
 /** A question and its control in one row, or below each other if they do not fit. */
 export function LabelledRow(props: DecisionProps): React.JSX.Element {
-  const { title, titleId, htmlFor, mark, note, inUse, hideTitle, wide, below, children, ...rest } = props
-  const name = hideTitle ? <VisuallyHidden>{title}</VisuallyHidden> : title
+  const { title, titleId, htmlFor, note, noteId, wide, below, children, ...rest } = props
   return (
-    <PanelRow
-      {...rest}
-      className={classNames(
-        styles['decision'],
-        inUse && styles['inUse'],
-        wide && styles['wide'],
-        hideTitle && styles['bare'],
-      )}
-    >
+    <PanelRow {...rest} className={classNames(styles['decision'], wide && styles['wide'])}>
       <div className={styles['words']}>
         {htmlFor ? (
           <label id={titleId} htmlFor={htmlFor}>
-            {name}
+            {title}
           </label>
         ) : (
-          <span id={titleId}>{name}</span>
+          <span id={titleId}>{title}</span>
         )}
-        {mark}
-        {note && <small>{note}</small>}
+        {note && <small id={noteId}>{note}</small>}
       </div>
       <div className={styles['control']}>{children}</div>
       {below && <div className={styles['below']}>{below}</div>}
@@ -118,6 +108,8 @@ interface FoldProps {
   readonly isSet?: boolean
   readonly open: boolean
   readonly onToggle: () => void
+  /** Shown in place of the content, such as its warnings. */
+  readonly whileClosed?: React.ReactNode
   /** Visible while the section is open. */
   readonly children: React.ReactNode
 }
@@ -130,6 +122,7 @@ export function Fold({
   isSet,
   open,
   onToggle,
+  whileClosed,
   children,
 }: FoldProps): React.JSX.Element {
   const id = useId()
@@ -146,6 +139,7 @@ export function Fold({
         <span>{title}</span>
         <span className={classNames(styles['value'], isSet && styles['isSet'])}>{value}</span>
       </button>
+      {!open && whileClosed && <div className={styles['closed']}>{whileClosed}</div>}
       {open && (
         <div id={id} className={styles['inside']}>
           {children}

@@ -7,6 +7,7 @@ import type {
   FieldEntry,
   FieldGroup,
   FieldSet,
+  FoldedFields,
   Step,
 } from './step.ts'
 import { accessStep } from './steps/access.ts'
@@ -29,7 +30,7 @@ export const pages: readonly Step[] = [
   podsAndImageStep,
 ]
 
-/** The fields of one question, which open together. */
+/** The fields of one question, table cell, tab or fold. */
 interface Placed {
   /** Unique ID: the group, followed by the title or by row and column. */
   readonly id: string
@@ -48,6 +49,14 @@ export const questionId = (group: FieldGroup, ...place: readonly string[]): stri
 export const hasFields = (cell: CellEntry): cell is Omit<FieldSet, 'title'> =>
   typeof cell === 'object' && 'entries' in cell
 
+/** The fields of a fold, including those in its table. */
+export const entriesOfFold = ({ entries, table }: FoldedFields): readonly StepEntry[] => [
+  ...(table?.rows ?? []).flatMap(({ cells }) =>
+    Object.values(cells).flatMap((cell) => (hasFields(cell) ? cell.entries : [])),
+  ),
+  ...entries,
+]
+
 function* questionsOf(group: FieldGroup): Generator<Placed> {
   for (const { title, entries, more = [], when } of group.decisions ?? [])
     yield {
@@ -65,8 +74,12 @@ function* questionsOf(group: FieldGroup): Generator<Placed> {
           entries: cell.entries,
           when: [group.when, row.when, cell.when],
         }
-  for (const { title, entries, when } of group.folds ?? [])
+  for (const { title, entries, when } of group.tabs ?? [])
     yield { id: questionId(group, title), title, entries, when: [group.when, when] }
+  for (const fold of group.folds ?? []) {
+    const { title, when } = fold
+    yield { id: questionId(group, title), title, entries: entriesOfFold(fold), when: [group.when, when] }
+  }
 }
 
 /** All fields of a step in page order, including those that are hidden. */
@@ -83,6 +96,10 @@ export interface FieldPlace {
   readonly question: string | null
   /** Anchor in the page: the dotted path of the field, or the name of the block. */
   readonly anchor: string
+  /** Unset for a block. */
+  readonly entry?: StepEntry
+  /** The conditions of everything around the entry. */
+  readonly when: Placed['when']
 }
 
 /** The unique anchor of an entry in the page. */
@@ -118,19 +135,20 @@ for (const { entries, when } of allQuestions)
 export const isFieldHidden = (path: string, config: Config, view: View): boolean =>
   conditions.get(path)?.every((all) => all.some((one) => one?.(config, view) === false)) ?? false
 
-const places = new Map<string, FieldPlace>()
-const add = (path: string, place: FieldPlace): void => {
-  if (!places.has(path)) places.set(path, place)
-}
+const places = new Map<string, readonly FieldPlace[]>()
+const add = (path: string, place: FieldPlace): void =>
+  void places.set(path, [...(places.get(path) ?? []), place])
 
-for (const { enabled } of stores) add(enabled, { step: 'backing-store', question: null, anchor: 'stores' })
+for (const { enabled } of stores)
+  add(enabled, { step: 'backing-store', question: null, anchor: 'stores', when: [] })
 for (const { id: step, groups } of pages)
-  for (const { id: question, entries } of groups.flatMap((group) => [...questionsOf(group)]))
-    for (const entry of entries)
-      if ('choice' in entry)
-        for (const path of entry.paths) add(path, { step, question, anchor: entry.choice })
-      // A field for the whole value takes precedence over fields for parts of it.
-      else add(anchorOf(entry), { step, question, anchor: anchorOf(entry) })
+  for (const { id: question, entries, when } of groups.flatMap((group) => [...questionsOf(group)]))
+    for (const entry of entries) {
+      const anchor = anchorOf(entry)
+      // A field for a part of a value is not the place of the whole value.
+      for (const path of 'choice' in entry ? entry.paths : [anchor])
+        add(path, { step, question, anchor, entry, when })
+    }
 
 const choices: readonly ChoiceEntry[] = allQuestions
   .flatMap(({ entries }) => entries)
@@ -140,14 +158,17 @@ const choices: readonly ChoiceEntry[] = allQuestions
 export const choiceFor = (path: string): ChoiceEntry | undefined =>
   choices.find(({ paths }) => paths[0] === path)
 
-/** The field for a path or for its nearest ancestor; null if the value can only be set in the values file. */
-export function fieldPlaceOf(path: Path): FieldPlace | null {
+/** The fields for a path or for its nearest ancestor, in page order. */
+export function fieldPlacesOf(path: Path): readonly FieldPlace[] {
   for (let length = path.length; length > 0; length--) {
-    const place = places.get(path.slice(0, length).join('.'))
-    if (place) return place
+    const found = places.get(path.slice(0, length).join('.'))
+    if (found) return found
   }
   // For a section, use its first field.
   const prefix = `${path.join('.')}.`
-  for (const [known, place] of places) if (known.startsWith(prefix)) return place
-  return null
+  for (const [known, found] of places) if (known.startsWith(prefix)) return found
+  return []
 }
+
+/** The first field for a path; null if the value can only be set in the values file. */
+export const fieldPlaceOf = (path: Path): FieldPlace | null => fieldPlacesOf(path)[0] ?? null

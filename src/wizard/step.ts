@@ -102,7 +102,7 @@ export interface ChoiceAnswer {
   readonly value: string
   /** In the page's language. */
   readonly title: string
-  /** Sets nothing, but opens the fields of the question. */
+  /** Stands for values that were typed into the fields of the question. It is listed only while it applies. */
   readonly isOwn?: true
 }
 
@@ -123,15 +123,21 @@ export interface ChoiceEntry {
 
 export type StepEntry = FieldEntry | ChoiceEntry
 
-/** Fields under one title: a row, a table cell, or a line that opens. */
+/** Fields under one title: a row, a table cell, or a fold. */
 export interface FieldSet {
   readonly title: string
   readonly entries: readonly StepEntry[]
-  /** Unset if the value of the first field is enough. */
+  /** The summary of a fold. By default, it counts the fields that are set. */
   readonly says?: ValueWords
   /** Whether the user changed the answer. By default, that is the case if any field is set. */
   readonly isSet?: ConfigTest
   readonly when?: ConfigTest
+}
+
+/** Fields that few people need. */
+export interface FoldedFields extends FieldSet {
+  /** Shown before the entries. */
+  readonly table?: ComponentTable
 }
 
 /** A question that is always open. */
@@ -145,6 +151,8 @@ export interface Decision extends FieldSet {
 export interface Column {
   readonly id: string
   readonly title: string
+  /** A second line: `request, limit`. */
+  readonly note?: string
   readonly narrow?: 'main' | 'hidden'
   /** Components inherit nothing from each other but usually need the same value, so a button copies it. */
   readonly isAlike?: true
@@ -177,6 +185,13 @@ export interface ComponentTable {
   readonly rows: readonly ComponentRow[]
 }
 
+/** The fields of one component. Fields with the same title are the same setting in each component. */
+export interface ComponentTab {
+  readonly title: string
+  readonly when?: ConfigTest
+  readonly entries: readonly FieldEntry[]
+}
+
 /** Parts of a step that have their own component in the app. */
 export type BlockName =
   | 'chart-version' // the vCluster version, before the other decisions
@@ -191,7 +206,10 @@ export interface FieldGroup {
   readonly block?: BlockName
   readonly decisions?: readonly Decision[]
   readonly table?: ComponentTable
-  readonly folds?: readonly FieldSet[]
+  readonly tabs?: readonly ComponentTab[]
+  readonly folds?: readonly FoldedFields[]
+  /** A few words after the title: `3 volumes`. */
+  readonly note?: (config: Config, view: View) => string
   /** Whether only screen readers need the title. */
   readonly isPlain?: true
   /** Related values that are edited elsewhere. */

@@ -4,7 +4,7 @@ import type { Path } from '../../core/index.ts'
 /** Components with their own pods. */
 export type PodComponent = 'controlPlane' | 'etcd' | 'coredns'
 
-/** The setting that has the focus. Its help is shown, the output scrolls to it, and the diagram highlights its component. */
+/** The setting that has the focus. The output scrolls to it, and the diagram highlights its component. */
 export interface FieldInUse {
   /** Null until a field of the step is used. */
   readonly path: Path | null
@@ -43,10 +43,8 @@ export function whenReleased(action: () => void): void {
   else action()
 }
 
-/** Marks a setting as in use, on focus or when its cell opens. Null resets it when the step changes. */
+/** Marks a setting as in use. Null resets it when the step changes. */
 export function markInUse(path: Path | null, anchor: string | null = path?.join('.') ?? null): void {
-  whenReleased(() => {
-    if (useFieldInUse.getState().anchor !== anchor)
-      useFieldInUse.setState(path ? { path, part: partOf(path), anchor } : none)
-  })
+  if (useFieldInUse.getState().anchor !== anchor)
+    useFieldInUse.setState(path ? { path, part: partOf(path), anchor } : none)
 }

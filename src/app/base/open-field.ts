@@ -5,17 +5,16 @@ import { tellFailure } from './load-failure.ts'
 import { go } from './route.ts'
 import { openSetting } from './setting-address.ts'
 
-/** Open cells and sections. Sections keep their state as long as the page is open. */
+/** Open sections and the chosen tab, by the IDs of their questions. They keep their state as long as the page is open. */
 interface Opened {
-  /** The cell whose fields are open below its row; null if none is. */
-  readonly cell: string | null
+  readonly tab: string | null
   readonly folds: ReadonlySet<string>
 }
 
-export const useOpened = create<Opened>()(() => ({ cell: null, folds: new Set() }))
+export const useOpened = create<Opened>()(() => ({ tab: null, folds: new Set() }))
 
-/** Opens the fields of a cell and closes the previous one; null closes both. */
-export const openCell = (cell: string | null): void => useOpened.setState({ cell })
+/** Shows the fields of one component. */
+export const openPartTab = (tab: string): void => useOpened.setState({ tab })
 
 /** Opens or closes a collapsible section. */
 export function setFold(id: string, open: boolean): void {
@@ -40,10 +39,11 @@ function openPlace(path: Path, place: FieldPlace | null): void {
   const { step, question, anchor } = place
   go(step)
   if (question !== null) {
-    openCell(question)
+    openPartTab(question)
     setFold(question, true)
   }
-  focusRow(anchor, patience)
+  // The tab that is being replaced may have a field with the same anchor.
+  requestAnimationFrame(() => focusRow(anchor, patience))
 }
 
 /** Frames to wait for a field that is still loading. */

@@ -4,13 +4,10 @@ import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { openDialog } from '../base/open-dialog.ts'
 import { applyPatch, current, useJson } from '../base/store.ts'
 import { nodeMessages as messages } from './messages.ts'
 import styles from './NodesRow.module.css'
-
-const id = 'nodes-that-run-it'
-const textId = `${id}-findings`
 
 const state = (count: number | null): void => applyPatch(stateNodes(current().config, count))
 
@@ -28,8 +25,6 @@ export function NodesRow(): React.JSX.Element | null {
     <Panel className={styles['panel']}>
       <LabelledRow
         title={messages.title()}
-        htmlFor={id}
-        inUse={isAsked}
         below={
           shortage ? (
             shortage.isAccepted ? (
@@ -42,18 +37,10 @@ export function NodesRow(): React.JSX.Element | null {
           )
         }
       >
-        <Stepper
-          id={id}
-          label={messages.title()}
-          value={String(nodes ?? '')}
-          fallback=""
-          next={(from, up) => (up ? from + 1 : from > 1 ? from - 1 : null)}
-          isSet
-          describedBy={textId}
-          onChange={(text) => {
-            if (/^[1-9]\d{0,3}$/.test(text.trim())) state(Number(text))
-          }}
-        />
+        {nodes}
+        <Button size="small" onClick={() => openDialog({ name: 'host' })}>
+          {messages.change()}
+        </Button>
       </LabelledRow>
     </Panel>
   )
@@ -66,7 +53,7 @@ function Missing({ shortage }: { readonly shortage: Shortage }): React.JSX.Eleme
   return (
     <div className={styles['below']}>
       <Icon name="warning" />
-      <output id={textId}>
+      <output>
         {messages.missing(shortage)} <small>{messages.firstStep(count - nodes)}</small>
       </output>
       <span className={styles['ways']}>
@@ -91,9 +78,7 @@ interface SettledProps {
 const Settled = ({ text, onUndo }: SettledProps): React.JSX.Element => (
   <div className={styles['below']}>
     <Icon name="shield" />
-    <output id={textId} className={styles['settled']}>
-      {text}
-    </output>
+    <output className={styles['settled']}>{text}</output>
     <Button size="small" variant="quiet" onClick={onUndo}>
       {messages.takeBack()}
     </Button>

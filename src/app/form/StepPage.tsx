@@ -1,25 +1,27 @@
-import { Fragment, memo, useState } from 'react'
+import { Fragment, memo } from 'react'
 import { t, translate } from '../../i18n/index.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Group } from '../../ui/Group.tsx'
-import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { StatusRegion, RichText } from '../../ui/Text.tsx'
+import { StatusRegion } from '../../ui/Text.tsx'
 import { steps } from '../../wizard/index.ts'
 import { anchorOf, pages } from '../../wizard/pages.ts'
 import type { BlockName, FieldGroup, Step } from '../../wizard/step.ts'
 import { useStepTitle } from '../base/step-title.ts'
 import { useWizard } from '../base/store.ts'
-import { OpenFinding, StepContext } from './FieldFindings.tsx'
+import { ElsewhereLink } from './ElsewhereLink.tsx'
+import { FieldFindings, StepContext } from './FieldFindings.tsx'
+import { topOfStep } from './findings-at.ts'
 import { AccessWays } from './AccessWays.tsx'
 import { ChartVersion } from './ChartVersion.tsx'
 import { FieldForm } from './FieldRow.tsx'
-import { formMessages, pageMessages } from './messages.ts'
+import { pageMessages } from './messages.ts'
 import { NodesRow } from './NodesRow.tsx'
-import { useNews, usePageWarnings } from './page-warnings.ts'
-import { ElsewhereLink, PartTable } from './PartTable.tsx'
-import { DecisionRow, FoldRow } from './Questions.tsx'
-import { isAsked, isGroupShown } from './shown.ts'
+import { useNews } from './page-warnings.ts'
+import { PartTable } from './PartTable.tsx'
+import { PartTabs } from './PartTabs.tsx'
+import { DecisionRows, FoldRow } from './Questions.tsx'
+import { hasRows, isGroupShown } from './shown.ts'
 import styles from './StepPage.module.css'
 import { StoreTable } from './StoreTable.tsx'
 
@@ -82,42 +84,36 @@ const blocks: Readonly<Record<BlockName, Block>> = {
   'priority-class': { View: PriorityClass, place: 'group' },
 }
 
-/** Explains bold and grey values once per step, at the first group. */
-const legend = (
-  <span className={styles['legend']}>
-    <RichText text={formMessages.howToRead()} marks={{ b: (words) => <b>{words}</b> }} />
-  </span>
-)
-
-interface GroupViewProps {
-  readonly group: FieldGroup
-  readonly isFirst: boolean
-}
-
 /** A group of questions, tables and collapsible sections. */
-const GroupView = memo(function GroupView({ group, isFirst }: GroupViewProps): React.JSX.Element | null {
-  const { title, block, decisions = [], table, folds = [], also, isPlain } = group
+const GroupView = memo(function GroupView({
+  group,
+}: {
+  readonly group: FieldGroup
+}): React.JSX.Element | null {
+  const { title, block, decisions = [], table, tabs, folds = [], also, isPlain } = group
   const isShown = useWizard((state) => isGroupShown(group, state))
-  const hasPanel = useWizard((state) => [...decisions, ...folds].some((one) => isAsked(one, state)))
+  const hasPanel = useWizard((state) => hasRows(group, state))
+  const note = useWizard(({ config, view }) => group.note?.(config, view))
   if (!isShown) return null
+  if (tabs) return <PartTabs group={group} tabs={tabs} />
   const { View, place } = (block && blocks[block]) ?? {}
   const own = View && <View group={group} />
   if (own && place === 'group') return own
   return (
-    <Group title={translate(title)} hideTitle={isPlain} aside={isFirst ? legend : undefined}>
+    <Group title={translate(title)} hideTitle={isPlain} note={note}>
       {place !== 'first' && own}
       {(place === 'first' || (hasPanel && place !== 'decisions')) && (
         <Panel className={styles['panel']}>
           {place === 'first' && own}
           {decisions.map((question) => (
-            <DecisionRow key={question.entries.map(anchorOf).join(' ')} group={group} question={question} />
+            <DecisionRows key={question.entries.map(anchorOf).join(' ')} question={question} />
           ))}
-          {folds.map((question) => (
-            <FoldRow key={question.title} group={group} question={question} />
+          {folds.map((fold) => (
+            <FoldRow key={fold.title} group={group} fold={fold} />
           ))}
         </Panel>
       )}
-      {table && <PartTable group={group} table={table} />}
+      {table && <PartTable caption={title} table={table} />}
       {also && (
         <p className={styles['also']}>
           {translate(also.title)}
@@ -135,43 +131,27 @@ interface StepFormProps {
   readonly title: string
 }
 
-/** The groups of a step inside one form. Only the worst warning is open, and one line below it counts the others. */
+/** A component of its own, so that a new warning does not render the whole form again. */
+const News = ({ step }: { readonly step: string }): React.JSX.Element => <StatusRegion text={useNews(step)} />
+
+/** The groups of a step inside one form. */
 const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.JSX.Element {
-  const warnings = usePageWarnings(step)
-  const [isAll, setAll] = useState(false)
-  const hasNodesRow = useWizard(
-    ({ view }) => step.id === 'high-availability' && view.shortage?.isAccepted === false,
-  )
-  // Missing nodes are worse than any warning.
-  const [first] = hasNodesRow ? [] : warnings
-  const others = warnings.filter((one) => one !== first)
   return (
     <StepContext value={step.id}>
-      <OpenFinding value={isAll ? 'all' : (first?.key ?? '')}>
-        <FieldForm>
-          <form noValidate onSubmit={(event) => event.preventDefault()} aria-label={title}>
-            {step.id === 'high-availability' && <NodesRow />}
-            {step.groups.map((group, index) => (
-              <Fragment key={group.title}>
-                <GroupView group={group} isFirst={index === 0} />
-                {others.length > 0 && index === (first?.group ?? 0) && (
-                  <button
-                    type="button"
-                    aria-expanded={isAll}
-                    className={styles['others']}
-                    onClick={() => setAll(!isAll)}
-                  >
-                    <Icon name={isAll ? 'chevron-down' : 'chevron-right'} size={14} />
-                    <span>{pageMessages.moreWarnings(others.length)}</span>
-                    <small>{[...new Set(others.map(({ name }) => name))].join(', ')}</small>
-                  </button>
-                )}
-              </Fragment>
-            ))}
-          </form>
-        </FieldForm>
-      </OpenFinding>
-      <StatusRegion text={useNews(warnings)} />
+      <FieldForm>
+        <form noValidate onSubmit={(event) => event.preventDefault()} aria-label={title}>
+          <div className={styles['top']}>
+            <FieldFindings anchors={[topOfStep]} />
+          </div>
+          {step.groups.map((group, index) => (
+            <Fragment key={group.title}>
+              <GroupView group={group} />
+              {step.id === 'high-availability' && index === 0 && <NodesRow />}
+            </Fragment>
+          ))}
+        </form>
+      </FieldForm>
+      <News key={step.id} step={step.id} />
     </StepContext>
   )
 })

@@ -1,22 +1,21 @@
 import { use, useState } from 'react'
-import { get, proFeatureAt, type Field } from '../../core/index.ts'
+import { type Edit, get, proFeatureAt, type Field, type Finding } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
-import { LabelledRow, FieldHelp } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Tag } from '../../ui/Text.tsx'
 import { anchorOf } from '../../wizard/pages.ts'
 import type { FieldEntry } from '../../wizard/step.ts'
-import { quantityWords } from '../../wizard/words.ts'
-import { wasWords } from '../base/running-values.ts'
-import { markInUse, useFieldInUse } from '../base/field-in-use.ts'
-import { useWizard } from '../base/store.ts'
+import { useFieldInUse } from '../base/field-in-use.ts'
 import { later } from '../base/first-paint.tsx'
+import { keepingFocus } from '../base/keep-focus.ts'
+import { wasWords } from '../base/running-values.ts'
+import { current, preview, useJson, useWizard } from '../base/store.ts'
 import { questionWords } from './codecs.ts'
-import { FieldFindings, FindingMark, StepContext } from './FieldFindings.tsx'
+import { FieldFrame } from './FieldFrame.tsx'
+import { faultOf } from './findings-at.ts'
 import { formMessages as messages } from './messages.ts'
-import { FormFrame } from './shown.ts'
-import { printDefault } from './use-field.ts'
+import { FormFrame, isEntrySet } from './shown.ts'
 import styles from './ValueField.module.css'
 
 const LongHelp = later(async () => ({ default: (await import('./LongHelp.tsx')).LongHelp }), null)
@@ -46,126 +45,98 @@ function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element | nu
   )
 }
 
-interface FieldFootProps {
+/** Whether a field was the last one to have the focus. */
+export const useIsInUse = (anchor: string): boolean => useFieldInUse((state) => state.anchor === anchor)
+
+interface ValueFieldProps {
   /** Id of the control. */
   readonly id: string
   readonly entry: FieldEntry
   readonly facts: Field
   readonly error: string | null
   readonly onReset: () => void
-}
-
-/** Whether the field has the focus or, under "All settings", always shows its help. */
-export function useIsInUse(anchor: string): boolean {
-  const isEverywhere = use(StepContext) === 'settings'
-  return useFieldInUse((state) => state.anchor === anchor) || isEverywhere
-}
-
-/** Error, help and reset link of a field. Help is shown only while the field is in use. */
-export function FieldFoot({ id, entry, facts, error, onReset }: FieldFootProps): React.JSX.Element {
-  const ids = fieldIds(id)
-  const [isLong, setLong] = useState(false)
-  const isInUse = useIsInUse(anchorOf(entry))
-  const isSet = useWizard(({ view }) => get(view.minimal, facts.path) !== undefined)
-  const isTemplated = useWizard((state) => entry.templated?.(state.config, state.view) ?? false)
-  const fallback = entry.lens ? entry.lens.usual : facts.default
-  return (
-    <>
-      {error !== null && (
-        <p id={ids.error} role="alert" className={styles['error']}>
-          <Icon name="error" size={14} />
-          <span>{error}</span>
-        </p>
-      )}
-      {isInUse && (
-        <FieldHelp
-          id={ids.help}
-          text={entry.help}
-          path={entry.path}
-          aside={
-            <>
-              {/* Invalid input can be reset as well. */}
-              {(isSet || error !== null) && (
-                <Button variant="link" onClick={onReset}>
-                  {messages.backTo(
-                    entry.format === 'quantity'
-                      ? quantityWords(fallback) || undefined
-                      : printDefault(fallback),
-                  )}
-                </Button>
-              )}
-              {!isLong && (
-                <Button
-                  variant="link"
-                  aria-label={messages.moreAbout(entry.title)}
-                  onClick={() => setLong(true)}
-                >
-                  {messages.more()}
-                </Button>
-              )}
-            </>
-          }
-        >
-          {isLong && (
-            <>
-              <FieldTags facts={facts} />
-              <LongHelp path={facts.path} />
-            </>
-          )}
-        </FieldHelp>
-      )}
-      {isInUse && isTemplated && <TemplateNote />}
-    </>
-  )
-}
-
-/** The running value, if it differs from the field. */
-export const useWas = (entry: FieldEntry): string | null =>
-  useWizard((state) =>
-    entry.lens ? null : wasWords(state, (one) => questionWords({ entries: [entry] }, one)),
-  )
-
-interface ValueFieldProps extends FieldFootProps {
   readonly group?: boolean
   readonly wide?: boolean
   readonly children: React.ReactNode
 }
 
-/** A field with its title and control, and help and findings below. */
-export function ValueField(props: ValueFieldProps): React.JSX.Element {
-  const { id, entry, facts, group, wide, children } = props
-  const anchor = anchorOf(entry)
-  const { isBare, findings, note } = use(FormFrame)
-  const isInUse = useIsInUse(anchor)
-  const was = useWas(entry)
-  const mark = (): void => markInUse(facts.path, anchor)
+const faultsOf = (findings: readonly Finding[]): readonly string[] =>
+  findings.flatMap((one) => (one.severity === 'info' ? [] : faultOf(one)))
+
+/** The errors and warnings that the configuration would have without the value of a field. */
+function faultsWithout({ lens, mirrors }: FieldEntry, { path }: Field): readonly string[] {
+  const { config, view } = current()
+  const value = lens?.write(get(view.effective, path), undefined)
+  const edits = [path, ...(mirrors?.(config, view) ?? []).map((one) => one.split('.'))].map((one): Edit =>
+    value === undefined ? { op: 'unset', path: one } : { op: 'set', path: one, value },
+  )
+  return faultsOf(preview({ edits }).findings)
+}
+
+/** Returns to the default, unless that would cause a warning. */
+function Reset({ entry, facts, onReset }: ValueFieldProps): React.JSX.Element | null {
+  // The result does not depend on what is typed, so keystrokes do not pay for it.
+  const [after] = useState(() => faultsWithout(entry, facts))
+  const isHarmless = useWizard(({ view }) => after.every((one) => faultsOf(view.findings).includes(one)))
+  if (!isHarmless) return null
   return (
-    <LabelledRow
+    <Button variant="link" aria-label={messages.resetOf(entry.title)} onClick={() => keepingFocus(onReset)}>
+      {messages.reset()}
+    </Button>
+  )
+}
+
+/** The control of a setting with its label, help, error and findings. */
+export function ValueField(props: ValueFieldProps): React.JSX.Element {
+  const { id, entry, facts, error, group, wide, children } = props
+  const { cell } = use(FormFrame)
+  const [isLong, setLong] = useState(false)
+  const { anchors, isSet, isTemplated, was } = useJson((state) => ({
+    anchors: [anchorOf(entry), ...(entry.mirrors?.(state.config, state.view) ?? [])],
+    isSet: entry.lens ? isEntrySet(entry, state) : get(state.view.minimal, facts.path) !== undefined,
+    isTemplated: entry.templated?.(state.config, state.view) ?? false,
+    was: entry.lens ? null : wasWords(state, (one) => questionWords({ entries: [entry] }, one)),
+  }))
+  return (
+    <FieldFrame
+      {...{ id, anchors, was, group, wide }}
+      path={facts.path}
       title={entry.title}
-      titleId={fieldIds(id).title}
-      htmlFor={group ? undefined : id}
-      hideTitle={isBare}
-      mark={
-        findings === 'here' && <FindingMark id={fieldIds(id).findings} anchors={[anchor]} isInUse={isInUse} />
+      help={entry.help}
+      actions={
+        <>
+          {(isSet || error !== null) && <Reset {...props} />}
+          {!cell && (
+            <Button
+              variant="link"
+              aria-label={messages.moreAbout(entry.title)}
+              aria-expanded={isLong}
+              onClick={() => setLong(!isLong)}
+            >
+              {messages.more()}
+            </Button>
+          )}
+        </>
       }
-      note={was ?? note}
-      wide={wide}
-      inUse={isInUse}
-      data-path={anchor}
-      onFocusCapture={mark}
-      // Safari does not focus buttons on click.
-      onClickCapture={mark}
       below={
         <>
-          {/* Before the help, so that the first button is a fix. */}
-          {findings === 'here' && (
-            <FieldFindings id={fieldIds(id).findings} anchors={[anchor]} isInUse={isInUse} />
+          {error !== null && (
+            <p id={fieldIds(id).error} role="alert" className={styles['error']}>
+              <Icon name="error" size={14} />
+              <span>{cell ? `${entry.title}: ${error}` : error}</span>
+            </p>
           )}
-          <FieldFoot {...props} />
+          {isLong && (
+            <div className={styles['more']}>
+              <FieldTags facts={facts} />
+              <LongHelp path={facts.path} />
+              {isTemplated && <TemplateNote />}
+            </div>
+          )}
         </>
       }
     >
       {children}
-    </LabelledRow>
+    </FieldFrame>
   )
 }

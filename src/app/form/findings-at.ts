@@ -1,21 +1,67 @@
-import type { Finding } from '../../core/index.ts'
-import { fieldPlaceOf } from '../../wizard/pages.ts'
+import { aboutNodes, type Finding } from '../../core/index.ts'
+import { type FieldPlace, fieldPlacesOf } from '../../wizard/pages.ts'
+import { useFieldInUse } from '../base/field-in-use.ts'
+import type { WizardState } from '../base/store.ts'
+import { isEntryShown } from './shown.ts'
+
+/** Anchor for findings whose field is hidden. They are shown at the top of the step. */
+export const topOfStep = 'top'
+
+interface Placed {
+  readonly finding: Finding
+  readonly anchor: string
+}
+
+/** Unlike the message, this stays the same while a value is edited. */
+export const faultOf = ({ rule, paths }: Finding): string => `${rule} ${paths[0]?.join('.')}`
+
+const isShown = ({ entry, when }: FieldPlace, state: WizardState): boolean =>
+  when.every((one) => one?.(state.config, state.view) !== false) && (!entry || isEntryShown(entry, state))
 
 /**
- * Selects the findings to show at fields with these anchors. Within a step, a finding about several fields is shown only at the first of
- * its paths that exists there, which is the most relevant one. Under "All settings", it is shown at each of them.
+ * Gives each error and warning of a step one place. A finding about several fields appears at the one in use, where the choice was made,
+ * and stays there; otherwise at the first of them, which is the most relevant.
  */
-export function findingsAt(
-  findings: readonly Finding[],
-  anchors: readonly string[],
+export function placeFindings(
+  state: WizardState,
   step: string,
-): readonly Finding[] {
+  inUse: string | null,
+  before: readonly Placed[] = [],
+): readonly Placed[] {
+  const { findings, shortage } = state.view
+  return findings.flatMap((finding) => {
+    // Notes are on the findings page, and a field says itself that it is to fill in.
+    if (finding.severity === 'info' || finding.isOpen) return []
+    // Missing nodes have their own row.
+    if (step === 'high-availability' && finding.rule === aboutNodes && shortage?.needed != null) return []
+    const places = finding.paths.flatMap(fieldPlacesOf)
+    const anchors = places.filter((one) => one.step === step && isShown(one, state)).map((one) => one.anchor)
+    const wanted = before.find((one) => faultOf(one.finding) === faultOf(finding))?.anchor ?? inUse
+    const anchor = anchors.find((one) => one === wanted) ?? anchors[0]
+    if (anchor !== undefined) return { finding, anchor }
+    return places[0]?.step === step ? { finding, anchor: topOfStep } : []
+  })
+}
+
+let last: { view: WizardState['view']; step: string; placed: readonly Placed[] } | undefined
+
+/** The places of the findings in the current step, computed once for all of its fields. */
+export function findingsOfStep(state: WizardState, step: string): readonly Placed[] {
+  if (last?.view !== state.view || last.step !== step) {
+    const before = last?.step === step ? last.placed : []
+    const placed = placeFindings(state, step, useFieldInUse.getState().anchor, before)
+    last = { view: state.view, step, placed }
+  }
+  return last.placed
+}
+
+/** The findings to show at the fields with these anchors. Under "All settings", a finding is shown at each of its fields. */
+export function findingsAt(state: WizardState, anchors: readonly string[], step: string): readonly Finding[] {
   if (step === 'settings')
-    return findings.filter(({ paths }) =>
+    return state.view.findings.filter(({ paths }) =>
       paths.some((path) => anchors.some((anchor) => `${path.join('.')}.`.startsWith(`${anchor}.`))),
     )
-  return findings.filter(({ paths }) => {
-    const first = paths.map(fieldPlaceOf).find((place) => place?.step === step)
-    return first !== undefined && first !== null && anchors.includes(first.anchor)
-  })
+  return findingsOfStep(state, step).flatMap(({ finding, anchor }) =>
+    anchors.includes(anchor) ? finding : [],
+  )
 }

@@ -16,18 +16,16 @@ export const messages = {
 }
 
 export const formMessages = {
-  howToRead: () => t`<b>Bold</b> values are yours, grey ones are defaults.`,
   toFillIn: () => t`To fill in`,
   more: () => t`More`,
   moreAbout: (field: string) => t`More about ${field}`,
   backTo: (value: string | undefined) =>
     value === undefined ? t`Reset to the default` : t`Reset to ${value} (default)`,
-  /** By row id. */
-  sameFor: {
-    controlPlane: () => t`Use for the control plane too`,
-    etcd: () => t`Use for etcd too`,
-    coredns: () => t`Use for CoreDNS too`,
-  } as Readonly<Record<string, () => string>>,
+  reset: () => t`Reset`,
+  resetOf: (field: string) => t`Reset ${field}`,
+  changed: (count: number) => (count === 0 ? t`defaults` : t`${count} changed`),
+  all: () => t`All`,
+  component: () => t`Component`,
   templates: () => t`Helm evaluates {{ }} in this field`,
   templateSupport: () =>
     t`The manifest preview evaluates it as well, with .Values, .Release, .Chart, .Capabilities, conditions, ranges, variables, definitions, and the functions below. Any other function stops the preview with an error, although Helm itself may support it.`,
@@ -53,14 +51,12 @@ export const pageMessages = {
     persistence: () => t`Which disks hold the data?`,
     'pods-and-image': () => t`Where do its images come from?`,
   } as Readonly<Record<string, () => string>>,
-  columnOf: (column: string, row: string) => t`${column} of ${row}`,
-  moreWarnings: (count: number) =>
-    count === 1 ? t`1 more warning on this page` : t`${count} more warnings on this page`,
 }
 
 /** The number of nodes, if some are missing. */
 export const nodeMessages = {
   title: () => t`Nodes that can run it`,
+  change: () => t`Host cluster…`,
   missing: nodesMissing,
   firstStep: (count: number) =>
     count === 1

@@ -1,7 +1,7 @@
 import { createContext } from 'react'
 import { equals, get } from '../../core/index.ts'
-import { hasFields } from '../../wizard/pages.ts'
-import type { CellEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/step.ts'
+import { entriesOfFold, hasFields } from '../../wizard/pages.ts'
+import type { CellEntry, ChoiceEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/step.ts'
 import type { WizardState } from '../base/store.ts'
 import { factsOf } from '../base/setting-facts.ts'
 
@@ -34,38 +34,35 @@ export function isCellShown(cell: CellEntry | undefined, state: WizardState): bo
   return typeof cell === 'function' || cell.when?.(state.config, state.view) !== false
 }
 
+/** Whether any row or fold of a group applies. */
+export const hasRows = ({ decisions = [], folds = [] }: FieldGroup, state: WizardState): boolean =>
+  decisions.some((one) => isAsked(one, state)) ||
+  folds.some((one) => isAsked({ ...one, entries: entriesOfFold(one) }, state))
+
 export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
   if (group.when?.(state.config, state.view) === false) return false
-  const { block, decisions = [], table, folds = [] } = group
-  return (
-    block !== undefined || table !== undefined || [...decisions, ...folds].some((one) => isAsked(one, state))
-  )
+  return (group.block ?? group.table ?? group.tabs) !== undefined || hasRows(group, state)
 }
+
+/** The answer that the chart defaults stand for. */
+export const defaultAnswer = (entry: ChoiceEntry, state: WizardState): string | null =>
+  entry.read({ ...state, view: { ...state.view, effective: state.catalog.defaults, minimal: {} } })
 
 /** Whether an entry differs from the chart default. */
 export function isEntrySet(entry: StepEntry, state: WizardState): boolean {
   const { view, catalog } = state
-  if ('choice' in entry) {
-    const bare = { ...state, view: { ...view, effective: catalog.defaults, minimal: {} } }
-    return entry.read(state) !== entry.read(bare)
-  }
+  if ('choice' in entry) return entry.read(state) !== defaultAnswer(entry, state)
   const value = get(view.minimal, keysOf(entry.path))
   if (!entry.lens) return value !== undefined
   return !equals(entry.lens.read(value), entry.lens.read(get(catalog.defaults, keysOf(entry.path))))
 }
 
-/** Whether the user changed the answer to a question. */
-export const isQuestionSet = (question: Pick<FieldSet, 'entries' | 'isSet'>, state: WizardState): boolean =>
-  question.isSet?.(state.config, state.view) ?? question.entries.some((entry) => isEntrySet(entry, state))
-
 /** Context of a field. */
 interface FrameOf {
-  /** The title is already shown above. */
-  readonly isBare: boolean
-  /** Whether the field or its container shows the findings. */
-  readonly findings: 'here' | 'elsewhere'
-  /** Shown below the title. */
+  /** In a table: the title of the row, and the element below it for errors and findings. */
+  readonly cell: { readonly row: string; readonly below: HTMLElement | null } | null
+  /** Follows the help. */
   readonly note: string | null
 }
 
-export const FormFrame = createContext<FrameOf>({ isBare: false, findings: 'here', note: null })
+export const FormFrame = createContext<FrameOf>({ cell: null, note: null })

@@ -1,0 +1,96 @@
+import { use, useId, useMemo } from 'react'
+import { t, translate } from '../../i18n/index.ts'
+import { Segments } from '../../ui/Choices.tsx'
+import { fieldIds, SelectInput } from '../../ui/Field.tsx'
+import { anchorOf } from '../../wizard/pages.ts'
+import type { ChoiceEntry, StepEntry } from '../../wizard/step.ts'
+import { wasWords } from '../base/running-values.ts'
+import { applyPatch, current, useJson } from '../base/store.ts'
+import { questionWords } from './codecs.ts'
+import { translatedEntry } from './FieldFindings.tsx'
+import { FieldFrame } from './FieldFrame.tsx'
+import { FieldRow } from './FieldRow.tsx'
+import { defaultAnswer, FormFrame, shownEntries } from './shown.ts'
+
+/** A question with a few answers, each of which sets several values. */
+function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Element {
+  const id = useId()
+  const ids = fieldIds(id)
+  const { cell } = use(FormFrame)
+  const { answers, answer, usual, was } = useJson((state) => ({
+    answers: entry.answers(state),
+    answer: entry.read(state),
+    usual: defaultAnswer(entry, state),
+    was: wasWords(state, (one) => questionWords({ entries: [entry] }, one)),
+  }))
+  const options = answers
+    .filter(({ value, isOwn }) => !isOwn || value === answer)
+    .map(({ value, title }) => ({ value, label: cell && value === usual ? t`${title} (default)` : title }))
+  const choose = (value: string): void => applyPatch({ edits: entry.write(current(), value) })
+  return (
+    <FieldFrame
+      id={id}
+      anchors={[entry.choice]}
+      path={entry.paths[0]?.split('.') ?? []}
+      title={translate(entry.title)}
+      help={translate(entry.help)}
+      was={was}
+      group={!cell}
+    >
+      {cell ? (
+        <SelectInput
+          id={id}
+          aria-describedby={ids.describedBy(false)}
+          options={answer === null ? [{ value: '', label: t`Custom`, disabled: true }, ...options] : options}
+          value={answer ?? ''}
+          onChange={({ target }) => choose(target.value)}
+        />
+      ) : (
+        <Segments
+          name={id}
+          labelledBy={ids.title}
+          describedBy={ids.describedBy(false)}
+          options={options}
+          value={answer}
+          isDefault={answer === usual}
+          onChange={choose}
+        />
+      )}
+    </FieldFrame>
+  )
+}
+
+interface EntryFieldProps {
+  readonly entry: StepEntry
+  readonly note: string | null
+}
+
+function EntryField({ entry, note }: EntryFieldProps): React.JSX.Element {
+  const outer = use(FormFrame)
+  const frame = useMemo(() => ({ ...outer, note }), [outer, note])
+  const field = useMemo(
+    () => ('choice' in entry ? <ChoiceField entry={entry} /> : <FieldRow entry={translatedEntry(entry)} />),
+    [entry],
+  )
+  return <FormFrame value={frame}>{field}</FormFrame>
+}
+
+interface EntriesProps {
+  readonly entries: readonly StepEntry[]
+  /** Follows the help of the first field. */
+  readonly note?: string | null
+}
+
+/** The fields of a list that apply to the configuration. */
+export function Entries({ entries, note = null }: EntriesProps): React.JSX.Element {
+  const shown = useJson((state) => shownEntries({ entries }, state))
+  return (
+    <>
+      {entries
+        .filter((_, index) => shown.includes(index))
+        .map((entry, index) => (
+          <EntryField key={anchorOf(entry)} entry={entry} note={index === 0 ? note : null} />
+        ))}
+    </>
+  )
+}

@@ -1,0 +1,108 @@
+import { use, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { fieldIds } from '../../ui/Field.tsx'
+import { LabelledRow } from '../../ui/Group.tsx'
+import { VisuallyHidden } from '../../ui/Text.tsx'
+import type { Path } from '../../core/index.ts'
+import { markInUse, useFieldInUse } from '../base/field-in-use.ts'
+import { FindingCards, StepContext, useFindingsAt } from './FieldFindings.tsx'
+import styles from './FieldFrame.module.css'
+import { FormFrame } from './shown.ts'
+
+interface FieldFrameProps {
+  /** Id of the control. */
+  readonly id: string
+  /** Its own anchor first, then those of the fields that it stands for. */
+  readonly anchors: readonly string[]
+  readonly path: Path
+  readonly title: string
+  readonly help: string
+  /** The running value, if it differs. */
+  readonly was: string | null
+  /** The control consists of several inputs, which refer to the title. */
+  readonly group?: boolean | undefined
+  readonly wide?: boolean | undefined
+  /** Buttons next to the path. */
+  readonly actions?: React.ReactNode
+  /** Shown above the findings. */
+  readonly below?: React.ReactNode
+  readonly children: React.ReactNode
+}
+
+/** Safari does not focus buttons on click, so the field would lose the focus and the button would vanish under the pointer. */
+const keepFocus = (event: React.MouseEvent): void => event.preventDefault()
+
+/** Label, help, path and findings around a control: as a row, or in a table cell with the findings below its row. */
+export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
+  const { id, anchors, path, title, help, was, group, wide, actions, children } = props
+  const ids = fieldIds(id)
+  const { cell, note } = use(FormFrame)
+  const isAlone = use(StepContext) === 'settings'
+  const findings = useFindingsAt(anchors)
+  const [hasFocus, setFocus] = useState(false)
+  // A button that is removed while it has the focus causes no blur event.
+  const isInUse = useFieldInUse(({ anchor }) => anchor === anchors[0]) && hasFocus
+  const mark = (): void => markInUse(path, anchors[0])
+  const frame = {
+    'data-path': anchors[0],
+    'data-finding': findings[0]?.severity,
+    onFocus: () => {
+      setFocus(true)
+      mark()
+    },
+    onBlur: ({ currentTarget, relatedTarget }: React.FocusEvent) =>
+      setFocus(currentTarget.contains(relatedTarget)),
+    // Safari does not focus buttons on click.
+    onClickCapture: mark,
+  }
+  const strip = (isInUse || isAlone) && (
+    <div role="presentation" className={styles[isAlone ? 'line' : 'strip']} onMouseDown={keepFocus}>
+      <code>
+        <bdi>{path.join('.')}</bdi>
+      </code>
+      {actions}
+    </div>
+  )
+  const below = (
+    <>
+      {props.below}
+      <FindingCards id={ids.findings} findings={findings} />
+    </>
+  )
+  if (cell)
+    return (
+      <div {...frame} className={styles['cell']}>
+        <VisuallyHidden>
+          <label id={ids.title} htmlFor={group ? undefined : id}>
+            {title.includes(cell.row) ? title : `${cell.row}, ${title}`}
+          </label>
+        </VisuallyHidden>
+        {children}
+        {was && <small>{was}</small>}
+        <span id={ids.help} hidden={!isInUse || help === ''} className={styles['hint']}>
+          {help}
+        </span>
+        {strip}
+        {cell.below && createPortal(below, cell.below)}
+      </div>
+    )
+  return (
+    <LabelledRow
+      {...frame}
+      title={title}
+      titleId={ids.title}
+      htmlFor={group ? undefined : id}
+      note={[help, note === help ? null : note, was].filter(Boolean).join(' ')}
+      noteId={ids.help}
+      wide={wide}
+      below={
+        <>
+          {below}
+          {strip}
+        </>
+      }
+    >
+      {children}
+    </LabelledRow>
+  )
+}

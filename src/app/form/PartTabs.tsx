@@ -1,0 +1,88 @@
+import { useEffect, useId, useMemo } from 'react'
+import { equals } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { Segments } from '../../ui/Choices.tsx'
+import { Group } from '../../ui/Group.tsx'
+import { Panel, PanelRow } from '../../ui/Panel.tsx'
+import { valueAt } from '../../wizard/choices.ts'
+import { anchorOf, questionId } from '../../wizard/pages.ts'
+import type { ComponentTab, FieldEntry, FieldGroup } from '../../wizard/step.ts'
+import { openPartTab, useOpened } from '../base/open-field.ts'
+import { useJson, useWizard } from '../base/store.ts'
+import { Entries } from './Entries.tsx'
+import { FindingCards, useFindingsAt } from './FieldFindings.tsx'
+import { formMessages as messages } from './messages.ts'
+import { isEntryShown } from './shown.ts'
+
+/** The fields of the first component, each of which also writes the field with the same title in the others. */
+function forAll([first, ...others]: readonly ComponentTab[]): readonly FieldEntry[] {
+  return (first?.entries ?? []).map((entry) => ({
+    ...entry,
+    mirrors: (config, view) =>
+      others
+        .filter(({ when }) => when?.(config, view) !== false)
+        .flatMap(({ entries }) => entries.filter(({ title }) => title === entry.title))
+        .filter(({ when }) => when?.(config, view) !== false)
+        .map(({ path }) => path),
+  }))
+}
+
+interface PartTabsProps {
+  readonly group: FieldGroup
+  readonly tabs: readonly ComponentTab[]
+}
+
+/** The same fields for each component. "All" is offered while their values are the same. */
+export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
+  const name = useId()
+  const all = useMemo(() => forAll(tabs), [tabs])
+  const shown = useJson((state) =>
+    tabs
+      .filter(({ when }) => when?.(state.config, state.view) !== false)
+      .map(({ title }) => ({ value: questionId(group, title), label: translate(title) })),
+  )
+  const isAlike = useWizard((state) => {
+    const { config, view } = state
+    const isSame = ({ path, mirrors }: FieldEntry): boolean =>
+      (mirrors?.(config, view) ?? []).every((other) =>
+        equals(valueAt(view.minimal, other), valueAt(view.minimal, path)),
+      )
+    return all.every((entry) => !isEntryShown(entry, state) || isSame(entry))
+  })
+  const options = isAlike && shown.length > 1 ? [{ value: 'all', label: messages.all() }, ...shown] : shown
+  const wanted = useOpened(({ tab }) => tab)
+  const chosen = (options.find(({ value }) => value === wanted) ?? options[0])?.value ?? 'all'
+  // Otherwise "All" would take over as soon as a typed value matches those of the other components.
+  useEffect(() => {
+    if (!isAlike) openPartTab(chosen)
+  }, [isAlike, chosen])
+  const tab = tabs.find(({ title }) => questionId(group, title) === chosen)
+  const elsewhere = useFindingsAt(
+    tabs.flatMap((other) => (tab && other !== tab ? other.entries.map(anchorOf) : [])),
+  )
+  return (
+    <Group
+      title={translate(group.title)}
+      aside={
+        options.length > 1 && (
+          <Segments
+            name={name}
+            label={messages.component()}
+            options={options}
+            value={chosen}
+            onChange={openPartTab}
+          />
+        )
+      }
+    >
+      <Panel>
+        <Entries key={chosen} entries={tab?.entries ?? all} />
+        {elsewhere.length > 0 && (
+          <PanelRow>
+            <FindingCards findings={elsewhere} />
+          </PanelRow>
+        )}
+      </Panel>
+    </Group>
+  )
+}
