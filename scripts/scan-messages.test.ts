@@ -45,6 +45,13 @@ for (const { id, name } of languages.filter((language) => language.id !== 'en'))
     expect(messages.filter(({ text }) => !known.has(text)).map(print)).toEqual([])
   })
 
+  test(`only a diagnosis needs the translations that are loaded with it: ${name}`, async () => {
+    const files = [...(await translationsIn(`src/i18n/${id}`))].filter(([file]) => !file.includes('diagnose'))
+    const known = new Set(files.flatMap(([, one]) => Object.keys(one)))
+    const others = messages.filter(({ file }) => !/app.broken|operate.diagnose|facts.symptoms/.test(file))
+    expect(others.filter(({ text }) => !known.has(text)).map(print)).toEqual([])
+  })
+
   test(`every translation fits a message: ${name}`, async () => {
     const files = await translationsIn(`src/i18n/${id}`)
     expect(misfits(files, new Set(messages.map(({ text }) => text))).map(print)).toEqual([])

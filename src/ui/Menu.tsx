@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef, useState } from 'react'
+import { Fragment, useEffect, useId, useRef, useState } from 'react'
 import { Button, type ButtonProps } from './Button.tsx'
 import { Icon, type IconName } from './Icon.tsx'
 import styles from './Menu.module.css'
@@ -9,6 +9,8 @@ export interface MenuItem {
   /** Marks the active option. */
   readonly checked?: boolean
   readonly disabled?: boolean
+  /** A line separates it from the item before. */
+  readonly startsGroup?: boolean
   readonly onSelect: () => void
 }
 
@@ -70,24 +72,26 @@ export function Menu({ title, label, items, ...button }: MenuProps): React.JSX.E
           className={styles['menu']}
           onKeyDown={onKeyDown}
         >
-          {items().map((item) => (
-            <button
-              key={item.title}
-              type="button"
-              role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
-              aria-checked={item.checked}
-              disabled={item.disabled}
-              tabIndex={-1}
-              className={styles['item']}
-              onClick={() => {
-                close()
-                item.onSelect()
-              }}
-            >
-              <span className={styles['sign']}>{item.icon && <Icon name={item.icon} />}</span>
-              {item.title}
-              {item.checked && <Icon name="check" />}
-            </button>
+          {items().map((item, index) => (
+            <Fragment key={item.title}>
+              {index > 0 && item.startsGroup && <hr />}
+              <button
+                type="button"
+                role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
+                aria-checked={item.checked}
+                disabled={item.disabled}
+                tabIndex={-1}
+                className={styles['item']}
+                onClick={() => {
+                  close()
+                  item.onSelect()
+                }}
+              >
+                <span className={styles['sign']}>{item.icon && <Icon name={item.icon} />}</span>
+                {item.title}
+                {item.checked && <Icon name="check" />}
+              </button>
+            </Fragment>
           ))}
         </div>
       )}

@@ -3,10 +3,8 @@ import { t } from '../i18n/index.ts'
 
 /** Texts that components provide themselves. */
 export const messages = {
-  product: () => 'vCluster Wizard',
   context: () => t`Context`,
   views: () => t`Views`,
-  steps: () => t`Steps`,
   done: () => t`, done`,
   sources: () => t`Sources`,
   suggestions: () => t`Suggestions`,

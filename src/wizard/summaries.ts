@@ -1,5 +1,12 @@
-import { installationOf, type FailureVerdict, verdictOf } from '../core/cluster/failures/index.ts'
-import { topologyOf, type Config, type JsonObject, type View, wayOf } from '../core/index.ts'
+import {
+  chartTitle,
+  isObject,
+  topologyOf,
+  type Config,
+  type JsonObject,
+  type View,
+  wayOf,
+} from '../core/index.ts'
 import { t, translate } from '../i18n/index.ts'
 import { accessWords } from './access.ts'
 import { distros, platforms, valueAt } from './choices.ts'
@@ -9,34 +16,19 @@ import { allCards } from './presets/cards.ts'
 import { stores } from './stores.ts'
 import { quantityWords, textWords } from './words.ts'
 
-const verdicts = new WeakMap<View, FailureVerdict | null>()
-
-/** The effect of a node failure, computed once per view; null if there are no pods. */
-function verdictIn(view: View, config: Config): FailureVerdict | null {
-  let verdict = verdicts.get(view)
-  if (verdict === undefined) {
-    const installation = installationOf(config, view)
-    verdict = installation && verdictOf(installation)
-    verdicts.set(view, verdict)
-  }
-  return verdict
-}
-
 type Say<Said> = (view: View, config: Config) => Said
 
 const controlPlane = 'controlPlane.statefulSet'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 
-/** The Kubernetes version: `1.36.0`, or `k3s 1.32.1-k3s1` for other distributions. */
+/** Distro and Kubernetes version: `k8s 1.36`; only the distro if the host cluster decides. */
 function kubernetes(effective: JsonObject): string {
   const distro = distros.find(({ enabled }) => valueAt(effective, enabled) === true)?.id ?? 'k8s'
   const path = `controlPlane.distro.${distro}`
   const tag =
     textWords(valueAt(effective, `${path}.version`), '') ||
     textWords(valueAt(effective, `${path}.image.tag`), '')
-  const version = tag.replace(/^v/, '')
-  if (distro !== 'k8s') return `${distro} ${version}`
-  return version || t`same as host`
+  return [distro, ...(/\d+\.\d+/.exec(tag) ?? [])].join(' ')
 }
 
 const storeOf = (effective: JsonObject, chart: string): string => {
@@ -65,6 +57,25 @@ function disks(view: View, config: Config): string {
   return count === 1 ? `${size}, ${name}` : `${count} × ${size}, ${name}`
 }
 
+/** Node selectors as kubectl prints them, and how the pods are spread: `pool=infra, one per node`. */
+function placement({ effective }: View, { chart }: Config): string {
+  const parts = partsOf(effective, chart)
+  const homes = parts.map((part) => `${part === 'etcd' ? etcd : controlPlane}.scheduling`)
+  const labels = [...homes, 'controlPlane.coredns.deployment'].flatMap((home) => {
+    const selector = valueAt(effective, `${home}.nodeSelector`)
+    return Object.entries(isObject(selector) ? selector : {}).map(
+      ([key, value]) => `${key}=${textWords(value, '')}`,
+    )
+  })
+  const [spread = '', other] = new Set(parts.map((part) => apartWords(effective, part)))
+  if (labels.length > 0)
+    return [...new Set(labels), ...(other || spread === t`any node` ? [] : [spread])].join(', ')
+  if (other) return t`Varies by component`
+  return spread === t`one per node`
+    ? t`One replica per node`
+    : spread.charAt(0).toUpperCase() + spread.slice(1)
+}
+
 const countSet = (step: string, minimal: JsonObject): number => {
   const found = pages.find(({ id }) => id === step)
   const paths = new Set(found ? fieldsOf(found).map(({ path }) => path) : [])
@@ -79,23 +90,18 @@ const lines: Readonly<Record<string, Say<string>>> = {
     ]
       .flatMap((one) => (one ? [translate(one.title)] : []))
       .join(', '),
-  distro: ({ effective }) => kubernetes(effective),
+  distro: ({ effective }, { chart }) => `${kubernetes(effective)}, vCluster ${chartTitle(chart)}`,
   access: accessWords,
   'backing-store': ({ effective }, { chart }) => storeOf(effective, chart),
-  'high-availability': (view, config) => {
-    const { shortage, effective } = view
+  'high-availability': ({ shortage, effective }, { chart }) => {
     if (shortage?.needed) return t`${shortage.nodes} of ${shortage.needed} nodes`
-    const verdict = verdictIn(view, config)
-    if (verdict === null) return ''
     const count = replicasOf(effective, 'controlPlane')
-    if (count === 1) return t`One replica`
-    return verdict.tone === 'ok' || verdict.tone === 'plain' ? verdict.short : t`${count} replicas`
+    const replicas = count === 1 ? t`One replica` : t`${count} replicas`
+    return topologyOf(effective, chart).etcd
+      ? `${replicas}, etcd × ${replicasOf(effective, 'etcd')}`
+      : replicas
   },
-  scheduling: ({ effective }, { chart }) => {
-    const words = new Set(partsOf(effective, chart).map((part) => apartWords(effective, part)))
-    if (words.size > 1) return t`Varies by component`
-    return words.has(t`one per node`) ? t`One replica per node` : t`Any node`
-  },
+  scheduling: placement,
   persistence: disks,
   'pods-and-image': ({ minimal }) => {
     const count = countSet('pods-and-image', minimal)
@@ -107,6 +113,3 @@ const lines: Readonly<Record<string, Say<string>>> = {
 /** A short summary of a step for the step list; empty if there is none. */
 export const summaryOf = (step: string, view: View, config: Config): string =>
   lines[step]?.(view, config) ?? ''
-
-/** Whether any setting of a step differs from the chart defaults. */
-export const isDecided = (step: string, view: View): boolean => countSet(step, view.minimal) > 0

@@ -1,5 +1,3 @@
-import { ButtonLink } from '../../ui/Button.tsx'
-import { Icon } from '../../ui/Icon.tsx'
 import styles from './Page.module.css'
 
 interface PageProps {
@@ -15,20 +13,5 @@ export function Page({ foot, children }: PageProps): React.JSX.Element {
       <div className={styles['body']}>{children}</div>
       {foot && <div className={styles['foot']}>{foot}</div>}
     </>
-  )
-}
-
-interface WayProps {
-  readonly href: string
-  readonly children: React.ReactNode
-}
-
-/** Link to the previous page, on the left of the bottom bar. */
-export function WayBack({ href, children }: WayProps): React.JSX.Element {
-  return (
-    <ButtonLink href={href} variant="quiet" className={styles['back']}>
-      <Icon name="arrow-left" size={14} />
-      {children}
-    </ButtonLink>
   )
 }

@@ -18,7 +18,7 @@ export const noticeStays = ({ tone, isOffer }: Notice): boolean => tone === 'err
 /** The visible notice, followed by one that stays. */
 const store = create<{ readonly notices: readonly Notice[] }>()(() => ({ notices: [] }))
 
-/** Shows a notice next to "Undo" and replaces the previous one. */
+/** Shows a notice and replaces the previous one. */
 export const notify = (notice: Notice): void =>
   store.setState(({ notices }) => ({
     notices: [notice, ...(noticeStays(notice) ? [] : notices.filter(noticeStays))],

@@ -5,7 +5,18 @@ import { isLink, reviewFragment } from './link-fragment.ts'
 import { addressKey, readInTab, storeInTab } from './storage.ts'
 
 /** Views other than steps that have an address. */
-const otherViews = ['broken', 'clusters', 'findings', 'output', 'runs-now', 'settings', 'shared', 'what-if']
+const otherViews = [
+  'broken',
+  'clusters',
+  'findings',
+  'open',
+  'output',
+  'runbook',
+  'runs-now',
+  'settings',
+  'shared',
+  'what-if',
+]
 
 /** Steps by the ID that they had in addresses and links of earlier versions. */
 const formerly: Readonly<Record<string, string>> = { review: 'install' }

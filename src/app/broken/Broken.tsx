@@ -3,21 +3,15 @@ import { readDropped, takeHanded } from '../base/dropped.ts'
 import { useWizard } from '../base/store.ts'
 import { CausePage } from './CausePage.tsx'
 import styles from './Broken.module.css'
-import { BrokenFrame } from './BrokenFrame.tsx'
 import { HealthyPage } from './HealthyPage.tsx'
-import { askAgain, findCause, refresh, take, useInquiry } from './inquiry.ts'
+import { askAgain, findCause, isFileOpen, refresh, take, useInquiry } from './inquiry.ts'
 import { messages } from './messages.ts'
 import { MorePage } from './MorePage.tsx'
 import { PasteField } from './PasteField.tsx'
 import { Symptoms } from './Symptoms.tsx'
 
-interface BrokenProps {
-  /** Notices and the menu of the page. */
-  readonly actions: React.ReactNode
-}
-
 /** Finds out what is wrong with a running virtual cluster, from pasted output or a symptom, and how to fix it. */
-export default function Broken({ actions }: BrokenProps): React.JSX.Element {
+export default function Broken(): React.JSX.Element {
   const stage = useInquiry((state) => state.stage)
   const values = useWizard(({ config }) => config.overrides)
   useEffect(() => {
@@ -29,11 +23,9 @@ export default function Broken({ actions }: BrokenProps): React.JSX.Element {
   useEffect(refresh, [values])
   useAddress(stage)
   return (
-    <BrokenFrame actions={actions}>
-      <div className={styles['page']}>
-        <Shown />
-      </div>
-    </BrokenFrame>
+    <div className={styles['page']}>
+      <Shown />
+    </div>
   )
 }
 
@@ -61,10 +53,12 @@ function useAddress(stage: string): void {
 
 function Ask(): React.JSX.Element {
   const text = useInquiry((state) => state.text)
+  const name = useWizard(({ config }) => config.release.name)
   const hint = useId()
   return (
     <>
       <h1 tabIndex={-1}>{messages.title()}</h1>
+      {isFileOpen() && <p className={styles['lead']}>{messages.comparedWith(name)}</p>}
       <div className={styles['label']}>
         <span aria-hidden="true">{messages.paste()}</span>
         <small id={hint}>{messages.stays()}</small>

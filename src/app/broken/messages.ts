@@ -2,7 +2,7 @@ import { t } from '../../i18n/index.ts'
 
 export const messages = {
   /** The same for all texts, because browsers keep titles in their history. */
-  pageTitle: () => `${t`Something is broken`} - vCluster Wizard`,
+  pageTitle: () => `${t`Troubleshoot`} - vCluster Wizard`,
   title: () => t`What is broken?`,
   paste: () => t`Paste what you see`,
   stays: () => t`It stays in your browser.`,
@@ -12,15 +12,7 @@ export const messages = {
   inTerminal: () => t`In a terminal:`,
   terminalCommand: () => 'kubectl describe pod POD | vcluster-wizard diagnose',
 
-  /** Links to the other tasks. */
-  places: {
-    title: () => t`Tasks`,
-    file: () => t`Open file`,
-    create: () => t`Set up a new one`,
-    change: () => t`Change a running one`,
-    broken: () => t`Something is broken`,
-    clusters: () => t`Your virtual clusters`,
-  },
+  comparedWith: (name: string) => t`Answers also use the settings of ${name}, which is open in Configure.`,
 
   chooseFile: () => t`Choose a file`,
   reading: () => t`Reading the text…`,
@@ -43,7 +35,7 @@ export const messages = {
   edit: () => t`Edit`,
   editText: () => t`Edit the text`,
   name: () => t`Name of the virtual cluster`,
-  namespace: () => t`Its namespace`,
+  namespace: () => t`Namespace`,
   makeSure: () => t`Make sure:`,
   somethingElse: () => t`The command shows something else`,
   previous: () => t`Previous cause`,

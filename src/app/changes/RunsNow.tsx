@@ -3,6 +3,7 @@ import type { ImportFailure } from '../../core/exchange/import/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { useClusters } from '../base/clusters.ts'
 import { diagnoseText } from '../base/dropped.ts'
 import { useStepTitle } from '../base/step-title.ts'
 import { current } from '../base/store.ts'
@@ -18,13 +19,16 @@ import styles from './RunsNow.module.css'
 export default function RunsNow(): React.JSX.Element {
   const heading = useStepTitle('start', messages.runsNow())
   const { text, refusal, failure, found } = useReading()
+  const count = useClusters(({ fleet }) => fleet.clusters.length)
   const area = useRef<HTMLTextAreaElement>(null)
   return (
     <div className={styles['page']}>
       <h1 ref={heading} tabIndex={-1}>
         {messages.runsNow()}
       </h1>
-      <p className={styles['lead']}>{messages.runsNowLead()}</p>
+      <p className={styles['lead']}>
+        {messages.runsNowLead()} <a href="#clusters">{messages.toClusters(count)}</a>
+      </p>
       <Panel className={styles['source']}>
         <textarea
           ref={area}

@@ -3,7 +3,8 @@ import { t } from '../../i18n/index.ts'
 
 /** Messages about an installed virtual cluster. */
 export const messages = {
-  runsNow: () => t`What is running now?`,
+  runsNow: () => t`Open an existing virtual cluster`,
+  toClusters: (count: number) => (count > 1 ? t`${count} clusters` : t`List all your virtual clusters`),
   runsNowLead: () => t`Paste values, a HelmRelease, an Application or Helm output. It stays in this browser.`,
   file: () => t`Running configuration`,
   choose: () => t`Choose a file`,

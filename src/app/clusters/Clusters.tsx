@@ -10,7 +10,6 @@ import { Segments } from '../../ui/Choices.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { Kbd } from '../../ui/Text.tsx'
-import { TopBar } from '../../ui/TopBar.tsx'
 import { useClusters } from '../base/clusters.ts'
 import { notify } from '../base/notices.ts'
 import { isSlash } from '../base/shortcut-keys.ts'
@@ -30,18 +29,14 @@ const filters = ['all', 'blocked', 'ready', 'latest'] as const satisfies readonl
 const matches = (words: string, ...texts: readonly string[]): boolean =>
   texts.some((text) => text.toLowerCase().includes(words.trim().toLowerCase()))
 
-interface ClustersProps {
-  /** Notices and the menu of the page. */
-  readonly actions: React.ReactNode
-}
-
 /** Several virtual clusters: what blocks their upgrades, and the next safe step of each. */
-export default function Clusters({ actions }: ClustersProps): React.JSX.Element {
+export default function Clusters(): React.JSX.Element {
   const { files, read, fleet: inFiles } = useClusters()
   const clusters = useCompared(files.length > 0 ? inFiles.clusters : null)
   const isHostRead = useWizard(({ config }) => Boolean(config.host?.virtualClusters))
   const { faults, others } = inFiles
   const [words, setWords] = useState('')
+  const hasRows = clusters.length + faults.length > 0
   const isReading = read < files.length
   const title = isReading
     ? messages.reading(read, files.length)
@@ -54,27 +49,17 @@ export default function Clusters({ actions }: ClustersProps): React.JSX.Element 
     document.title = messages.pageTitle(title)
   }, [title])
   return (
-    <div className={styles['page']}>
-      <TopBar
-        home="#start"
-        middle={<Search words={words} onChange={setWords} />}
-        actions={
-          <>
-            {actions}
-            <Download clusters={clusters} isReading={isReading} />
-          </>
-        }
-      />
-      <main id="main">
-        <div className={styles['main']}>
-          <h1 ref={heading} tabIndex={-1} aria-busy={isReading}>
-            {title}
-          </h1>
-          {clusters.length + faults.length > 0 && <Table clusters={clusters} faults={faults} words={words} />}
-          {others > 0 && <p className={styles['others']}>{messages.others(others)}</p>}
-          <ClusterSources />
-        </div>
-      </main>
+    <div className={styles['main']}>
+      <div className={styles['head']}>
+        <h1 ref={heading} tabIndex={-1} aria-busy={isReading}>
+          {title}
+        </h1>
+        {hasRows && <Search words={words} onChange={setWords} />}
+        <Download clusters={clusters} isReading={isReading} />
+      </div>
+      {hasRows && <Table clusters={clusters} faults={faults} words={words} />}
+      {others > 0 && <p className={styles['others']}>{messages.others(others)}</p>}
+      <ClusterSources />
     </div>
   )
 }
@@ -146,14 +131,8 @@ function Download({ clusters, isReading }: DownloadProps): React.JSX.Element | n
     if (leftOut.length > 0) notify({ tone: 'info', text: messages.leftOut(leftOut.join(', ')) })
   }
   return (
-    <Button
-      variant="primary"
-      icon="download"
-      aria-label={messages.download(count)}
-      className={styles['action']}
-      onClick={() => void save()}
-    >
-      <span>{messages.download(count)}</span>
+    <Button variant="primary" icon="download" onClick={() => void save()}>
+      {messages.download(count)}
     </Button>
   )
 }

@@ -1,17 +1,13 @@
-import { later } from '../base/first-paint.tsx'
-import { openDialog } from '../base/open-dialog.ts'
-import { useWizard } from '../base/store.ts'
-import styles from './HostCorner.module.css'
-import { messages } from './messages.ts'
+import type { HostFacts } from '../../core/cluster/host/index.ts'
+import { describeAge, describeHost, isOld, useAge } from './describe-host.ts'
 
-const HostBrief = later(() => import('./HostBrief.tsx'), null)
-
-/** Below the steps: what was read from the host cluster, or the offer to read it. */
-export function HostCorner(): React.JSX.Element | null {
-  const isRead = useWizard(({ config }) => config.host !== null)
+/** Below the steps: what was read from the host cluster, and when. */
+export default function HostCorner({ host }: { readonly host: HostFacts }): React.JSX.Element {
+  const age = useAge(host.reading?.at ?? 0)
   return (
-    <button type="button" className={styles['corner']} onClick={() => openDialog({ name: 'host' })}>
-      {isRead ? <HostBrief /> : messages.read()}
-    </button>
+    <>
+      <small>{describeHost(host)}</small>
+      {host.reading && <small data-old={isOld(age)}>{describeAge(age)}</small>}
+    </>
   )
 }

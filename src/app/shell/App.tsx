@@ -20,11 +20,10 @@ import styles from './App.module.css'
 import { Dialogs } from './Dialogs.tsx'
 import { afterPicture, busy, later, reportFirstPaint } from '../base/first-paint.tsx'
 import { messages } from './messages.ts'
-import { Page, WayBack } from '../base/Page.tsx'
-import { PhoneBar } from './PhoneBar.tsx'
-import { StepFoot } from './StepFoot.tsx'
+import { Page } from '../base/Page.tsx'
+import { PhoneBar, StepFoot } from './StepFoot.tsx'
 import { StepList } from './Steps.tsx'
-import { PageActions, TopBarArea } from './TopBar.tsx'
+import { type Task, TopBar } from './TopBar.tsx'
 
 /** Delay before a status change is announced, in milliseconds, so that typing does not trigger announcements. */
 const rest = 900
@@ -78,6 +77,7 @@ const Install = later(() => import('../install/Install.tsx'))
 const ReviewView = later(() => import('../share/review/ReviewView.tsx'))
 const SettingsView = later(() => import('../settings/SettingsView.tsx'))
 const Changes = later(() => import('../changes/Changes.tsx'))
+const RunbookPage = later(() => import('../runbook/RunbookPage.tsx'))
 const RunsNow = later(() => import('../changes/RunsNow.tsx'))
 const SharedSummary = later(() => import('../share/summary/SharedSummary.tsx'))
 const WhatIf = later(() => import('../picture/WhatIf.tsx'))
@@ -90,15 +90,13 @@ const Broken = later(async () => {
   return module
 })
 
-/** Views about other clusters than that of the open file, each with its own frame. */
-const frames: Readonly<Record<string, typeof Broken>> = { broken: Broken, clusters: Clusters }
-
 const views = {
   broken: Broken,
   findings: Findings,
   install: Install,
+  runbook: RunbookPage,
   settings: SettingsView,
-  'runs-now': RunsNow,
+  open: RunsNow,
   shared: SharedSummary,
   'what-if': WhatIf,
 } as const
@@ -117,66 +115,85 @@ interface AppProps {
   readonly onShown?: () => void
 }
 
-/** The wizard, or the read-only view of a link. */
+/** The task of each view that is not part of Configure. */
+const tasks: Readonly<Record<string, Task>> = {
+  open: 'open',
+  'runs-now': 'open',
+  clusters: 'open',
+  broken: 'troubleshoot',
+}
+
+/** The current step, or the last one that was visible. */
+function useLastStep(view: string): string {
+  const [last, setLast] = useState('start')
+  // React's pattern for adjusting state to a prop: setting it during render renders again immediately.
+  if (view !== last && ids.includes(view)) setLast(view)
+  return last
+}
+
+/** The frame of every page: the top bar, and below it a task or the read-only view of a link. */
 export function App({ onShown }: AppProps): React.JSX.Element {
   const review = useReview()
   const view = useView(ids)
+  const step = useLastStep(view)
+  const task = review === null ? (tasks[view] ?? 'configure') : null
   useLayoutEffect(() => onShown?.(), [onShown])
   useEffect(reportFirstPaint, [])
-  if (review === null) return frames[view] ? <Framed key={view} Content={frames[view]} /> : <Wizard />
   return (
-    <LazyPart key={review} fallback={busy}>
-      <ReviewView fragment={review} />
-    </LazyPart>
-  )
-}
-
-/** A view without steps and output. */
-function Framed({ Content }: { readonly Content: typeof Broken }): React.JSX.Element {
-  return (
-    <>
-      <LazyPart fallback={busy}>
-        <Content actions={<PageActions />} />
-      </LazyPart>
+    <div className={styles['app']} onPointerOver={bringAhead} onFocus={bringAhead}>
+      <a className={styles['skip']} href="#main" onClick={focusMain}>
+        {messages.skip()}
+      </a>
+      <TopBar task={task} step={step} />
       <Dialogs />
+      {task === 'configure' ? (
+        <Configure asked={view} step={step} />
+      ) : (
+        <main className={styles['form']} id="main" tabIndex={-1}>
+          <LazyPart key={review ?? view} fallback={busy}>
+            <Page>{review === null ? <TaskView view={view} /> : <ReviewView fragment={review} />}</Page>
+          </LazyPart>
+        </main>
+      )}
       <LazyPart quiet>
         <DropZone />
       </LazyPart>
-    </>
+    </div>
   )
 }
 
+/** A view without steps and output. Open existing is the list while several clusters are open. */
+function TaskView({ view }: { readonly view: string }): React.JSX.Element {
+  const hasList = useClusters(({ files }) => files.length > 0)
+  if (view === 'broken') return <Broken />
+  return view === 'clusters' || (view === 'open' && hasList) ? <Clusters /> : <RunsNow />
+}
+
+interface ConfigureProps {
+  /** The view in the address. */
+  readonly asked: string
+  readonly step: string
+}
+
 /** Steps on the left, form in the middle, output on the right. On phones, only one of them is visible. */
-function Wizard(): React.JSX.Element {
-  const asked = useView(ids)
+function Configure({ asked, step }: ConfigureProps): React.JSX.Element {
   const isShared = useReceivedLink() !== null
   const hasHost = useWay() === null
   // Addresses stay in the browser history when their view is gone.
   const isGone = (asked === 'shared' && !isShared) || (asked === 'what-if' && !hasHost)
   const view = isGone ? 'start' : asked
   const size = useOutputSize()
-  const [isListOpen, setListOpen] = useState(false)
   useShortcuts()
   const [isAsked, isWide] = [view === 'output', size.state === 'maximised' && view !== 'what-if']
   // If only the output is visible, it is the main region.
   const alone = useNarrow(isAsked || isWide) ? isAsked : isWide
   return (
-    <div
-      className={styles['app']}
-      data-shown={view === 'output' || view === 'what-if' ? view : 'form'}
-      data-output={size.state}
-      onPointerOver={bringAhead}
-      onFocus={bringAhead}
-    >
-      <a className={styles['skip']} href="#main" onClick={focusMain}>
-        {messages.skip()}
-      </a>
-      <TopBarArea view={view} isListOpen={isListOpen} onToggleList={setListOpen} />
-      <div className={styles['columns']} style={size.style}>
-        <StepList view={view} isOpen={isListOpen} />
+    <>
+      <div className={styles['columns']} style={size.style} data-shown={view} data-wide={isWide}>
+        <StepList view={view} />
         <main className={styles['form']} id={alone ? undefined : 'main'} tabIndex={-1}>
           <LazyPart key={view} fallback={view === 'settings' && busy}>
-            <View view={view} />
+            <View view={isAsked ? step : view} />
           </LazyPart>
         </main>
         <section
@@ -199,71 +216,30 @@ function Wizard(): React.JSX.Element {
           </LazyPart>
         </section>
       </div>
-      <PhoneBar view={view} />
+      <PhoneBar view={view} step={step} />
       <Announcer />
-      <LazyPart quiet>
-        <DropZone />
-      </LazyPart>
-    </div>
+    </>
   )
-}
-
-/** Leads back to the other virtual clusters that are open. */
-function ToClusters(): React.JSX.Element | null {
-  const count = useClusters(({ fleet }) => fleet.clusters.length)
-  return count > 0 ? <WayBack href="#clusters">{messages.clusters(count)}</WayBack> : null
 }
 
 function View({ view }: { readonly view: string }): React.JSX.Element {
-  const hasRunning = useWizard((state) => comingConfig(state).cluster.previous !== null)
   if (view === 'findings') return <Findings />
   if (view === 'settings') return <SettingsView />
-  if (view === 'shared')
-    return (
-      <Page foot={<StepFoot id="shared" />}>
-        <SharedSummary />
-      </Page>
-    )
-  if (view === 'what-if')
-    return (
-      <Page>
-        <WhatIf />
-      </Page>
-    )
-  if (view === 'runs-now')
-    return (
-      <Page
-        foot={
-          <>
-            <WayBack href="#start">{hasRunning ? messages.changes() : messages.newCluster()}</WayBack>
-            <ToClusters />
-          </>
-        }
-      >
-        <RunsNow />
-      </Page>
-    )
-  const id = ids.includes(view) ? view : (ids[0] ?? '')
   return (
-    <Page
-      foot={
-        <>
-          {id === ids[0] && <ToClusters />}
-          <StepFoot id={id} />
-        </>
-      }
-    >
-      {id === 'install' ? (
-        <Install />
-      ) : id !== 'start' ? (
-        <FormStep id={id} />
-      ) : hasRunning ? (
-        <Changes />
-      ) : (
-        <StartStep />
-      )}
+    <Page foot={view !== 'what-if' && <StepFoot view={view} />}>
+      <Content view={view} />
     </Page>
   )
+}
+
+function Content({ view }: { readonly view: string }): React.JSX.Element {
+  const hasRunning = useWizard((state) => comingConfig(state).cluster.previous !== null)
+  if (view === 'what-if') return <WhatIf />
+  if (view === 'runbook') return <RunbookPage />
+  if (view === 'shared') return <SharedSummary />
+  if (view === 'install') return <Install />
+  if (view !== 'start') return <FormStep id={view} />
+  return hasRunning ? <Changes /> : <StartStep />
 }
 
 function focusMain(event: React.MouseEvent): void {

@@ -3,55 +3,106 @@ import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { later } from '../base/first-paint.tsx'
+import { openDialog } from '../base/open-dialog.ts'
+import { openField } from '../base/open-field.ts'
 import { useStanding } from '../base/readiness.ts'
-import { comingConfig, useWizard } from '../base/store.ts'
+import { comingConfig, current, useWizard } from '../base/store.ts'
 import { useSteps } from '../base/way.ts'
 import { messages } from './messages.ts'
 import styles from './StepFoot.module.css'
 
-export const InstallFoot = later(() => import('../install/InstallFoot.tsx'), null)
+const InstallFoot = later(() => import('../install/InstallFoot.tsx'), null)
 
-/** The one status, as a link to the place that resolves it. */
+function resolve(): void {
+  const [open] = current().view.openValues
+  if (open) openField(open.path)
+  else openDialog({ name: 'host' })
+}
+
+/** The one status, which leads to the place that resolves it. */
 function Status(): React.JSX.Element {
-  const { state, title, tone, asksFirst, warnings } = useStanding()
-  const isNew = useWizard(({ config }) => config.cluster.previous === null)
-  const verdict = <VerdictLine tone={tone}>{title}</VerdictLine>
-  if (state === 'loading' || (state === 'ready' && warnings === 0))
-    return <p className={styles['status']}>{verdict}</p>
-  const view = asksFirst && isNew ? 'install' : state === 'unplaced' ? 'high-availability' : 'findings'
+  const { state, title, tone } = useStanding()
+  const props = {
+    className: styles['status'],
+    title,
+    children: <VerdictLine tone={tone}>{title}</VerdictLine>,
+  }
+  if (state === 'loading' || state === 'ready') return <p {...props} />
+  if (state === 'unchecked' || state === 'unfilled')
+    return <button type="button" onClick={resolve} {...props} />
   return (
-    <a href={`#${view}`} className={styles['status']}>
-      {verdict}
+    <a href={state === 'unplaced' ? '#high-availability' : '#findings'} {...props}>
+      {props.children}
     </a>
   )
 }
 
+/** The step after a view; undefined if that is the last step, which has a button of its own. */
+function useNext(view: string): { readonly href: string; readonly title: string } | undefined {
+  const steps = useSteps(view)
+  const index = steps.findIndex(({ id }) => id === view)
+  const next = index < 0 ? undefined : steps.slice(0, -1)[index + 1]
+  return next && { href: `#${next.id}`, title: translate(next.title) }
+}
+
 /** Bottom bar of a step: the status, the next step, and the way to the commands. */
-export function StepFoot({ id }: { readonly id: string }): React.JSX.Element {
-  const steps = useSteps(id)
-  const index = steps.findIndex((step) => step.id === id)
-  const next = steps[index + 1]
+export function StepFoot({ view }: { readonly view: string }): React.JSX.Element {
+  const next = useNext(view)
   return (
     <>
       <Status />
-      {next && next.id !== 'install' && (
-        <ButtonLink href={`#${next.id}`}>
-          {index < 1 ? messages.adjust() : translate(next.title)}
+      {next && (
+        <ButtonLink href={next.href}>
+          {next.title}
           <Icon name="arrow-right" size={14} />
         </ButtonLink>
       )}
-      {next ? <InstallLink /> : <InstallFoot />}
+      {view === 'install' ? <InstallFoot /> : <InstallLink />}
     </>
   )
 }
 
 /** Leads to commands and files, from everywhere at the same place. Plain if they would not work. */
-export function InstallLink(): React.JSX.Element {
+function InstallLink(): React.JSX.Element {
   const isRunning = useWizard((state) => comingConfig(state).cluster.previous !== null)
   const { state, isInstallable } = useStanding()
   return (
     <ButtonLink href="#install" variant={isInstallable || state === 'loading' ? 'primary' : 'plain'}>
       {isRunning ? messages.toApply() : messages.toInstall()}
     </ButtonLink>
+  )
+}
+
+interface PhoneBarProps {
+  readonly view: string
+  /** The step that was visible last. */
+  readonly step: string
+}
+
+/** Bottom bar on phones: the output with the status, or the way back from it, and the next step. */
+export function PhoneBar({ view, step }: PhoneBarProps): React.JSX.Element {
+  const { short, tone } = useStanding()
+  const next = useNext(view)
+  return (
+    <nav aria-label={messages.views()} className={styles['bar']}>
+      {view === 'output' ? (
+        <ButtonLink href={`#${step}`}>
+          <Icon name="arrow-left" />
+          {messages.backToForm()}
+        </ButtonLink>
+      ) : (
+        <ButtonLink href="#output" className={styles['result']}>
+          <VerdictLine tone={tone}>
+            {messages.result()} <small>{short}</small>
+          </VerdictLine>
+        </ButtonLink>
+      )}
+      {next && (
+        <ButtonLink href={next.href} variant="primary">
+          {messages.next(next.title)}
+        </ButtonLink>
+      )}
+      {view === 'install' ? <InstallFoot /> : !next && <InstallLink />}
+    </nav>
   )
 }

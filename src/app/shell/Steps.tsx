@@ -1,34 +1,21 @@
-import { useEffect, useState } from 'react'
+import { memo, useEffect, useRef, useState } from 'react'
 import { installerOf, toolNames } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { Button, ButtonLink } from '../../ui/Button.tsx'
+import { Button } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { StepNav, type ViewLink } from '../../ui/StepNav.tsx'
-import { steps } from '../../wizard/index.ts'
-import { HostCorner } from '../host/HostCorner.tsx'
+import { VisuallyHidden } from '../../ui/Text.tsx'
+import { afterFirstPaint, later } from '../base/first-paint.tsx'
 import { tellFailure } from '../base/load-failure.ts'
+import { openDialog } from '../base/open-dialog.ts'
 import { useStanding } from '../base/readiness.ts'
 import { useReceivedLink } from '../base/received-link.ts'
 import { comingConfig, steady, useLater, useWizard } from '../base/store.ts'
-import { afterFirstPaint } from '../base/first-paint.tsx'
 import { useSteps, useWay } from '../base/way.ts'
 import { messages } from './messages.ts'
 import type { StepStanding } from './standings.ts'
 import styles from './Steps.module.css'
 
-const listId = 'steps'
-
-/** Views about other clusters than the one in the form. */
-export const otherViews = [
-  { id: 'runs-now', title: messages.changeRunning },
-  { id: 'broken', title: messages.broken },
-  { id: 'clusters', title: messages.yours },
-] as const
-
-interface StepsProps {
-  readonly view: string
-  readonly isOpen: boolean
-}
+const HostCorner = later(() => import('../host/HostCorner.tsx'), null)
 
 type Standings = typeof import('./standings.ts').standingsIn
 
@@ -47,136 +34,138 @@ function useStandings(): Readonly<Record<string, StepStanding>> {
   return useLater(standingsIn)
 }
 
-/** List of steps with their status. */
-export function StepList({ view, isOpen }: StepsProps): React.JSX.Element {
+interface Entry extends Partial<StepStanding> {
+  readonly id: string
+  readonly title: string
+  readonly group?: string | undefined
+}
+
+/** The steps that apply. A running cluster has Changes in place of Start, and Apply in place of Install. */
+function useEntries(view: string): readonly Entry[] {
   const standings = useStandings()
-  const hasHost = useWay() === null
   const tool = useWizard((state) => toolNames[installerOf(comingConfig(state)).tool])
   const running = useWizard((state) => {
     const { release, chart, cluster } = comingConfig(state)
     return cluster.previous ? messages.fromTo(release.name, cluster.previous.chart, chart) : null
   })
-  const links = useSteps(view).map(({ id, title }) => ({
+  return useSteps(view).map(({ id, title, group }) => ({
     id,
-    title: id === 'start' && running ? messages.changes() : translate(title),
-    href: `#${id}`,
-    current: view === id,
+    title: translate(title),
+    group: group && translate(group),
     summary: '',
     ...standings[id],
-    ...(id === 'install' && { title: running ? messages.apply() : translate(title), summary: tool }),
-    ...(id === 'start' && running && { summary: running }),
+    ...(id === 'install' && { summary: tool, ...(running && { title: messages.apply() }) }),
+    ...(id === 'start' && running && { title: messages.changes(), summary: running }),
   }))
-  const summary = useReceivedLink() && {
-    id: 'shared',
-    title: messages.shared(),
-    href: '#shared',
-    current: view === 'shared',
-    summary: '',
-  }
-  const others = otherViews.map(({ id, title }) => ({
-    id,
-    title: title(),
-    href: `#${id}`,
-    current: view === id,
-  }))
-  return (
-    <StepNav
-      id={listId}
-      steps={summary ? [summary, ...links] : links}
-      others={[useFindingsLink(view), ...others]}
-      isOpen={isOpen}
-      corner={hasHost && <HostCorner />}
-    />
-  )
 }
 
-/** Link to all findings with the number of the most severe ones. */
-function useFindingsLink(view: string): ViewLink {
+/** The list of steps with their status, and the other views. Without space for it, a button opens it. */
+export function StepList({ view }: { readonly view: string }): React.JSX.Element {
+  const entries = useEntries(view)
   const { errors, warnings } = useStanding()
-  return {
-    id: 'findings',
-    title: messages.findings(),
-    href: '#findings',
-    current: view === 'findings',
-    badge: errors > 0 ? messages.errors(errors) : warnings > 0 ? messages.warnings(warnings) : undefined,
-    tone: errors > 0 ? 'error' : 'warning',
+  const shared = useReceivedLink() ? [{ id: 'shared', title: messages.shared() }] : []
+  const others = [
+    { id: 'findings', title: messages.findings(), errors, warnings },
+    { id: 'settings', title: messages.allSettings() },
+  ]
+  const index = entries.findIndex(({ id }) => id === view)
+  const title = [...shared, ...entries, ...others].find(({ id }) => id === view)?.title ?? messages.steps()
+  const [isOpen, setOpen] = useState(false)
+  const nav = useDismissal(isOpen, setOpen)
+  const item = (entry: Entry): React.JSX.Element => (
+    <Item key={entry.id} {...entry} isCurrent={entry.id === view} />
+  )
+  return (
+    <nav ref={nav} aria-label={messages.steps()} className={styles['nav']}>
+      <Button iconEnd="chevron-down" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {index < 0 ? title : messages.stepOf(title, index + 1, entries.length)}
+      </Button>
+      <div className={styles['list']}>
+        {groupsOf([...shared, ...entries]).map(([first, ...rest]) => (
+          <div key={first.id} data-group={first.id}>
+            {first.group && <p aria-hidden="true">{first.group}</p>}
+            <ol aria-label={first.group}>{[first, ...rest].map(item)}</ol>
+          </div>
+        ))}
+        <ul>
+          {others.map(item)}
+          <Host />
+        </ul>
+      </div>
+    </nav>
+  )
+}
+
+/** Splits the entries where their group changes. */
+function groupsOf(entries: readonly Entry[]): readonly (readonly [Entry, ...Entry[]])[] {
+  const groups: [Entry, ...Entry[]][] = []
+  for (const entry of entries) {
+    const last = groups.at(-1)
+    if (last && last[0].group === entry.group) last.push(entry)
+    else groups.push([entry])
   }
+  return groups
 }
 
-/** The current step, or the last one that was visible. */
-function useLastStep(view: string): (typeof steps)[number] | undefined {
-  const shown = steps.find(({ id }) => id === view)
-  const [last, setLast] = useState(shown ?? steps[0])
-  // React's pattern for adjusting state to a prop: setting it during render renders again immediately.
-  if (shown && shown !== last) setLast(shown)
-  return shown ?? last
-}
-
-/** Leads from the output back to the form on screens that show only one of them. */
-export function BackToForm({ view }: { readonly view: string }): React.JSX.Element {
-  const last = useLastStep(view)
+/** Memoised, because summaries are recalculated on every keystroke in the form. */
+const Item = memo((props: Entry & { readonly isCurrent: boolean }): React.JSX.Element => {
+  const { id, title, summary, errors = 0, warnings = 0, isCurrent } = props
   return (
-    <ButtonLink href={`#${last?.id ?? ''}`} variant="quiet" className={styles['back']}>
-      <Icon name="arrow-left" />
-      {messages.backToForm()}
-    </ButtonLink>
+    <li>
+      <a href={`#${id}`} aria-current={isCurrent ? (summary === undefined ? 'page' : 'step') : undefined}>
+        <span className={styles['title']}>{title}</span> <Badge tone="error" count={errors} />
+        <Badge tone="warning" count={warnings} />
+        {summary !== undefined && <small className={styles['summary']}>{summary}</small>}
+      </a>
+    </li>
+  )
+})
+
+interface BadgeProps {
+  readonly tone: 'error' | 'warning'
+  readonly count: number
+}
+
+const Badge = ({ tone, count }: BadgeProps): React.ReactNode =>
+  count > 0 && (
+    <span className={styles['badge']} data-tone={tone}>
+      <Icon name={tone} size={12} />
+      <span aria-hidden="true">{count}</span>
+      <VisuallyHidden>{tone === 'error' ? messages.errors(count) : messages.warnings(count)}</VisuallyHidden>
+    </span>
+  )
+
+function Host(): React.ReactNode {
+  const host = useWizard(({ config }) => config.host)
+  return (
+    useWay() === null && (
+      <li>
+        <button type="button" aria-haspopup="dialog" onClick={() => openDialog({ name: 'host' })}>
+          <span>{messages.host()}</span>{' '}
+          {host ? <HostCorner host={host} /> : <span className={styles['aside']}>{messages.notRead()}</span>}
+        </button>
+      </li>
+    )
   )
 }
-
-interface StepsButtonProps {
-  readonly view: string
-  readonly isOpen: boolean
-  readonly onToggle: (isOpen: boolean) => void
-}
-
-/** On narrow screens, shows the current step and opens the step list. */
-export function StepsButton({ view, isOpen, onToggle }: StepsButtonProps): React.JSX.Element {
-  useDismissal(isOpen, onToggle)
-  const shown = useSteps(view)
-  const index = shown.findIndex(({ id }) => id === view)
-  const step = shown[index]
-  return (
-    <Button
-      id={buttonId}
-      variant="quiet"
-      className={styles['button']}
-      aria-expanded={isOpen}
-      aria-controls={listId}
-      onClick={() => onToggle(!isOpen)}
-    >
-      <Icon name="list" />
-      <span>
-        {step ? translate(step.title) : view === 'shared' ? messages.shared() : messages.steps()}
-        <small>{step && messages.stepOf(index + 1, shown.length)}</small>
-      </span>
-      <Icon name="chevron-down" size={14} />
-    </Button>
-  )
-}
-
-const buttonId = 'steps-button'
 
 /** Focuses the opened list. Escape, a selection or a click outside closes it. */
-function useDismissal(isOpen: boolean, onToggle: (isOpen: boolean) => void): void {
+function useDismissal(isOpen: boolean, setOpen: (isOpen: boolean) => void): React.Ref<HTMLElement> {
+  const nav = useRef<HTMLElement>(null)
   useEffect(() => {
     if (!isOpen) return undefined
-    const list = document.getElementById(listId)
-    const button = document.getElementById(buttonId)
-    list?.querySelector<HTMLElement>('[aria-current]')?.focus()
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape') return
-      onToggle(false)
-      button?.focus()
+    const button = nav.current?.querySelector('button')
+    nav.current?.querySelector<HTMLElement>('[aria-current]')?.focus()
+    const close = (event: Event): void => {
+      if (event instanceof KeyboardEvent ? event.key !== 'Escape' : button?.contains(event.target as Node))
+        return
+      // The list disappears, and the focus must not go with it.
+      if (nav.current?.contains(document.activeElement)) button?.focus()
+      setOpen(false)
     }
-    const onClick = ({ target }: MouseEvent): void => {
-      if (!(target instanceof Element) || button?.contains(target)) return
-      if (!list?.contains(target) || target.closest('a')) onToggle(false)
-    }
-    document.addEventListener('keydown', onKey)
-    document.addEventListener('click', onClick)
-    return () => {
-      document.removeEventListener('keydown', onKey)
-      document.removeEventListener('click', onClick)
-    }
-  }, [isOpen, onToggle])
+    const end = new AbortController()
+    for (const type of ['keydown', 'click']) document.addEventListener(type, close, { signal: end.signal })
+    return () => end.abort()
+  }, [isOpen, setOpen])
+  return nav
 }

@@ -5,27 +5,24 @@ import { Button, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 import { Kbd } from '../../ui/Text.tsx'
-import { TopBar } from '../../ui/TopBar.tsx'
 import { keepClick, writeClipboard } from '../../ui/write-clipboard.ts'
 import { openDialog } from '../base/open-dialog.ts'
 import { reloadPage } from '../base/load-failure.ts'
 import { dismiss, notify, noticeStays, useNotice, type Notice } from '../base/notices.ts'
-import { hasStepRow, isNarrow, openTab } from '../base/output-view.ts'
+import { isNarrow } from '../base/output-view.ts'
 import { rememberLanguage, setTheme, useTheme } from '../base/preferences.ts'
 import { go } from '../base/route.ts'
 import { moveSelection, leaveSearch, search, useQuery } from '../base/setting-address.ts'
+import { startOver } from '../base/starting-point.ts'
 import { current, subscribe, redo, undo, useWizard } from '../base/store.ts'
-import { Dialogs } from './Dialogs.tsx'
 import { messages, moreMessages } from './messages.ts'
-import { ResultLink } from './PhoneBar.tsx'
-import { BackToForm, otherViews, StepsButton } from './Steps.tsx'
 import styles from './TopBar.module.css'
 
 /** How long a notice stays if nothing is edited, and how much longer while it is hovered or focused, in milliseconds. */
 const patience = 8000
 const pause = 1000
 
-/** Result of the last action, next to "Undo". It takes neither space nor focus and disappears, unless it needs an answer. */
+/** Result of the last action. It takes neither space nor focus and disappears, unless it needs an answer. */
 function Said(): React.JSX.Element {
   const notice = useNotice()
   const place = useRef<HTMLOutputElement>(null)
@@ -43,7 +40,7 @@ function Words({ notice }: { readonly notice: Notice }): React.JSX.Element {
   return (
     <>
       <Icon name={tone === 'error' ? 'error' : 'check'} size={15} />
-      <p title={text}>
+      <p>
         {before}
         {subject && <b>{subject}</b>}
         {after.join(subject)}
@@ -157,7 +154,8 @@ function switchLanguage(id: LanguageId): void {
 }
 
 /** Safari copies only during the click, so that starts before the link is there. */
-function share(): void {
+function share(event: React.MouseEvent<HTMLButtonElement>): void {
+  keepClick(event)
   const address = import('../share/make-link.ts').then(({ currentLink }) => currentLink())
   const isCopied = writeClipboard(address).then(
     () => true,
@@ -166,111 +164,113 @@ function share(): void {
   openDialog({ name: 'share', isCopied })
 }
 
-function compare(): void {
-  openTab('compare')
-  go('output')
+/** The three things that people come for. */
+export type Task = 'configure' | 'open' | 'troubleshoot'
+
+interface TopBarProps {
+  /** Null for the read-only view of a link. */
+  readonly task: Task | null
+  /** The step that Configure returns to. */
+  readonly step: string
 }
 
-/** Actions and views without their own button on narrow screens. */
-const onPhone = (): readonly MenuItem[] => [
-  { title: messages.share(), icon: 'share', onSelect: share },
-  { title: moreMessages.compare(), onSelect: compare },
-]
-const onTablet = (): readonly MenuItem[] =>
-  otherViews.map(({ id, title }) => ({ title: title(), onSelect: () => go(id) }))
+const tasksWith = (step: string) =>
+  [
+    { id: 'configure', view: step, title: messages.configure() },
+    { id: 'open', view: 'open', title: messages.openExisting() },
+    { id: 'troubleshoot', view: 'broken', title: messages.troubleshoot() },
+  ] as const
 
-function MoreMenu({ canRedo }: { readonly canRedo: boolean }): React.JSX.Element {
+/** What has no space in the bar of a phone. */
+function phoneGroups({ task, step }: TopBarProps): readonly (readonly MenuItem[])[] {
+  const { past, future } = current()
+  const history: readonly MenuItem[] = [
+    { title: messages.undo(), icon: 'undo', disabled: past.length === 0, onSelect: undo },
+    { title: messages.redo(), icon: 'redo', disabled: future.length === 0, onSelect: redo },
+  ]
+  return [
+    tasksWith(step).map(({ view, title }) => ({ title, onSelect: () => go(view) })),
+    task === 'configure' ? history : [],
+  ]
+}
+
+function restart(): void {
+  startOver()
+  go('start')
+}
+
+function MoreMenu(props: TopBarProps): React.JSX.Element {
   const theme = useTheme()
-  const items = (): readonly MenuItem[] => [
-    ...(isNarrow() ? onPhone() : []),
-    ...(hasStepRow() ? onTablet() : []),
-    { title: moreMessages.open(), icon: 'open', onSelect: () => go('runs-now') },
-    { title: moreMessages.redo(), icon: 'redo', disabled: !canRedo, onSelect: redo },
-    { title: moreMessages.drafts(), icon: 'undo', onSelect: () => openDialog({ name: 'drafts' }) },
-    {
-      title: moreMessages.systemColours(),
-      icon: 'system',
-      checked: theme === 'system',
-      onSelect: () => setTheme('system'),
-    },
-    {
-      title: moreMessages.light(),
-      icon: 'light',
-      checked: theme === 'light',
-      onSelect: () => setTheme('light'),
-    },
-    { title: moreMessages.dark(), icon: 'dark', checked: theme === 'dark', onSelect: () => setTheme('dark') },
-    ...languages.map(({ id, name }) => ({
+  const groups = (): readonly (readonly MenuItem[])[] => [
+    ...(isNarrow() ? phoneGroups(props) : []),
+    [
+      { title: moreMessages.startOver(), icon: 'restart', onSelect: restart },
+      { title: moreMessages.drafts(), icon: 'file', onSelect: () => openDialog({ name: 'drafts' }) },
+      { title: moreMessages.team(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },
+    ],
+    (['system', 'light', 'dark'] as const).map((id) => ({
+      title: moreMessages.themes[id](),
+      icon: id,
+      checked: theme === id,
+      onSelect: () => setTheme(id),
+    })),
+    languages.map(({ id, name }) => ({
       title: name,
-      icon: 'language' as const,
+      icon: 'language',
       checked: languageId() === id,
       onSelect: () => switchLanguage(id),
     })),
-    { title: moreMessages.team(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },
-    { title: moreMessages.shortcuts(), icon: 'keyboard', onSelect: () => openDialog({ name: 'shortcuts' }) },
-    { title: moreMessages.about(), icon: 'info', onSelect: () => openDialog({ name: 'about' }) },
+    [
+      {
+        title: moreMessages.shortcuts(),
+        icon: 'keyboard',
+        onSelect: () => openDialog({ name: 'shortcuts' }),
+      },
+      { title: moreMessages.about(), icon: 'info', onSelect: () => openDialog({ name: 'about' }) },
+    ],
   ]
+  const items = (): readonly MenuItem[] =>
+    groups().flatMap((group) => group.map((item, index) => ({ ...item, startsGroup: index === 0 })))
   return <Menu icon="more" variant="quiet" items={items} label={moreMessages.title()} />
 }
 
-/** Notices and the menu, for pages with a bar of their own. */
-export const PageActions = (): React.JSX.Element => (
-  <>
-    <Said />
-    <MoreMenu canRedo={false} />
-  </>
-)
-
-interface TopBarAreaProps {
-  readonly view: string
-  readonly isListOpen: boolean
-  readonly onToggleList: (isOpen: boolean) => void
-}
-
-export function TopBarArea({ view, isListOpen, onToggleList }: TopBarAreaProps): React.JSX.Element {
+/** Search, undo and sharing, which need a configuration. */
+function ConfigActions(): React.JSX.Element {
   const canUndo = useWizard((state) => state.past.length > 0)
   const canRedo = useWizard((state) => state.future.length > 0)
-  // On the first step, nothing but the questions asks for attention until one is answered.
-  const isStarted = canUndo || canRedo || view !== 'start'
-  const actions = (
-    <>
-      <Said />
-      {isStarted && (
-        <>
-          <IconButton icon="undo" label={messages.undo()} onClick={undo} disabled={!canUndo} />
-          <span className={styles['roomy']}>
-            <Button
-              variant="quiet"
-              icon="share"
-              onClick={(event) => {
-                keepClick(event)
-                share()
-              }}
-            >
-              {messages.share()}
-            </Button>
-          </span>
-        </>
-      )}
-      <MoreMenu canRedo={canRedo} />
-      <ResultLink className={styles['result']} />
-    </>
-  )
   return (
     <>
-      <TopBar
-        home="#start"
-        middle={
-          <>
-            {view === 'output' && <BackToForm view={view} />}
-            <StepsButton view={view} isOpen={isListOpen} onToggle={onToggleList} />
-            <SearchBox />
-          </>
-        }
-        actions={actions}
-      />
-      {/* Dialogs contain header elements, which must not be nested in the page's header. */}
-      <Dialogs />
+      <SearchBox />
+      <span className={styles['history']}>
+        <IconButton icon="undo" label={messages.undo()} onClick={undo} disabled={!canUndo} />
+        <IconButton icon="redo" label={messages.redo()} onClick={redo} disabled={!canRedo} />
+      </span>
+      <Button onClick={share}>{messages.share()}</Button>
     </>
+  )
+}
+
+/** Header of every page: the product, its tasks and the menu. */
+export function TopBar({ task, step }: TopBarProps): React.JSX.Element {
+  return (
+    <header className={styles['bar']}>
+      <a href="#start" className={styles['brand']}>
+        <svg viewBox="0 0 20 20" width="20" height="20" aria-hidden="true" focusable="false">
+          <rect x="1.5" y="1.5" width="17" height="17" rx="5" />
+          <rect x="6.5" y="6.5" width="7" height="7" rx="2" />
+        </svg>
+        <span>{messages.product()}</span>
+      </a>
+      <nav aria-label={messages.tasks()} className={styles['tasks']}>
+        {tasksWith(step).map(({ id, view, title }) => (
+          <a key={id} href={`#${view}`} aria-current={id === task ? 'true' : undefined}>
+            {title}
+          </a>
+        ))}
+      </nav>
+      {task === 'configure' && <ConfigActions />}
+      <MoreMenu task={task} step={step} />
+      <Said />
+    </header>
   )
 }

@@ -4,29 +4,33 @@ const plural = (count: number): string => (count === 1 ? '' : 's')
 
 /** Messages around the form and output. */
 export const messages = {
-  clusters: (count: number) => t`${count} clusters`,
-  newCluster: () => t`Start a new cluster instead`,
+  product: () => 'vCluster Wizard',
+  tasks: () => t`Tasks`,
+  configure: () => t`Configure`,
+  openExisting: () => t`Open existing`,
+  troubleshoot: () => t`Troubleshoot`,
   changes: () => t`Changes`,
   apply: () => t`Apply`,
   fromTo: (name: string, from: string, to: string) =>
     from === to ? t`${name}, ${from}` : t`${name}, ${from} to ${to}`,
-  adjust: () => t`Adjust`,
+  next: (step: string) => t`Next: ${step}`,
   toInstall: () => t`Steps to install`,
   toApply: () => t`Steps to apply`,
   skip: () => t`Skip to the form`,
   output: () => t`Output`,
   outputWidth: () => t`Output width`,
-  changeRunning: () => t`Change a running one`,
-  broken: () => t`Something is broken`,
-  yours: () => t`Your virtual clusters`,
   shared: () => t`Shared version`,
   search: () => t`Search all settings`,
   escapeKey: () => 'Esc',
   undo: () => t`Undo`,
+  redo: () => t`Redo`,
   share: () => t`Share`,
 
   steps: () => t`Steps`,
-  stepOf: (number: number, count: number) => t`${number} of ${count}`,
+  stepOf: (title: string, number: number, count: number) => t`${title}, step ${number} of ${count}`,
+  allSettings: () => t`All settings`,
+  host: () => t`Host cluster`,
+  notRead: () => t`not read`,
   errors: (count: number) => t`${count} error${plural(count)}`,
   warnings: (count: number) => t`${count} warning${plural(count)}`,
 
@@ -51,13 +55,9 @@ export const moreMessages = {
   title: () => t`More`,
   languageBlocked: () =>
     t`Your browser does not let the page save a language, so the page uses the browser’s language.`,
-  compare: () => t`Compare`,
-  open: () => t`Open a file`,
-  redo: () => t`Redo`,
+  startOver: () => t`Start over`,
   drafts: () => t`Recent drafts`,
-  systemColours: () => t`System theme`,
-  light: () => t`Light`,
-  dark: () => t`Dark`,
+  themes: { system: () => t`System theme`, light: () => t`Light`, dark: () => t`Dark` },
   team: () => t`Rules of your team`,
   shortcuts: () => t`Keyboard shortcuts`,
   about: () => t`About`,
@@ -74,6 +74,8 @@ export const aboutMessages = {
     t`vCluster's documentation calls a virtual cluster "tenant cluster", and a host cluster "control plane cluster".`,
   privacy: () =>
     t`Everything runs in your browser. Nothing you enter is sent anywhere, and drafts leave out the secrets that the wizard detects.`,
+  commandLine: () => t`The same checks run in a terminal, in CI and in editors, with the command line:`,
+  command: () => 'vcluster-wizard lint values.yaml',
   licences: () =>
     t`Open source under Apache-2.0. Includes <file>third-party software</file> under the licences listed there.`,
 }

@@ -3,6 +3,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { dropTeam, takeTeamFile } from '../base/take-team.ts'
 import { type SiteTeamFile, teamTitle, useTeamFile } from '../base/team.ts'
+import { example } from './example.ts'
 import { messages } from './messages.ts'
 import styles from './TeamDialog.module.css'
 
@@ -42,7 +43,14 @@ export default function TeamDialog({ onClose }: { readonly onClose: () => void }
           onChange={(event) => void take(event)}
         />
         {isUnreadable && <p role="alert">{messages.unreadable()}</p>}
-        {file ? <Content file={file} /> : <p>{messages.lead()}</p>}
+        {file ? (
+          <Content file={file} />
+        ) : (
+          <>
+            <p>{messages.lead()}</p>
+            <FileText label={messages.example()} text={example} />
+          </>
+        )}
       </div>
     </Dialog>
   )
@@ -68,11 +76,15 @@ function Content({ file: { name, text, read } }: { readonly file: SiteTeamFile }
           {messages.docs()}
         </a>
       )}
-      {/* Scrollable regions must be focusable with the keyboard. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
-      <section aria-label={messages.content(name)} tabIndex={0}>
-        <pre>{text}</pre>
-      </section>
+      <FileText label={messages.content(name)} text={text} />
     </>
   )
 }
+
+const FileText = ({ label, text }: { readonly label: string; readonly text: string }): React.JSX.Element => (
+  // Scrollable regions must be focusable with the keyboard.
+  // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+  <section aria-label={label} tabIndex={0}>
+    <pre>{text}</pre>
+  </section>
+)

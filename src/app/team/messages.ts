@@ -5,6 +5,7 @@ export const messages = {
   title: () => t`Rules of your team`,
   lead: () =>
     t`A file with your own rules, defaults and accepted findings: vcluster-wizard.yaml. It applies until you close this page.`,
+  example: () => t`Example`,
   open: () => t`Open a file`,
   other: () => t`Open another file`,
   remove: () => t`Remove for this visit`,

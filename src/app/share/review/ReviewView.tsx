@@ -12,7 +12,6 @@ import {
 import { translate } from '../../../i18n/index.ts'
 import { Button, ButtonLink } from '../../../ui/Button.tsx'
 import { Tag } from '../../../ui/Text.tsx'
-import { TopBar } from '../../../ui/TopBar.tsx'
 import { intents, licences } from '../../../wizard/choices.ts'
 import { readableManifest } from '../../compare/sides.ts'
 import { describeCluster } from '../../base/describe-config.ts'
@@ -175,19 +174,18 @@ export default function ReviewView({ fragment }: { readonly fragment: string }):
     </>
   )
   return (
-    <div className={styles['page']}>
-      <TopBar home="#start" middle={<Tag>{shareMessages.readOnly()}</Tag>} actions={actions} />
-      <main className={styles['main']}>
-        <div>
-          <h1 ref={heading} tabIndex={-1}>
-            {loaded.ok ? <bdi>{loaded.review.config.release.name}</bdi> : shareMessages.cannotBeShown()}
-          </h1>
-          <p className={styles['lead']}>
-            {loaded.ok ? shareMessages.shared() : shareMessages.ownWorkStays()}
-          </p>
-        </div>
-        {loaded.ok ? <Parts {...loaded.review} /> : <NotOpened message={loaded.message} />}
-      </main>
+    <div className={styles['main']}>
+      <div className={styles['actions']}>
+        <Tag>{shareMessages.readOnly()}</Tag>
+        {actions}
+      </div>
+      <div>
+        <h1 ref={heading} tabIndex={-1}>
+          {loaded.ok ? <bdi>{loaded.review.config.release.name}</bdi> : shareMessages.cannotBeShown()}
+        </h1>
+        <p className={styles['lead']}>{loaded.ok ? shareMessages.shared() : shareMessages.ownWorkStays()}</p>
+      </div>
+      {loaded.ok ? <Parts {...loaded.review} /> : <NotOpened message={loaded.message} />}
     </div>
   )
 }

@@ -1,16 +1,18 @@
 import { useMemo, useState } from 'react'
-import { commentsIn, formatPath } from '../../../core/index.ts'
+import { commentsIn, formatPath, type View } from '../../../core/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { PartsRow, PartsTable } from '../../../ui/DataTable.tsx'
 import { VerdictLine } from '../../../ui/Panel.tsx'
 import { PathCode } from '../../../ui/Text.tsx'
+import { FindingCard, findingKey } from '../../base/FindingCard.tsx'
 import { openField } from '../../base/open-field.ts'
+import { listedFindings } from '../../base/readiness.ts'
 import { untouchedLink, useReceivedLink } from '../../base/received-link.ts'
 import { settingName } from '../../base/setting-name.ts'
 import { useStepTitle } from '../../base/step-title.ts'
 import { useLater, useWizard } from '../../base/store.ts'
 import { messages as shareMessages } from '../messages.ts'
-import { type Comparison, compareReceived, type ChangedSetting } from './compare-received.ts'
+import { type Comparison, compareReceived, type ChangedSetting, describeShared } from './compare-received.ts'
 import { messages } from './messages.ts'
 import styles from './SharedSummary.module.css'
 
@@ -53,7 +55,7 @@ const most = 100
 function Differences({ against, differences }: Comparison): React.JSX.Element | null {
   const [isWhole, setWhole] = useState(false)
   const count = differences.length
-  if (count === 0) return null
+  if (count === 0) return <p>{messages.same[against]()}</p>
   const columns = [
     { id: 'before', title: messages.before[against]() },
     { id: 'after', title: messages.proposed() },
@@ -92,21 +94,19 @@ function Setting({ path }: Pick<ChangedSetting, 'path'>): React.JSX.Element {
   )
 }
 
-/** The worst change as a title. */
-function titleOf(comparison: Comparison | null, release: string): string {
-  if (!comparison) return messages.shared(release)
-  const [first] = comparison.differences
-  if (!first) return messages.same[comparison.against](release)
-  const { path, before, after } = first
-  return messages.title(path?.join('.') ?? '', path ? settingName(path) : messages.itself(), before, after)
-}
+/** Errors and warnings, with their fixes. */
+const Problems = ({ view }: { readonly view: View }): React.ReactNode =>
+  listedFindings(view)
+    .filter(({ severity }) => severity !== 'info')
+    .slice(0, most)
+    .map((finding) => <FindingCard key={findingKey(finding)} finding={finding} />)
 
-/** First view of a link: what it changes, what that causes, and what the sender says about it. */
+/** First view of a link: what it is, what the sender says about it, what is wrong with it, and what it changes. */
 export default function SharedSummary(): React.JSX.Element | null {
   const link = useReceivedLink()
   const state = useLater((all) => all)
   const comparison = useMemo(() => link && compareReceived(link, state), [link, state])
-  const title = titleOf(comparison, state.config.release.name)
+  const title = messages.shared(state.config.release.name)
   const heading = useStepTitle('shared', title)
   if (!link) return null
   const { note, notice } = link
@@ -115,6 +115,7 @@ export default function SharedSummary(): React.JSX.Element | null {
       <h1 ref={heading} tabIndex={-1}>
         {title}
       </h1>
+      <p className={styles['lead']}>{describeShared(state)}</p>
       {comparison?.worst && (
         <p className={styles['worst']}>
           <VerdictLine tone={comparison.worst.tone}>{comparison.worst.text}</VerdictLine>
@@ -126,6 +127,7 @@ export default function SharedSummary(): React.JSX.Element | null {
         </p>
       )}
       <Notes note={note} />
+      <Problems view={state.view} />
       {comparison ? <Differences {...comparison} /> : <p aria-busy="true">{messages.loading()}</p>}
       <p className={styles['yours']}>
         {untouchedLink(state.config) ? messages.editable() : messages.yourCopy()}

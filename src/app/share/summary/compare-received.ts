@@ -16,7 +16,10 @@ import {
   type View,
   wayOf,
 } from '../../../core/index.ts'
+import { translate } from '../../../i18n/index.ts'
 import type { Tone } from '../../../ui/Panel.tsx'
+import { accessWayIn } from '../../../wizard/access.ts'
+import { platforms } from '../../../wizard/choices.ts'
 import { stores } from '../../../wizard/stores.ts'
 import { summaryOf } from '../../../wizard/summaries.ts'
 import { quantityWords } from '../../../wizard/words.ts'
@@ -164,4 +167,20 @@ export function compareReceived(link: ReceivedLink, state: WizardState): Compari
   const differences = [...(isMoved ? [version] : []), ...differencesIn(sides, [], state, false)]
   const worst = newOutage(sides, state)
   return { against, worst, differences: worst ? withFirst(differences, isReplicas) : differences }
+}
+
+/** What a configuration is, from its values and not from the card that it began with: `Highly available on GKE, load balancer`. */
+export function describeShared({ config, view, ready }: WizardState): string {
+  if (!ready) return ''
+  if (wayOf(config)) return summaryOf('start', view, config)
+  const installation = installationOf(config, view)
+  const starts = view.findings.every(({ severity, isOpen }) => severity !== 'error' || isOpen)
+  const survives = starts && installation && outlives('node', installation) !== 'no'
+  const kind = survives ? messages.highlyAvailable() : summaryOf('high-availability', view, config)
+  const platform = platforms.find(({ id }) => id !== 'other' && id === config.cluster.platform)
+  const way = accessWayIn(view.effective)
+  return [
+    platform ? messages.onPlatform(kind, translate(platform.title)) : kind,
+    ...(way ? [(messages.ways[way.id] ?? way.title)()] : []),
+  ].join(', ')
 }

@@ -1,29 +1,21 @@
 import type { EffectGroup } from '../../../core/cluster/changes/index.ts'
 import { t } from '../../../i18n/index.ts'
 
-const replicas: Readonly<Record<string, () => string>> = {
-  'controlPlane.statefulSet.highAvailability.replicas': () => t`Control plane`,
-  'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas': () => 'etcd',
-  'controlPlane.coredns.deployment.replicas': () => 'CoreDNS',
-}
-
 /** Messages of the first view of a link. */
 export const messages = {
-  /** `part`: a component whose number of replicas changes, by its setting. */
-  title: (path: string, name: string, before: string, after: string) => {
-    const part = replicas[path]?.()
-    if (part === undefined) return t`${name}: ${after} instead of ${before}`
-    return after === '1'
-      ? t`${part}: 1 replica instead of ${before}`
-      : t`${part}: ${after} replicas instead of ${before}`
-  },
+  shared: (name: string) => t`Shared with you: ${name}`,
+  highlyAvailable: () => t`Highly available`,
+  onPlatform: (kind: string, platform: string) => t`${kind} on ${platform}`,
+  /** Titles of the ways of access that are not names, for the middle of a line. */
+  ways: { 'load-balancer': () => t`load balancer`, 'node-port': () => t`node port` } as Readonly<
+    Partial<Record<string, () => string>>
+  >,
   same: {
-    running: (name: string) => t`${name}: as it runs now`,
-    yours: (name: string) => t`${name}: the same as your draft`,
-    start: (name: string) => t`${name}: the unchanged starting point`,
-    defaults: (name: string) => t`${name}: the chart defaults`,
+    running: () => t`It changes nothing in the running cluster.`,
+    yours: () => t`It is the same as your draft.`,
+    start: () => t`It is the unchanged starting point.`,
+    defaults: () => t`It has only the chart defaults.`,
   },
-  shared: (name: string) => t`Shared version of ${name}`,
 
   stopsApi: (lasts: string) => t`With this, a failed node stops the API ${lasts}.`,
   losesData: () => t`With this, a failed node loses all data.`,

@@ -1,0 +1,11 @@
+/** A small valid file, for people who have none yet. */
+export const example = `title: Platform team
+severities:
+  storageclass-unset: error
+rules:
+  - id: own-registry
+    title: Registry is not allowed
+    reason: Images come from our mirror.
+    setting: controlPlane.statefulSet.image.registry
+    values: { enum: [mirror.example.com] }
+`
