@@ -10,7 +10,6 @@ test('the browser saves each download, and the last step is accessible in all th
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await wizard.open('install')
-  await page.getByRole('button', { name: 'Show the steps anyway' }).click()
   await page.getByRole('button', { name: /^Options and notes/ }).click()
   const downloading = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Everything (zip)' }).click()
@@ -28,5 +27,25 @@ test('the browser saves each download, and the last step is accessible in all th
       expect(await faultsIn(page, { within: 'main' }), `${width}`).toEqual([])
       await expectFit(page)
     }
+  }
+})
+
+test('the install command is a few keys from the title, and no command is cut off', async ({
+  wizard,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await wizard.open('install')
+  const copy = page.getByRole('button', { name: /^Copy helm install/ })
+  await expect(copy).toBeVisible()
+  await wizard.heading.focus()
+  for (let count = 0; count < 7; count++) await page.keyboard.press('Tab')
+  await expect(copy).toBeFocused()
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 720 })
+    const commands = page.getByRole('main').locator('pre')
+    expect(
+      await commands.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length),
+    ).toBe(0)
   }
 })

@@ -54,8 +54,8 @@ test('saves everything as one zip with a README, identical each time', async () 
     expect.arrayContaining([
       'README.md',
       'values.yaml',
-      'argocd/application.yaml',
-      'flux/release.yaml',
+      'argocd/my-vcluster.yaml',
+      'flux/my-vcluster.yaml',
       'terraform/main.tf',
     ]),
   )

@@ -1,116 +1,107 @@
-import { useEffect, useRef, useState } from 'react'
+import { useState } from 'react'
 import { installWith, toolFor } from '../../core/index.ts'
 import { isWay, targets } from '../../core/exchange/targets/targets.ts'
+import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
-import { Fold } from '../../ui/Group.tsx'
-import { Menu } from '../../ui/Menu.tsx'
+import { SelectInput } from '../../ui/Field.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
 import { RichText } from '../../ui/Text.tsx'
-import { steps } from '../../wizard/index.ts'
 import { busy, later } from '../base/first-paint.tsx'
-import { useChapter } from '../base/output-view.ts'
+import { openField } from '../base/open-field.ts'
 import { useStanding } from '../base/readiness.ts'
 import { useStepTitle } from '../base/step-title.ts'
 import { applyPatch, comingConfig, current, useWizard } from '../base/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { SecretsChoice } from '../export/SaveDialog.tsx'
+import { fromValues, useSecrets } from '../export/use-secrets.ts'
 import { GuideOptions } from './GuideOptions.tsx'
 import styles from './Install.module.css'
 import { InstallSteps } from './InstallSteps.tsx'
-import { Lasting } from './Lasting.tsx'
 import { messages } from './messages.ts'
 import { MissingPrograms } from './MissingPrograms.tsx'
-import { Questions } from './Questions.tsx'
-import { fromValues, useSecrets } from '../export/use-secrets.ts'
-import { useAsksFirst, useGuide } from './use-guide.ts'
+import { useGuide } from './use-guide.ts'
 
 const UpgradePane = later(() => import('../changes/UpgradePane.tsx'))
-const RunbookPane = later(() => import('../runbook/RunbookPage.tsx'))
 
-const id = steps.at(-1)?.id ?? 'install'
-
-/** Last step: open questions, what cannot be changed later, and the steps to a running virtual cluster. */
+/** Last step: the steps to a running virtual cluster, or those that change one. */
 export default function Install(): React.JSX.Element {
   const isRunning = useWizard((state) => comingConfig(state).cluster.previous !== null)
   const isReady = useWizard((state) => state.ready)
-  const asksFirst = useAsksFirst()
+  const isKind = useWizard(({ config }) => config.cluster.platform === 'kind')
+  const { target } = useChoices()
+  const isLocal = isWay(target) ? target === 'docker' : isKind
+  const [showsTools, setShowsTools] = useState(isLocal)
+  const hasTools = !isRunning && target !== 'standalone'
   const title = isRunning ? messages.apply() : messages.install()
-  const heading = useStepTitle(id, isRunning ? title : undefined)
-  // The last answer replaces the questions, which had the focus.
-  const hasAsked = useRef(asksFirst)
-  useEffect(() => {
-    if (hasAsked.current && !asksFirst) heading.current?.focus()
-    hasAsked.current = asksFirst
-  }, [asksFirst, heading])
+  const heading = useStepTitle('install', isRunning ? title : undefined)
   return (
     <div className={styles['page']}>
       <h1 ref={heading} tabIndex={-1}>
         {title}
       </h1>
-      <p className={styles['lead']}>{asksFirst && !isRunning ? messages.answerFirst() : messages.youRun()}</p>
-      {isRunning ? (
-        <>
-          <UpgradePane />
-          <LaterPanel />
-        </>
-      ) : !isReady ? (
-        // Without the chart's templates, the steps would be wrong.
-        busy
-      ) : asksFirst ? (
-        <>
-          <Questions />
-          <LaterPanel />
-        </>
-      ) : (
-        <Guide />
-      )}
+      <p className={styles['lead']}>
+        {messages.youRun()}{' '}
+        {hasTools && (
+          <>
+            <Button variant="link" aria-expanded={showsTools} onClick={() => setShowsTools(!showsTools)}>
+              {messages.getTools()}
+            </Button>
+            {' · '}
+          </>
+        )}
+        <a href="#runbook">{messages.runbook()}</a>
+      </p>
+      {hasTools && showsTools && <MissingPrograms target={target} isLocal={isLocal} />}
+      {/* Without the chart's templates, the steps would be wrong. */}
+      {isRunning ? <UpgradePane /> : isReady ? <Guide target={target} /> : busy}
     </div>
   )
 }
 
-/** Says what is wrong with the configuration. */
+/** Says why the steps will not lead to a working virtual cluster. */
 function Faults(): React.JSX.Element | null {
   const { state, tone, title, detail, isInstallable } = useStanding()
-  if (isInstallable || state === 'loading') return null
+  if (isInstallable || state === 'loading' || state === 'unfilled') return null
   return (
-    <p className={styles['faults']}>
-      <VerdictLine tone={tone}>{title}</VerdictLine> {detail}{' '}
-      <a href="#findings">{messages.showFindings()}</a>
-    </p>
+    <Panel className={styles['notice']}>
+      <VerdictLine tone={tone}>{title}</VerdictLine>
+      <p>
+        {detail} <a href="#findings">{messages.showFindings()}</a>
+      </p>
+    </Panel>
+  )
+}
+
+/** Values that only the user knows, each with a link to its field. */
+function OpenValues(): React.JSX.Element | null {
+  const values = useWizard(({ view }) => view.openValues)
+  if (values.length === 0) return null
+  return (
+    <Panel className={styles['notice']}>
+      <VerdictLine tone="warning">{messages.toFillIn()}</VerdictLine>
+      {values.map(({ path, title, help }) => (
+        <p key={path.join('.')}>
+          <Button variant="link" onClick={() => openField(path)}>
+            {title}
+          </Button>{' '}
+          {help}
+        </p>
+      ))}
+    </Panel>
   )
 }
 
 const marks = { link: (words: string) => <a href="#findings">{words}</a> }
 
-function Guide(): React.JSX.Element {
+function Guide({ target }: { readonly target: string }): React.JSX.Element {
   const secrets = useSecrets()
   const guide = useGuide(secrets)
-  const { target } = useChoices()
-  const isKind = useWizard(({ config }) => config.cluster.platform === 'kind')
-  const isLocal = isWay(target) ? target === 'docker' : isKind
-  const hasFiles = !fromValues.includes(target)
-  const programs = <MissingPrograms key={target} target={target} isLocal={isLocal} />
-  if (typeof guide === 'string')
-    return (
-      <>
-        <ToolChoice chosen={target} />
-        <section className={styles['none']} aria-label={messages.whyNoFiles()}>
-          <h2>{messages.noFiles()}</h2>
-          <p>{guide}</p>
-          <p>
-            <RichText text={messages.findingsHelp()} marks={marks} />
-          </p>
-        </section>
-        <LaterPanel />
-      </>
-    )
   return (
     <>
       <Faults />
-      <Lasting />
-      <ToolChoice chosen={target} />
-      {isLocal && <Panel className={styles['folds']}>{programs}</Panel>}
-      {hasFiles && secrets.found.length > 0 && (
+      <OpenValues />
+      {!isWay(target) && <ToolChoice chosen={target} />}
+      {!fromValues.includes(target) && secrets.found.length > 0 && (
         <SecretsChoice
           found={secrets.found}
           options={secrets.choices}
@@ -119,11 +110,19 @@ function Guide(): React.JSX.Element {
           isBrief
         />
       )}
-      <InstallSteps guide={guide} isLinux={target === 'standalone'} />
+      {typeof guide === 'string' ? (
+        <section className={styles['none']} aria-label={messages.whyNoFiles()}>
+          <h2>{messages.noFiles()}</h2>
+          <p>{guide}</p>
+          <p>
+            <RichText text={messages.findingsHelp()} marks={marks} />
+          </p>
+        </section>
+      ) : (
+        <InstallSteps guide={guide} target={target} />
+      )}
       <Panel className={styles['folds']}>
-        {!isLocal && target !== 'standalone' && programs}
-        <Later />
-        <GuideOptions target={target} notes={guide.notes} />
+        <GuideOptions target={target} notes={typeof guide === 'string' ? [] : guide.notes} />
       </Panel>
     </>
   )
@@ -131,7 +130,14 @@ function Guide(): React.JSX.Element {
 
 /** The most common tools; the rest are behind "More". The values file alone installs nothing, and the first step chooses the ways without a host cluster. */
 const common = ['helm', 'vcluster', 'argocd', 'flux', 'terraform']
-const others = targets.filter((one) => !common.includes(one.id) && one.id !== 'values' && !isWay(one.id))
+const others = targets
+  .map(({ id }) => id)
+  .filter((id) => !common.includes(id) && id !== 'values' && !isWay(id))
+
+const optionOf = (value: string): { readonly value: string; readonly label: string } => ({
+  value,
+  label: targets.find(({ id }) => id === value)?.title ?? value,
+})
 
 /** The tool becomes a fact about the cluster; files that are applied by hand are only a choice here. */
 function chooseTool(target: string): void {
@@ -140,58 +146,25 @@ function chooseTool(target: string): void {
   chooseExport({ target })
 }
 
-function ToolChoice({ chosen }: { readonly chosen: string }): React.JSX.Element | null {
-  if (isWay(chosen)) return null
-  const other = others.find((one) => one.id === chosen)
+function ToolChoice({ chosen }: { readonly chosen: string }): React.JSX.Element {
+  const isOther = others.includes(chosen)
   return (
     <div className={styles['tools']}>
       <Segments
         name="tool"
         label={messages.installWith()}
-        options={common.flatMap((value) => {
-          const target = targets.find((one) => one.id === value)
-          return target ? [{ value, label: target.title }] : []
-        })}
-        value={chosen}
-        onChange={chooseTool}
+        options={[...common.map(optionOf), { value: 'more', label: messages.more() }]}
+        value={isOther ? 'more' : chosen}
+        onChange={(value) => chooseTool(value === 'more' ? 'manifests' : value)}
       />
-      <Menu
-        title={other?.title ?? messages.more()}
-        label={messages.moreTools()}
-        variant="quiet"
-        size="small"
-        iconEnd="chevron-down"
-        items={() =>
-          others.map((one) => ({
-            title: one.title,
-            checked: one.id === chosen,
-            onSelect: () => chooseTool(one.id),
-          }))
-        }
-      />
+      {isOther && (
+        <SelectInput
+          aria-label={messages.moreTools()}
+          options={others.map(optionOf)}
+          value={chosen}
+          onChange={(event) => chooseTool(event.target.value)}
+        />
+      )}
     </div>
   )
 }
-
-/** The runbook. It opens by itself if another view asks for one of its chapters. */
-function Later(): React.JSX.Element {
-  const isAsked = useChapter() !== null
-  const [isOpen, setOpen] = useState(isAsked)
-  if (isAsked && !isOpen) setOpen(true)
-  return (
-    <Fold
-      title={messages.later()}
-      value={messages.laterValue()}
-      open={isOpen}
-      onToggle={() => setOpen(!isOpen)}
-    >
-      <RunbookPane />
-    </Fold>
-  )
-}
-
-const LaterPanel = (): React.JSX.Element => (
-  <Panel className={styles['folds']}>
-    <Later />
-  </Panel>
-)

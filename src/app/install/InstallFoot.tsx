@@ -7,17 +7,15 @@ import { saveMain } from '../export/save-main.ts'
 import { mainStep, sayCopied } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
 import { useSecrets } from '../export/use-secrets.ts'
-import { useAsksFirst, useGuide } from './use-guide.ts'
+import { useGuide } from './use-guide.ts'
 
-/** The actions of the last step, at the foot of the page: copy the install command, or save what it needs. */
+/** The action of the last step, at the foot of the page: copy the install command, or save what it needs. */
 export default function InstallFoot(): React.JSX.Element {
   const isRunning = useWizard((state) => comingConfig(state).cluster.previous !== null)
   const secrets = useSecrets()
   const guide = useGuide(secrets)
   const save = (): void => saveMain(isRunning ? undefined : secrets.choice)
-  const asksFirst = useAsksFirst()
-  const { isInstallable } = useStanding()
-  const isOff = asksFirst || !isInstallable
+  const variant = useStanding().isInstallable ? 'primary' : 'plain'
   if (isRunning || typeof guide === 'string')
     return (
       <Button icon="download" onClick={save}>
@@ -30,31 +28,17 @@ export default function InstallFoot(): React.JSX.Element {
   // The files of these tools contain the values; their commands mean nothing without them.
   if (steps.some(({ id, readsFiles }) => id !== 'see' && readsFiles) && inFile === null)
     return (
-      <>
-        {file && more.length === 0 && (
-          <CopyButton
-            text={() => file.text}
-            variant="plain"
-            label={messages.copyFile()}
-            disabled={isOff}
-            onCopied={() => sayCopied(messages.fileCopied())}
-          />
-        )}
-        <Button variant="primary" icon="download" disabled={isOff} onClick={save}>
-          {file && more.length === 0 ? messages.download(file.name) : messages.downloadFiles()}
-        </Button>
-      </>
+      <Button variant={variant} icon="download" onClick={save}>
+        {file && more.length === 0 ? messages.download(file.name) : messages.downloadFiles()}
+      </Button>
     )
   return (
-    <>
-      {!asksFirst && <Button onClick={save}>{messages.download('values.yaml')}</Button>}
-      <CopyButton
-        text={() => (step ? scriptText(step.script) : '')}
-        variant="primary"
-        label={messages.copyCommand()}
-        disabled={isOff || !step}
-        onCopied={() => sayCopied(messages.commandCopied())}
-      />
-    </>
+    <CopyButton
+      text={() => (step ? scriptText(step.script) : '')}
+      variant={variant}
+      label={messages.copyCommand()}
+      disabled={!step}
+      onCopied={() => sayCopied(messages.commandCopied())}
+    />
   )
 }

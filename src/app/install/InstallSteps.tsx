@@ -1,20 +1,22 @@
-import { useState } from 'react'
+import { Fragment, useState } from 'react'
 import {
   type InstallStep,
+  isWay,
   type Script,
   scriptText,
-  type Shell,
   type TargetFile,
 } from '../../core/exchange/targets/targets.ts'
 import { languageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
+import { Segments } from '../../ui/Choices.tsx'
 import { CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { notify } from '../base/notices.ts'
+import { openDialog } from '../base/open-dialog.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { save } from '../export/save.ts'
 import styles from './InstallSteps.module.css'
-import { messages } from './messages.ts'
+import { messages, shellNames } from './messages.ts'
 import type { InstallGuide } from './use-guide.ts'
 
 export const sayCopied = (text: string): void => notify({ tone: 'info', text })
@@ -25,25 +27,32 @@ export const mainStep = ({ steps }: InstallGuide): InstallStep | undefined =>
 
 interface InstallStepsProps {
   readonly guide: InstallGuide
-  /** The commands run on other machines, so the visitor's shell does not matter. */
-  readonly isLinux: boolean
+  readonly target: string
 }
 
 /** Numbered steps with their commands, and the files that these read. */
-export function InstallSteps({ guide, isLinux }: InstallStepsProps): React.JSX.Element {
+export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.Element {
   const { steps, files, inFile } = guide
   const first = steps.find(({ readsFiles }) => readsFiles)
   const main = mainStep(guide)
   const { shell } = useChoices()
+  const hasHost = !isWay(target)
+  // These commands run on other machines, so the visitor's shell does not matter.
+  const isLinux = target === 'standalone'
   return (
     <ol className={styles['steps']}>
       {steps.map((step) => (
         <li key={step.id}>
-          <h2>
-            {step.title}
+          <div className={styles['head']}>
+            <h2>{step.title}</h2>
             {step.result && <small>{step.result}</small>}
+            {step.id === 'check' && hasHost && (
+              <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
+                {messages.readCluster()}
+              </Button>
+            )}
             {step === main && !isLinux && <ShellChoice />}
-          </h2>
+          </div>
           {step === first && inFile && (
             <p>{inFile === 'secret' ? messages.secretFile() : messages.valuesFile()}</p>
           )}
@@ -51,69 +60,98 @@ export function InstallSteps({ guide, isLinux }: InstallStepsProps): React.JSX.E
           <Commands script={step.script} />
           {step.script.shell !== shell && !isLinux && <p>{messages.needsBash()}</p>}
           {step.note && <p>{step.note}</p>}
+          {step.remedies && step.remedies.length > 0 && <Remedies remedies={step.remedies} />}
+          {step === main && <p>{hasHost ? messages.lasting() : messages.lastingWithoutHost()}</p>}
+          {step.id === 'see' && (
+            <p>
+              {messages.somethingElse()} <a href="#broken">{messages.troubleshoot()}</a>
+            </p>
+          )}
         </li>
       ))}
     </ol>
   )
 }
 
-const shells: readonly { readonly id: Shell; readonly title: () => string }[] = [
-  { id: 'posix', title: messages.posix },
-  { id: 'powershell', title: messages.powershell },
-]
+/** How to add what the host cluster lacks, behind one line. */
+const Remedies = ({ remedies }: Required<Pick<InstallStep, 'remedies'>>): React.JSX.Element => (
+  <details className={styles['remedies']}>
+    <summary>{remedies.map(({ title }) => title).join(' · ')}</summary>
+    {remedies.map(({ title, ways }) => (
+      <Fragment key={title}>
+        {remedies.length > 1 && <h3>{title}</h3>}
+        {ways.map(({ note, script }) => (
+          <Fragment key={note}>
+            {note && <p>{note}</p>}
+            <Commands script={script} isWhole />
+          </Fragment>
+        ))}
+      </Fragment>
+    ))}
+  </details>
+)
 
 function ShellChoice(): React.JSX.Element {
   const { shell } = useChoices()
   return (
-    <span className={styles['shells']}>
-      {shells.map(({ id, title }) => (
-        <Button
-          key={id}
-          variant="link"
-          aria-pressed={id === shell}
-          onClick={() => chooseExport({ shell: id })}
-        >
-          {title()}
-        </Button>
-      ))}
-    </span>
+    <Segments
+      name="shell"
+      label={messages.shell()}
+      options={Object.entries(shellNames).map(([value, label]) => ({ value, label }))}
+      value={shell}
+      onChange={(value) => chooseExport({ shell: value === 'powershell' ? value : 'posix' })}
+    />
   )
 }
 
 /** Longer texts are folded. */
 const shown = 8
 
+interface CommandsProps {
+  readonly script: Script
+  /** Never folds the text that the commands read. */
+  readonly isWhole?: boolean
+}
+
 /** Commands with a copy button. A long text that they read is folded, but always copied. */
-export function Commands({ script }: { readonly script: Script }): React.JSX.Element {
+export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.Element {
   const { before, input, after } = script
   const lines = input.split('\n').length - 1
+  const isLong = lines > shown && !isWhole
   const [isOpen, setOpen] = useState(false)
   return (
     <div className={styles['commands']}>
-      {/* Scrollable text must be focusable with the keyboard. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
-      <pre tabIndex={0}>
-        {before}
-        {lines > shown && (
+      <div className={styles['copy']}>
+        <CopyButton
+          text={() => scriptText(script)}
+          what={before.split('\n', 1)[0]?.replace(/ [\\`]$/, '') ?? ''}
+          size="small"
+          onCopied={() => sayCopied(messages.commandCopied())}
+        />
+      </div>
+      <pre>
+        <Words text={before} />
+        {isLong && (
           <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             <Icon name={isOpen ? 'chevron-down' : 'chevron-right'} size={12} />
             {messages.valueLines(lines)}
           </button>
         )}
-        {lines > shown && '\n'}
-        {(lines <= shown || isOpen) && input}
-        {after}
+        {isLong && '\n'}
+        {(!isLong || isOpen) && input}
+        <Words text={after} />
       </pre>
-      <CopyButton
-        text={() => scriptText(script)}
-        what={before.split('\n', 1)[0]?.replace(/ [\\`]$/, '') ?? ''}
-        size="small"
-        look="picture"
-        onCopied={() => sayCopied(messages.commandCopied())}
-      />
     </div>
   )
 }
+
+/** Lines wrap between words, because an option that is broken after its hyphens looks like another one. */
+const Words = ({ text }: { readonly text: string }): React.ReactNode =>
+  text.split(/(?<=\s)(--?[a-z]\S*)/).map((part, index) =>
+    // Parts have no other identity than their position.
+    // oxlint-disable-next-line react/no-array-index-key
+    index % 2 === 0 ? part : <span key={index}>{part}</span>,
+  )
 
 /** Asks how to handle secrets before it saves the values. */
 const ValuesFiles = ({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element => (
@@ -152,7 +190,6 @@ function File({ file }: { readonly file: TargetFile }): React.JSX.Element {
   return (
     <details className={styles['file']}>
       <summary>
-        <Icon name="file" />
         <code>{name}</code> {kindsIn(file)}
       </summary>
       <div>

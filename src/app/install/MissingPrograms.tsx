@@ -7,8 +7,7 @@ import {
   scriptOf,
   type System,
 } from '../../core/exchange/targets/targets.ts'
-import { Button } from '../../ui/Button.tsx'
-import { Fold } from '../../ui/Group.tsx'
+import { Segments } from '../../ui/Choices.tsx'
 import { useWizard } from '../base/store.ts'
 import { systemOf } from '../export/choices.ts'
 import { Commands } from './InstallSteps.tsx'
@@ -26,36 +25,28 @@ interface MissingProgramsProps {
 /** How to get the programs that the steps use, and a cluster on the visitor's computer. */
 export function MissingPrograms({ target, isLocal }: MissingProgramsProps): React.JSX.Element {
   const version = useWizard(({ catalog }) => catalog.chartVersion)
-  const [isOpen, setOpen] = useState(isLocal)
   const [system, setSystem] = useState(systemOf)
   const needsKind = isLocal && target !== 'docker'
   const programs = programsFor(target, needsKind)
   return (
-    <Fold
-      title={messages.notInstalled()}
-      value={programTitles(programs)}
-      open={isOpen}
-      onToggle={() => setOpen(!isOpen)}
-    >
-      <div className={styles['programs']}>
-        <h3>
-          {messages.programs()}
-          <span className={styles['shells']}>
-            {systems.map((one) => (
-              <Button key={one} variant="link" aria-pressed={one === system} onClick={() => setSystem(one)}>
-                {systemNames[one]}
-              </Button>
-            ))}
-          </span>
-        </h3>
-        <Commands script={scriptOf(getPrograms(system, programs, version), 'posix')} />
-        {needsKind && (
-          <>
-            <h3>{messages.localCluster()}</h3>
-            <Commands script={scriptOf(createLocalCluster(), 'posix')} />
-          </>
-        )}
+    <section className={styles['programs']} aria-label={messages.getTools()}>
+      <div className={styles['head']}>
+        <h2>{programTitles(programs)}</h2>
+        <Segments
+          name="system"
+          label={messages.system()}
+          options={systems.map((value) => ({ value, label: systemNames[value] }))}
+          value={system}
+          onChange={(value) => setSystem(systems.find((one) => one === value) ?? system)}
+        />
       </div>
-    </Fold>
+      <Commands script={scriptOf(getPrograms(system, programs, version), 'posix')} />
+      {needsKind && (
+        <>
+          <h2>{messages.localCluster()}</h2>
+          <Commands script={scriptOf(createLocalCluster(), 'posix')} />
+        </>
+      )}
+    </section>
   )
 }

@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
 import { defaultConfig, type Config } from '../../core/index.ts'
+import { toolFileName } from '../base/tool-file-name.ts'
 import { chooseExport } from '../export/choices.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
 
@@ -9,7 +10,6 @@ const dataSource = `postgres://vc:${password}@db.example:5432/vc`
 const named: Config = {
   ...defaultConfig,
   release: { name: 'team-a', namespace: 'vcluster-team-a', isUpgrade: false },
-  ticks: ['storageclass'],
 }
 const withSecret: Config = {
   ...named,
@@ -22,9 +22,6 @@ beforeEach(() => chooseExport({ target: null, shell: 'posix', isLinked: true, oc
 
 async function openInstall(config: Config): Promise<TestPage> {
   const page = await openPage({ config, at: 'install' })
-  // Some configurations have questions that do not matter here.
-  const skip = screen.queryByRole('button', { name: 'Show the steps anyway' })
-  if (skip) await page.user.click(skip)
   await screen.findByRole('radiogroup', { name: 'Install with' })
   return page
 }
@@ -34,7 +31,7 @@ const copyButton = (): Promise<HTMLElement> =>
   within(screen.getByRole('main')).findByRole('button', { name: 'Copy install command' })
 
 const steps = (): HTMLElement => {
-  const list = screen.getByRole('heading', { name: /^Check the cluster/ }).closest('ol')
+  const list = screen.getByRole('heading', { name: 'Check the host cluster' }).closest('ol')
   if (!list) throw new Error('The steps are not in a list')
   return list
 }
@@ -43,8 +40,8 @@ const steps = (): HTMLElement => {
 async function choice({ user }: TestPage, tool: string): Promise<void> {
   const common = screen.queryByRole('radio', { name: tool })
   if (common) return user.click(common)
-  await user.click(screen.getByRole('button', { name: 'More tools' }))
-  return user.click(screen.getByRole('menuitemradio', { name: tool }))
+  await user.click(screen.getByRole('radio', { name: 'More' }))
+  return user.selectOptions(screen.getByRole('combobox', { name: 'More tools' }), tool)
 }
 
 const tools = [
@@ -65,7 +62,7 @@ test('shows the steps in order and their files for every tool', async () => {
     await waitFor(() => expect(steps().textContent).toContain(command))
     expect(steps().textContent).toContain(file)
     expect(steps().textContent).toMatch(
-      /See that it worked.*2 pods, both Running.*Connect.*vcluster connect/s,
+      /Wait until it runs.*2 pods, both Running.*Connect.*vcluster connect/s,
     )
   }
 })
@@ -81,29 +78,37 @@ test('copies the command with all values, and says so', async () => {
   expect(await navigator.clipboard.readText()).toMatch(
     /^helm install team-a [^]* --values=- <<'VALUES'\n[^]*note: ä\n[^]*\nVALUES$/,
   )
-  await user.click(screen.getByRole('button', { name: 'PowerShell' }))
+  await user.click(screen.getByRole('radio', { name: 'PowerShell' }))
   expect(steps().textContent).toContain('$OutputEncoding')
 })
 
-test('asks open questions first, and shows the steps after the last answer', async () => {
-  const { user } = await openPage({ config: { ...named, ticks: [] }, at: 'install' })
-  const copy = await copyButton()
-  expect(copy.hasAttribute('disabled')).toBe(true)
-  await user.click(await screen.findByRole('checkbox', { name: /default storage class/i }))
-  await waitFor(() => expect(steps().textContent).toContain('helm install'))
-  expect(copy.hasAttribute('disabled')).toBe(false)
+test('shows the commands without any question, and offers to read the cluster', async () => {
+  const { user } = await openInstall(named)
+  expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
+  expect(steps().textContent).toMatch(/a storage class marked.*helm install.*cannot be changed later/s)
+  expect((await copyButton()).hasAttribute('disabled')).toBe(false)
+  await user.click(screen.getByRole('button', { name: 'Read your cluster instead' }))
+  await screen.findByRole('dialog')
 })
 
-test('names what cannot be changed later, and changes the name', async () => {
-  const { user, config } = await openInstall(named)
-  const group = screen.getByRole('region', { name: 'These cannot be changed later' })
-  expect(within(group).getByText('Backing store').nextSibling?.textContent).toBe('SQLite')
-  await user.click(within(group).getByRole('button', { name: 'Edit' }))
-  const name = within(group).getByRole('textbox', { name: 'Name' })
-  await user.clear(name)
-  await user.type(name, 'team-b')
-  expect(config().release.name).toBe('team-b')
-  await waitFor(() => expect(steps().textContent).toContain('helm install team-b'))
+test('with an error, shows the steps below the status', async () => {
+  await openInstall({ ...named, overrides: { noSuchSetting: true } })
+  const link = await screen.findByRole('link', { name: 'Show findings' })
+  expect(link.getAttribute('href')).toBe('#findings')
+  expect(link.closest('div')?.textContent).toContain('Helm rejects this file')
+  expect(steps().textContent).toContain('helm install')
+  expect(steps().textContent).not.toContain('0 pods')
+})
+
+test('names a value that only the user knows, and leads to its field', async () => {
+  const { user } = await openInstall({
+    ...named,
+    overrides: { controlPlane: { ingress: { enabled: true } } },
+  })
+  const notice = (await screen.findByText('Fill in before you install:')).closest('div') as HTMLElement
+  expect(steps().textContent).not.toContain('my-host.com')
+  await user.click(within(notice).getByRole('button'))
+  await screen.findByRole('heading', { level: 1, name: 'Access' })
 })
 
 test('a command never contains a password, and a file for the repository only if the user includes it', async () => {
@@ -127,17 +132,27 @@ test('a command never contains a password, and a file for the repository only if
   expect(steps().textContent).toContain(password)
 })
 
-test('saves the file under the name that the commands use', async () => {
+test.each([
+  ['Argo CD', 'team-a.yaml'],
+  ['Flux', 'team-a.yaml'],
+  ['Terraform', 'main.tf'],
+])('%s: the download, the steps, the output tab and the runbook all say %s', async (tool, name) => {
   const page = await openInstall(named)
-  await choice(page, 'Flux')
-  const save = within(screen.getByRole('main')).getAllByRole('button', { name: 'Download team-a.yaml' })
-  const file = await savedBy(() => page.user.click(save.at(-1) as HTMLElement))
-  expect(file.name).toBe('team-a.yaml')
+  await choice(page, tool)
+  await waitFor(() => expect(steps().textContent).toContain(`git add ${name}`))
+  expect(steps().textContent).not.toContain('Or commit')
+  const [save] = within(steps()).getAllByRole('button', { name: `Download ${name}` })
+  expect((await savedBy(() => page.user.click(save as HTMLElement))).name).toBe(name)
+  expect(toolFileName(page.config())).toBe(name)
+  await page.user.click(screen.getByRole('link', { name: 'Runbook' }))
+  const runbook = await screen.findByRole('article', { name: 'Runbook' })
+  await waitFor(() => expect(runbook.textContent).toContain(`Save ${name}`))
+  expect(runbook.textContent).not.toMatch(/(application|release)\.yaml/)
 })
 
 test('on this computer, first shows how to get the programs and a cluster', async () => {
   await openInstall({ ...named, cluster: { ...named.cluster, platform: 'kind' } })
-  screen.getByRole('button', { name: /^Not installed yet\?/, expanded: true })
+  screen.getByRole('button', { name: 'Get the tools', expanded: true })
   expect(screen.getByText('kind create cluster').textContent).toBe('kind create cluster')
   expect(steps().textContent).toContain('vcluster create team-a')
 })

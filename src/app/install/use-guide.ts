@@ -1,5 +1,4 @@
 import { useMemo } from 'react'
-import { create } from 'zustand'
 import {
   giveValues,
   installSteps,
@@ -8,7 +7,6 @@ import {
   targets,
   targetValues,
 } from '../../core/exchange/targets/targets.ts'
-import { useStanding } from '../base/readiness.ts'
 import { useWizard } from '../base/store.ts'
 import { useChoices } from '../export/choices.ts'
 import { withLink } from '../export/file-notes.ts'
@@ -60,15 +58,4 @@ export function useGuide({ found, choice }: Pick<HandledSecrets, 'found' | 'choi
       inFile: given?.inFile ?? null,
     }
   }, [config, catalog, view, choice, hasSecrets, id, shell, ociChart, isLinked])
-}
-
-/** Whether the visitor wants the steps before everything is answered. */
-const useImpatience = create(() => ({ isImpatient: false }))
-export const showStepsAnyway = (): void => useImpatience.setState({ isImpatient: true })
-
-/** Whether there are values to fill in or questions to answer before the steps. */
-export function useAsksFirst(): boolean {
-  const { isImpatient } = useImpatience()
-  const { asksFirst } = useStanding()
-  return asksFirst && !isImpatient
 }

@@ -32,6 +32,8 @@ export interface HostCheck {
   readonly id: string
   readonly needs: HostNeed
   readonly title: string
+  /** The name of the EBS driver of Auto Mode, if the cluster may use that one instead. */
+  readonly alternative?: string
   /** The command that shows whether it exists. It changes nothing. */
   readonly command: string
   readonly help?: {

@@ -47,7 +47,8 @@ function ebsDriver(driver: string | null): HostCheck {
     ...clusterObject('CSIDriver', drivers.ebsAddOn),
     ...(driver === null
       ? {
-          title: t`An EBS driver is listed: that of Auto Mode, or else the add-on`,
+          title: t`An EBS CSI driver is installed, by Auto Mode or as an add-on`,
+          alternative: drivers.ebsAutoMode,
           command: command('kubectl get', 'csidrivers'),
         }
       : { title: t`The EBS CSI driver is installed` }),

@@ -242,7 +242,7 @@ export function installStages(
       ].join('\n'),
       note: [
         t`The other members join: ${members.count} pods are ready.`,
-        ...(target === 'argocd' || target === 'flux' ? [t`Do not commit the file before they are.`] : []),
+        ...(target === 'argocd' || target === 'flux' ? [t`Commit the file only after this step.`] : []),
       ].join(' '),
     },
   ]

@@ -6,9 +6,10 @@ import { derive } from '../../derive.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { scriptText } from '../../text/shell/script.ts'
 import { acceptNodes, addNodes } from '../../cluster/situation/node-plan.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { installSteps } from './install.ts'
 import { installCommands } from './install-files.ts'
-import { targets } from './targets.ts'
+import { isWay, targets } from './targets.ts'
 
 const etcd = { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } }
 const available: Config = {
@@ -34,9 +35,9 @@ async function stepsOf(target: string, config: Config) {
 test('with Helm: check the cluster, install, see the pods, connect', async () => {
   const steps = await stepsOf('helm', available)
   expect(steps.map(({ id, result }) => [id, result])).toEqual([
-    ['check', 'must name your cluster'],
+    ['check', ''],
     ['install', ''],
-    ['see', 'after some minutes: 7 pods, all Running'],
+    ['see', 'after a few minutes: 7 pods, all Running'],
     ['connect', 'kubectl then uses the virtual cluster'],
   ])
   expect(steps.at(-1)?.commands).toBe('vcluster connect dev --namespace=team --driver=helm')
@@ -50,7 +51,7 @@ test('a new virtual cluster never replaces a release', async () => {
   for (const tool of ['vcluster', 'argocd', 'flux', 'cluster-api', 'manifests', 'kustomize']) {
     const [check] = await stepsOf(tool, available)
     expect(check?.commands).toContain('kubectl get namespace team')
-    expect(check?.result).toContain('“not found”')
+    expect(check?.note).toContain('“not found”')
   }
 })
 
@@ -97,7 +98,7 @@ const installation = { config: available, chart: '0.36.1', manifests: [] }
 test("every target's commands refer to a file that it creates", () => {
   const commands = targets.map(({ id }) => installCommands(id, installation))
   for (const text of commands) expect(text).toMatch(/^(helm|vcluster|kubectl|terraform) /)
-  expect(installCommands('flux', installation)).toBe('kubectl apply --filename=release.yaml')
+  expect(installCommands('flux', installation)).toBe('kubectl apply --filename=dev.yaml')
 })
 
 test('Argo CD syncs the Application by its own name', () => {
@@ -134,5 +135,91 @@ test('a missing node is added first, or its pod is expected to stay Pending', as
   expect(add).toMatchObject({ title: 'Add a node', result: '3 nodes, all Ready' })
   const accepted = await stepsOf('helm', apply(two, acceptNodes(two, 2, 3)))
   expect(accepted.map(({ id }) => id)).toEqual(['check', 'install', 'see', 'connect'])
-  expect(accepted[2]?.result).toBe('after some minutes: 6 Running, 1 Pending')
+  expect(accepted[2]?.result).toBe('after a few minutes: 6 Running, 1 Pending')
+})
+
+const withValues = (overrides: JsonObject, cluster: Partial<Config['cluster']> = {}): Config => ({
+  ...available,
+  overrides,
+  cluster: { ...available.cluster, ...cluster },
+})
+
+test('the first step only reads, says what it must show, and has the manifest of a missing class', async () => {
+  const required = [nodeAntiAffinity({ app: 'vcluster', release: 'dev' })]
+  const statefulSet = {
+    highAvailability: { replicas: 3 },
+    persistence: { volumeClaim: { storageClass: 'gp3' } },
+    scheduling: {
+      priorityClassName: 'high',
+      affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
+    },
+  }
+  const [check] = await stepsOf('helm', withValues({ controlPlane: { statefulSet } }, { platform: 'eks' }))
+  expect(check?.commands.split('\n')).toEqual([
+    'kubectl config current-context',
+    'kubectl get nodes,storageclasses,csidrivers',
+    'kubectl get priorityclass/high',
+  ])
+  expect(check?.note).toBe(
+    'You should see your EKS cluster, 3 nodes or more, the driver ebs.csi.aws.com (Auto Mode: ebs.csi.eks.amazonaws.com) and the storage class gp3. Also confirm: The priority class high exists.',
+  )
+  const ways = check?.remedies?.find(({ title }) => title === 'Create gp3')?.ways ?? []
+  expect(ways.map(({ script }) => /provisioner: (\S+)/.exec(scriptText(script))?.[1])).toEqual([
+    'ebs.csi.aws.com',
+    'ebs.csi.eks.amazonaws.com',
+  ])
+})
+
+test("the user's own Secret is checked after its namespace is created", async () => {
+  const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'mine', key: 'a' } } }]
+  const [check, prepare] = await stepsOf('helm', withValues({ controlPlane: { statefulSet: { env } } }))
+  expect(check?.commands).not.toContain('mine')
+  expect(prepare?.commands).toBe(
+    'kubectl create namespace team\nkubectl describe secret/mine --namespace=team',
+  )
+})
+
+const host = 'vc.acme.eu'
+const balancer = (name: string): JsonObject => ({
+  service: { spec: { type: 'LoadBalancer' } },
+  proxy: { extraSANs: [name] },
+})
+const parentRefs = [{ name: 'public', namespace: 'infra' }]
+
+test.each<[JsonObject, string]>([
+  [balancer(host), 'service/dev --namespace=team'],
+  [{ ingress: { enabled: true, host } }, 'ingress/dev --namespace=team'],
+  [
+    { tlsRoute: { enabled: true, host, parentRefs } },
+    'gateways.gateway.networking.k8s.io/public --namespace=infra',
+  ],
+])('every tool has a step for the DNS record before Connect: %j', async (controlPlane, object) => {
+  for (const { id } of targets.filter((target) => !isWay(target.id))) {
+    const [dns, connect] = (await stepsOf(id, withValues({ controlPlane }))).slice(-2)
+    expect(dns?.commands.replaceAll(/ \\\n */g, ' ')).toBe(`kubectl get ${object}`)
+    expect(dns?.note).toMatch(/point vc\.acme\.eu to it.* A record .* CNAME record/)
+    expect(connect?.id).toBe('connect')
+  }
+})
+
+test.each<JsonObject>([
+  balancer('203.0.113.7'),
+  balancer('a1.elb.eu-west-1.amazonaws.com'),
+  { service: { spec: { type: 'LoadBalancer' } } },
+  { proxy: { extraSANs: [host] } },
+  { ingress: { enabled: true } },
+])('no DNS record without a name that needs one: %j', async (controlPlane) => {
+  expect((await stepsOf('helm', withValues({ controlPlane }))).map(({ id }) => id)).not.toContain('dns')
+})
+
+test.each(['argocd', 'flux'])('%s: several members of embedded etcd are committed last', async (target) => {
+  const backingStore = { etcd: { embedded: { enabled: true } } }
+  const config = withValues({
+    controlPlane: { backingStore, statefulSet: { highAvailability: { replicas: 3 } } },
+  })
+  expect((await stepsOf(target, config)).map(({ id }) => id).slice(1, 4)).toEqual([
+    'install',
+    'join',
+    'commit',
+  ])
 })

@@ -1,15 +1,17 @@
 import { t } from '../../../i18n/index.ts'
 import type { HostCheck } from '../../checks/host-checks.ts'
 import type { HostlessWay } from '../../cluster/topology/without-host.ts'
-import type { Config, Platform, Release } from '../../config.ts'
+import type { Config, Release } from '../../config.ts'
 import type { Shortage } from '../../cluster/failures/shortage.ts'
 import { footprint } from '../../cluster/footprint/footprint.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command } from '../../text/shell/command.ts'
 import { readingInput, type Script, scriptOf, type Shell, usingVariable } from '../../text/shell/script.ts'
 import { joiningNodes } from '../../cluster/situation/node-plan.ts'
+import { lookAtHost, remediesFor, type Remedy, toConfirm } from './check-host.ts'
 import { connectCommand } from './commands.ts'
 import { describeCommit } from './describe-commit.ts'
+import { dnsRecord } from './dns-record.ts'
 import type { GivenValues } from './given-values.ts'
 import { connects, type InstallPlace, installStages, type InstallStage } from './install-files.ts'
 import { saveSettings } from './standalone.ts'
@@ -17,7 +19,7 @@ import { isWay, waySteps } from './ways.ts'
 
 /** One step of a manual installation. */
 export interface InstallStep {
-  readonly id: 'check' | 'nodes' | 'prepare' | 'commit' | 'install' | 'join' | 'see' | 'connect'
+  readonly id: 'check' | 'nodes' | 'prepare' | 'commit' | 'install' | 'join' | 'see' | 'dns' | 'connect'
   readonly title: string
   readonly script: Script
   /** The expected result, in a few words. */
@@ -26,6 +28,8 @@ export interface InstallStep {
   readonly note: string
   /** Whether the commands read the target's files, so that these must be saved first. */
   readonly readsFiles: boolean
+  /** What to do if the commands show that something is missing. */
+  readonly remedies?: readonly Remedy[]
 }
 
 /** An installation for which somebody wants the steps. */
@@ -60,14 +64,14 @@ const fromGit = ['argocd', 'flux', 'terraform']
 const secretsNote = (): string =>
   t`The values contain a password. Encrypt the file that has it before you commit it.`
 
-/** All steps from files to a reachable cluster: check the context, install, see that the pods run, connect. */
+/** All steps from files to a reachable cluster: check the host cluster, install, wait, create the DNS record, connect. */
 export function installSteps(
   target: string,
   wanted: WantedInstallation,
   shell: Shell = 'posix',
 ): readonly InstallStep[] {
   if (isWay(target)) return stepsWithoutHost(target, wanted, shell)
-  const { config, checks, files, given } = wanted
+  const { config, files, given } = wanted
   const hasNamespace = needsNamespace(wanted)
   const installation: InstallPlace = { ...wanted, hasNamespace, ...(given && { values: given.options }) }
   const [install, join] = installStages(target, installation)
@@ -83,15 +87,22 @@ export function installSteps(
     // The second stage is an upgrade, which would change an existing release.
     checkStep(takesOver(target, config.release) || join !== undefined, wanted, shell),
     ...nodesStep(wanted, shell),
-    ...prepareStep(
-      checks.filter(({ id }) => !config.ticks.includes(id)),
-      shell,
-    ),
-    // Flux installs what is committed, so several etcd members would start together.
-    ...(!commit ? stages : target !== 'flux' ? [commit, ...stages] : join ? [...stages, commit] : [commit]),
-    seeStep(wanted, shell),
-    connectStep(target, wanted, shell),
+    ...prepareStep(wanted, shell),
+    ...(commit ? withCommit(target, commit, stages) : stages),
+    seeStep(target, wanted, shell),
+    ...dnsStep(wanted, shell),
+    connectStep(wanted, shell),
   ]
+}
+
+/** Flux and Argo CD may install what is committed, so several etcd members would start together. */
+function withCommit(
+  target: string,
+  commit: InstallStep,
+  stages: readonly InstallStep[],
+): readonly InstallStep[] {
+  if (target !== 'terraform' && stages.length > 1) return [...stages, commit]
+  return target === 'flux' ? [commit] : [commit, ...stages]
 }
 
 /** Standalone runs on Linux, and reads pasted values. A Docker cluster needs its file again for every upgrade. */
@@ -112,43 +123,49 @@ function stepsWithoutHost(
 }
 
 const plainStep = (
-  step: Pick<InstallStep, 'id' | 'title' | 'result'> & { readonly note?: string },
+  step: Pick<InstallStep, 'id' | 'title'> & Partial<Pick<InstallStep, 'result' | 'note' | 'remedies'>>,
   commands: readonly string[],
   shell: Shell,
-): InstallStep => ({ note: '', readsFiles: false, ...step, script: scriptOf(commands.join('\n'), shell) })
+): InstallStep => ({
+  result: '',
+  note: '',
+  readsFiles: false,
+  ...step,
+  script: scriptOf(commands.join('\n'), shell),
+})
 
-/** How the context of each platform's own tools begins, or what it contains. */
-const contexts: Readonly<Partial<Record<Platform, () => string>>> = {
-  eks: () => t`must name your EKS cluster`,
-  gke: () => t`must name your GKE cluster`,
-  aks: () => t`must name your AKS cluster`,
-  openshift: () => t`must name your OpenShift cluster`,
-  kind: () => t`must print kind-kind, minikube or docker-desktop`,
-}
+/** Whether a check can only pass after the step that prepares the installation. */
+const isPrepared = ({ help, needs }: HostCheck, wanted: WantedInstallation): boolean =>
+  help?.kind === 'preparation' ||
+  (needsNamespace(wanted) && needs.namespace === wanted.config.release.namespace)
 
 function checkStep(mustBeFree: boolean, wanted: WantedInstallation, shell: Shell): InstallStep {
-  const { config } = wanted
-  const { namespace, isUpgrade } = config.release
-  const context = command('kubectl config current-context')
-  const result = (contexts[config.cluster.platform ?? 'other'] ?? (() => t`must name your cluster`))()
-  if (isUpgrade || !mustBeFree)
-    return plainStep({ id: 'check', title: t`Check the cluster`, result }, [context], shell)
-  const isEmpty = needsNamespace(wanted)
+  const { cluster, release } = wanted.config
+  const checks = wanted.checks.filter((check) => !isPrepared(check, wanted))
+  const { commands, sentences } = lookAtHost(cluster.platform, wanted.manifests, checks)
+  const free = mustBeFree && !release.isUpgrade ? [freeName(wanted)] : []
   return plainStep(
     {
       id: 'check',
-      title: t`Check the cluster, and that the name is free`,
-      result: isEmpty ? t`${result}, then “No resources found”` : t`${result}, then “not found”`,
-      note: t`If it prints anything else, choose another name: this tool would change the existing installation.`,
+      title: t`Check the host cluster`,
+      note: [...sentences, ...free.map(({ note }) => note)].join(' '),
+      remedies: checks.flatMap((check) => remediesFor(check, shell)),
     },
-    [
-      context,
-      isEmpty
-        ? command('kubectl get', 'statefulsets,deployments', ['--namespace', namespace])
-        : command('kubectl get', 'namespace', namespace),
-    ],
+    [...commands, ...free.map((one) => one.commands)],
     shell,
   )
+}
+
+/** Shows that nothing is installed under this name. */
+function freeName(wanted: WantedInstallation): InstallStage {
+  const { namespace } = wanted.config.release
+  const [commands, answer] = needsNamespace(wanted)
+    ? [command('kubectl get', 'statefulsets,deployments', ['--namespace', namespace]), 'No resources found']
+    : [command('kubectl get', 'namespace', namespace), 'not found']
+  return {
+    commands,
+    note: t`The last command should print “${answer}”. If it does not, choose another name: this tool would change the existing installation.`,
+  }
 }
 
 /** Nodes that the user has decided to add. */
@@ -165,9 +182,13 @@ function nodesStep({ config }: WantedInstallation, shell: Shell): readonly Insta
 }
 
 /** What must exist before the first pod starts, in the order of the checks. */
-function prepareStep(checks: readonly HostCheck[], shell: Shell): readonly InstallStep[] {
+function prepareStep(wanted: WantedInstallation, shell: Shell): readonly InstallStep[] {
+  const checks = wanted.checks.filter(
+    (one) => isPrepared(one, wanted) && !wanted.config.ticks.includes(one.id),
+  )
+  if (checks.length === 0) return []
   const needed = checks.flatMap(({ help }) => (help?.kind === 'preparation' ? [help.text] : []))
-  if (needed.length === 0) return []
+  const own = checks.filter(({ help }) => help?.kind !== 'preparation')
   const commands = needed.join('\n')
   const notes = [
     ...(commands.includes('docker buildx')
@@ -176,10 +197,11 @@ function prepareStep(checks: readonly HostCheck[], shell: Shell): readonly Insta
         ]
       : []),
     ...(commands.includes('PASSWORD') ? [t`Replace USER and PASSWORD.`] : []),
+    ...(own.length > 0 ? [t`Create your own objects in the namespace before you install.`] : []),
+    ...toConfirm(own),
   ]
-  const note =
-    notes.length > 0 ? notes.join(' ') : t`The pods need objects in this namespace before they start.`
-  return [plainStep({ id: 'prepare', title: t`Prepare`, result: '', note }, needed, shell)]
+  const step = { id: 'prepare', title: t`Prepare`, note: notes.join(' ') } as const
+  return [plainStep(step, [...needed, ...own.map((check) => check.command)], shell)]
 }
 
 /** Saves the files in the user's repository. */
@@ -192,7 +214,6 @@ function commitStep(wanted: WantedInstallation, shell: Shell): InstallStep {
         files.length === 1
           ? t`Save the file in your repository, and commit it`
           : t`Save the files in your repository, and commit them`,
-      result: '',
     },
     [
       command('git add', ...files),
@@ -222,7 +243,8 @@ function stageStep(
   return { id, title, script, note, result: '', readsFiles: false }
 }
 
-function seeStep({ config, manifests, effective, shortage }: WantedInstallation, shell: Shell): InstallStep {
+function seeStep(target: string, wanted: WantedInstallation, shell: Shell): InstallStep {
+  const { config, manifests, effective, shortage } = wanted
   const { pods } = footprint(manifests, effective)
   const waiting = shortage?.pods.length ?? 0
   const all =
@@ -230,16 +252,28 @@ function seeStep({ config, manifests, effective, shortage }: WantedInstallation,
   const running = waiting > 0 ? t`${pods - waiting} Running, ${waiting} Pending` : all
   const note =
     waiting > 0 ? t`These pods wait until more nodes join. Until then, a failed node may stop the API.` : ''
+  // Values that Helm rejects render nothing to count.
+  const result = manifests.length === 0 ? '' : t`after a few minutes: ${running}`
   return plainStep(
-    { id: 'see', title: t`See that it worked`, result: t`after some minutes: ${running}`, note },
-    [command('kubectl get', 'pods', ['--namespace', config.release.namespace])],
+    { id: 'see', title: t`Wait until it runs`, result, note },
+    [
+      ...(connects(target) ? [command('vcluster disconnect')] : []),
+      command('kubectl get', 'pods', ['--namespace', config.release.namespace]),
+    ],
     shell,
   )
 }
 
-const connectStep = (target: string, { config }: WantedInstallation, shell: Shell): InstallStep =>
+function dnsStep({ effective, config }: WantedInstallation, shell: Shell): readonly InstallStep[] {
+  const record = dnsRecord(effective, config.release)
+  return record
+    ? [plainStep({ id: 'dns', title: record.title, note: record.note }, [record.command], shell)]
+    : []
+}
+
+const connectStep = ({ config }: WantedInstallation, shell: Shell): InstallStep =>
   plainStep(
     { id: 'connect', title: t`Connect`, result: t`kubectl then uses the virtual cluster` },
-    connects(target) ? [command('kubectl get', 'namespaces')] : [connectCommand(config)],
+    [connectCommand(config)],
     shell,
   )

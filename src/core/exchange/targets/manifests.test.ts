@@ -34,14 +34,14 @@ const budget: JsonObject = {
 
 test('a single file is equal to the output of helm template', async () => {
   const input = await targetInput()
-  expect(madeFiles(manifestsTarget, input)['manifests.yaml']).toBe(manifestsYaml(input.view.manifests))
+  expect(madeFiles(manifestsTarget, input)['my-vcluster.yaml']).toBe(manifestsYaml(input.view.manifests))
 })
 
 test('separate files have the same objects in the same order', async () => {
   const input = await targetInput()
   const files = Object.entries(madeFiles(manifestFiles, input))
   expect(files.map(([, text]) => load(text, yamlOptions))).toEqual(
-    loadAll(madeFiles(manifestsTarget, input)['manifests.yaml'] ?? '', yamlOptions),
+    loadAll(madeFiles(manifestsTarget, input)['my-vcluster.yaml'] ?? '', yamlOptions),
   )
   expect(files.map(([name]) => name)).toEqual(files.map(([name]) => name).toSorted())
   expect(files[0]?.[0]).toBe('manifests/01-serviceaccount-vc-my-vcluster.yaml')
@@ -82,7 +82,7 @@ describe('namespaces', () => {
   test('kubectl gets --namespace only if no object conflicts with it', async () => {
     const alone = await targetInput({ overrides: budget })
     expect(notes(manifestsTarget, alone)).toContain(
-      'kubectl apply --filename=manifests.yaml --namespace=vcluster-my-vcluster',
+      'kubectl apply --filename=my-vcluster.yaml --namespace=vcluster-my-vcluster',
     )
     const overrides = { ...budget, ...configMap({ name: 'a', namespace: 'b' }) }
     const mixed = notes(manifestsTarget, await targetInput({ overrides }))
@@ -92,7 +92,9 @@ describe('namespaces', () => {
 
   test('a numeric namespace is recognised, although the chart prints a number', async () => {
     const input = await targetInput({ release: { namespace: '123' } })
-    expect(notes(manifestsTarget, input)).toContain('kubectl apply --filename=manifests.yaml --namespace=123')
+    expect(notes(manifestsTarget, input)).toContain(
+      'kubectl apply --filename=my-vcluster.yaml --namespace=123',
+    )
   })
 })
 

@@ -57,11 +57,11 @@ const withSecret: JsonObject = {
 describe.each(minors)('chart %s', (chart) => {
   test.each([{}, overrides, withNull])('Argo CD', async (values) => {
     const files = madeFiles(argocd, await targetInput({ chart, overrides: values }))
-    expect(judge(files['application.yaml'] ?? '')).toEqual([['Application', []]])
+    expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([['Application', []]])
   })
   test.each([{}, overrides, withNull])('Cluster API', async (values) => {
     const files = madeFiles(clusterApi, await targetInput({ chart, overrides: values }))
-    expect(judge(files['cluster.yaml'] ?? '')).toEqual([
+    expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([
       ['Namespace', []],
       ['Cluster', []],
       ['VCluster', []],
@@ -76,12 +76,12 @@ describe('Flux', () => {
     [withNull, true, ['HelmRepository', 'ConfigMap', 'HelmRelease']],
   ])('%j, upgrade %s', async (values, isUpgrade, kinds) => {
     const files = madeFiles(fluxTarget, await targetInput({ overrides: values, release: { isUpgrade } }))
-    expect(judge(files['release.yaml'] ?? '')).toEqual(kinds.map((kind) => [kind, []]))
+    expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual(kinds.map((kind) => [kind, []]))
   })
 
   test('a chart in an OCI registry', async () => {
     const input = await targetInput({ overrides, ociChart: 'oci://registry.example/charts/vcluster' })
-    const text = madeFiles(fluxTarget, input)['release.yaml'] ?? ''
+    const text = madeFiles(fluxTarget, input)['my-vcluster.yaml'] ?? ''
     expect(judge(text)).toEqual([
       ['Namespace', []],
       ['HelmRepository', []],
@@ -92,14 +92,14 @@ describe('Flux', () => {
 
   test('variables of a Kustomization do not replace parts of a value', async () => {
     const values = { controlPlane: { statefulSet: { env: [{ name: 'A', value: 'a${b}$$c' }] } } }
-    const text = madeFiles(fluxTarget, await targetInput({ overrides: values }))['release.yaml'] ?? ''
+    const text = madeFiles(fluxTarget, await targetInput({ overrides: values }))['my-vcluster.yaml'] ?? ''
     expect(text.match(/kustomize\.toolkit\.fluxcd\.io\/substitute: disabled/g)).toHaveLength(1)
   })
 
   test('separate secrets', async () => {
     const files = madeFiles(fluxTarget, await targetInput({ overrides: withSecret, split: true }))
-    expect(judge(files['release.yaml'] ?? '').flatMap(([, errors]) => errors)).toEqual([])
-    expect(files['release.yaml']).not.toContain('s3cret')
+    expect(judge(files['my-vcluster.yaml'] ?? '').flatMap(([, errors]) => errors)).toEqual([])
+    expect(files['my-vcluster.yaml']).not.toContain('s3cret')
     expect(judge(files['secret-values.yaml'] ?? '')).toEqual([['Secret', []]])
   })
 })
@@ -127,8 +127,8 @@ test('Terraform uses only arguments that providers 2 and 3 document identically,
 })
 
 test('the schemas reject what the tools reject', async () => {
-  const text = madeFiles(argocd, await targetInput())['application.yaml'] ?? ''
+  const text = madeFiles(argocd, await targetInput())['my-vcluster.yaml'] ?? ''
   expect(judge(text.replace('targetRevision', 'revision'))[0]?.[1]).not.toEqual([])
   const named = madeFiles(argocd, await targetInput({ release: { name: 'My Name' } }))
-  expect(judge(named['application.yaml'] ?? '')[0]?.[1]).not.toEqual([])
+  expect(judge(named['My-Name.yaml'] ?? '')[0]?.[1]).not.toEqual([])
 })

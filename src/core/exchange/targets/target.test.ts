@@ -36,13 +36,13 @@ const ofKind = (text: string | undefined, kind: string): JsonObject | undefined 
 
 /** The values passed to Helm by Argo CD, Flux or Cluster API. */
 function delivered(input: TargetInput): Record<string, Json> {
-  const application = load(madeFiles(argocd, input)['application.yaml'] ?? '', yamlOptions) as JsonObject
+  const application = load(madeFiles(argocd, input)['my-vcluster.yaml'] ?? '', yamlOptions) as JsonObject
   const source = get(application, ['spec', 'source', 'helm'])
   const text = (value: Json | undefined): JsonObject | null =>
     typeof value === 'string' ? asHelm(value) : null
-  const release = madeFiles(fluxTarget, input)['release.yaml']
+  const release = madeFiles(fluxTarget, input)['my-vcluster.yaml']
   const configMap = ofKind(release, 'ConfigMap')
-  const vcluster = ofKind(madeFiles(clusterApi, input)['cluster.yaml'], 'VCluster')
+  const vcluster = ofKind(madeFiles(clusterApi, input)['my-vcluster.yaml'], 'VCluster')
   return {
     file: asHelm(madeFiles(valuesFile, input)['values.yaml']),
     argocd: get(source ?? {}, ['valuesObject']) ?? text(get(source ?? {}, ['values'])) ?? {},
@@ -100,11 +100,11 @@ test('a null is never where Argo CD or Flux would drop it', async () => {
   const input = await targetInput({
     overrides: { logging: null, sync: { toHost: { pods: { enabled: null } } } },
   })
-  expect(madeFiles(argocd, input)['application.yaml']).not.toContain('valuesObject')
-  const release = ofKind(madeFiles(fluxTarget, input)['release.yaml'], 'HelmRelease')
+  expect(madeFiles(argocd, input)['my-vcluster.yaml']).not.toContain('valuesObject')
+  const release = ofKind(madeFiles(fluxTarget, input)['my-vcluster.yaml'], 'HelmRelease')
   expect(get(release ?? {}, ['spec', 'values'])).toBeUndefined()
   const plain = await targetInput({ overrides: { logging: { encoding: 'json' } } })
-  expect(madeFiles(argocd, plain)['application.yaml']).toContain('valuesObject')
+  expect(madeFiles(argocd, plain)['my-vcluster.yaml']).toContain('valuesObject')
 })
 
 describe('separate secrets', () => {
@@ -131,7 +131,10 @@ describe('separate secrets', () => {
 
   test('a HelmRelease and its Secret together contain all values', async () => {
     const files = madeFiles(fluxTarget, await targetInput({ overrides, split: true }))
-    const plain = get(ofKind(files['release.yaml'], 'HelmRelease') ?? {}, ['spec', 'values']) as JsonObject
+    const plain = get(ofKind(files['my-vcluster.yaml'], 'HelmRelease') ?? {}, [
+      'spec',
+      'values',
+    ]) as JsonObject
     const secret = ofKind(files['secret-values.yaml'], 'Secret')
     const text = get(secret ?? {}, ['stringData', 'values.yaml']) as string
     expect(coalesce(plain, asHelm(text))).toEqual(overrides)

@@ -13,13 +13,13 @@ test('the bundle contains each file once and starts with a README', async () => 
       'helm-install.sh',
       'vcluster-create.sh',
       'values.yaml',
-      'argocd/application.yaml',
-      'flux/release.yaml',
+      'argocd/my-vcluster.yaml',
+      'flux/my-vcluster.yaml',
       'terraform/main.tf',
       'terraform/values.yaml',
       'kustomize/kustomization.yaml',
       'kustomize/manifests/01-serviceaccount-vc-my-vcluster.yaml',
-      'cluster-api/cluster.yaml',
+      'cluster-api/my-vcluster.yaml',
     ]),
   )
   expect(new Set(names).size).toBe(names.length)
@@ -33,7 +33,7 @@ test('file names are safe in any archive', async () => {
 test('the README lists every folder and what is missing', async () => {
   const [readme] = bundle(await targetInput({ overrides: { nonsense: true } }))
   expect(readme?.text).toContain('## Kustomize\n\nNot included.')
-  expect(readme?.text).toContain('`flux/release.yaml`')
+  expect(readme?.text).toContain('`flux/my-vcluster.yaml`')
 })
 
 test('a release name cannot inject Markdown into the README', async () => {

@@ -66,7 +66,7 @@ describe('runbook and diagnosis use the same commands', () => {
     ['flux', 'flux reconcile helmrelease team-a --with-source --namespace=gitops'],
     ['argo-cd', 'argocd app sync team-a --app-namespace=gitops'],
     ['terraform', 'terraform apply PURPOSE.plan'],
-    ['cluster-api', 'kubectl apply --filename=cluster.yaml'],
+    ['cluster-api', 'kubectl apply --filename=team-a.yaml'],
     [
       'platform',
       'vcluster create blue --namespace=tenants --driver=platform --chart-version=VERSION --values=values.yaml --upgrade',

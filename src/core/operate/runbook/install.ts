@@ -5,6 +5,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { command, into, shellQuote } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/situation/assume.ts'
 import { connectCommand, toolNames } from '../../exchange/targets/commands.ts'
+import { dnsRecord } from '../../exchange/targets/dns-record.ts'
 import { connects, installStages, usualFiles } from '../../exchange/targets/install-files.ts'
 import { targetFor, terraformFile } from '../../exchange/targets/tool-targets.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
@@ -105,6 +106,12 @@ function dnsCheck(situation: RunbookFacts): readonly RunbookBlock[] {
   ]
 }
 
+/** The DNS record of the API server; null if it needs none. */
+export const dnsSection: SectionWriter = ({ view, config }) => {
+  const record = dnsRecord(view.effective, config.release)
+  return record && { id: 'dns', title: record.title, blocks: [write.command(record.command, record.note)] }
+}
+
 /** How to connect to the virtual cluster. */
 export const connect: SectionWriter = (situation) => {
   return {
@@ -145,7 +152,7 @@ export const installSection: SectionWriter = (situation) => {
         names === 'values.yaml'
           ? t`Save this configuration as values.yaml in the current directory. Other versions of the chart may not support all of its keys.`
           : isGitOps(installer)
-            ? t`Save ${names} in the current directory. Commit it to the repository that ${toolNames[installer.tool]} watches after these commands.`
+            ? t`Save ${names} in the current directory. After these commands, commit it to the repository that ${toolNames[installer.tool]} watches.`
             : t`Save ${names} in the current directory.`,
       ),
       ...stages.map(({ commands, note }) => write.command(commands, note)),

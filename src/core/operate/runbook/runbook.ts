@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { machinesOf } from '../../cluster/situation/machines.ts'
 import { backUp } from './back-up.ts'
-import { connect, installSection, joinNodes } from './install.ts'
+import { connect, dnsSection, installSection, joinNodes } from './install.ts'
 import { failOver } from './fail-over.ts'
 import { certificates, failures, lastingSettings } from './operate.ts'
 import { prerequisites } from './prerequisites.ts'
@@ -21,6 +21,7 @@ const writers: readonly SectionWriter[] = [
   prerequisites,
   installSection,
   verify,
+  dnsSection,
   connect,
   joinNodes,
   firstPod,
