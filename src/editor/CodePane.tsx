@@ -124,7 +124,7 @@ function showLine(editor: Editor, { line, place }: LineRequest): (() => void) | 
   if (!model || line > model.getLineCount() || (place && editor.hasTextFocus())) return undefined
   const { Immediate } = monaco.editor.ScrollType
   const scroll = (): void => {
-    if (place === 'top') editor.setScrollTop(editor.getTopForLineNumber(Math.max(1, line - 2)), Immediate)
+    if (place === 'top') editor.setScrollTop(line > 3 ? editor.getTopForLineNumber(line - 2) : 0, Immediate)
     else editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 1), line + 2, Immediate)
   }
   const isFolded = line > 1 && editor.getTopForLineNumber(line) === editor.getTopForLineNumber(line - 1)
