@@ -43,16 +43,9 @@ export interface CodePaneProps {
 
 const none: readonly EditorMarker[] = []
 
-const severities = {
-  error: monaco.MarkerSeverity.Error,
-  warning: monaco.MarkerSeverity.Warning,
-  // Not underlined, but explained on hover.
-  info: monaco.MarkerSeverity.Hint,
-}
-
 function toMarkerData(marker: EditorMarker): Parameters<typeof monaco.editor.setModelMarkers>[2][number] {
   return {
-    severity: severities[marker.severity],
+    severity: marker.severity === 'error' ? monaco.MarkerSeverity.Error : monaco.MarkerSeverity.Warning,
     message: marker.message,
     startLineNumber: marker.startLine,
     startColumn: marker.startColumn,
@@ -146,7 +139,8 @@ function showLine(editor: Editor, { line, place }: LineRequest): (() => void) | 
 /** Underlines errors and warnings. */
 function showMarkers(editor: Editor | null, owner: string, markers: readonly EditorMarker[]): void {
   const model = editor?.getModel()
-  if (model) monaco.editor.setModelMarkers(model, owner, markers.map(toMarkerData))
+  const shown = markers.filter(({ severity }) => severity !== 'info')
+  if (model) monaco.editor.setModelMarkers(model, owner, shown.map(toMarkerData))
 }
 
 const mark = { isWholeLine: true, className: 'wizard-marked-line', marginClassName: 'wizard-marked-line' }

@@ -24,8 +24,13 @@ const nameOf = (label: string, canWrite: boolean): string =>
 /** Creates a YAML editor. Tab leaves it until the user types. */
 export function createEditor(host: HTMLElement, label: string, canWrite: boolean): Editor {
   const layer = widgetLayer(host)
+  const model = monaco.editor.createModel('', 'yaml')
+  // Coloured brackets would parse the text once more for each key.
+  model.updateOptions({
+    bracketColorizationOptions: { enabled: false, independentColorPoolPerBracketType: false },
+  })
   const editor = monaco.editor.create(host, {
-    model: monaco.editor.createModel('', 'yaml'),
+    model,
     ariaLabel: nameOf(label, canWrite),
     readOnly: !canWrite,
     domReadOnly: !canWrite,
@@ -58,7 +63,7 @@ export function createEditor(host: HTMLElement, label: string, canWrite: boolean
     suggest: { showWords: false, showSnippets: false },
     suggestSelection: 'first',
     unicodeHighlight: { ambiguousCharacters: false },
-    scrollbar: { alwaysConsumeMouseWheel: false },
+    scrollbar: { alwaysConsumeMouseWheel: false, useShadows: false },
   })
   // The picture above the editor and the message below it change its height while the user types.
   editor.onDidLayoutChange(() => {

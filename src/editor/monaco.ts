@@ -8,7 +8,6 @@ import 'monaco-editor/editor/contrib/suggest/browser/suggestController'
 // Vite resolves this URL at build time, so the linter cannot find it.
 // oxlint-disable-next-line import/default
 import editorWorkerUrl from 'monaco-editor/editor/editor.worker?worker&url'
-import 'monaco-editor/features/bracketMatching/register'
 import 'monaco-editor/features/clipboard/register'
 import 'monaco-editor/features/codeAction/register'
 import 'monaco-editor/features/codicon/register'

@@ -111,7 +111,8 @@ export default function ValuesEditor(
 }
 
 function markersOf(text: string, findings: readonly Finding[], isAnswered: boolean): readonly EditorMarker[] {
-  const own = isAnswered ? findings.filter((finding) => !isOfSchema(finding)) : findings
+  // Notes are not underlined, so that they need not update the editor when they change.
+  const own = findings.filter((one) => one.severity !== 'info' && !(isAnswered && isOfSchema(one)))
   return findMarkers(toEditor(text), own).map(({ marker }) => marker)
 }
 
