@@ -89,6 +89,8 @@ export function Kbd({ children }: { readonly children: React.ReactNode }): React
 
 interface NoteProps {
   readonly severity: Severity
+  /** The fault in a few words. */
+  readonly title?: string | undefined
   /** The problem in one sentence. */
   readonly message: string
   /** A tag behind the sentence. */
@@ -102,15 +104,24 @@ interface NoteProps {
 }
 
 /** A message with its severity and actions. */
-export function Note({ severity, message, tag, children, fixes, links }: NoteProps): React.JSX.Element {
+export function Note({
+  severity,
+  title,
+  message,
+  tag,
+  children,
+  fixes,
+  links,
+}: NoteProps): React.JSX.Element {
   return (
     <div className={classNames(noteStyles['note'], noteStyles[severity])} data-severity={severity}>
       <Icon name={severity} />
       <div className={noteStyles['words']}>
         <p className={noteStyles['message']}>
           <VisuallyHidden>{severityNames[severity]()}: </VisuallyHidden>
-          {message} {tag}
+          {title ?? message} {tag}
         </p>
+        {title !== undefined && <p>{message}</p>}
         {children}
       </div>
       {fixes && <div className={noteStyles['fixes']}>{fixes}</div>}

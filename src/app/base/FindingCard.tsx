@@ -21,6 +21,8 @@ interface NoteAction {
 
 interface FindingNoteProps {
   readonly severity: Severity
+  /** The fault in a few words. */
+  readonly title?: string
   /** The problem in one sentence, with the actual values. */
   readonly message: string
   /** Whose rule it is, if a team has added it. */
@@ -36,7 +38,7 @@ interface FindingNoteProps {
 }
 
 /** Marks a finding of a team's own rule. */
-export const TeamTag = ({ team }: { readonly team: string }): React.JSX.Element => (
+const TeamTag = ({ team }: { readonly team: string }): React.JSX.Element => (
   <Tag tone="pro">
     <span className={styles['team']}>
       <Icon name="shield" size={11} />
@@ -51,6 +53,7 @@ export function FindingNote(props: FindingNoteProps): React.JSX.Element {
   return (
     <Note
       severity={severity}
+      title={props.title}
       message={message}
       tag={team !== undefined && <TeamTag team={team} />}
       fixes={
@@ -99,7 +102,7 @@ interface FindingCardProps {
 /** A finding with its fixes. Those that their title describes completely apply immediately; others show a preview first. */
 export function FindingCard({ finding, links = [], isBrief = false }: FindingCardProps): React.JSX.Element {
   const [asking, setAsking] = useState<Fix | null>(null)
-  const { severity, message, team, why, docs, fix, alternatives = [] } = finding
+  const { severity, title, message, team, why, docs, fix, alternatives = [] } = finding
   const apply = (chosen: Fix): void => {
     keepingFocus(() => {
       setAsking(null)
@@ -115,7 +118,7 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
     }))
   return (
     <>
-      <FindingNote {...{ severity, message, team, fixes, links }} {...(!isBrief && { why, docs })} />
+      <FindingNote {...{ severity, title, message, team, fixes, links }} {...(!isBrief && { why, docs })} />
       {asking && <FixDialog fix={asking} onApply={() => apply(asking)} onClose={() => setAsking(null)} />}
     </>
   )

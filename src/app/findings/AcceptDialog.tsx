@@ -11,8 +11,7 @@ import { acceptMessages as messages } from './messages.ts'
 import styles from './AcceptDialog.module.css'
 
 interface AcceptDialogProps {
-  /** All findings of one rule. */
-  readonly findings: readonly [Finding, ...Finding[]]
+  readonly finding: Finding
   readonly onClose: () => void
 }
 
@@ -20,18 +19,17 @@ interface AcceptDialogProps {
 const longestReason = 500
 
 /** Asks why a finding is accepted, and writes the answer next to its setting in the values file. */
-export default function AcceptDialog({ findings, onClose }: AcceptDialogProps): React.JSX.Element {
+export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): React.JSX.Element {
   const id = useId()
   const [reason, setReason] = useState('')
   const [until, setUntil] = useState('')
-  const [{ rule, title }] = findings
+  const { rule, title, paths } = finding
   const accept = (event: React.FormEvent): void => {
     event.preventDefault()
     if (reason.trim() === '') return
     readComments()
-    const places = findings.map(({ paths }) => paths)
     const acceptance = { rule, reason, until: until === '' ? null : until }
-    applyPatch({ text: withComment(current().view.valuesYaml, places, acceptance) })
+    applyPatch({ text: withComment(current().view.valuesYaml, [paths], acceptance) })
     onClose()
   }
   const actions = (

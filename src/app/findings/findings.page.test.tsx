@@ -27,22 +27,15 @@ async function openFindings(config = fourMembers): Promise<TestPage> {
   return page
 }
 
-/** Opens the row of a rule with its details. */
-async function opened({ user }: TestPage, rule: string) {
+function rowOf(rule: string) {
   const row = rows().find((one) => one.dataset['finding'] === rule)
   if (!row) throw new Error(`No finding of ${rule}`)
-  const [title] = within(row).getAllByRole('button')
-  if (title?.getAttribute('aria-expanded') === 'false') await user.click(title)
   return within(row)
 }
-/** The distinct rules with findings of a severity. */
-const found = (severity: string): string[] => [
-  ...new Set(
-    current()
-      .view.findings.filter((one) => one.severity === severity)
-      .map(({ rule }) => rule),
-  ),
-]
+const found = (severity: string): string[] =>
+  current()
+    .view.findings.filter((one) => one.severity === severity)
+    .map(({ rule }) => rule)
 const rules = (): (string | undefined)[] => rows().map((row) => row.dataset['finding'])
 
 test('lists the most severe findings first and counts each kind', async () => {
@@ -53,14 +46,14 @@ test('lists the most severe findings first and counts each kind', async () => {
   expect(errors.length).toBeGreaterThan(0)
   expect(rules().slice(0, errors.length + warnings.length)).toEqual([...errors, ...warnings])
   screen.getByRole('heading', { name: `${warnings.length} warnings` })
-  screen.getByRole('heading', { name: 'Good to know' })
+  screen.getByRole('heading', { name: /^\d+ notes?$/ })
+  expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
 })
 
 test('accepts a finding with a comment in the values file, and reports it again', async () => {
-  const page = await openFindings()
-  const { user, values } = page
+  const { user, values } = await openFindings()
   const before = values()
-  const row = await opened(page, 'etcd-replicas-even')
+  const row = rowOf('etcd-replicas-even')
   await user.click(row.getByRole('button', { name: 'Accept…' }))
   const dialog = within(await screen.findByRole('dialog'))
   expect(dialog.getByRole('button', { name: 'Accept' })).toHaveProperty('disabled', true)
@@ -85,29 +78,33 @@ test('shows rules that older drafts and links have muted, and reports them again
   expect(rules()).toContain('etcd-replicas-even')
 })
 
-test('applies all safe fixes at once, and one undo reverts them', async () => {
+test('the button for several fixes removes as many findings as it says, after a preview', async () => {
   const { user, values } = await openFindings()
-  const before = values()
-  const button = screen.getByRole('button', { name: /^Apply \d+ fix/ })
-  const count = Number.parseInt(button.textContent.slice('Apply '.length))
+  const [before, warnings] = [values(), found('warning').length]
+  const button = screen.getByRole('button', { name: new RegExp(`^Fix \\d of ${warnings}…$`) })
+  const count = Number.parseInt(button.textContent.slice('Fix '.length))
   await user.click(button)
-  expect(screen.getAllByRole('status').map(({ textContent }) => textContent)).toContainEqual(
-    expect.stringMatching(new RegExp(`^Applied ${count} fix`)),
-  )
-  expect(screen.queryByRole('button', { name: /^Apply \d+ fix/ })).toBeNull()
-  expect(values()).not.toBe(before)
+  const dialog = within(await screen.findByRole('dialog'))
+  expect(values()).toBe(before)
+  await user.click(dialog.getByRole('button', { name: 'Apply' }))
+  expect(found('warning')).toHaveLength(warnings - count)
+  // That note has a safe fix too, but was not counted.
+  expect(rules()).toContain('etcd-antiaffinity-soft')
   await user.click(screen.getByRole('button', { name: 'Undo' }))
   expect(values()).toBe(before)
 })
 
-test('previews a fix that removes settings, then focuses the next finding', async () => {
+test('links to the dialog about the host cluster', async () => {
+  const { user } = await openFindings()
+  await user.click(screen.getByRole('button', { name: 'What the host cluster needs' }))
+  await screen.findByRole('dialog', { name: /Host cluster/i })
+})
+
+test('previews a fix that removes settings, and keeps the focus on the page', async () => {
   const { user, values } = await openFindings(
     apply(fourMembers, { edits: [{ op: 'set', path: ['sleepMode'], value: { enabled: true } }] }),
   )
-  const button = screen.getByRole('button', { name: 'Remove sleepMode…' })
-  const index = rows().findIndex((row) => row.contains(button))
-  const next = rules()[index + 1]
-  await user.click(button)
+  await user.click(screen.getByRole('button', { name: 'Remove sleepMode' }))
   const dialog = within(await screen.findByRole('dialog', { name: 'Remove sleepMode' }))
   expect(dialog.getByRole('region', { name: 'Changes to the values file' }).textContent).toContain(
     'sleepMode:',
@@ -115,16 +112,13 @@ test('previews a fix that removes settings, then focuses the next finding', asyn
   expect(values()).toContain('sleepMode')
   await user.click(dialog.getByRole('button', { name: 'Apply' }))
   expect(values()).not.toContain('sleepMode')
-  await waitFor(() =>
-    expect(document.activeElement?.closest<HTMLElement>('[data-finding]')?.dataset['finding']).toBe(next),
-  )
+  await waitFor(() => expect(screen.getByRole('main').contains(document.activeElement)).toBe(true))
 })
 
 test('links a finding to its line and field', async () => {
-  const page = await openFindings()
-  const { user } = page
+  const { user } = await openFindings()
   await user.click(screen.getByRole('tab', { name: /^Manifests/ }))
-  const row = await opened(page, 'etcd-replicas-even')
+  const row = rowOf('etcd-replicas-even')
   await user.click(row.getByRole('button', { name: /^Line \d+$/ }))
   expect(screen.getByRole('tab', { name: 'values.yaml' }).getAttribute('aria-selected')).toBe('true')
   await user.click(row.getByRole('button', { name: 'Go to High availability' }))

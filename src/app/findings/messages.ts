@@ -1,6 +1,23 @@
 import { t } from '../../i18n/index.ts'
 
-export const panelMessages = { pageTitle: () => `${t`Findings`} - vCluster Wizard` }
+export const panelMessages = {
+  title: () => t`Findings`,
+  pageTitle: () => `${t`Findings`} - vCluster Wizard`,
+  error: (count: number) => t`${count} error${count === 1 ? '' : 's'}`,
+  warning: (count: number) => (count === 1 ? t`1 warning` : t`${count} warnings`),
+  info: (count: number) => (count === 1 ? t`1 note` : t`${count} notes`),
+  toFill: (count: number) => (count === 1 ? t`1 value to fill in` : t`${count} values to fill in`),
+  fillIn: () => t`Fill it in`,
+  allSettings: () => t`All settings`,
+  goTo: (step: string) => t`Go to ${step}`,
+  line: (line: number) => t`Line ${line}`,
+  fixSeveral: (fixed: number, all: number) => t`Fix ${fixed} of ${all}`,
+  checked: (chart: string, own: number) =>
+    own === 0
+      ? t`All rules for chart ${chart} were checked.`
+      : t`All rules for chart ${chart} and ${own} of your team were checked.`,
+  host: () => t`What the host cluster needs`,
+}
 
 export const acceptMessages = {
   accept: () => t`Accept…`,

@@ -19,7 +19,8 @@ import { messages } from './messages.ts'
 interface BoxesProps {
   readonly installation: PlannedInstallation
   readonly failure: Failure | null
-  readonly onFailure: (failure: Failure | null) => void
+  /** Missing if nothing can be switched off. */
+  readonly onFailure?: ((failure: Failure | null) => void) | undefined
   /** Volume size per pod by workload name: `10 Gi`. */
   readonly disks: Readonly<Record<string, string>>
   /** The user starts without the pods that have no node. */
@@ -126,7 +127,7 @@ function Zone({
         className={classNames(styles['where'], styles['zoneSwitch'])}
         aria-pressed={isOff}
         aria-label={messages.holds(messages.zoneAndNodes(zone.name, zone.size), listOf(held))}
-        onClick={() => onFailure(switched(failure, names))}
+        onClick={() => onFailure?.(switched(failure, names))}
       >
         {title}
         {isOff ? <b>{messages.off()}</b> : <Icon name="simulate" size={14} />}
@@ -176,7 +177,8 @@ function Box({ place: at, pods, ...props }: BoxProps): React.JSX.Element {
       className={styles['node']}
       aria-pressed={isOff}
       aria-label={messages.holds(at.title, listOf(own))}
-      onClick={() => onFailure(switched(failure, at.nodes))}
+      disabled={!onFailure}
+      onClick={() => onFailure?.(switched(failure, at.nodes))}
     >
       <span className={styles['where']}>
         <span className={styles['name']} title={at.title}>
@@ -185,7 +187,7 @@ function Box({ place: at, pods, ...props }: BoxProps): React.JSX.Element {
           </bdi>
         </span>
         {isOff && <b>{word}</b>}
-        <Icon name="simulate" size={14} />
+        {onFailure && <Icon name="simulate" size={14} />}
       </span>
       <Pods {...props} pods={own} isOff={isOff} />
     </button>

@@ -2,9 +2,12 @@ import { useState } from 'react'
 import { answersWithout, machinesVerdict, machineTitle } from '../../core/cluster/failures/index.ts'
 import type { Machine, Machines } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
+import { useStanding } from '../base/readiness.ts'
 import boxes from './Boxes.module.css'
+import { isBlocked } from './headline.ts'
 import { messages } from './messages.ts'
 import styles from './Picture.module.css'
 
@@ -20,16 +23,20 @@ const partsOf = ({ isControlPlane, runsWorkloads }: Machine): readonly string[] 
 export function MachinesPicture({ machines }: { readonly machines: Machines }): React.JSX.Element {
   const [clicked, setClicked] = useState<readonly string[]>([])
   const shown = machines.all.slice(0, most)
-  const off = clicked.filter((name) => shown.some((one) => one.name === name))
-  const { tone, text } = machinesVerdict(machines)
+  const standing = useStanding()
+  const canFail = !isBlocked(standing)
+  const off = clicked.filter((name) => canFail && shown.some((one) => one.name === name))
+  const { tone, text } = canFail ? machinesVerdict(machines) : { ...standing, text: standing.title }
   const toggle = (name: string): void =>
     setClicked(off.includes(name) ? off.filter((one) => one !== name) : [...off, name])
   return (
     <section className={styles['picture']} aria-label={messages.picture()}>
       <div className={styles['head']}>
-        <p>{tone === 'ok' ? <VerdictLine tone={tone}>{text}</VerdictLine> : <span>{text}</span>}</p>
+        <p>
+          {tone === 'ok' || !canFail ? <VerdictLine tone={tone}>{text}</VerdictLine> : <span>{text}</span>}
+        </p>
       </div>
-      <div className={boxes['boxes']}>
+      <div className={classNames(boxes['boxes'], styles['nodes'])}>
         <ul
           className={boxes['nodes']}
           style={{ '--count': Math.min(shown.length, 3) } as React.CSSProperties}
@@ -46,6 +53,7 @@ export function MachinesPicture({ machines }: { readonly machines: Machines }): 
                   className={boxes['node']}
                   aria-pressed={isOff}
                   aria-label={messages.holds(title, partsOf(machine).join(', '))}
+                  disabled={!canFail}
                   onClick={() => toggle(machine.name)}
                 >
                   <span className={boxes['where']}>
@@ -75,7 +83,7 @@ export function MachinesPicture({ machines }: { readonly machines: Machines }): 
             .map((answer) => `${answer.title}: ${answer.text}.`)
             .join(' ')}
       </output>
-      {off.length === 0 && (
+      {canFail && off.length === 0 && (
         <div className={styles['foot']}>
           <span className={styles['key']}>{messages.clickNode()}</span>
         </div>

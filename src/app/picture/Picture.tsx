@@ -4,9 +4,8 @@ import {
   type Failure,
   nodesOff,
   type PlannedInstallation,
-  verdictOf,
 } from '../../core/cluster/failures/index.ts'
-import { footprint, type Footprint, machinesOf } from '../../core/index.ts'
+import { footprint, type Footprint, machinesOf, type Readiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { useStanding } from '../base/readiness.ts'
@@ -15,6 +14,7 @@ import { FootprintFigures, figuresOf, shortBytes } from './figures.tsx'
 import { later } from '../base/first-paint.tsx'
 import { Boxes, isSandbox } from './Boxes.tsx'
 import { largeView, openWhatIf } from '../base/what-if.ts'
+import { headlineOf, isBlocked } from './headline.ts'
 import { answerTitle, takesFocusBack, useFailure, useHere, useInstallation } from './installation.ts'
 import { MachinesPicture } from './MachinesPicture.tsx'
 import { messages } from './messages.ts'
@@ -22,7 +22,6 @@ import styles from './Picture.module.css'
 
 const FootprintDialog = later(() => import('./FootprintDialog.tsx'), null)
 
-const readyIn = (state: WizardState): boolean => state.ready
 const acceptedIn = (state: WizardState): boolean => state.view.shortage?.isAccepted === true
 const machinesIn = steady(({ config }) => machinesOf(config))
 const totalIn = steady(({ view }) => footprint(view.manifests, view.effective))
@@ -39,7 +38,7 @@ export default function Picture(): React.JSX.Element {
 function Pods(): React.JSX.Element {
   return (
     <Drawn
-      isReady={useLater(readyIn)}
+      standing={useStanding()}
       isAccepted={useLater(acceptedIn)}
       installation={useInstallation()}
       total={useLater(totalIn)}
@@ -48,7 +47,7 @@ function Pods(): React.JSX.Element {
 }
 
 interface DrawnProps {
-  readonly isReady: boolean
+  readonly standing: Readiness
   readonly isAccepted: boolean
   readonly installation: PlannedInstallation | null
   readonly total: Footprint
@@ -56,30 +55,38 @@ interface DrawnProps {
 
 /** Memoised because most edits do not change the diagram. */
 const Drawn = memo(function Drawn({
-  isReady,
+  standing,
   isAccepted,
   installation,
   total,
 }: DrawnProps): React.JSX.Element {
-  const [failure, setFailure] = useFailure(installation)
+  const [tried, setFailure] = useFailure(installation)
+  const canFail = !isBlocked(standing)
+  const failure = canFail ? tried : null
   return (
-    <section className={styles['picture']} aria-label={messages.picture()} aria-busy={!isReady}>
+    <section
+      className={styles['picture']}
+      aria-label={messages.picture()}
+      aria-busy={canFail && !installation}
+    >
       {installation ? (
         <>
-          <Head installation={installation} failure={failure} />
-          <Boxes
-            installation={installation}
-            failure={failure}
-            onFailure={setFailure}
-            disks={disksIn(total)}
-            isAccepted={isAccepted}
-          />
-          <Foot installation={installation} failure={failure} total={total} />
+          <Head installation={installation} failure={failure} standing={standing} />
+          <div className={styles['nodes']}>
+            <Boxes
+              installation={installation}
+              failure={failure}
+              onFailure={canFail ? setFailure : undefined}
+              disks={disksIn(total)}
+              isAccepted={isAccepted}
+            />
+          </div>
+          <Foot installation={installation} failure={failure} total={total} canFail={canFail} />
         </>
       ) : (
         <p className={styles['head']}>
-          <VerdictLine tone={isReady ? 'error' : 'plain'}>
-            {isReady ? messages.nothing() : messages.checking()}
+          <VerdictLine tone={canFail ? 'plain' : standing.tone}>
+            {canFail ? messages.checking() : standing.title}
           </VerdictLine>
         </p>
       )}
@@ -100,29 +107,29 @@ interface PartProps {
   readonly failure: Failure | null
 }
 
-function Head({ installation, failure }: PartProps): React.JSX.Element {
+function Head({
+  installation,
+  failure,
+  standing,
+}: PartProps & Pick<DrawnProps, 'standing'>): React.JSX.Element {
   const here = useHere()
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (here !== largeView && takesFocusBack()) button.current?.focus()
   }, [here])
-  const said = useMemo(() => (failure ? null : verdictOf(installation)), [installation, failure])
-  // No green tick for what would not start.
-  const isPlain = useStanding().state === 'broken' && said?.tone === 'ok'
+  const said = useMemo(() => headlineOf(standing, installation), [standing, installation])
   const [api] = failure ? answersTo(installation, failure) : []
   return (
     <div className={styles['head']}>
       <p>
-        {said ? (
-          said.tone === 'plain' || isPlain ? (
-            <span>{said.short}</span>
-          ) : (
-            <VerdictLine tone={said.tone}>{said.short}</VerdictLine>
-          )
-        ) : (
+        {failure ? (
           <VerdictLine tone={api?.tone ?? 'plain'}>{answerTitle(installation, failure)}</VerdictLine>
+        ) : said.tone === 'plain' ? (
+          <span>{said.title}</span>
+        ) : (
+          <VerdictLine tone={said.tone}>{said.title}</VerdictLine>
         )}
-        {said && <Assumption installation={installation} />}
+        {!failure && !isBlocked(standing) && <Assumption installation={installation} />}
       </p>
       <Button ref={button} variant="quiet" size="small" icon="maximise" onClick={() => openWhatIf(here)}>
         {messages.whatIf()}
@@ -143,7 +150,8 @@ function Foot({
   installation,
   failure,
   total,
-}: PartProps & { readonly total: Footprint }): React.JSX.Element {
+  canFail,
+}: PartProps & { readonly total: Footprint; readonly canFail: boolean }): React.JSX.Element {
   const [open, setOpen] = useState(false)
   const isOff = failure !== null && nodesOff(failure).length > 0
   const answers = answersTo(installation, failure)
@@ -164,7 +172,7 @@ function Foot({
               onClick={() => setOpen(true)}
             />
           </FootprintFigures>
-          <span className={styles['key']}>{messages.clickNode()}</span>
+          {canFail && <span className={styles['key']}>{messages.clickNode()}</span>}
         </div>
       )}
       {open && <FootprintDialog footprint={total} onClose={() => setOpen(false)} />}

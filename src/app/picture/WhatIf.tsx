@@ -14,14 +14,16 @@ import {
 } from '../../core/cluster/failures/index.ts'
 import { type RunningOutcome, runningOutcomes } from '../../core/cluster/host/index.ts'
 import { footprint } from '../../core/index.ts'
-import { Button, classNames } from '../../ui/Button.tsx'
+import { Button, ButtonLink, classNames } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { useNarrow } from '../base/output-view.ts'
+import { useStanding } from '../base/readiness.ts'
 import { applyPatch, current, useWizard } from '../base/store.ts'
 import { useTrial } from '../base/what-if.ts'
 import { Boxes } from './Boxes.tsx'
+import { isBlocked } from './headline.ts'
 import { answerTitle, closeWhatIf, useFailure, useInstallation } from './installation.ts'
 import { messages } from './messages.ts'
 import { disksIn } from './Picture.tsx'
@@ -29,9 +31,12 @@ import styles from './WhatIf.module.css'
 
 /** Full view of failures: let nodes and zones fail to see what still works and what to do, or compare all failures in a table. */
 export default function WhatIf(): React.JSX.Element {
-  const isReady = useWizard(({ ready }) => ready)
-  const installation = useInstallation()
-  const [failure, setFailure] = useFailure(installation)
+  const standing = useStanding()
+  const planned = useInstallation()
+  const [failure, setFailure] = useFailure(planned)
+  // Whoever comes with a node that has really failed has a virtual cluster that ran.
+  const isReal = useTrial((trial) => trial.failedNode !== null)
+  const installation = isBlocked(standing) && !isReal ? null : planned
   const rows = useMemo(() => (installation ? failureTable(installation) : []), [installation])
   const present = failure && rows.find(({ covers }) => covers.some((one) => isSameFailure(one, failure)))
   const heading = useRef<HTMLHeadingElement>(null)
@@ -56,7 +61,7 @@ export default function WhatIf(): React.JSX.Element {
               {installation ? answerTitle(installation, failure, present?.title) : messages.title()}
             </h1>
           </div>
-          <p>{messages.simulation()}</p>
+          {installation && <p>{messages.simulation()}</p>}
         </div>
         <Button icon="close" onClick={closeWhatIf}>
           {messages.close()}
@@ -64,8 +69,16 @@ export default function WhatIf(): React.JSX.Element {
       </header>
       {installation ? (
         <Trial {...{ installation, failure, rows }} present={present ?? null} onFailure={setFailure} />
+      ) : isBlocked(standing) ? (
+        <div className={styles['blocked']}>
+          <VerdictLine tone={standing.tone}>{standing.title}</VerdictLine>
+          <p>
+            {standing.detail} {messages.notYet()}
+          </p>
+          <ButtonLink href="#findings">{messages.findings()}</ButtonLink>
+        </div>
       ) : (
-        <VerdictLine tone="plain">{isReady ? messages.nothing() : messages.checking()}</VerdictLine>
+        <VerdictLine tone="plain">{messages.checking()}</VerdictLine>
       )}
     </div>
   )

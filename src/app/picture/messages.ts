@@ -6,7 +6,8 @@ export const isNumber = (name = ''): boolean => /^\d+$/.test(name)
 export const messages = {
   picture: () => t`What will run`,
   checking: () => t`Checking…`,
-  nothing: () => t`Nothing runs: Helm rejects this file`,
+  notYet: () => t`Failures can be simulated once this is resolved.`,
+  findings: () => t`Findings`,
   whatIf: () => t`What if…`,
   ifNodes: (nodes: number) => t`with ${nodes} nodes`,
   ifZones: (nodes: number, zones: number) => t`with ${nodes} nodes in ${zones} zones`,

@@ -46,7 +46,7 @@ test('resets a simulated failure when the step changes and never touches the val
   ).toBe('true')
   expect(values()).toBe(before)
   await step(/^Persistence/)
-  expect(shown.textContent).toContain('Probably survives one failed node')
+  expect(shown.textContent).toContain('May not survive a failed node')
 })
 
 test('shows which nodes are empty after an upgrade of all nodes, and how to spread the pods again', async () => {
@@ -87,13 +87,13 @@ test('invents no node if none of the real ones can run the pods', async () => {
   const cluster = { ...defaultConfig.cluster, ...hostClusterOf(read.facts) }
   await openPage({ config: { ...defaultConfig, host: read.facts, cluster } })
   const shown = await picture()
-  expect(shown.textContent).toContain('The API will not start')
+  expect(shown.textContent).toMatch(/^\d pods? cannot run/)
   expect(within(shown).queryByRole('button', { name: /^Node/ })).toBeNull()
 })
 
 test('shows a message if Helm rejects the values', async () => {
   await openPage()
-  await picture()
+  const shown = await picture()
   applyPatch({ edits: [{ op: 'set', path: ['nonsense'], value: 1 }] })
-  expect(await screen.findByText('Nothing runs: Helm rejects this file')).toBeTruthy()
+  expect(await within(shown).findByText('Helm rejects this file')).toBeTruthy()
 })

@@ -235,7 +235,6 @@ test('links a finding without a field to its setting', async () => {
     if (!found) throw new Error('Nothing is said about the patch')
     return found
   })
-  await user.click(within(panel).getByRole('button', { expanded: false }))
   await user.click(within(panel).getByRole('button', { name: /^Go to/ }))
   await waitFor(() => expect(location.hash).toBe('#settings/sync.toHost.pods.patches%5B0%5D'))
   await waitFor(() => expect(article().contains(document.activeElement)).toBe(true))

@@ -19,7 +19,7 @@ interface Fixed {
  * Applies safe fixes one by one, because each may settle other findings or cause new ones; a fix that causes a new error is left to the
  * user. The rules decide which fixes are safe. `view`: derives a config with the current version; muted findings are not fixed.
  */
-export function fixAll(start: Config, view: (config: Config) => View): Fixed {
+export function fixAll(start: Config, view: (config: Config) => Pick<View, 'findings'>): Fixed {
   let config = start
   let { findings } = view(config)
   const applied: Finding[] = []

@@ -5,7 +5,8 @@ import { derive } from '../derive.ts'
 import type { JsonObject } from '../text/json.ts'
 import { loadVersion } from '../chart/load-version.ts'
 import { outline } from '../outline.ts'
-import { readiness } from './readiness.ts'
+import { readHost } from '../cluster/host/index.ts'
+import { type Readiness, readiness } from './readiness.ts'
 import { unsure } from './rules/questions.ts'
 import { startWith } from '../cluster/situation/node-plan.ts'
 
@@ -33,42 +34,61 @@ const three = {
   },
 }
 
-test.each<[string, Patch, string, number]>([
-  ['GKE with defaults', { cluster: told }, 'ready', 0],
-  ['defaults of an unknown platform', {}, 'checks', 1],
-  ['an unknown key', { overrides: { controlPlan: {} } }, 'refused', 0],
-  ['unreadable text', { unread: 'a: [' }, 'refused', 1],
-  ['3 replicas on 2 nodes', { overrides: three, cluster: { ...told, nodes: 2 } }, 'unplaced', 0],
-  ['SQLite with 3 replicas', { overrides: controlPlane({ highAvailability: { replicas: 3 } }) }, 'broken', 1],
-])('%s', (_, patch, state, open) => {
-  expect(stateOf(at(patch))).toMatchObject({ state, open })
+function readAs(...lines: readonly string[]): Patch {
+  const read = readHost(lines.join('\n'))
+  if (!read.ok) throw new Error(read.message)
+  return { host: read.facts }
+}
+const nodes = 'NAME STATUS ROLES AGE VERSION\nworker-1 Ready <none> 5d v1.35.3\n'
+const classes = 'NAME PROVISIONER RECLAIMPOLICY VOLUMEBINDINGMODE ALLOWVOLUMEEXPANSION AGE'
+const fast = 'fast (default) example.com/ssd Delete WaitForFirstConsumer true 5d'
+const namespaces = '\nNAME STATUS AGE\ndefault Active 5d\nkube-system Active 5d'
+const withSecret = controlPlane({
+  env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'a', key: 'a' } } }],
 })
+const unfilled = 'controlPlane:\n  advanced:\n    # defaultImageRegistry: TO FILL IN, your registry\n'
+const twoNodes = { overrides: three, cluster: { ...told, nodes: 2 } }
 
-test.each<[string, Patch, object]>([
+test.each<[string, Patch, Partial<Readiness>]>([
+  ['an unknown key', { overrides: { controlPlan: {} } }, { state: 'refused', isInstallable: false }],
+  ['unreadable text', { unread: 'a: [' }, { title: 'Helm rejects this file' }],
   [
-    'more pods than nodes',
-    { overrides: three, cluster: { ...told, nodes: 2 } },
-    { title: '1 pod cannot run', tone: 'warning', isInstallable: false, asksFirst: false },
+    'SQLite with 3 replicas',
+    { overrides: controlPlane({ highAvailability: { replicas: 3 } }) },
+    { state: 'broken', title: 'It will not start', errors: 1 },
+  ],
+  ['more pods than nodes', twoNodes, { state: 'unplaced', title: '1 pod cannot run', isInstallable: false }],
+  [
+    'a decision about another number of nodes',
+    { ...twoNodes, ticks: [startWith(2, 5)] },
+    { state: 'unplaced' },
   ],
   [
     'a decision to start with fewer nodes',
-    { overrides: three, cluster: { ...told, nodes: 2 }, ticks: [startWith(2, 3)] },
-    { title: expect.stringMatching(/^1 pod waits for a node/), tone: 'warning', isInstallable: true },
+    { ...twoNodes, ticks: [startWith(2, 3)] },
+    { state: 'warnings', title: expect.stringContaining('1 pod waits for a node'), isInstallable: true },
   ],
   [
-    'a decision about another number of nodes',
-    { overrides: three, cluster: { ...told, nodes: 2 }, ticks: [startWith(2, 5)] },
-    { title: '1 pod cannot run' },
+    'a value that only the user knows',
+    { text: unfilled },
+    { state: 'unfilled', title: '1 value to fill in' },
   ],
-  ['an open question', {}, { title: 'Almost ready: 1 question left', isInstallable: true, asksFirst: true }],
-  ['nothing left', { cluster: told }, { title: 'Ready', tone: 'ok', isInstallable: true, asksFirst: false }],
-])('%s decides about the button and the tick', (_, patch, expected) => {
+  [
+    'warnings and an open question',
+    { overrides: three },
+    { state: 'warnings', title: expect.stringMatching(/^\d warnings?$/) },
+  ],
+  ['defaults', {}, { state: 'unchecked', title: 'No warnings · host not checked', tone: 'plain' }],
+  ['answers without a read', { cluster: told, ticks: ['storageclass'] }, { state: 'unchecked' }],
+  ['a read without storage classes', readAs(nodes), { title: 'No warnings · host partly checked' }],
+  [
+    'a read without the namespace of a Secret',
+    { ...readAs(nodes, classes, fast, namespaces), overrides: withSecret },
+    { state: 'unchecked', title: 'The host lacks 1 thing', tone: 'warning' },
+  ],
+  ['a read with all that is needed', readAs(nodes, classes, fast), { state: 'ready', tone: 'ok' }],
+])('the status of %s', (_, patch, expected) => {
   expect(stateOf(at(patch))).toMatchObject(expected)
-})
-
-test('a value that only the user knows comes before questions', () => {
-  const text = 'controlPlane:\n  advanced:\n    # defaultImageRegistry: TO FILL IN, your registry\n'
-  expect(stateOf(at({ text }))).toMatchObject({ title: '1 value to fill in', open: 1, asksFirst: true })
 })
 
 const members = (replicas: number): JsonObject => ({
@@ -86,12 +106,6 @@ test('shows what would break in a running virtual cluster', () => {
 
 test('shows nothing before the rules are loaded', () => {
   expect(readiness(outline(defaultConfig, version.catalog), defaultConfig).state).toBe('loading')
-})
-
-test('a ticked check is settled but stays listed', () => {
-  const config = at({ ticks: ['storageclass'] })
-  expect(stateOf(config)).toMatchObject({ state: 'ready', open: 0 })
-  expect(derive(config, version).checks.map(({ id }) => id)).toEqual(['storageclass'])
 })
 
 test('a required rule asks for the number of nodes, and the answer "not sure" adds a note', () => {

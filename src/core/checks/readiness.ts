@@ -2,6 +2,7 @@ import { t } from '../../i18n/index.ts'
 import { wayOf } from '../cluster/situation/assume.ts'
 import type { Config } from '../config.ts'
 import type { View } from '../outline.ts'
+import type { RuleId } from './rules/rule-ids.ts'
 import type { Finding } from './rules/rule.ts'
 
 /** The single status of a configuration, with the same wording everywhere. */
@@ -36,6 +37,24 @@ export interface Readiness {
 
 type Status = Pick<Readiness, 'state' | 'tone' | 'title'> & Partial<Pick<Readiness, 'short' | 'detail'>>
 
+/** Notes that state a fact about a sound configuration, not a fault. The page has these facts at their field or in the runbook. */
+const facts: ReadonlySet<string> = new Set<RuleId>([
+  'db-connections',
+  'docker-driver',
+  'embedded-helm-bootstrap',
+  'ha-even-is-fine',
+  'ha-host-outage',
+  'kind-explained',
+  'persistence-off-sqlite',
+  'resources-profile',
+  'resources-qos-note',
+  'retention-retain-leftover',
+  'spread-zonal-volumes',
+  'standalone-install',
+  'store-default-sqlite',
+  'version-support-ends',
+])
+
 /**
  * The findings that are listed and counted, one for each row. Values to fill in have a status of their own, and a note about a requirement
  * is with the other requirements on the host cluster.
@@ -43,7 +62,8 @@ type Status = Pick<Readiness, 'state' | 'tone' | 'title'> & Partial<Pick<Readine
 export const listedFindings = ({ findings, checks }: Pick<View, 'findings' | 'checks'>): readonly Finding[] =>
   findings.filter(
     ({ rule, severity, isOpen }) =>
-      isOpen !== true && (severity !== 'info' || !checks.some((check) => check.rule === rule)),
+      isOpen !== true &&
+      (severity !== 'info' || !(facts.has(rule) || checks.some((check) => check.rule === rule))),
   )
 
 /** The first status that holds: rejected, broken, pods that cannot run, values to fill in, warnings, host not checked, ready. */

@@ -246,7 +246,7 @@ export const affinity: readonly Rule[] = [
     id: 'antiaffinity-needs-nodes',
     severity: (context) => (startsWithout(context) ? 'warning' : 'error'),
     versions: {},
-    title: 'Required anti-affinity needs a node for each replica',
+    title: 'Too few nodes for required anti-affinity',
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [kubernetes],
     check(context) {

@@ -10,20 +10,40 @@ import {
 import { selects } from '../../cluster/topology/selector.ts'
 import { isObject, type JsonObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
-import type { Example, Fix, Rule, RuleContext } from './rule.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './safety.ts'
 
 const hostname = 'kubernetes.io/hostname'
 
-/** Adds a term and keeps the existing ones. */
-function spread({ values, cluster }: RuleContext, workload: WorkloadSettings): Fix {
-  const isRequired = cluster.nodes !== null && cluster.nodes >= workload.replicas
-  const list = isRequired ? affinityLists.required : affinityLists.preferred
-  const path = [...workload.scheduling, 'affinity', 'podAntiAffinity', list]
-  const term = nodeAntiAffinity(workload.selector, isRequired ? null : 100)
-  const title = isRequired ? t`Require one node per replica` : t`Prefer different nodes`
-  return fix.safe(title, editFix.set(path, [...read.list(values, path), term]))
+/** Fixes that add a term and keep the existing ones. A required term is safe only if there is a node for each replica. */
+function spread(context: RuleContext, workload: WorkloadSettings): Pick<Problem, 'fix' | 'alternatives'> {
+  const { nodes } = context.cluster
+  const add = (list: string, weight: number | null) => {
+    const path = [...workload.scheduling, 'affinity', 'podAntiAffinity', list]
+    return editFix.set(path, [
+      ...read.list(context.values, path),
+      nodeAntiAffinity(workload.selector, weight),
+    ])
+  }
+  const required = [t`Require different nodes`, add(affinityLists.required, null)] as const
+  if ((nodes ?? nodesRequired(context)) >= workload.replicas) return { fix: fix.safe(...required) }
+  return {
+    fix: fix.safe(t`Prefer different nodes`, add(affinityLists.preferred, 100)),
+    alternatives: nodes === null ? [fix.confirm(...required)] : [],
+  }
 }
+
+/** The number of nodes that the required terms need already. */
+const nodesRequired = (context: RuleContext): number =>
+  Math.max(
+    0,
+    ...affinityTermsOf(context)
+      .filter(
+        ({ kind, isRequired, topologyKey }) =>
+          kind === 'podAntiAffinity' && isRequired && topologyKey === hostname,
+      )
+      .map(({ workload }) => workload.replicas),
+  )
 
 const three: Example['overrides'] = {
   controlPlane: {
@@ -50,7 +70,7 @@ export const cpAntiaffinityMissing: Rule = {
   id: 'cp-antiaffinity-missing',
   severity: 'warning',
   versions: {},
-  title: 'Control-plane replicas may share a node',
+  title: 'No anti-affinity',
   why: 'The chart spreads etcd members across nodes, but not control-plane pods. If all replicas run on one node, the API fails with it.',
   docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
   check(context) {
@@ -76,8 +96,8 @@ export const cpAntiaffinityMissing: Rule = {
     return [
       {
         paths: [affinity, paths.replicas],
-        message: t`No rule spreads the ${topology.replicas} control-plane replicas across nodes.`,
-        fix: spread(context, workload),
+        message: t`All ${topology.replicas} control-plane replicas may run on one node, and fail together.`,
+        ...spread(context, workload),
       },
     ]
   },
@@ -152,7 +172,7 @@ export const etcdAffinity: readonly Rule[] = [
     severity: 'warning',
     versions: {},
     needs: 'store',
-    title: 'Custom affinity replaces the etcd anti-affinity',
+    title: 'No anti-affinity for etcd',
     why: 'The chart spreads etcd members across nodes and zones only if affinity is empty.',
     docs,
     check(context) {
@@ -187,7 +207,7 @@ export const etcdAffinity: readonly Rule[] = [
     severity: 'info',
     versions: {},
     needs: 'store',
-    title: 'No rule keeps etcd members on different nodes',
+    title: 'Anti-affinity of etcd is only preferred',
     why: 'The default anti-affinity is only preferred. If two members share a node, its failure can cost the quorum.',
     docs,
     check(context) {
@@ -198,7 +218,7 @@ export const etcdAffinity: readonly Rule[] = [
       const list = [...etcdAffinityPath, 'podAntiAffinity', affinityLists.required]
       const isPossible = cluster.nodes !== null && cluster.nodes >= topology.etcdReplicas
       const require = fix.safe(
-        t`Require one node per member`,
+        t`Require different nodes`,
         editFix.set(list, [nodeAntiAffinity(workload.selector)]),
       )
       return [

@@ -165,7 +165,7 @@ export const claimSize: readonly Rule[] = [
     severity: 'warning',
     versions: {},
     needs: 'store',
-    title: 'The etcd volume may fill up',
+    title: 'The etcd volume is too small',
     why: 'The etcd database can grow to 2 GiB, and its WAL and snapshots need space too. Small cloud disks are also slower.',
     docs: ['etcd-io/website content/en/docs/v3.6/dev-guide/limit.md'],
     check(context) {

@@ -6,7 +6,7 @@ import { minorOf } from '../../text/formats/minor.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { inlineCommand, shellQuote, type Word } from '../../text/shell/command.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
+import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './safety.ts'
 import { shown } from './wording.ts'
 
@@ -18,6 +18,7 @@ const claimName = (volume: Json | undefined): string =>
   read.text(volume, ['persistentVolumeClaim', 'claimName'])
 const index = (number: number): readonly string[] => [...paths.dataVolume, String(number)]
 const useClaim = [editFix.unset(paths.dataVolume), editFix.set(paths.volumeClaimEnabled, 'auto')]
+const keepVolume = (): Fix => fix.confirm(t`Keep it, with 1 replica`, editFix.set(paths.replicas, 1))
 
 const existing: JsonArray = [{ name: 'data', persistentVolumeClaim: { claimName: 'my-existing-claim' } }]
 function mounted(dataVolume: JsonArray, enabled: Json = false, rest: JsonObject = {}, replicas = 1): Example {
@@ -170,7 +171,8 @@ export const dataVolume: readonly Rule[] = [
         {
           paths: [paths.dataVolume, paths.replicas],
           message,
-          fix: fix.confirm(t`Remove dataVolume`, ...useClaim),
+          fix: keepVolume(),
+          alternatives: [fix.confirm(t`Remove dataVolume`, ...useClaim)],
         },
       ]
     },
@@ -213,6 +215,7 @@ export const dataVolume: readonly Rule[] = [
           paths: [paths.dataVolume, paths.replicas],
           message,
           fix: fix.safe(t`Use one volume per member`, ...useClaim),
+          alternatives: [keepVolume()],
         },
       ]
     },

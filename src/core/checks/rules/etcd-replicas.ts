@@ -22,11 +22,11 @@ const embedded = (replicas: number, cluster: Example['cluster'] = {}): Example =
 
 /** An even number of members tolerates as many failures as one less. */
 function evenText(members: number): string {
-  const failures = members / 2 - 1
-  if (failures === 0) return t`${members} members tolerate no failure, just like ${members - 1}.`
+  const [quorum, failures, odd] = [members / 2 + 1, members / 2 - 1, members - 1]
+  if (failures === 0) return t`2 members need a quorum of 2: they tolerate no failure, like 1.`
   return failures === 1
-    ? t`${members} members tolerate 1 failure, just like ${members - 1}.`
-    : t`${members} members tolerate ${failures} failures, just like ${members - 1}.`
+    ? t`4 members need a quorum of 3: they tolerate 1 failure, like 3.`
+    : t`${members} members need a quorum of ${quorum}: they tolerate ${failures} failures, like ${odd}.`
 }
 
 /**
@@ -40,8 +40,7 @@ function oddCounts(
 ): readonly number[] {
   const fewer = running < members ? [members - 1] : []
   const isKnown = nodes !== null && !hasNodesOnDemand(host)
-  const isOnlyWay = members === 2 || fewer.length === 0
-  const more = (isKnown ? nodes > members : isOnlyWay) ? [members + 1] : []
+  const more = !isKnown || nodes > members ? [members + 1] : []
   if (members !== 2) return [...fewer, ...more]
   return more.length > 0 ? more : fewer
 }

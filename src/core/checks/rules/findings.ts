@@ -118,6 +118,7 @@ function findingsOf(rule: Rule, context: RuleContext): readonly Finding[] {
   return problems.map((problem, index) => ({
     ...(index < mostFixes ? problem : withFixes(problem, [])),
     ...common,
+    ...(problem.title !== undefined && { title: problem.title }),
     severity: usual ? (usual.get(JSON.stringify(problem.paths)) ?? 'info') : severity,
   }))
 }

@@ -307,7 +307,9 @@ export const haSqliteReplicas: Rule = {
       editFix.set(paths.replicas, 3),
     )
     const toOne = fix.confirm(t`Use 1 replica`, editFix.set(paths.replicas, 1))
-    const [first, ...others] = deployed ? [toOne, toEmbedded, toEtcd] : [toEtcd, toEmbedded, toOne]
+    // Whoever runs or has chosen SQLite most likely wants to keep it.
+    const isChosen = deployed !== null || stores.length > 0
+    const [first, ...others] = isChosen ? [toOne, toEmbedded, toEtcd] : [toEtcd, toEmbedded, toOne]
     return [
       {
         paths: [paths.replicas],

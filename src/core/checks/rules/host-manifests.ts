@@ -40,7 +40,9 @@ export const hostManifests: Rule = {
       const text = read.text(values, path)
       // Text with braces is a template, so only its rendered form can be checked.
       const fault = path === paths.hostManifestsTemplate && text.includes('{{') ? null : faultOf(text)
-      return fault === null ? [] : [{ paths: [path], message: `${formatPath(path)}: ${fault}.` }]
+      if (fault === null) return []
+      const message = `${formatPath(path)}: ${fault}.`
+      return [{ paths: [path], message, fix: fix.confirm(t`Remove it`, editFix.unset(path)) }]
     }),
   examples: {
     bad: [
@@ -88,7 +90,7 @@ function problemOf(context: RuleContext, refusal: TemplateRefusal): Problem {
     }
   const message = t`Helm cannot render ${name}: ${reason}.`
   if (get(context.overrides, path) === undefined) return { paths: places, message }
-  return { paths: places, message, fix: fix.confirm(t`Remove ${name}`, editFix.unset(path)) }
+  return { paths: places, message, fix: fix.confirm(t`Remove it`, editFix.unset(path)) }
 }
 
 const taken = (overrides: JsonObject): { readonly overrides: JsonObject } => ({ overrides })

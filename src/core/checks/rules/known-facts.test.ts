@@ -25,13 +25,13 @@ const etcd = (replicas: number): JsonObject => ({
 })
 
 test.each<[number, number | null, string, readonly string[]]>([
-  [4, 5, '4 members tolerate 1 failure, just like 3.', ['Use 3', 'Use 5']],
-  [4, 4, '4 members tolerate 1 failure, just like 3.', ['Use 3']],
-  [4, null, '4 members tolerate 1 failure, just like 3.', ['Use 3']],
-  [6, 7, '6 members tolerate 2 failures, just like 5.', ['Use 5', 'Use 7']],
-  [2, 3, '2 members tolerate no failure, just like 1.', ['Use 3']],
-  [2, null, '2 members tolerate no failure, just like 1.', ['Use 3']],
-  [2, 2, '2 members tolerate no failure, just like 1.', ['Use 1']],
+  [4, 5, '4 members need a quorum of 3: they tolerate 1 failure, like 3.', ['Use 3', 'Use 5']],
+  [4, 4, '4 members need a quorum of 3: they tolerate 1 failure, like 3.', ['Use 3']],
+  [4, null, '4 members need a quorum of 3: they tolerate 1 failure, like 3.', ['Use 3', 'Use 5']],
+  [6, 7, '6 members need a quorum of 4: they tolerate 2 failures, like 5.', ['Use 5', 'Use 7']],
+  [2, 3, '2 members need a quorum of 2: they tolerate no failure, like 1.', ['Use 3']],
+  [2, null, '2 members need a quorum of 2: they tolerate no failure, like 1.', ['Use 3']],
+  [2, 2, '2 members need a quorum of 2: they tolerate no failure, like 1.', ['Use 1']],
 ])('%i etcd members on %s nodes', (members, nodes, message, fixes) => {
   const found = finding('etcd-replicas-even', { overrides: etcd(members), cluster: { nodes } })
   expect(found.message).toBe(message)

@@ -81,7 +81,7 @@ export const resourceRules: readonly Rule[] = [
     id: 'resources-below-default',
     severity: 'warning',
     versions: {},
-    title: 'This is less than the control plane needs',
+    title: 'Too few resources for the control plane',
     why: 'The API server, controllers, syncer and SQLite run in one container. The defaults are the minimum.',
     docs: [defaults],
     check(context) {

@@ -5,7 +5,8 @@ import { platformFacts } from '../../chart/facts/platform.ts'
 import type { StorageKind } from '../../chart/facts/storage-classes.ts'
 import { betterText, replaceClass, usedClassesOf } from './used-classes.ts'
 import { componentWords } from './limits.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
+import { editFix, fix } from './safety.ts'
 
 const etcdDocs = [
   'etcd-io/website content/en/docs/v3.6/op-guide/hardware.md',
@@ -23,9 +24,31 @@ function ofKind(context: RuleContext, ...kinds: readonly StorageKind[]) {
   return usedClassesOf(context).filter(({ kind }) => kind !== null && kinds.includes(kind))
 }
 
+/**
+ * The classes on hard disks. Without a platform, "standard" is one for several etcd members: it is a local directory only on a single
+ * computer.
+ */
+function hardDisks(context: RuleContext) {
+  const mayBeCloud = context.cluster.platform === null && context.topology.etcdReplicas > 1
+  return usedClassesOf(context).flatMap((one) => {
+    if (one.kind === 'hdd') return [one]
+    const isStandard = one.kind === null && one.used.name === 'standard' && holdsEtcd(context, one.used)
+    return mayBeCloud && isStandard ? [{ ...one, isSure: false }] : []
+  })
+}
+
+/** Without a platform, no faster class is known by name. */
+const fasterClass = (used: ClaimClass, context: RuleContext): Pick<Problem, 'fix'> =>
+  context.cluster.platform === null && !context.host?.storageClasses
+    ? { fix: fix.confirm(t`Use the default class`, editFix.unset(used.path)) }
+    : replaceClass(used, context)
+
+const holdsEtcd = ({ topology }: RuleContext, { claim }: ClaimClass): boolean =>
+  claim.name === 'etcd' || topology.store === 'embedded-etcd'
+
 /** Whether the volume needs fast storage: for etcd always, for SQLite only in production. */
-const needsSpeed = ({ topology, cluster }: RuleContext, { claim }: ClaimClass): boolean =>
-  claim.name === 'etcd' || topology.store === 'embedded-etcd' || cluster.intent !== 'development'
+const needsSpeed = (context: RuleContext, used: ClaimClass): boolean =>
+  holdsEtcd(context, used) || context.cluster.intent !== 'development'
 
 const etcdOn = (storageClass: string, cluster: Partial<Cluster> = {}): Example => ({
   overrides: {
@@ -68,20 +91,21 @@ export const storageClass: readonly Rule[] = [
     id: 'storageclass-hdd',
     severity: 'warning',
     versions: {},
-    replaces: ['storageclass-machine-type'],
-    title: 'Storage is too slow',
+    replaces: ['storageclass-machine-type', 'storageclass-standard-ambiguous'],
+    title: 'HDD storage for etcd',
     why: 'etcd needs each write on disk within 10 ms (99th percentile of WAL fsync). On slower disks, it keeps electing new leaders, and API requests time out.',
     docs: etcdDocs,
     check: (context) =>
-      ofKind(context, 'hdd')
+      hardDisks(context)
         .filter(({ used }) => needsSpeed(context, used))
         .map(({ used, isSure }) => ({
           paths: [used.path],
+          ...(!holdsEtcd(context, used) && { title: t`HDD storage for the control plane` }),
           message: isSure
             ? t`${used.name} uses hard disks, which are too slow for ${componentWords(used.claim)}: API requests time out.` +
               betterText(context, used.name)
             : t`Judging by its name, ${used.name} may use hard disks, which are too slow for ${componentWords(used.claim)}.`,
-          ...replaceClass(used, context),
+          ...fasterClass(used, context),
         })),
     examples: {
       bad: [
@@ -110,7 +134,7 @@ export const storageClass: readonly Rule[] = [
     id: 'storageclass-network-file',
     severity: 'warning',
     versions: {},
-    title: 'This storage can corrupt the database',
+    title: 'File storage can corrupt the database',
     why: 'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.',
     docs: etcdDocs,
     check: (context) =>

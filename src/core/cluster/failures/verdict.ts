@@ -25,7 +25,7 @@ export function verdictOf(installation: PlannedInstallation): FailureVerdict {
 
 function whatIsKept(installation: PlannedInstallation, node: 'always' | 'as placed'): FailureVerdict {
   if (node === 'as placed')
-    return { tone: 'warning', text: likelyText(installation), short: t`Probably survives one failed node` }
+    return { tone: 'warning', text: likelyText(installation), short: t`May not survive a failed node` }
   const tone = installation.assumed.includes('nodes') ? 'plain' : 'ok'
   return { tone, text: certainText(installation), short: t`Survives one failed node` }
 }

@@ -1,0 +1,32 @@
+import { type Config, type Finding, fixAll, listedFindings, type Patch, type View } from '../../core/index.ts'
+
+interface SeveralFixes {
+  readonly patch: Patch
+  /** How many errors and warnings it removes, and how many there are. */
+  readonly fixed: number
+  readonly all: number
+}
+
+const problemsIn = (view: View): readonly Finding[] =>
+  listedFindings(view).filter(({ severity }) => severity !== 'info')
+
+const placeOf = ({ rule, paths }: Finding): string => JSON.stringify([rule, paths])
+
+/** The safe fixes of the listed errors and warnings as one patch, without those that cause another one. Null if it removes fewer than two. */
+export function fixSeveral(start: Config, view: View, viewAt: (config: Config) => View): SeveralFixes | null {
+  const problems = problemsIn(view)
+  if (problems.length < 2) return null
+  const listed = new Set(problems.map(placeOf))
+  // `fixAll` skips a fix that causes an error, so warnings are passed as errors too.
+  const strict = ({ fix, ...finding }: Finding): Finding => ({
+    ...finding,
+    severity: 'error',
+    ...(fix && listed.has(placeOf(finding)) && { fix }),
+  })
+  const { config, findings } = fixAll(start, (one) => ({
+    findings: problemsIn(one === start ? view : viewAt(one)).map(strict),
+  }))
+  const { overrides, release, cluster } = config
+  const fixed = problems.length - findings.length
+  return fixed < 2 ? null : { patch: { overrides, release, cluster }, fixed, all: problems.length }
+}

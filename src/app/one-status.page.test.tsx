@@ -1,0 +1,163 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import fc from 'fast-check'
+import { beforeAll, expect, test } from 'vitest'
+import { loadVersion } from '../core/chart/load-version.ts'
+import { installationOf } from '../core/cluster/failures/index.ts'
+import { derive } from '../core/derive.ts'
+import {
+  apply,
+  type Config,
+  defaultConfig,
+  type Edit,
+  type Json,
+  listedFindings,
+  type Platform,
+  readiness,
+} from '../core/index.ts'
+import { allCards } from '../wizard/presets/cards.ts'
+import { writeStartingPoint } from '../wizard/presets/choose.ts'
+import type { WizardState } from './base/store.ts'
+import { fixSeveral } from './findings/fix-several.ts'
+import { openPage } from './page.fixture.tsx'
+import { headlineOf } from './picture/headline.ts'
+import { standingsIn } from './shell/standings.ts'
+
+beforeAll(() => Promise.all([import('./findings/Findings.tsx'), import('./picture/WhatIf.tsx')]))
+
+const version = await loadVersion(defaultConfig.chart)
+if (!version) throw new Error('No chart')
+const viewAt = (config: Config) => derive(config, version)
+
+function startingPoint(card: string, cluster: Partial<Config['cluster']> = {}): Config {
+  const config = apply(defaultConfig, { cluster })
+  const { text, values } = writeStartingPoint({ card, boxes: [] }, config)
+  return apply(config, { text, overrides: values, start: { card, boxes: [], text } })
+}
+
+const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
+const unset = (path: string): Edit => ({ op: 'unset', path: path.split('.') })
+const pods = 'controlPlane.statefulSet'
+const store = 'controlPlane.backingStore'
+const etcd = `${store}.etcd.deploy.statefulSet`
+const members = (count: number): Edit => set(`${etcd}.highAvailability.replicas`, count)
+const onClass = (name: string): Edit => set(`${etcd}.persistence.volumeClaim.storageClass`, name)
+const sqlite = set(store, { database: { embedded: { enabled: true } } })
+const noAffinity = unset(`${pods}.scheduling.affinity`)
+const claim = set(`${pods}.persistence.dataVolume`, [
+  { name: 'data', persistentVolumeClaim: { claimName: 'a' } },
+])
+const edited = (...edits: readonly Edit[]): Config => apply(startingPoint('ha'), { edits })
+
+test.each<[string, Edit, string, readonly string[]]>([
+  ['4 members', members(4), 'warning: Even number of etcd members', ['Use 3', 'Use 5']],
+  ['st1', onClass('st1'), 'warning: HDD storage for etcd', ['Use the default class']],
+  ['standard', onClass('standard'), 'warning: HDD storage for etcd', ['Use the default class']],
+  ['no affinity', noAffinity, 'warning: No anti-affinity', ['Require different nodes']],
+  ['SQLite', sqlite, 'error: SQLite allows one replica', ['Use 1 replica']],
+  ['an existing claim', claim, 'error: Replicas cannot share one volume', ['Keep it, with 1 replica']],
+])('%s on a first visit is reported by its name', (_, edit, name, fixes) => {
+  const [first] = listedFindings(viewAt(edited(edit)))
+  expect(`${first?.severity}: ${first?.title}`).toBe(name)
+  const offered = [first?.fix, ...(first?.alternatives ?? [])].map((fix) => fix?.short ?? fix?.title)
+  expect(offered.slice(0, fixes.length)).toEqual(fixes)
+})
+
+const platforms: readonly (Platform | null)[] = [
+  null,
+  'eks',
+  'gke',
+  'aks',
+  'openshift',
+  'bare-metal',
+  'k3s',
+  'rke2',
+  'talos',
+  'kind',
+  'other',
+]
+
+/** Notes about the platform, not about the starting point. */
+const ofPlatform =
+  /^(?:eks-dns-port|aks-automatic|pod-security-|storageclass-node-local|lb-missing|without-host-no-effect)/
+/** Private nodes need an open API, and only the user knows its address and who may reach it. */
+const left: Readonly<Record<string, readonly string[]>> = {
+  'own-nodes': ['lb-public', 'export-server-missing', 'resources-gomemlimit'],
+}
+
+test.each(allCards)('Findings lists nothing about the starting point $id', ({ id }) => {
+  const rules = platforms.flatMap((platform) =>
+    listedFindings(viewAt(startingPoint(id, { platform })))
+      .filter(({ rule, severity }) => severity !== 'info' || !ofPlatform.test(rule))
+      .map(({ rule }) => rule),
+  )
+  expect(rules.filter((rule) => !left[id]?.includes(rule))).toEqual([])
+})
+
+const anyEdit = fc.oneof(
+  fc.integer({ min: 0, max: 6 }).map(members),
+  fc.integer({ min: 0, max: 5 }).map((count) => set(`${pods}.highAvailability.replicas`, count)),
+  fc.constantFrom('st1', 'gp3', 'nfs').map(onClass),
+  fc.constantFrom(
+    sqlite,
+    noAffinity,
+    claim,
+    set(`${pods}.highAvailability.leaseDuration`, 5),
+    set(`${pods}.resources.requests.memory`, '64Gi'),
+    set(`${etcd}.persistence.volumeClaim.size`, '1Gi'),
+    set('controlPlane.service.spec.type', 'LoadBalancer'),
+    set('nonsense', 1),
+  ),
+)
+const anyConfig = fc.tuple(
+  fc.record({ platform: fc.constantFrom(...platforms), nodes: fc.constantFrom(null, 1, 2, 3, 5) }),
+  fc.array(anyEdit, { maxLength: 3 }),
+)
+
+test.each(allCards)('status, picture and counts agree after edits of $id', ({ id }) => {
+  const agree = fc.property(anyConfig, ([cluster, edits]) => {
+    const config = apply(startingPoint(id, cluster), { edits })
+    const view = viewAt(config)
+    const status = readiness(view, config)
+    const steps = Object.values(standingsIn({ view, config } as WizardState))
+    const count = (severity: string) => listedFindings(view).filter((one) => one.severity === severity).length
+    const sum = (key: 'errors' | 'warnings') => steps.reduce((all, step) => all + step[key], 0)
+    expect([status.errors, sum('errors')]).toEqual([count('error'), count('error')])
+    expect([status.warnings, sum('warnings')]).toEqual([count('warning'), count('warning')])
+    expect(status.state).not.toBe('ready')
+    if (status.state === 'unchecked') expect(status.errors + status.warnings).toBe(0)
+    if (status.errors > 0) {
+      const installation = installationOf(config, view)
+      expect(status.tone).toBe('error')
+      expect(installation ? headlineOf(status, installation).title : status.title).toBe(status.title)
+      expect(steps.map(({ summary }) => summary).join()).not.toMatch(/survives/i)
+    }
+    const several = fixSeveral(config, view, viewAt)
+    if (several) {
+      const after = readiness(viewAt(apply(config, several.patch)), config)
+      expect(after.errors + after.warnings).toBe(several.all - several.fixed)
+    }
+  })
+  fc.assert(agree, { numRuns: 8 })
+})
+
+test.each<[string, Config]>([
+  ['It will not start', edited(sqlite)],
+  ['2 pods cannot run', startingPoint('ha', { nodes: 2 })],
+  ['1 value to fill in', startingPoint('own-database')],
+])('with "%s", neither the picture nor What if promises anything', async (title, config) => {
+  const { user } = await openPage({ config, at: 'scheduling' })
+  const picture = within(await screen.findByRole('region', { name: 'What will run' }))
+  await picture.findByText(title)
+  expect(document.body.textContent).not.toMatch(/survives/i)
+  await user.click(picture.getByRole('button', { name: 'What if…' }))
+  await screen.findByText(/can be simulated once/)
+  expect(screen.queryByRole('region', { name: 'What still works' })).toBeNull()
+  expect(screen.queryByRole('table', { name: 'All failures at a glance' })).toBeNull()
+})
+
+test('the badge of Findings counts the rows of its list', async () => {
+  await openPage({ config: edited(members(4), onClass('st1'), noAffinity), at: 'findings' })
+  await screen.findByRole('heading', { name: '3 warnings' })
+  expect(document.querySelectorAll('main [data-finding] [data-severity=warning]')).toHaveLength(3)
+  await waitFor(() => expect(screen.getByRole('link', { name: /^Findings/ }).textContent).toContain('3'))
+})

@@ -1,0 +1,16 @@
+import { type PlannedInstallation, verdictOf } from '../../core/cluster/failures/index.ts'
+import type { Readiness } from '../../core/index.ts'
+
+/** Whether it would not run as drawn. Nothing is promised about failures then. */
+export const isBlocked = ({ state }: Readiness): boolean =>
+  state === 'refused' || state === 'broken' || state === 'unplaced' || state === 'unfilled'
+
+/** The headline of the picture: the status if it would not run, else what a failed node does. */
+export function headlineOf(
+  standing: Readiness,
+  installation: PlannedInstallation,
+): Pick<Readiness, 'tone' | 'title'> {
+  if (isBlocked(standing)) return standing
+  const { tone, short } = verdictOf(installation)
+  return { tone, title: short }
+}
