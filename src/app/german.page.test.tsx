@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, test, vi } from 'vitest'
 import { defaultConfig } from '../core/index.ts'
-import { page as ofPage, rest } from '../i18n/de/index.ts'
+import { diagnose, page as ofPage, rest } from '../i18n/de/index.ts'
 import { spoken } from '../i18n/languages.ts'
 import { openPage } from './page.fixture.tsx'
 import { startLanguage } from './base/preferences.ts'
@@ -17,7 +17,7 @@ const technical = 'code, pre, kbd, option, textarea, script, style, [class*="mon
 
 /** Finds English messages without placeholders that are visible or exposed to screen readers although they have a German translation. */
 async function leaks(): Promise<() => readonly string[]> {
-  const translations = Object.entries({ ...ofPage, ...(await rest()) })
+  const translations = Object.entries({ ...ofPage, ...(await rest()), ...(await diagnose()) })
   const english = new Set(
     translations
       .filter(([text, german]) => text !== german && !/\{\d\}/.test(text) && text.length > 2)
@@ -46,18 +46,18 @@ const whole = (): Promise<void> =>
 const long = { timeout: 240_000 }
 
 const views = [
-  ['distro', 'Kubernetes'],
+  ['distro', 'Distro'],
   ['backing-store', 'Speicher-Backend'],
   ['high-availability', 'Hochverfügbarkeit'],
   ['scheduling', 'Scheduling'],
   ['persistence', 'Persistenz'],
   ['pods-and-image', 'Pods und Images'],
   ['install', 'Installation'],
+  ['open', 'Vorhandenen virtuellen Cluster öffnen'],
   ['broken', 'Was ist kaputt?'],
   ['findings', 'Befunde'],
   ['settings', 'Alle Einstellungen'],
   ['what-if', 'Was, wenn etwas ausfällt?'],
-  ['runs-now', 'Was läuft jetzt?'],
 ] as const
 
 test(

@@ -56,15 +56,22 @@ const linesOf = (overrides: JsonObject): Record<string, string> => {
 
 test('summarises the values of each step', () => {
   expect(linesOf(highlyAvailable)).toMatchObject({
-    distro: '1.36.0',
+    distro: 'k8s 1.36, vCluster 0.36',
     'backing-store': 'Deployed etcd',
     persistence: '3 × 10 Gi, gp3',
   })
   expect(linesOf({})).toMatchObject({ 'backing-store': 'SQLite', persistence: '5 Gi, default class' })
 })
 
-test.each(['high-availability', 'scheduling'])('summarises %s differently with more replicas', (step) => {
-  expect(linesOf(highlyAvailable)[step]).not.toBe(linesOf({})[step])
+const scheduled = (scheduling: JsonObject): string | undefined =>
+  linesOf({ controlPlane: { statefulSet: { scheduling } } })['scheduling']
+
+test('says "Any node" only without a node selector and a rule', () => {
+  const nodeSelector = { pool: 'infra' }
+  expect(scheduled({})).toBe('Any node')
+  expect(scheduled(spread('vcluster'))).toBe('One replica per node')
+  expect(scheduled({ nodeSelector })).toBe('pool=infra')
+  expect(scheduled({ nodeSelector, ...spread('vcluster') })).toBe('pool=infra, one per node')
 })
 
 test('no replica on SQLite can fail, because several cannot run', () => {
@@ -88,6 +95,6 @@ const onNodes = (nodes: number) => {
 }
 
 test('only pods with a node count among those that can fail', () => {
-  expect(onNodes(3)).toEqual(['Survives one failed node', 2, 1])
+  expect(onNodes(3)).toEqual(['3 replicas, etcd × 3', 2, 1])
   expect(onNodes(2)).toEqual(['2 of 3 nodes', 1, 0])
 })

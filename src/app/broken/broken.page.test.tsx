@@ -46,7 +46,7 @@ async function openBroken(config = defaultConfig): Promise<TestPage> {
 test('a pasted error leads to its cause, the setting behind it and the steps', async () => {
   const size = { controlPlane: { statefulSet: { persistence: { volumeClaim: { size: '20Gi' } } } } }
   const { user, config } = await openPage({ config: withValues(size) })
-  await user.click(screen.getByRole('link', { name: 'Something is broken' }))
+  await user.click(screen.getByRole('link', { name: 'Troubleshoot' }))
   await screen.findByRole('textbox', { name: 'Paste what you see' })
   const before = config()
   await user.paste(sizeChanged)
@@ -93,7 +93,7 @@ test('a symptom asks for one output, then for the names that commands need', asy
   const { user } = await openBroken()
   await user.click(screen.getByRole('button', { name: 'Pod keeps restarting' }))
   await title('Pod keeps restarting')
-  await user.type(screen.getByRole('textbox', { name: 'Its namespace' }), 'tenants')
+  await user.type(screen.getByRole('textbox', { name: 'Namespace' }), 'tenants')
   expect(screen.getByRole('main').textContent).toContain('--namespace=tenants')
   await pasteOutput(user, 'blue-0   1/1   Running   0   9d')
   const heading = await title('Healthy')

@@ -20,7 +20,7 @@ test(
   { timeout: 60_000 },
   async () => {
     const { user, config, step } = await openPage()
-    await user.click(screen.getByRole('link', { name: 'Change a running one' }))
+    await user.click(screen.getByRole('link', { name: 'Open existing' }))
     const box = await screen.findByRole('textbox', { name: 'Running configuration' })
     await user.click(box)
     await user.paste(running)

@@ -18,7 +18,7 @@ const press = async ({ user }: TestPage, name: RegExp): Promise<void> =>
 
 async function openReader(config = defaultConfig): Promise<TestPage> {
   const page = await openPage({ config })
-  await page.user.click(screen.getByRole('link', { name: 'Change a running one' }))
+  await page.user.click(screen.getByRole('link', { name: 'Open existing' }))
   await screen.findByRole('textbox', { name: 'Running configuration' })
   return page
 }

@@ -22,11 +22,8 @@ function resolve(): void {
 /** The one status, which leads to the place that resolves it. */
 function Status(): React.JSX.Element {
   const { state, title, tone } = useStanding()
-  const props = {
-    className: styles['status'],
-    title,
-    children: <VerdictLine tone={tone}>{title}</VerdictLine>,
-  }
+  const words = title.split(/(?<=· )/).map((part) => <span key={part}>{part}</span>)
+  const props = { className: styles['status'], children: <VerdictLine tone={tone}>{words}</VerdictLine> }
   if (state === 'loading' || state === 'ready') return <p {...props} />
   if (state === 'unchecked' || state === 'unfilled')
     return <button type="button" onClick={resolve} {...props} />

@@ -14,7 +14,7 @@ test('links each step to the next, updates the title and focuses the heading', a
   expect(document.title).toBe('Start - vCluster Wizard')
   for (const { id, title } of steps.slice(1)) {
     const main = document.querySelector<HTMLElement>('main') as HTMLElement
-    const name = id === 'distro' ? 'Adjust' : id === 'install' ? 'Steps to install' : title
+    const name = id === 'install' ? 'Steps to install' : title
     await user.click(within(main).getByRole('link', { name }))
     await waitFor(() => expect(heading()?.textContent).toBe(title))
     expect(document.activeElement).toBe(heading())

@@ -108,3 +108,15 @@ test('a dropped file with rules is not read as values, and its purpose applies',
     'production',
   )
 })
+
+test('the example is a valid file', async () => {
+  const { user } = await openPage()
+  await user.click(within(screen.getByRole('banner')).getByRole('button', { name: 'More' }))
+  await user.click(screen.getByRole('menuitem', { name: 'Rules of your team' }))
+  const { textContent } = await screen.findByRole('region', { name: 'Example' })
+  await user.upload(
+    screen.getByLabelText('Open a file', { selector: 'input' }),
+    new File([textContent], 'a.yaml'),
+  )
+  expect(await screen.findByText('1 rule from a.yaml is checked.')).toBeTruthy()
+})

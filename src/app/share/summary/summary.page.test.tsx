@@ -10,7 +10,7 @@ import {
   type Json,
 } from '../../../core/index.ts'
 import { recentDrafts, saveDraft } from '../../base/drafts.ts'
-import { applyPatch } from '../../base/store.ts'
+import { applyPatch, current } from '../../base/store.ts'
 import { newConfig } from '../../base/support.ts'
 import { type TestPage, visitPage } from '../../page.fixture.tsx'
 
@@ -21,6 +21,7 @@ const shop = (...edits: readonly Edit[]): Config =>
 const linkOf = (config: Config, place = {}, notes = {}): string =>
   encodeLink(config, defaultConfig, place, notes).fragment
 
+const title = 'Shared with you: shop'
 const heading = (): string | null => screen.getByRole('heading', { level: 1 }).textContent
 const hasHeading = (text: string): Promise<void> => waitFor(() => expect(heading()).toBe(text))
 const field = (): HTMLInputElement => screen.getByRole('spinbutton', { name: 'Control-plane replicas' })
@@ -59,7 +60,7 @@ test('a link of a running cluster opens on the worst change and what it does', a
   // The reader has a draft of the same cluster, which does not run.
   saveDraft('another-tab', shop(set(replicas, 2)))
   await visitPage(linkOf(config, {}, { note: 'Frees 1 CPU over Christmas' }))
-  await hasHeading('Control plane: 1 replica instead of 3')
+  await hasHeading(title)
   screen.getByText(/^With this, a failed node stops the API for \d+ to \d+ minutes\.$/)
   screen.getByText('Frees 1 CPU over Christmas')
   expect(await rows()).toEqual([
@@ -69,17 +70,29 @@ test('a link of a running cluster opens on the worst change and what it does', a
   ])
 })
 
+test('a link says what it is, and shows its warnings', async () => {
+  await visitPage()
+  const lb = set('controlPlane.service.spec.type', 'LoadBalancer')
+  const config = apply(current().config, { cluster: { platform: 'gke' }, edits: [lb] })
+  await visitPage(linkOf(config))
+  await hasHeading('Shared with you: my-vcluster')
+  await screen.findByText('Highly available on GKE, load balancer')
+  within(screen.getByRole('main')).getByText(/exposes the API to everyone/)
+  await visitPage(linkOf(apply(config, { edits: [set(replicas, 1)] })))
+  await screen.findByText('One replica, etcd × 3 on GKE, load balancer')
+})
+
 test('without a running cluster, a link is compared with the own draft, else with the starting point', async () => {
   const link = linkOf(shop(set(replicas, 3), set('telemetry.enabled', false)))
   await visitPage(link)
-  await hasHeading('Control plane: 3 replicas instead of 1')
+  await hasHeading(title)
   expect((await rows())[0]).toBe('SettingDefaultProposed')
   saveDraft('another-tab', shop(set(replicas, 2), set('telemetry.enabled', false)))
   await visitPage(link)
-  await hasHeading('Control plane: 3 replicas instead of 2')
+  await hasHeading(title)
   expect(await rows()).toEqual(['SettingYour draftProposed', 'Control-plane replicasYour draft2Proposed3'])
   await visitPage(linkOf(shop(set(replicas, 2), set('telemetry.enabled', false))))
-  await hasHeading('shop: the same as your draft')
+  await screen.findByText('It is the same as your draft.')
 })
 
 test("the reader's first edit makes a copy, and their own work stays in the drafts", async () => {
@@ -87,7 +100,7 @@ test("the reader's first edit makes a copy, and their own work stays in the draf
   act(() => applyPatch({ edits: [set(replicas, 2)] }))
   const link = linkOf(shop(set(replicas, 5)))
   paste(link)
-  await hasHeading('Control plane: 5 replicas instead of 1')
+  await hasHeading(title)
   expect(draftReplicas()).toEqual([2])
   screen.getByText(/Your first change makes a copy/)
   await page.step(/^High availability/)
@@ -95,8 +108,8 @@ test("the reader's first edit makes a copy, and their own work stays in the draf
   await page.user.type(field(), '7')
   await waitFor(() => expect(new Set(draftReplicas())).toEqual(new Set([2, 7])))
   await page.step(/^Shared version/)
-  await hasHeading('Control plane: 7 replicas instead of 1')
-  screen.getByText(/^This is your copy now/)
+  await hasHeading(title)
+  await screen.findByText(/^This is your copy now/)
 
   await page.user.click(screen.getByRole('button', { name: 'Undo' }))
   expect(replicasIn(page)).toBe(5)
@@ -113,9 +126,9 @@ test('a link opens at its step and tab, unless a note comes first; unknown ones 
   expect(location.hash).toBe(`#${link}`)
 
   await visitPage(linkOf(shop(set(replicas, 3)), place, { note: 'Look' }))
-  await hasHeading('Control plane: 3 replicas instead of 1')
+  await hasHeading(title)
   await visitPage(linkOf(shop(), { step: 'no-such-step', tab: 'constructor' }))
-  await hasHeading('shop: the unchanged starting point')
+  await screen.findByText('It is the unchanged starting point.')
   screen.getByRole('tab', { name: 'values.yaml', selected: true })
 })
 

@@ -5,7 +5,7 @@ export const frame: Translations = {
   Tasks: 'Aufgaben',
   Configure: 'Konfigurieren',
   'Open existing': 'Vorhandenen öffnen',
-  Troubleshoot: 'Fehler suchen',
+  Example: 'Beispiel',
   'Start over': 'Neu beginnen',
   'Control plane': 'Control Plane',
   Usage: 'Nutzung',
