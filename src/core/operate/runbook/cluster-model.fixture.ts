@@ -145,7 +145,7 @@ export function clusterModel(tool: Installer['tool'], running: readonly Manifest
           faults.push(`no longer exists: ${text}`)
     if (verb === 'apply') {
       if (file === '-') applyInput(input)
-      else if (file === 'application.yaml') {
+      else if (tool === 'argo-cd') {
         open.delete('paused tool')
         hasOneReplica = false
       } else apply(cluster.wanted)

@@ -141,7 +141,7 @@ test.each([
   ['helm', 'helm upgrade --install'],
   ['argo-cd', 'argocd app sync my-vcluster'],
   ['terraform', 'terraform apply'],
-  ['cluster-api', 'kubectl apply --filename=cluster.yaml'],
+  ['cluster-api', 'kubectl apply --filename=my-vcluster.yaml'],
   ['flux', 'flux get kustomizations'],
 ] as const)('%s recreates the StatefulSet: %s', async (tool, words) => {
   const { steps } = await planBetween(['0.36', {}], ['0.36', grown], tool)

@@ -8,9 +8,9 @@ export const installSteps: Translations = {
   'Fill in before you install:': 'Vor der Installation ausfüllen:',
   'Read your cluster instead': 'Stattdessen Cluster einlesen',
   'Name, namespace, backing store and storage class cannot be changed later.':
-    'Name, Namespace, Datenspeicher und StorageClass lassen sich später nicht ändern.',
+    'Name, Namespace, Speicher-Backend und Storage-Klasse lassen sich später nicht ändern.',
   'Name and backing store cannot be changed later.':
-    'Name und Datenspeicher lassen sich später nicht ändern.',
+    'Name und Speicher-Backend lassen sich später nicht ändern.',
   'Something else?': 'Etwas anderes?',
   Shell: 'Shell',
   'Operating system': 'Betriebssystem',
@@ -24,8 +24,8 @@ export const installSteps: Translations = {
   'your local cluster (such as kind-kind)': 'Ihren lokalen Cluster (etwa kind-kind)',
   'your host cluster': 'Ihren Host-Cluster',
   'a node that is Ready': 'einen Node im Zustand Ready',
-  'a storage class marked “(default)”': 'eine StorageClass mit dem Zusatz „(default)“',
-  'the storage class {0}': 'die StorageClass {0}',
+  'a storage class marked “(default)”': 'eine Storage-Klasse mit dem Zusatz „(default)“',
+  'the storage class {0}': 'die Storage-Klasse {0}',
   'the driver {0}': 'den Treiber {0}',
   'the driver {0} (Auto Mode: {1})': 'den Treiber {0} (Auto Mode: {1})',
   'Also confirm: {0}.': 'Prüfen Sie außerdem: {0}.',
