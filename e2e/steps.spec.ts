@@ -7,7 +7,7 @@ const focused = (wizard: Wizard): Promise<string> =>
     const { activeElement: element } = document
     return (
       element?.getAttribute('aria-label') ??
-      element?.closest('label')?.textContent ??
+      (element as HTMLInputElement | null)?.labels?.[0]?.textContent ??
       element?.textContent ??
       ''
     )
@@ -35,29 +35,38 @@ test('all steps can be used with the keyboard only', async ({ wizard, page }) =>
 
   await tabTo(wizard, /^etcd members/)
   await page.keyboard.press('ArrowUp')
-  await tabTo(wizard, /^etcd, Memory/)
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('textbox', { name: 'Memory request' })).toBeFocused()
+  await page.keyboard.press('ArrowUp')
+  await tabTo(wizard, /^etcd, Memory request/)
   await page.keyboard.type('512Mi')
-  await page.keyboard.press('Enter')
-  expect(await focused(wizard)).toMatch(/^etcd, Memory, from 0.5 Gi, set by you/)
   const values = await wizard.values()
   expect(values).toContain('replicas: 3')
   expect(values).toContain('memory: 512Mi')
 })
 
-test('a click reaches its target even if the help text above disappears', async ({ wizard, page }) => {
+test('the focus shows the path of a field and moves nothing', async ({ wizard, page }) => {
   await wizard.open('high-availability')
   await wizard.whole()
-  await page.getByRole('spinbutton', { name: 'Control-plane replicas' }).click()
-  await expect(page.getByText('All serve the API, one leads.')).toBeVisible()
-  const choice = await page.getByText('within 24 s', { exact: true }).boundingBox()
-  if (!choice) throw new Error('The choice is not on the screen')
-  await page.mouse.move(choice.x + choice.width / 2, choice.y + choice.height / 2)
-  await page.mouse.down()
-  await page.waitForTimeout(150)
-  await page.mouse.up()
-  await expect(page.getByRole('radio', { name: 'within 24 s' })).toBeChecked()
+  const last = page.getByRole('textbox', { name: 'Retry period' })
+  const before = await last.boundingBox()
+  for (const [name, path] of [
+    ['Control-plane replicas', 'replicas'],
+    ['Lease duration', 'leaseDuration'],
+  ] as const) {
+    await page.getByLabel(name, { exact: true }).click()
+    await expect(page.locator('form').getByText(`statefulSet.highAvailability.${path}`)).toBeVisible()
+    expect(await last.boundingBox()).toEqual(before)
+  }
+})
+
+test('tables stay tables at 1280 by 720', async ({ wizard, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await wizard.open('high-availability')
+  await wizard.whole()
+  const [first, last] = await Promise.all(
+    ['CoreDNS, CPU request', 'CoreDNS, Memory limit'].map((name) => page.getByLabel(name).boundingBox()),
+  )
+  expect(last?.y).toBe(first?.y)
+  expect(last?.width).toBeGreaterThan(50)
 })
 
 test('in a narrow form, components are blocks, and nothing scrolls sideways', async ({ wizard, page }) => {
@@ -66,7 +75,7 @@ test('in a narrow form, components are blocks, and nothing scrolls sideways', as
   await wizard.whole()
   const [name, cell] = await Promise.all([
     page.getByRole('rowheader', { name: /^CoreDNS/ }).boundingBox(),
-    page.getByRole('button', { name: /^CoreDNS, Memory/ }).boundingBox(),
+    page.getByRole('textbox', { name: 'CoreDNS, Memory limit' }).boundingBox(),
   ])
   expect(cell?.y).toBeGreaterThan((name?.y ?? 0) + (name?.height ?? 0) - 1)
   await expectFit(page)

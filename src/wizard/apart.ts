@@ -12,7 +12,7 @@ import {
 } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
 import { valueAt } from './choices.ts'
-import type { ChoiceAnswer, ChoiceEntry, ConfigTest } from './step.ts'
+import type { ChoiceAnswer, ChoiceEntry } from './step.ts'
 
 /** How strictly pods are kept apart: required, so that a pod may stay Pending, or preferred. */
 type Strength = 'always' | 'if-possible'
@@ -40,13 +40,16 @@ const hasOnly = (value: Json | undefined, ...keys: readonly string[]): value is 
   Object.keys(value).length === keys.length &&
   keys.every((key) => Object.hasOwn(value, key))
 
-/** Whether a term is the one that the wizard writes for an app, with any release name. */
+/** Whether labels select an app, with any release name or, as in vCluster's guide, with none. */
+const selectsApp = (labels: Json | undefined, app: Json | undefined): boolean =>
+  (hasOnly(labels, 'app', 'release') || hasOnly(labels, 'app')) && labels['app'] === app
+
+/** Whether a term is the one that the wizard writes for an app. */
 function isOwnTerm(term: Json | undefined, app: string): boolean {
   if (!hasOnly(term, 'labelSelector', 'topologyKey') || term['topologyKey'] !== host) return false
   const { labelSelector } = term
   if (!hasOnly(labelSelector, 'matchLabels')) return false
-  const { matchLabels } = labelSelector
-  return hasOnly(matchLabels, 'app', 'release') && matchLabels['app'] === app
+  return selectsApp(labelSelector['matchLabels'], app)
 }
 
 interface Place {
@@ -108,9 +111,9 @@ function writeTerm(affinity: Json | undefined, pods: Pods, strength: Strength | 
 const preferring = 'vcluster-etcd'
 
 const answers = {
-  always: (): ChoiceAnswer => ({ value: 'always', title: t`always` }),
-  'if-possible': (): ChoiceAnswer => ({ value: 'if-possible', title: t`if possible` }),
-  none: (): ChoiceAnswer => ({ value: 'none', title: t`no rule` }),
+  always: (): ChoiceAnswer => ({ value: 'always', title: t`Required` }),
+  'if-possible': (): ChoiceAnswer => ({ value: 'if-possible', title: t`Preferred` }),
+  none: (): ChoiceAnswer => ({ value: 'none', title: t`None` }),
 }
 
 interface Workload {
@@ -137,7 +140,7 @@ export function nodeAnswer(affinity: Json | undefined, app: string): string | nu
 }
 
 /**
- * Asks whether pods of a workload can share a node, and stores the answer in one affinity term. "No rule" is not offered for etcd, because
+ * Asks whether pods of a workload can share a node, and stores the answer in one affinity term. "None" is not offered for etcd, because
  * the chart then adds its own.
  */
 export function onDifferentNodes({ choice, app, scheduling, help }: Workload): ChoiceEntry {
@@ -146,7 +149,7 @@ export function onDifferentNodes({ choice, app, scheduling, help }: Workload): C
   return {
     choice,
     paths: [path],
-    title: 'On different nodes',
+    title: 'Anti-affinity',
     help,
     answers: () => [answers.always(), answers['if-possible'](), ...(isPreferred ? [] : [answers.none()])],
     read: ({ view }) => nodeAnswer(valueAt(view.effective, path), app),
@@ -174,7 +177,7 @@ const labelsOf = (app: string | null, { chart, release }: Config): JsonObject =>
 function spreads(item: Json, topologyKey: string, labels: JsonObject): item is JsonObject {
   if (!isObject(item) || item['topologyKey'] !== topologyKey) return false
   const selected = mapAt(mapAt(item, 'labelSelector'), 'matchLabels')
-  return hasOnly(selected, ...Object.keys(labels)) && selected['app'] === labels['app']
+  return 'app' in labels ? selectsApp(selected, labels['app']) : hasOnly(selected, ...Object.keys(labels))
 }
 
 interface Spread {
@@ -193,7 +196,7 @@ export function spreadOver({ choice, app, path, over, help }: Spread): ChoiceEnt
   return {
     choice,
     paths: [path],
-    title: over === 'nodes' ? 'On different nodes' : 'In different zones',
+    title: over === 'nodes' ? 'Anti-affinity' : 'Topology spread',
     help,
     answers: () => [answers.always(), answers['if-possible'](), answers.none()],
     read: ({ config, view }) => {
@@ -235,15 +238,3 @@ function constraintsAt(values: JsonObject, path: string): JsonArray {
   const value = valueAt(values, path)
   return Array.isArray(value) ? (value as JsonArray) : []
 }
-
-/** Whether there are constraints other than those that `spreadOver` writes. */
-export const hasOtherConstraints =
-  (path: string, app: string | null): ConfigTest =>
-  (config, { effective }) =>
-    constraintsAt(effective, path).some(
-      (item) => ![host, zone].some((key) => spreads(item, key, labelsOf(app, config))),
-    )
-
-/** Whether the affinity at a dotted path has custom rules. */
-export const hasOtherRules = (values: JsonObject, path: string, app: string): boolean =>
-  !isOnlyOurs(valueAt(values, path), app)

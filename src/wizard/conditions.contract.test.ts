@@ -18,9 +18,10 @@ async function situation({ minor, overrides = {} }: Situation) {
   const view = outline(config, catalog)
   const holds = (part: { readonly when?: ConfigTest } | ComponentRow | CellEntry): boolean =>
     typeof part === 'function' || (part.when?.(config, view) ?? true)
-  const questionsOf = ({ decisions = [], table, folds = [] }: FieldGroup) => [
+  const questionsOf = ({ decisions = [], table, tabs = [], folds = [] }: FieldGroup) => [
     ...decisions.map((one) => ({ ...one, entries: [...one.entries, ...(one.more ?? [])] })),
     ...(table?.rows ?? []).filter(holds).flatMap(({ cells }) => Object.values(cells).filter(hasFields)),
+    ...tabs,
     ...folds,
   ]
   const shown = (step: Step): FieldEntry[] =>

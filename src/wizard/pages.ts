@@ -7,7 +7,6 @@ import type {
   FieldEntry,
   FieldGroup,
   FieldSet,
-  FoldedFields,
   Step,
 } from './step.ts'
 import { accessStep } from './steps/access.ts'
@@ -49,14 +48,6 @@ export const questionId = (group: FieldGroup, ...place: readonly string[]): stri
 export const hasFields = (cell: CellEntry): cell is Omit<FieldSet, 'title'> =>
   typeof cell === 'object' && 'entries' in cell
 
-/** The fields of a fold, including those in its table. */
-export const entriesOfFold = ({ entries, table }: FoldedFields): readonly StepEntry[] => [
-  ...(table?.rows ?? []).flatMap(({ cells }) =>
-    Object.values(cells).flatMap((cell) => (hasFields(cell) ? cell.entries : [])),
-  ),
-  ...entries,
-]
-
 function* questionsOf(group: FieldGroup): Generator<Placed> {
   for (const { title, entries, more = [], when } of group.decisions ?? [])
     yield {
@@ -74,12 +65,8 @@ function* questionsOf(group: FieldGroup): Generator<Placed> {
           entries: cell.entries,
           when: [group.when, row.when, cell.when],
         }
-  for (const { title, entries, when } of group.tabs ?? [])
+  for (const { title, entries, when } of [...(group.tabs ?? []), ...(group.folds ?? [])])
     yield { id: questionId(group, title), title, entries, when: [group.when, when] }
-  for (const fold of group.folds ?? []) {
-    const { title, when } = fold
-    yield { id: questionId(group, title), title, entries: entriesOfFold(fold), when: [group.when, when] }
-  }
 }
 
 /** All fields of a step in page order, including those that are hidden. */
@@ -135,6 +122,9 @@ for (const { entries, when } of allQuestions)
 export const isFieldHidden = (path: string, config: Config, view: View): boolean =>
   conditions.get(path)?.every((all) => all.some((one) => one?.(config, view) === false)) ?? false
 
+/** A field that is always visible is a more exact place than a choice beside it. */
+const rank = (entry: StepEntry): number => ('path' in entry && !entry.when && !entry.rare ? 0 : 1)
+
 const places = new Map<string, readonly FieldPlace[]>()
 const add = (path: string, place: FieldPlace): void =>
   void places.set(path, [...(places.get(path) ?? []), place])
@@ -143,7 +133,7 @@ for (const { enabled } of stores)
   add(enabled, { step: 'backing-store', question: null, anchor: 'stores', when: [] })
 for (const { id: step, groups } of pages)
   for (const { id: question, entries, when } of groups.flatMap((group) => [...questionsOf(group)]))
-    for (const entry of entries) {
+    for (const entry of entries.toSorted((one, other) => rank(one) - rank(other))) {
       const anchor = anchorOf(entry)
       // A field for a part of a value is not the place of the whole value.
       for (const path of 'choice' in entry ? entry.paths : [anchor])

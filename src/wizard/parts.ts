@@ -20,13 +20,13 @@ export const nodeRules: Readonly<Record<PartId, ChoiceEntry>> = {
     choice: 'nodes-control-plane',
     app: 'vcluster',
     scheduling: `${homes.controlPlane}.scheduling`,
-    help: 'Always: a pod without a free node stays Pending.',
+    help: 'Required: a pod without a free node stays Pending.',
   }),
   etcd: onDifferentNodes({
     choice: 'nodes-etcd',
     app: 'vcluster-etcd',
     scheduling: `${homes.etcd}.scheduling`,
-    help: 'Always: a member without a free node stays Pending.',
+    help: 'Required: a member without a free node stays Pending.',
   }),
   coredns: spreadOver({
     choice: 'nodes-coredns',
@@ -95,13 +95,8 @@ export const existingClaim: Lens = {
     const others: readonly Json[] = Array.isArray(volumes)
       ? volumes.filter((one) => !isObject(one) || one['name'] !== 'data')
       : []
-    const own = name === undefined ? [] : [{ name: 'data', persistentVolumeClaim: { claimName: name } }]
-    return own.length + others.length > 0 ? [...own, ...others] : undefined
-  },
-  // The chart ignores the data volume if it also claims a new one.
-  also: (name) => {
-    const path = [...`${homes.controlPlane}.persistence.volumeClaim`.split('.'), 'enabled']
-    return [name === undefined ? { op: 'unset', path } : { op: 'set', path, value: false }]
+    // Without a name, the claim is a value to fill in.
+    return [{ name: 'data', persistentVolumeClaim: name === undefined ? {} : { claimName: name } }, ...others]
   },
 }
 

@@ -134,12 +134,6 @@ export interface FieldSet {
   readonly when?: ConfigTest
 }
 
-/** Fields that few people need. */
-export interface FoldedFields extends FieldSet {
-  /** Shown before the entries. */
-  readonly table?: ComponentTable
-}
-
 /** A question that is always open. */
 export interface Decision extends FieldSet {
   /** A consequence of the current answer, or null. */
@@ -154,8 +148,6 @@ export interface Column {
   /** A second line: `request, limit`. */
   readonly note?: string
   readonly narrow?: 'main' | 'hidden'
-  /** Components inherit nothing from each other but usually need the same value, so a button copies it. */
-  readonly isAlike?: true
 }
 
 /** A link that shows a value and leads to its field. */
@@ -207,7 +199,7 @@ export interface FieldGroup {
   readonly decisions?: readonly Decision[]
   readonly table?: ComponentTable
   readonly tabs?: readonly ComponentTab[]
-  readonly folds?: readonly FoldedFields[]
+  readonly folds?: readonly FieldSet[]
   /** A few words after the title: `3 volumes`. */
   readonly note?: (config: Config, view: View) => string
   /** Whether only screen readers need the title. */

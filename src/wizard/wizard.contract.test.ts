@@ -38,9 +38,11 @@ test('steps are in order', () => {
 
 /** Titles of groups, questions, columns and rows. */
 const titlesOf = ({ groups }: Step): string[] =>
-  groups.flatMap(({ title, decisions = [], folds = [], table }) => [
+  groups.flatMap(({ title, decisions = [], folds = [], tabs = [], table }) => [
     title,
-    ...[...decisions, ...folds, ...(table?.columns ?? []), ...(table?.rows ?? [])].map((one) => one.title),
+    ...[...decisions, ...folds, ...tabs, ...(table?.columns ?? []), ...(table?.rows ?? [])].map(
+      (one) => one.title,
+    ),
   ])
 
 test.each([...new Set([...steps.map(({ title }) => title), ...pages.flatMap(titlesOf)])])(

@@ -1,4 +1,4 @@
-import { type Catalog, describe, type Field, type Path } from '../../core/index.ts'
+import { type Catalog, describe, type Field, get, type Path } from '../../core/index.ts'
 import { pathText } from './setting-address.ts'
 
 const cache = new WeakMap<Catalog, Map<string, Field | null>>()
@@ -13,7 +13,12 @@ export function factsAt(catalog: Catalog, path: Path, text = pathText(path)): Fi
   let known = cache.get(catalog)
   if (!known || known.size > maxKnown) cache.set(catalog, (known = new Map()))
   let facts = known.get(text)
-  if (facts === undefined) known.set(text, (facts = describe(catalog, path)))
+  if (facts === undefined) {
+    facts = describe(catalog, path)
+    // The schema has no defaults for the keys of free-form maps, such as `requests.cpu`.
+    if (facts && facts.default === undefined) facts = { ...facts, default: get(catalog.defaults, path) }
+    known.set(text, facts)
+  }
   return facts
 }
 

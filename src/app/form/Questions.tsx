@@ -1,8 +1,8 @@
 import { useEffect, useMemo } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { Fold } from '../../ui/Group.tsx'
-import { anchorOf, entriesOfFold, questionId } from '../../wizard/pages.ts'
-import type { Decision, FieldGroup, FoldedFields, StepEntry } from '../../wizard/step.ts'
+import { anchorOf, questionId } from '../../wizard/pages.ts'
+import type { Decision, FieldGroup, FieldSet, StepEntry } from '../../wizard/step.ts'
 import { tellFailure } from '../base/load-failure.ts'
 import { setFold, useOpened } from '../base/open-field.ts'
 import { withWas } from '../base/running-values.ts'
@@ -10,7 +10,6 @@ import { current, useWizard, type WizardState } from '../base/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, useFindingsAt } from './FieldFindings.tsx'
 import { formMessages as messages } from './messages.ts'
-import { PartTable } from './PartTable.tsx'
 import { isAsked, isEntrySet, isEntryShown } from './shown.ts'
 
 export const More = ({ entries }: { readonly entries: readonly StepEntry[]; readonly isOwn?: boolean }) => (
@@ -48,15 +47,15 @@ const countSet = (entries: readonly StepEntry[], state: WizardState): number =>
 
 interface FoldRowProps {
   readonly group: FieldGroup
-  readonly fold: FoldedFields
+  readonly fold: FieldSet
 }
 
 /** A collapsible section. It opens when something in it gets a finding. */
 export function FoldRow({ group, fold }: FoldRowProps): React.JSX.Element | null {
   const id = questionId(group, fold.title)
-  const entries = useMemo(() => entriesOfFold(fold), [fold])
+  const { entries } = fold
   const anchors = useMemo(() => entries.map(anchorOf), [entries])
-  const asked = useWizard((state) => isAsked({ ...fold, entries }, state))
+  const asked = useWizard((state) => isAsked(fold, state))
   const isSet = useWizard((state) => countSet(entries, state) > 0)
   const value = useWizard((state) =>
     withWas(
@@ -80,8 +79,7 @@ export function FoldRow({ group, fold }: FoldRowProps): React.JSX.Element | null
       onToggle={() => setFold(id, !open)}
       whileClosed={isWrong && <FieldFindings anchors={anchors} />}
     >
-      {fold.table && <PartTable caption={fold.title} table={fold.table} />}
-      <Entries entries={fold.entries} />
+      <Entries entries={entries} />
     </Fold>
   )
 }

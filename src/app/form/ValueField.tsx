@@ -12,6 +12,7 @@ import { keepingFocus } from '../base/keep-focus.ts'
 import { wasWords } from '../base/running-values.ts'
 import { current, preview, useJson, useWizard } from '../base/store.ts'
 import { questionWords } from './codecs.ts'
+import { useFindingsAt } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { faultOf } from './findings-at.ts'
 import { formMessages as messages } from './messages.ts'
@@ -73,12 +74,13 @@ function faultsWithout({ lens, mirrors }: FieldEntry, { path }: Field): readonly
   return faultsOf(preview({ edits }).findings)
 }
 
-/** Returns to the default, unless that would cause a warning. */
+/** Returns to the default, unless that would cause a warning or compete with the fix of one. */
 function Reset({ entry, facts, onReset }: ValueFieldProps): React.JSX.Element | null {
   // The result does not depend on what is typed, so keystrokes do not pay for it.
   const [after] = useState(() => faultsWithout(entry, facts))
   const isHarmless = useWizard(({ view }) => after.every((one) => faultsOf(view.findings).includes(one)))
-  if (!isHarmless) return null
+  const hasFix = useFindingsAt([anchorOf(entry)]).some(({ fix }) => fix)
+  if (!isHarmless || hasFix) return null
   return (
     <Button variant="link" aria-label={messages.resetOf(entry.title)} onClick={() => keepingFocus(onReset)}>
       {messages.reset()}

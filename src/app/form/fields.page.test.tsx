@@ -1,6 +1,10 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { readFileSync } from 'node:fs'
+import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, type Config, type JsonObject } from '../../core/index.ts'
+import { parse } from 'yaml'
+import { defaultConfig, get, type Config, type JsonObject } from '../../core/index.ts'
+import { openField } from '../base/open-field.ts'
+import { applyPatch } from '../base/store.ts'
 import { openPage } from '../page.fixture.tsx'
 
 const withEtcd = (statefulSet: JsonObject, controlPlane: JsonObject = {}): Config => ({
@@ -19,73 +23,75 @@ test('writes a typed number to the values file', async () => {
   expect(values()).toContain('replicas: 3')
 })
 
-test('steps over even etcd member counts, and repairs a typed 4 without losing the focus', async () => {
+/** The help, error and findings that describe a control. */
+const descriptionOf = (control: HTMLElement): string =>
+  (control.getAttribute('aria-describedby') ?? '')
+    .split(' ')
+    .map((id) => document.getElementById(id)?.textContent)
+    .join(' ')
+
+test('warns about an even number of etcd members after one click, and fixes it without losing the focus', async () => {
   const { user, values } = await openPage({ at: 'high-availability', config: withEtcd(members(3)) })
   const field = screen.getByRole('spinbutton', { name: 'etcd members' })
   await user.click(screen.getByRole('button', { name: 'More etcd members' }))
-  expect(values()).toContain('replicas: 5')
-  await user.clear(field)
-  await user.type(field, '4')
   expect(values()).toContain('replicas: 4')
-  const row = field.closest('tbody')
-  if (!row) throw new Error('The field stands in no row')
-  await within(row).findByRole('button', { name: 'Use 3 etcd members' })
-  const names = within(row)
-    .getAllByRole('button')
-    .map(({ textContent }) => textContent)
-  const reset = names.indexOf('Reset to 1 (default)')
-  expect(names.slice(0, reset)).toContain('Use 3')
-  // Nobody said that there are five nodes.
-  expect(within(row).queryByRole('button', { name: 'Use 5 etcd members' })).toBeNull()
-  await user.click(within(row).getByRole('button', { name: 'Use 3 etcd members' }))
+  await waitFor(() => expect(descriptionOf(field)).toContain('Even number of etcd members'))
+  await user.click(field)
+  expect(screen.queryByRole('button', { name: /^Reset/ })).toBeNull()
+  await user.click(screen.getByRole('button', { name: 'Use 3 etcd members' }))
   expect(values()).toContain('replicas: 3')
   await waitFor(() => expect(document.activeElement).toBe(field))
 })
 
-test('shows help and the reset link only at the field in use', async () => {
-  const { user, values } = await openPage({ at: 'high-availability', config: withEtcd(members(3)) })
-  const help = 'Cannot be changed later.'
-  expect(screen.queryByText(help)).toBeNull()
-  await user.click(screen.getByRole('spinbutton', { name: 'etcd members' }))
-  await screen.findByText(help)
-  await user.click(screen.getByRole('button', { name: 'Reset to 1 (default)' }))
-  expect(values()).not.toContain('replicas')
-  await user.click(screen.getByRole('spinbutton', { name: 'CoreDNS replicas' }))
-  await waitFor(() => expect(screen.queryByText(help)).toBeNull())
-})
-
-const memory = (name: RegExp): HTMLElement => screen.getByRole('button', { name })
-
-test('opens the fields of a cell; Enter keeps the input, Escape restores the previous value', async () => {
+test('always shows the help, and the path and Reset only with the focus', async () => {
   const { user, values } = await openPage({ at: 'high-availability' })
-  const before = values()
-  await user.click(memory(/^Control plane, Memory/))
-  await user.clear(screen.getByRole('textbox', { name: 'Memory request' }))
-  await user.keyboard('2Gi{Escape}')
-  expect(values()).toBe(before)
-  expect(document.activeElement).toBe(memory(/^Control plane, Memory/))
-
-  await user.keyboard('{Enter}')
-  await user.clear(screen.getByRole('textbox', { name: 'Memory request' }))
-  await user.keyboard('2Gi{Enter}')
-  expect(values()).toContain('memory: 2Gi')
-  expect(memory(/^Control plane, Memory, 2 to 4 Gi, set by you/)).toBe(document.activeElement)
+  const path = 'controlPlane.statefulSet.highAvailability.leaseDuration'
+  screen.getByText('How long a leader leads without renewing.')
+  expect(screen.queryByText(path)).toBeNull()
+  const field = screen.getByRole('textbox', { name: 'Lease duration' })
+  await user.type(field, '70')
+  screen.getByText(path)
+  await user.click(screen.getByRole('textbox', { name: 'Retry period' }))
+  expect(screen.queryByRole('button', { name: /^Reset/ })).toBeNull()
+  await user.click(field)
+  await user.click(screen.getByRole('button', { name: 'Reset Lease duration' }))
+  expect(values()).not.toContain('leaseDuration')
 })
 
-test('does not write values that Helm would reject and keeps the last valid one', async () => {
-  const { user, values } = await openPage({
-    at: 'persistence',
-    config: withEtcd({ persistence: { volumeClaim: { size: '10Gi' } } }),
-  })
-  await user.click(screen.getByRole('button', { name: /^etcd, Size, 10 Gi/ }))
-  await user.click(screen.getByRole('radio', { name: '20 Gi' }))
-  await user.click(screen.getByRole('radio', { name: '10 Gi' }))
-  await user.click(screen.getByRole('radio', { name: 'Other' }))
-  const size = screen.getByRole('textbox', { name: 'Size' })
-  await user.clear(size)
-  await user.type(size, 'ten{Tab}')
-  await screen.findByRole('alert')
-  expect(values()).toContain('size: 10Gi')
+test('does not offer Reset if the default would cause a warning', async () => {
+  const highAvailability = { replicas: 3, leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
+  const config = withEtcd(members(3), { statefulSet: { highAvailability } })
+  const { user } = await openPage({ at: 'high-availability', config })
+  // The default deadline of 40 seconds would be longer than the lease.
+  await user.click(screen.getByRole('textbox', { name: 'Renew deadline' }))
+  expect(screen.queryByRole('button', { name: /^Reset/ })).toBeNull()
+  await user.click(screen.getByRole('textbox', { name: 'Lease duration' }))
+  screen.getByRole('button', { name: 'Reset Lease duration' })
+})
+
+test('shows a finding about several fields once, at the field that caused it', async () => {
+  const config = withEtcd(members(3), { statefulSet: members(3) })
+  for (const [name, text] of [
+    ['Lease duration', '30'],
+    ['Renew deadline', '90'],
+  ] as const) {
+    const { user } = await openPage({ at: 'high-availability', config })
+    const field = screen.getByRole('textbox', { name })
+    await user.click(field)
+    await user.paste(text)
+    await user.click(screen.getByRole('textbox', { name: 'Retry period' }))
+    const wrong = [...document.querySelectorAll('[data-finding="error"]')]
+    expect(wrong.map((row) => row.contains(field))).toEqual([true])
+  }
+})
+
+test('edits requests and limits in the table, with the defaults as placeholders', async () => {
+  const { user, values } = await openPage({ at: 'high-availability' })
+  expect(screen.getByRole('textbox', { name: 'CoreDNS, Memory limit' }).getAttribute('placeholder')).toBe(
+    '170Mi',
+  )
+  await user.type(screen.getByRole('textbox', { name: 'Control plane, Memory request' }), '2Gi')
+  expect(values()).toContain('memory: 2Gi')
 })
 
 test('keeps an invalid number in its field and out of the values', async () => {
@@ -102,45 +108,92 @@ test('keeps an invalid number in its field and out of the values', async () => {
   expect(values()).toContain('replicas: 2')
 })
 
-test('reports the line of a YAML error and keeps both the text and the last valid value', async () => {
-  const { user, values } = await openPage({ at: 'scheduling' })
-  await user.click(screen.getByRole('button', { name: /^Control plane, Tolerations/ }))
-  const wanted = { name: 'Tolerations' }
-  const taints = await screen.findByRole<HTMLTextAreaElement>('textbox', wanted)
-  await user.click(taints)
-  await user.paste('- key: dedicated\n  operator: Exists\n')
-  expect(values()).toContain('key: dedicated')
-  await user.tab()
-  await user.clear(taints)
-  const bad = '- key: dedicated\n  operator: [Exists\n'
-  await user.paste(bad)
-  await user.tab()
-  expect((await screen.findByRole('alert')).textContent).toMatch(/line [23]/i)
-  expect(taints.value).toBe(bad)
-  expect(values()).toContain('operator: Exists')
-})
-
-test('writes the values behind an answer and copies them to another component', async () => {
-  const { user, values } = await openPage({
-    at: 'scheduling',
-    config: withEtcd(members(3), { statefulSet: members(3) }),
-  })
-  await user.click(screen.getByRole('button', { name: /^etcd, On different nodes, if possible$/ }))
-  await user.click(screen.getByRole('radio', { name: 'always' }))
-  expect(values()).toContain('app: vcluster-etcd')
-  await user.click(screen.getByRole('button', { name: 'Use for the control plane too' }))
+test('writes the values behind an answer, and warns about missing anti-affinity at its field', async () => {
+  const config = withEtcd(members(3), { statefulSet: members(3) })
+  const { user, values } = await openPage({ at: 'scheduling', config })
+  const field = screen.getByRole('combobox', { name: 'Control plane, Anti-affinity' })
+  await user.selectOptions(field, 'Required')
   expect(values()).toMatch(/app: vcluster$/m)
-  await screen.findByRole('button', { name: /^Control plane, On different nodes, always, set by you$/ })
+  expect(descriptionOf(field)).not.toContain('No anti-affinity')
+  await user.selectOptions(field, 'None (default)')
+  await waitFor(() => expect(descriptionOf(field)).toContain('No anti-affinity'))
 })
 
-test('opens a section automatically if it contains an error', async () => {
-  await openPage({
-    at: 'scheduling',
-    config: withEtcd({ ...members(3), scheduling: { podManagementPolicy: 'OrderedReady' } }),
-  })
-  await waitFor(() =>
-    expect(screen.getByRole('button', { name: /^Start order/ }).getAttribute('aria-expanded')).toBe('true'),
+const priorities = ({ overrides }: Config): readonly unknown[] =>
+  ['statefulSet.scheduling', 'backingStore.etcd.deploy.statefulSet.scheduling', 'coredns'].map((part) =>
+    get(overrides, `controlPlane.${part}.priorityClassName`.split('.')),
   )
+const isChosen = (name: string): boolean => screen.getByRole<HTMLInputElement>('radio', { name }).checked
+
+test('"All" writes each component, and is offered only while they are alike', async () => {
+  const { user, config } = await openPage({ at: 'scheduling', config: withEtcd(members(3)) })
+  await user.click(screen.getByRole('radio', { name: 'All' }))
+  await user.type(screen.getByLabelText('Priority class'), 'high')
+  expect(priorities(config())).toEqual(['high', 'high', 'high'])
+  await user.click(screen.getByRole('radio', { name: 'etcd' }))
+  await user.type(screen.getByLabelText('Priority class'), 'er')
+  expect(priorities(config())).toEqual(['high', 'higher', 'high'])
+  expect(screen.queryByRole('radio', { name: 'All' })).toBeNull()
+  await user.keyboard('{Backspace}{Backspace}{Backspace}')
+  expect(priorities(config())).toEqual(['high', 'hig', 'high'])
+})
+
+test('shows the error of a component whose tab is closed, and opens the tab of a field', async () => {
+  const config = withEtcd({ ...members(3), scheduling: { podManagementPolicy: 'OrderedReady' } })
+  const { user } = await openPage({ at: 'scheduling', config })
+  await user.click(screen.getByRole('radio', { name: 'CoreDNS' }))
+  expect(document.querySelectorAll('form [data-severity="error"]')).toHaveLength(1)
+  const path = 'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy'
+  act(() => openField(path.split('.')))
+  await waitFor(() => expect(document.activeElement?.closest(`[data-path="${path}"]`)).toBeTruthy())
+  expect(isChosen('etcd')).toBe(true)
+})
+
+test('opens a section that gets an error, and counts what is set in it', async () => {
+  await openPage({ at: 'persistence' })
+  const section = screen.getByRole('button', { name: /^More volumes and mounts/ })
+  expect(section.textContent).toContain('defaults')
+  const path = 'controlPlane.statefulSet.persistence.addVolumeMounts'.split('.')
+  act(() => applyPatch({ edits: [{ op: 'set', path, value: [{ name: 'missing', mountPath: '/a' }] }] }))
+  await waitFor(() => expect(section.getAttribute('aria-expanded')).toBe('true'))
+  expect(section.textContent).toContain('1 changed')
+})
+
+const guide = parse(readFileSync('e2e/fixtures/ha-guide.yaml', 'utf8')) as JsonObject
+
+test.each<[string, Readonly<Record<string, string>>]>([
+  [
+    'high-availability',
+    {
+      'Control-plane replicas': '3',
+      'etcd members': '3',
+      'CoreDNS replicas': '2',
+      'Control plane, CPU request': '500m',
+      'etcd, Memory limit': '2Gi',
+      'Lease duration': '60',
+      'Renew deadline': '40',
+      'Retry period': '15',
+      'Pod disruption budgets': 'on',
+    },
+  ],
+  [
+    'scheduling',
+    {
+      'Control plane, Anti-affinity': 'always',
+      'etcd, Anti-affinity': 'always',
+      'Control plane, Topology spread': 'always',
+      'etcd, Topology spread': 'always',
+      'Priority class': 'system-cluster-critical',
+    },
+  ],
+  ['persistence', { Size: '10Gi', 'Storage class': 'fast-ssd' }],
+])('shows the settings of the high availability guide by their names in %s', async (at, expected) => {
+  await openPage({ at, config: { ...defaultConfig, overrides: guide } })
+  const shown = Object.keys(expected).map((name) => {
+    const [field] = screen.getAllByLabelText<HTMLInputElement>(name, { selector: 'input, select' })
+    return [name, field?.value || field?.placeholder]
+  })
+  expect(Object.fromEntries(shown)).toEqual(expected)
 })
 
 const fold = (): HTMLElement => screen.getByRole('button', { name: /^Labels and annotations/ })
@@ -160,7 +213,7 @@ test('opens a section on the first visit if the user set something in it, and ke
 
 test('uses an existing volume instead of a new one, and switches back', async () => {
   const { user, config } = await openPage({ at: 'persistence' })
-  await user.click(screen.getByRole('button', { name: /^Use an existing volume/ }))
+  await user.click(screen.getByRole('radio', { name: 'Existing claim' }))
   const claim = screen.getByRole('textbox', { name: 'Claim name' })
   await user.type(claim, 'old')
   expect(config().overrides).toEqual({
@@ -174,6 +227,8 @@ test('uses an existing volume instead of a new one, and switches back', async ()
     },
   })
   await user.clear(claim)
+  expect(claim.isConnected).toBe(true)
+  await user.click(screen.getByRole('radio', { name: 'If needed' }))
   expect(config().overrides).toEqual({})
 })
 
@@ -227,19 +282,11 @@ test('counts a node that the user will add', async () => {
   await screen.findByText('The first install step adds the missing node.')
 })
 
-const openWarnings = (): number => document.querySelectorAll('form [data-severity="warning"] p').length
-
-test('opens only the worst warning, which describes its field, and counts the others', async () => {
+test('shows all warnings of a step', async () => {
   const config = withEtcd(members(4), { statefulSet: members(3) })
-  const { user } = await openPage({
+  await openPage({
     at: 'high-availability',
     config: { ...config, cluster: { ...config.cluster, nodes: 5, intent: 'production' } },
   })
-  const more = await screen.findByRole('button', { name: /^\d+ more warnings? on this page/ })
-  expect(openWarnings()).toBe(1)
-  await user.click(more)
-  expect(openWarnings()).toBeGreaterThan(1)
-  const ids = screen.getByRole('spinbutton', { name: 'etcd members' }).getAttribute('aria-describedby')
-  const described = ids?.split(' ').map((id) => document.getElementById(id)?.textContent)
-  expect(described?.join(' ')).toContain('4 members tolerate 1 failure, just like 3.')
+  expect(document.querySelectorAll('form [data-finding="warning"]').length).toBeGreaterThan(1)
 })

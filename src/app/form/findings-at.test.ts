@@ -1,47 +1,68 @@
 import { expect, test } from 'vitest'
-import type { Finding } from '../../core/index.ts'
-import { findingsAt } from './findings-at.ts'
+import { loadCatalog } from '../../core/chart/catalog/catalog.ts'
+import { defaultConfig, type Finding, type JsonObject, outline } from '../../core/index.ts'
+import type { WizardState } from '../base/store.ts'
+import { findingsAt, placeFindings, topOfStep } from './findings-at.ts'
 
-const finding = (...paths: string[]): Finding => ({
-  rule: 'rule',
-  severity: 'warning',
-  title: 'Rule',
-  why: 'Because.',
-  docs: [],
-  message: 'It is so',
-  paths: paths.map((path) => path.split('.')),
-})
+const catalog = await loadCatalog(defaultConfig.chart)
+const withEtcd: JsonObject = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } }
+
+/** A state with one warning about some paths. */
+function stateOf(paths: readonly string[], overrides = withEtcd): WizardState {
+  if (!catalog) throw new Error('No catalog')
+  const config = { ...defaultConfig, overrides }
+  const finding: Finding = {
+    rule: 'rule',
+    severity: 'warning',
+    title: 'Rule',
+    why: 'Because.',
+    docs: [],
+    message: 'It is so',
+    paths: paths.map((path) => path.split('.')),
+  }
+  const view: WizardState['view'] = { ...outline(config, catalog), findings: [finding] }
+  return { config, catalog, view } as WizardState
+}
 
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
 const members = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'
 const store = 'controlPlane.backingStore.etcd.deploy.enabled'
 
-const isAt = (found: Finding, anchor: string, step: string): boolean =>
-  findingsAt([found], [anchor], step).length > 0
+const anchors = (state: WizardState, step = 'high-availability'): readonly string[] =>
+  placeFindings(state, step, null).map(({ anchor }) => anchor)
 
 test('shows a finding at the field of its value and of its parent', () => {
-  expect(isAt(finding(replicas), replicas, 'high-availability')).toBe(true)
-  expect(isAt(finding(`${replicas}.deeper`), replicas, 'high-availability')).toBe(true)
-  expect(isAt(finding(replicas), members, 'high-availability')).toBe(false)
+  expect(anchors(stateOf([replicas]))).toEqual([replicas])
+  expect(anchors(stateOf([`${replicas}.deeper`]))).toEqual([replicas])
 })
 
-test('shows a finding about several fields at the first one in the step', () => {
-  const both = finding(members, replicas)
-  expect(isAt(both, members, 'high-availability')).toBe(true)
-  expect(isAt(both, replicas, 'high-availability')).toBe(false)
+test('shows a finding about several fields at the first one that is visible', () => {
+  expect(anchors(stateOf([members, replicas]))).toEqual([members])
+  expect(anchors(stateOf([members, replicas], {}))).toEqual([replicas])
+})
+
+test('shows a finding at the field in use, and keeps it there', () => {
+  const state = stateOf([members, replicas])
+  const first = placeFindings(state, 'high-availability', replicas)
+  expect(first[0]?.anchor).toBe(replicas)
+  expect(placeFindings(state, 'high-availability', members, first)).toEqual(first)
+})
+
+test('shows a finding whose field is hidden at the top of its step', () => {
+  expect(anchors(stateOf([members], {}))).toEqual([topOfStep])
+  expect(anchors(stateOf([members], {}), 'scheduling')).toEqual([])
 })
 
 test('shows a finding about several steps once in each', () => {
-  const both = finding(store, replicas)
-  expect(isAt(both, 'stores', 'backing-store')).toBe(true)
-  expect(isAt(both, replicas, 'high-availability')).toBe(true)
+  const state = stateOf([store, replicas])
+  expect([anchors(state, 'backing-store'), anchors(state)]).toEqual([['stores'], [replicas]])
 })
 
 test('shows a finding at every field under "All settings"', () => {
-  const both = finding(members, replicas)
-  expect([members, replicas].map((anchor) => isAt(both, anchor, 'settings'))).toEqual([true, true])
+  const state = stateOf([members, replicas])
+  expect([members, replicas].map((anchor) => findingsAt(state, [anchor], 'settings').length)).toEqual([1, 1])
 })
 
 test('shows a finding without a path at no field', () => {
-  expect(isAt(finding(), replicas, 'high-availability')).toBe(false)
+  expect(anchors(stateOf([]))).toEqual([])
 })

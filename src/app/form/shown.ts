@@ -1,6 +1,6 @@
 import { createContext } from 'react'
 import { equals, get } from '../../core/index.ts'
-import { entriesOfFold, hasFields } from '../../wizard/pages.ts'
+import { hasFields } from '../../wizard/pages.ts'
 import type { CellEntry, ChoiceEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/step.ts'
 import type { WizardState } from '../base/store.ts'
 import { factsOf } from '../base/setting-facts.ts'
@@ -36,8 +36,7 @@ export function isCellShown(cell: CellEntry | undefined, state: WizardState): bo
 
 /** Whether any row or fold of a group applies. */
 export const hasRows = ({ decisions = [], folds = [] }: FieldGroup, state: WizardState): boolean =>
-  decisions.some((one) => isAsked(one, state)) ||
-  folds.some((one) => isAsked({ ...one, entries: entriesOfFold(one) }, state))
+  [...decisions, ...folds].some((one) => isAsked(one, state))
 
 export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
   if (group.when?.(state.config, state.view) === false) return false

@@ -2,7 +2,7 @@ import { takeOver } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { valueAt, allOf, always, hasEtcdPods, isOn, not } from '../choices.ts'
 import { amounts } from '../fields.ts'
-import { mayFail } from '../parts.ts'
+import { mayFail, replicasOf } from '../parts.ts'
 import type {
   ChoiceAnswer,
   ChoiceEntry,
@@ -12,7 +12,7 @@ import type {
   ComponentRow,
   Step,
 } from '../step.ts'
-import { timeWords, cpuWords, memoryWords, textWords } from '../words.ts'
+import { timeWords, textWords } from '../words.ts'
 import { yamlExamples } from '../yaml-examples.ts'
 
 const place = 'controlPlane.statefulSet.highAvailability'
@@ -49,21 +49,17 @@ function answer(value: string, { leaseDuration, retryPeriod }: LeaseTimes): Choi
   return { value, title: t`within ${timeWords(latest)}` }
 }
 
-/** How fast another replica takes over after the leader fails: with default, short or custom timing. */
+/** How fast another replica takes over after the leader fails: with default or short timing. */
 const failover: ChoiceEntry = {
   choice: 'take-over',
   paths: keys.map((key) => `${place}.${key}`),
-  title: 'Leader failover',
-  help: 'During a failover, new pods wait to be created.',
-  answers: ({ catalog }) => [
-    answer('usual', timesIn(catalog.defaults)),
-    answer('fast', fast),
-    { value: 'own', title: t`Custom`, isOwn: true },
-  ],
+  title: 'A new leader takes over',
+  help: '',
+  answers: ({ catalog }) => [answer('usual', timesIn(catalog.defaults)), answer('fast', fast)],
   read: ({ view, catalog }) => {
     const times = timesIn(view.effective)
     if (same(times, timesIn(catalog.defaults))) return 'usual'
-    return same(times, fast) ? 'fast' : 'own'
+    return same(times, fast) ? 'fast' : null
   },
   write: (_, value) =>
     keys.map((key) => {
@@ -85,7 +81,7 @@ interface Part {
   readonly id: 'controlPlane' | 'etcd' | 'coredns'
   readonly title: string
   readonly when?: ConfigTest
-  readonly note?: ComponentRow['note']
+  readonly note: NonNullable<ComponentRow['note']>
   readonly replicas: FieldEntry
   readonly resources: string
   /** The word for one of its pods. */
@@ -96,12 +92,11 @@ const rowOf = ({ id, title, when, note, replicas, resources, each }: Part): Comp
   id,
   title,
   ...(when && { when }),
-  ...(note && { note }),
+  note,
   cells: {
     replicas: { entries: [replicas] },
     mayFail: (config, view) => String(mayFail(config, view, id)),
     cpu: {
-      says: (_, { effective }) => cpuWords(valueAt(effective, resources)),
       entries: amounts(
         resources,
         'cpu',
@@ -116,7 +111,6 @@ const rowOf = ({ id, title, when, note, replicas, resources, each }: Part): Comp
       ),
     },
     memory: {
-      says: (_, { effective }) => memoryWords(valueAt(effective, resources)),
       entries: amounts(
         resources,
         'memory',
@@ -134,7 +128,7 @@ const parts: readonly ComponentRow[] = [
     note: (_, { effective }) =>
       valueAt(effective, 'controlPlane.backingStore.etcd.embedded.enabled') === true
         ? t`stores the state`
-        : null,
+        : t`serves the API`,
     replicas: {
       path: `${statefulSet}.highAvailability.replicas`,
       title: 'Control-plane replicas',
@@ -149,10 +143,11 @@ const parts: readonly ComponentRow[] = [
     id: 'etcd',
     title: 'etcd',
     when: hasEtcdPods,
+    note: () => t`stores the state`,
     replicas: {
       path: `${etcd}.highAvailability.replicas`,
       title: 'etcd members',
-      help: 'Cannot be changed later.',
+      help: 'More than half must run. Cannot be changed later.',
       format: 'positive',
       steps: 'odd',
     },
@@ -163,6 +158,7 @@ const parts: readonly ComponentRow[] = [
     id: 'coredns',
     title: 'CoreDNS',
     when: runsDnsPods,
+    note: () => t`resolves names`,
     replicas: {
       path: `${coredns}.deployment.replicas`,
       title: 'CoreDNS replicas',
@@ -188,60 +184,59 @@ export const highAvailabilityStep: Step = {
   groups: [
     {
       title: 'Replicas and resources',
-      isPlain: true,
       table: {
         rowTitle: 'Component',
         columns: [
           { id: 'replicas', title: 'Replicas', narrow: 'main' },
-          { id: 'mayFail', title: 'Can fail', narrow: 'hidden' },
-          { id: 'cpu', title: 'CPU' },
-          { id: 'memory', title: 'Memory' },
+          { id: 'mayFail', title: 'Can fail', narrow: 'main' },
+          { id: 'cpu', title: 'CPU', note: 'request, limit' },
+          { id: 'memory', title: 'Memory', note: 'request, limit' },
         ],
         rows: parts,
       },
     },
     {
-      title: 'Drains and failover',
-      isPlain: true,
+      title: 'Leader election',
       decisions: [
         {
-          title: 'Evict one pod at a time',
-          entries: [
-            {
-              path: `${budget}.enabled`,
-              title: 'Evict one pod at a time',
-              help: 'Off: node drains can evict all pods at once.',
-            },
-          ],
-          note: ({ cluster: { nodes } }, { effective }) => {
-            const count = Number(valueAt(effective, `${statefulSet}.highAvailability.replicas`) ?? 1)
-            return nodes !== null && count > 1 && nodes <= count
-              ? t`With ${nodes} nodes, an evicted pod stays Pending. Add a node to avoid this.`
-              : null
-          },
-        },
-        {
-          title: 'Leader failover',
+          title: 'Leader election',
           entries: [failover],
           note: (_, { effective }) =>
-            Number(valueAt(effective, `${statefulSet}.highAvailability.replicas`)) > 1
+            replicasOf(effective, 'controlPlane') > 1
               ? t`During a failover, new pods wait to be created.`
               : t`Applies only with more than one replica.`,
           more: [
-            seconds('leaseDuration', 'Lease duration', 'Shorter: faster failover after a crash.'),
-            seconds('renewDeadline', 'Renew deadline', 'Must be shorter than the lease duration.'),
-            seconds('retryPeriod', 'Retry period', 'Shorter: more requests to the host API server.'),
+            seconds('leaseDuration', 'Lease duration', 'How long a leader leads without renewing.'),
+            seconds('renewDeadline', 'Renew deadline', 'How long it tries to renew before it steps down.'),
+            seconds('retryPeriod', 'Retry period', 'The pause between two attempts.'),
           ],
         },
       ],
     },
     {
-      title: 'Rarely needed',
+      title: 'Drains and more',
+      isPlain: true,
+      decisions: [
+        {
+          title: 'Pod disruption budgets',
+          entries: [
+            {
+              path: `${budget}.enabled`,
+              title: 'Pod disruption budgets',
+              help: 'A node drain evicts one pod at a time.',
+            },
+          ],
+          note: ({ cluster: { nodes } }, { effective }) => {
+            const count = replicasOf(effective, 'controlPlane')
+            return nodes !== null && count > 1 && nodes <= count
+              ? t`With ${nodes} nodes, an evicted pod stays Pending. Add a node to avoid this.`
+              : null
+          },
+        },
+      ],
       folds: [
         {
           title: 'Ephemeral storage',
-          says: (_, { effective }) =>
-            memoryWords(valueAt(effective, `${statefulSet}.resources`), 'ephemeral-storage'),
           entries: amounts(
             `${statefulSet}.resources`,
             'ephemeral-storage',
@@ -264,7 +259,7 @@ export const highAvailabilityStep: Step = {
             {
               path: `${coredns}.enabled`,
               title: 'CoreDNS',
-              help: 'Off: names do not resolve without your own DNS.',
+              help: 'Resolves names inside the virtual cluster.',
             },
             {
               path: `${coredns}.embedded`,
@@ -275,7 +270,7 @@ export const highAvailabilityStep: Step = {
           ],
         },
         {
-          title: 'Disruption budget',
+          title: 'Limits of the disruption budget',
           when: isOn(`${budget}.enabled`),
           says: (_, { effective }) => {
             const stay = textWords(valueAt(effective, `${budget}.minAvailable`), '')

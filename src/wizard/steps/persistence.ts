@@ -1,111 +1,131 @@
+import { type Edit, isObject, type JsonObject } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { hasEtcdPods, since, valueAt } from '../choices.ts'
 import { replicasOf, claimsDisks, existingClaim } from '../parts.ts'
-import type { ConfigTest, FieldEntry, FieldSet, ComponentRow, Step } from '../step.ts'
+import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, FieldGroup, Step } from '../step.ts'
 import { storageClasses } from '../suggest.ts'
-import { countAllWords, quantityWords, textWords } from '../words.ts'
 import { yamlExamples } from '../yaml-examples.ts'
 
 const controlPlane = 'controlPlane.statefulSet.persistence'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence'
 
-interface Part {
-  readonly id: 'etcd' | 'controlPlane'
-  readonly title: string
-  readonly persistence: string
-  readonly enabled: FieldEntry
-  /** Whether its pods have volumes. */
-  readonly claims: ConfigTest
-  readonly when?: ConfigTest
-}
+const enabled = `${controlPlane}.volumeClaim.enabled`
+const dataVolume = `${controlPlane}.dataVolume`
 
-function rowOf({ id, title, persistence, enabled, claims, when }: Part): ComponentRow {
-  const claim = `${persistence}.volumeClaim`
-  return {
-    id,
-    title,
-    ...(when && { when }),
-    note: (config, view) => {
-      if (!claims(config, view)) return null
-      const count = replicasOf(view.effective, id)
-      return count === 1 ? t`1 volume` : t`${count} volumes`
+/** The volumes that the pods of a component claim. */
+const claim = (persistence: string, when: ConfigTest): Decision => ({
+  title: 'Volume claim',
+  when,
+  entries: [
+    {
+      path: `${persistence}.volumeClaim.size`,
+      title: 'Size',
+      help: 'Can be expanded later, but never shrunk.',
+      format: 'quantity',
+      common: ['5Gi', '10Gi', '20Gi', '100Gi'],
     },
-    cells: {
-      size: {
-        says: (config, view) =>
-          claims(config, view) ? quantityWords(valueAt(view.effective, `${claim}.size`)) : t`no volume`,
-        entries: [
-          {
-            path: `${claim}.size`,
-            title: 'Size',
-            help: 'Can be expanded manually later, but never shrunk.',
-            format: 'quantity',
-            common: ['5Gi', '10Gi', '20Gi', '100Gi'],
-            when: claims,
-          },
-          enabled,
-        ],
-      },
-      storageClass: {
-        when: claims,
-        says: (_, { effective }) => textWords(valueAt(effective, `${claim}.storageClass`), t`host default`),
-        entries: [
-          {
-            path: `${claim}.storageClass`,
-            title: 'Storage class',
-            help: 'Must exist. Cannot be changed later.',
-            format: 'dns-subdomain',
-            suggestions: storageClasses,
-          },
-        ],
-      },
-      uninstall: {
-        when: claims,
-        entries: [
-          {
-            path: `${claim}.retentionPolicy`,
-            title: 'After uninstall',
-            help: 'Kept: a new cluster with this name reuses the data.',
-            options: ['Retain', 'Delete'],
-            names: { Retain: 'kept', Delete: 'deleted' },
-          },
-        ],
-      },
+    {
+      path: `${persistence}.volumeClaim.storageClass`,
+      title: 'Storage class',
+      help: 'Must exist. Cannot be changed later.',
+      format: 'dns-subdomain',
+      suggestions: storageClasses,
     },
+    {
+      path: `${persistence}.volumeClaim.retentionPolicy`,
+      title: 'Retention policy',
+      help: 'Whether the data outlives an uninstall.',
+      options: ['Retain', 'Delete'],
+    },
+  ],
+})
+
+const volumeCount =
+  (part: 'etcd' | 'controlPlane', claims: ConfigTest): NonNullable<FieldGroup['note']> =>
+  (config, view) => {
+    if (!claims(config, view)) return t`no new volume`
+    const count = replicasOf(view.effective, part)
+    return count === 1 ? t`1 volume` : t`${count} volumes`
   }
-}
 
 const hasEtcdDisks: ConfigTest = (_, { effective }) =>
   valueAt(effective, `${etcd}.volumeClaim.enabled`) !== false
 
-const disks: readonly ComponentRow[] = [
-  rowOf({
-    id: 'etcd',
-    title: 'etcd',
-    when: hasEtcdPods,
-    persistence: etcd,
-    claims: hasEtcdDisks,
-    enabled: {
-      path: `${etcd}.volumeClaim.enabled`,
-      title: 'Persistent volume',
-      help: 'Off: a recreated member cannot rejoin.',
-      rare: true,
-    },
-  }),
-  rowOf({
-    id: 'controlPlane',
-    title: 'Control plane',
-    persistence: controlPlane,
-    claims: claimsDisks,
-    enabled: {
-      path: `${controlPlane}.volumeClaim.enabled`,
+function hasClaim(effective: JsonObject): boolean {
+  const volumes = valueAt(effective, dataVolume)
+  return (
+    Array.isArray(volumes) &&
+    volumes.some((one) => isObject(one) && one['name'] === 'data' && 'persistentVolumeClaim' in one)
+  )
+}
+
+/** The value of `volumeClaim.enabled` for each answer. The chart ignores an existing claim if it also claims a new volume. */
+const switches = { auto: 'auto', new: true, existing: false, none: false } as const
+
+/** Null if the switch has a value that no answer writes. */
+function volumeAnswer(effective: JsonObject): string | null {
+  const value = valueAt(effective, enabled)
+  if (value === false) return hasClaim(effective) ? 'existing' : 'none'
+  return Object.entries(switches).find(([, one]) => one === value)?.[0] ?? null
+}
+
+const volume: ChoiceEntry = {
+  choice: 'volume',
+  paths: [enabled, dataVolume],
+  title: 'Volume',
+  help: '',
+  answers: () => [
+    { value: 'auto', title: t`If needed` },
+    { value: 'new', title: t`New` },
+    { value: 'existing', title: t`Existing claim` },
+    { value: 'none', title: t`None` },
+  ],
+  read: ({ view }) => volumeAnswer(view.effective),
+  write: ({ view: { effective } }, answer) => {
+    const path = dataVolume.split('.')
+    const volumes = valueAt(effective, dataVolume)
+    const own: Edit = {
+      op: 'set',
+      path: enabled.split('.'),
+      value: switches[answer as keyof typeof switches],
+    }
+    if (answer !== 'existing') return hasClaim(effective) ? [own, { op: 'unset', path }] : [own]
+    const value = existingClaim.write(volumes, existingClaim.read(volumes)) ?? []
+    return [own, { op: 'set', path, value }]
+  },
+}
+
+const usesClaim: ConfigTest = (_, { effective }) => hasClaim(effective)
+
+const volumeDecision: Decision = {
+  title: 'Volume',
+  entries: [volume],
+  note: (config, view) => {
+    if (claimsDisks(config, view)) return t`Each replica gets a volume of its own.`
+    if (usesClaim(config, view)) return t`One claim serves only one replica.`
+    return volumeAnswer(view.effective) === 'auto'
+      ? t`This backing store needs none.`
+      : t`Its files are lost with the pod.`
+  },
+  more: [
+    {
+      path: enabled,
       title: 'Persistent volume',
       help: 'None: with SQLite, data is lost with the pod.',
       options: ['auto', 'true', 'false'],
-      names: { auto: 'if needed', true: 'yes', false: 'none' },
+      when: (_, { effective }) => volumeAnswer(effective) === null,
     },
-  }),
-]
+    {
+      path: dataVolume,
+      title: 'Claim name',
+      help: 'A claim in the same namespace.',
+      format: 'dns-subdomain',
+      example: 'my-existing-pvc',
+      lens: existingClaim,
+      when: usesClaim,
+    },
+  ],
+}
 
 const accessModes = (persistence: string, title: string, help: string, when?: ConfigTest): FieldEntry => ({
   path: `${persistence}.volumeClaim.accessModes`,
@@ -119,19 +139,9 @@ const accessModes = (persistence: string, title: string, help: string, when?: Co
 const templates = (persistence: string, title: string, when?: ConfigTest): FieldEntry => ({
   path: `${persistence}.volumeClaimTemplates`,
   title,
-  help: 'One must be named "data". Replaces the table above.',
+  help: 'One must be named "data". Replaces the volume above.',
   example: yamlExamples.volumeClaimTemplates,
   ...(when && { when }),
-})
-
-const listed = (title: string, entries: readonly FieldEntry[]): FieldSet => ({
-  title,
-  entries,
-  says: (_, { effective }) =>
-    countAllWords(
-      effective,
-      entries.map(({ path }) => path),
-    ),
 })
 
 const moreVolumes: readonly FieldEntry[] = [
@@ -168,27 +178,35 @@ export const persistenceStep: Step = {
   id: 'persistence',
   groups: [
     {
-      title: 'Volumes',
-      table: {
-        rowTitle: 'Component',
-        columns: [
-          { id: 'size', title: 'Size' },
-          { id: 'storageClass', title: 'Storage class' },
-          { id: 'uninstall', title: 'After uninstall' },
-        ],
-        rows: disks,
-      },
+      title: 'etcd',
+      when: hasEtcdPods,
+      note: volumeCount('etcd', hasEtcdDisks),
+      decisions: [
+        {
+          title: 'Persistent volume',
+          entries: [
+            {
+              path: `${etcd}.volumeClaim.enabled`,
+              title: 'Persistent volume',
+              help: 'Keeps the data, so that a recreated member can rejoin.',
+            },
+          ],
+        },
+        claim(etcd, hasEtcdDisks),
+      ],
+    },
+    {
+      title: 'Control plane',
+      note: volumeCount('controlPlane', claimsDisks),
+      decisions: [volumeDecision, claim(controlPlane, claimsDisks)],
     },
     { title: 'Storage class', block: 'storage-class' },
     {
       title: 'Rarely needed',
+      isPlain: true,
       folds: [
         {
-          title: 'Access mode',
-          says: (_, { effective }) => {
-            const modes = valueAt(effective, `${controlPlane}.volumeClaim.accessModes`)
-            return Array.isArray(modes) ? modes.join(', ') : t`none`
-          },
+          title: 'Access modes and claim templates',
           entries: [
             accessModes(etcd, 'etcd access modes', 'Use ReadWriteOnce.', hasEtcdPods),
             accessModes(
@@ -196,41 +214,20 @@ export const persistenceStep: Step = {
               'Control-plane access modes',
               'Shared modes are slower and bring no benefit.',
             ),
+            templates(etcd, 'etcd claim templates', hasEtcdPods),
+            templates(controlPlane, 'Control-plane claim templates'),
           ],
         },
         {
-          title: 'Use an existing volume',
-          says: (_, { effective }) => {
-            const volumes = valueAt(effective, `${controlPlane}.dataVolume`)
-            const claim = existingClaim.read(volumes)
-            if (typeof claim === 'string') return claim
-            return Array.isArray(volumes) && volumes.length > 0 ? t`yes` : t`no`
-          },
+          title: 'More volumes and mounts',
           entries: [
+            ...moreVolumes,
             {
-              path: `${controlPlane}.dataVolume`,
-              title: 'Claim name',
-              help: 'Replaces the volume claim above.',
-              format: 'dns-subdomain',
-              example: 'my-existing-pvc',
-              lens: existingClaim,
-            },
-            {
-              path: `${controlPlane}.dataVolume`,
+              path: dataVolume,
               title: 'Data volume',
               help: 'Ignored while a volume is claimed above.',
               example: yamlExamples.dataVolume,
             },
-          ],
-        },
-        listed('Custom claim templates', [
-          templates(controlPlane, 'Control-plane claim templates'),
-          templates(etcd, 'etcd claim templates', hasEtcdPods),
-        ]),
-        {
-          ...listed('Additional volumes', moreVolumes),
-          entries: [
-            ...moreVolumes,
             {
               path: `${controlPlane}.binariesVolume`,
               title: 'Binaries volume',
