@@ -10,7 +10,6 @@ export const runningMessages = {
 export const startMessages = {
   inPlace: (title: string) => t`Applied ${title}`,
   inPlaceFor: (title: string, platform: string) => t`Applied ${title} for ${platform}`,
-  inPlaceWithOwn: (title: string) => t`Now uses your own ${title}`,
   boxOn: (title: string) => t`Applied: ${title}`,
   boxOff: (title: string) => t`Removed: ${title}`,
 }

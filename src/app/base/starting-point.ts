@@ -13,7 +13,7 @@ import {
 import { translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/choices.ts'
 import type { Proposal } from '../../wizard/presets/choose.ts'
-import { allCards, boxes, withYourOwn } from '../../wizard/presets/cards.ts'
+import { allCards, boxes } from '../../wizard/presets/cards.ts'
 import { tellFailure } from './load-failure.ts'
 import { type Notice, notify } from './notices.ts'
 import { afterFirstPaint } from './first-paint.tsx'
@@ -54,6 +54,9 @@ const store = create<Asked>()(() => ({ question: null, config: null }))
 
 const ask = (question: PendingChoice | null): void => store.setState({ question, config: current().config })
 
+/** Drops the pending question, and with it the choice. */
+export const cancelQuestion = (): void => ask(null)
+
 /** The pending question, which disappears with the next change elsewhere. */
 export const useQuestion = (config: Config): PendingChoice | null =>
   store((asked) => (asked.config === config ? asked.question : null))
@@ -65,8 +68,8 @@ function propose(proposal: Proposal, choice: Pick<PendingChoice, 'card' | 'box'>
     ask(null)
     notify(said())
   }
-  const { replaced, losesText, replace, keep } = proposal
-  if (replaced.length === 0 && !losesText) return act(choice.card === null ? keep : replace)
+  const { replaced, replace, keep } = proposal
+  if (replaced.length === 0) return act(keep)
   ask({ ...choice, replaced, answer: (replaces) => act(replaces ? replace : keep) })
 }
 
@@ -80,11 +83,9 @@ function placed(card: string | null): Notice {
   const { platform } = current().config.cluster
   const subject = titleOf(allCards, card)
   const isNamed = platform !== null && platform !== 'other' && wayOf(current().config) === null
-  const text = withYourOwn.some(({ id }) => id === card)
-    ? messages.inPlaceWithOwn(subject)
-    : isNamed
-      ? messages.inPlaceFor(subject, titleOf(platforms, platform))
-      : messages.inPlace(subject)
+  const text = isNamed
+    ? messages.inPlaceFor(subject, titleOf(platforms, platform))
+    : messages.inPlace(subject)
   return { tone: 'info', text, subject }
 }
 
@@ -132,7 +133,8 @@ export const chooseHost = (cluster: Partial<Cluster>, options: { readonly burst?
     const { config, catalog } = current()
     const card = fittingCard(config, cluster.platform)
     const facts = module.withHostCluster(config, cluster)
-    const patch = card ? { cluster, ...module.withCard(apply(config, facts), card, catalog).replace } : facts
+    const fitting = card === null ? null : module.withCard(apply(config, facts), card, catalog)
+    const patch = fitting?.replaced.length === 0 ? { cluster, ...fitting.keep } : facts
     applyPatch(keepGiven(patch), options)
     const { card: placedCard } = current().config.start
     if (placedCard !== null && cluster.platform) notify(placed(placedCard))

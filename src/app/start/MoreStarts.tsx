@@ -2,7 +2,7 @@ import { type Config, wayOf } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import checkStyles from '../../ui/CheckList.module.css'
-import { type Blank, boxes, others, withYourOwn, type Card as Point } from '../../wizard/presets/cards.ts'
+import { type Blank, boxes, others, type Card as Point } from '../../wizard/presets/cards.ts'
 import { ReleaseFields } from '../base/ReleaseFields.tsx'
 import { openField } from '../base/open-field.ts'
 import { chooseBox, useQuestion } from '../base/starting-point.ts'
@@ -39,7 +39,7 @@ function Fill({ blank }: { readonly blank: Blank | undefined }): React.JSX.Eleme
 /** Starting points for special purposes. */
 function OtherStarts({ config }: { readonly config: Config }): React.JSX.Element {
   const { chart, chosen } = usePendingChoice(config)
-  const rareOne = [...others, ...withYourOwn].find(({ id }) => id === chosen)
+  const rareOne = others.find(({ id }) => id === chosen)
   const pills = (points: readonly Point[]): React.ReactNode =>
     points.map((point) => <Pill key={point.id} {...{ point, chosen, chart }} />)
   return (
@@ -47,8 +47,6 @@ function OtherStarts({ config }: { readonly config: Config }): React.JSX.Element
       <legend>{messages.others()}</legend>
       <div className={cardsStyles['pills']}>
         {pills(others)}
-        <span>{messages.withMyOwn()}</span>
-        {pills(withYourOwn)}
       </div>
       {rareOne && (
         <p className={cardsStyles['rare']}>

@@ -16,7 +16,7 @@ export default function Replaces({ question }: { readonly question: PendingChoic
   const { replaced, answer } = question
   return (
     <div className={styles['question']}>
-      <output>{replaced.length > 0 ? messages.replaces(replaced.length) : messages.replacesText()}</output>
+      <output>{messages.replaces(replaced.length)}</output>
       <Button size="small" onClick={() => answer(true)}>
         {messages.replace()}
       </Button>

@@ -81,20 +81,16 @@ export const others: readonly Card[] = [
     summary: 'For thousands of pods. Needs vCluster Platform and fast disks.',
     needs: { disk: 300, nodes: 3 },
   },
-]
-
-/** Starting points for users who bring their own nodes, database, etcd or volume. */
-export const withYourOwn: readonly Card[] = [
   {
     id: 'own-nodes',
-    title: 'nodes',
+    title: 'Own nodes',
     summary: 'Workloads run on dedicated nodes. Needs vCluster Platform.',
     from: '0.26',
     needs: { disk: 60, nodes: 3 },
   },
   {
     id: 'own-database',
-    title: 'database',
+    title: 'Own database',
     summary: 'PostgreSQL or MySQL stores the state. Needs a paid licence.',
     needs: { disk: 0, nodes: 3 },
     blank: {
@@ -104,7 +100,7 @@ export const withYourOwn: readonly Card[] = [
   },
   {
     id: 'own-etcd',
-    title: 'etcd',
+    title: 'Own etcd',
     summary: 'An etcd cluster that you run stores the state.',
     from: '0.25',
     needs: { disk: 0, nodes: 3 },
@@ -112,7 +108,7 @@ export const withYourOwn: readonly Card[] = [
   },
   {
     id: 'own-volume',
-    title: 'volume',
+    title: 'Own volume',
     summary: 'Mounts an existing volume claim. Limited to one pod.',
     needs: { disk: 0, nodes: 1 },
     blank: { path: 'controlPlane.statefulSet.persistence.dataVolume', title: 'Enter the claim name' },
@@ -155,7 +151,7 @@ export const hostlessCards: readonly Card[] = [
   },
 ]
 
-export const allCards: readonly Card[] = [...cards, ...others, ...withYourOwn, ...hostlessCards]
+export const allCards: readonly Card[] = [...cards, ...others, ...hostlessCards]
 
 export type BoxId = 'offline' | 'rootless' | 'untrusted'
 

@@ -39,8 +39,8 @@ const etcdClass = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence
 const registry = 'controlPlane.advanced.defaultImageRegistry'
 
 test('a card replaces nothing without settings of the user', () => {
-  const { replaced, losesText, replace } = withCard(defaultConfig, 'ha', catalog)
-  expect([replaced, losesText]).toEqual([[], false])
+  const { replaced, replace } = withCard(defaultConfig, 'ha', catalog)
+  expect(replaced).toEqual([])
   expect(apply(defaultConfig, replace)).toMatchObject({
     start: { card: 'ha', boxes: [] },
   })
@@ -51,12 +51,49 @@ test('a card replaces nothing without settings of the user', () => {
 test('a card lists the settings that it would replace, and can keep them', () => {
   const own = edited(edited(ha, memory, '3Gi'), 'sync.toHost.ingresses.enabled', true)
   const { replaced, replace, keep } = withCard(own, 'ha-embedded', catalog)
-  expect(replaced.map(({ path }) => path.join('.'))).toEqual([memory, 'sync.toHost.ingresses.enabled'])
+  expect(replaced.map(({ path }) => path.join('.'))).toEqual([memory])
   expect(at(apply(own, replace), memory)).toBe('1Gi')
+  expect(at(apply(own, replace), 'sync.toHost.ingresses.enabled')).toBe(true)
   const kept = apply(own, keep)
   expect(at(kept, memory)).toBe('3Gi')
   expect(at(kept, 'sync.toHost.ingresses.enabled')).toBe(true)
   expect(at(kept, 'controlPlane.backingStore')).toEqual({ etcd: { embedded: { enabled: true } } })
+})
+
+test('a card keeps unrelated settings and comments without asking', () => {
+  const own = edited(edited(ha, memory, '3Gi'), 'sync.toHost.ingresses.enabled', true)
+  const { replaced, keep } = withCard({ ...own, text: `${own.text}# mine\n` }, 'try-out', catalog)
+  expect(replaced).toEqual([])
+  expect(keep.overrides).toEqual({
+    controlPlane: { statefulSet: { resources: { requests: { memory: '3Gi' } } } },
+    sync: { toHost: { ingresses: { enabled: true } } },
+  })
+  expect(keep.text).toContain('# mine')
+})
+
+test('a card asks about replicas and stores, even if it writes none', () => {
+  const own = edited(edited(ha, replicas, 5), etcdClass, 'mine')
+  const { replaced, replace } = withCard(own, 'try-out', catalog)
+  expect(replaced.map(({ path }) => path.join('.'))).toEqual([etcdClass, replicas])
+  expect(apply(own, replace).overrides).toEqual({})
+})
+
+test('a card completes a store that the user has switched on', () => {
+  const own = edited(defaultConfig, 'controlPlane.backingStore.etcd.deploy.enabled', true)
+  expect(apply(own, withCard(own, 'ha', catalog).keep)).toEqual(ha)
+})
+
+test('drafts and links with the comments of an earlier version follow a platform', () => {
+  const now = onPlatform(onCard(defaultConfig, 'ha-embedded'), 'eks')
+  const text = now.text
+    .replaceAll(/^ +# At most one.*\n/gm, '')
+    .replace('  statefulSet:', '  # At most one of these pods per node\n$&')
+    .replace('HA with fewer pods', 'Highly available with embedded etcd')
+  const draft = { ...now, text, start: { ...now.start, text } }
+  expect(onPlatform(draft, 'gke')).toEqual(onPlatform(now, 'gke'))
+  const link = onPlatform(recogniseStart({ ...now, text, start: noStart }), 'gke')
+  expect(link.overrides).toEqual(onPlatform(now, 'gke').overrides)
+  expect(link.text).toMatch(/^# HA with fewer pods on Google GKE, /)
 })
 
 test('a card does not replace a setting with the same value', () =>
@@ -64,8 +101,8 @@ test('a card does not replace a setting with the same value', () =>
 
 test('everything in an opened file counts as set by the user', () => {
   const file = opened('controlPlane:\n  coredns: # ours\n    deployment:\n      replicas: 4\n')
-  const { replaced, losesText, keep } = withCard(file, 'ha', catalog)
-  expect([replaced.length, losesText]).toEqual([1, true])
+  const { replaced, keep } = withCard(file, 'ha', catalog)
+  expect(replaced).toHaveLength(1)
   const kept = apply(file, keep)
   expect([at(kept, 'controlPlane.coredns.deployment.replicas'), at(kept, replicas)]).toEqual([4, 3])
   expect(kept.text).toBe(file.text)

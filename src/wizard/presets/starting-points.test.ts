@@ -5,10 +5,10 @@ import {
   apply,
   type Config,
   defaultConfig,
-  fileComments,
   footprint,
   get,
   isAtLeast,
+  isHeading,
   type JsonObject,
   minors,
   type Platform,
@@ -17,6 +17,9 @@ import {
   wayOf,
 } from '../../core/index.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
+import { revisedHeading } from '../../core/exchange/values-file/file-comments.ts'
+import { explainedKeys } from '../../core/text/values/comments.ts'
+import { parseDocument } from '../../core/text/values/read-document.ts'
 import { allCards, boxes, type Card, cards, hostlessCards } from './cards.ts'
 import { writeStartingPoint } from './choose.ts'
 import { recipes } from './starting-points.ts'
@@ -124,8 +127,71 @@ test.each(allCards)('$id has only comments that are true for some version', (poi
       return comment === null || get(values, above) === undefined || !text.includes(`# ${comment}\n`)
     }),
   )
-  // A comment about etcd members replaces the one above the same key.
-  expect(unused.filter((one) => one !== fileComments.onePerNode)).toEqual([])
+  expect(unused).toEqual([])
+})
+
+/** The key that a comment must be above, by its words. */
+const explained: readonly (readonly [words: RegExp, key: string])[] = [
+  [/At most one of these pods/, 'requiredDuringSchedulingIgnoredDuringExecution'],
+  [/DNS keeps working|install with 1 replica/, 'replicas'],
+  [/A drain evicts/, 'podDisruptionBudget'],
+  [/Disruption budgets/, 'manifestsTemplate'],
+  [/etcd stores the state/, 'deploy'],
+  [/etcd runs in/, 'embedded'],
+  [/default storage class/, 'storageClass'],
+  [/No volume/, 'volumeClaim'],
+  [/garbage/, 'env'],
+  [/concurrent requests/, 'extraArgs'],
+  [/Nodes join/, 'privateNodes'],
+  [/Nodes reach the API/, 'type'],
+  [/Must not overlap/, 'serviceCIDR'],
+  [/needs its own/, 'external'],
+  [/Create this Secret/, 'addVolumes'],
+  [/Scale to zero/, 'dataVolume'],
+  [/Keeps local volumes/, 'volumes'],
+  [/registry credentials/, 'imagePullSecrets'],
+  [/fsGroup/, 'podSecurityContext'],
+  [/must not run as root/, 'podSecurityStandard'],
+  [/Limits what tenants/, 'resourceQuota'],
+  [/can reach the internet/, 'networkPolicy'],
+  [/assigns the user ID/, 'runAsUser'],
+  [/permission for endpoints/, 'extraRules'],
+]
+
+test.each(allCards)('$id has its name at the top, and each comment directly above its key', (point) => {
+  for (const platform of ['eks', 'openshift'] as const) {
+    const { text, view } = start(
+      point,
+      minors[0] ?? '',
+      boxes.map(({ id }) => id),
+      platform,
+    )
+    const [first = '', ...lines] = text.split('\n')
+    expect(first.startsWith(`# ${point.title}`) && isHeading(first)).toBe(true)
+    expect(revisedHeading(first, view.effective)).toBeNull()
+    const document = parseDocument(text)
+    const comments = (document ? explainedKeys(document) : [])
+      .map(({ comment }) => text.slice(comment.lineStart, comment.end))
+      .filter((line) => line !== first && !/TO FILL IN|No internet access/.test(line))
+    for (const comment of comments) {
+      const key = explained.find(([words]) => words.test(comment))?.[1]
+      const below = lines[lines.indexOf(comment) + 1]
+      expect([comment, below?.split(':')[0]]).toEqual([comment, comment.replace(/#.*/, key ?? '?')])
+    }
+  }
+})
+
+test.each<readonly [name: string, path: string]>([
+  ['SQLite', 'controlPlane.backingStore'],
+  ['one replica', 'controlPlane.statefulSet.highAvailability'],
+  ['one etcd member', 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability'],
+])('with %s, the file is not called highly available', (_, path) => {
+  const version = versions.get(defaultConfig.chart)
+  const { text, values } = writeStartingPoint({ card: 'ha', boxes: [] }, defaultConfig)
+  const edits = [{ op: 'unset', path: path.split('.') }] as const
+  const file = version && derive(apply(defaultConfig, { text, overrides: values, edits }), version).valuesYaml
+  expect(file).toMatch(/^# For vCluster /)
+  expect(file?.match(/# At most one/g)).toHaveLength(path === 'controlPlane.backingStore' ? 1 : 2)
 })
 
 const open: Readonly<Record<string, string>> = {

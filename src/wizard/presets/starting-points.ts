@@ -1,6 +1,6 @@
 import { fileComments, isAtLeast, type JsonObject } from '../../core/index.ts'
 import {
-  type Recipe,
+  type Layer,
   budgetManifests,
   controlPlaneBudget,
   deployedEtcd,
@@ -16,8 +16,7 @@ import type { PointId } from './cards.ts'
 import { ownDatabase, ownEtcd, ownNodes, ownVolume } from './with-your-own.ts'
 import { oneContainer, oneControlPlane, threeContainers, threeControlPlanes } from './without-host.ts'
 
-const tryOut: Recipe = {
-  heading: 'Minimal setup',
+const tryOut: Layer = {
   values: ({ storageClass, hasUsableDefault }) =>
     storageClass === null || hasUsableDefault
       ? {}
@@ -26,8 +25,7 @@ const tryOut: Recipe = {
   commentsOn: { eks: [fileComments.eksClass] },
 }
 
-const highlyAvailable: Recipe = {
-  heading: 'Highly available',
+const highlyAvailable: Layer = {
   values: (ground, below) => ({
     controlPlane: {
       statefulSet: {
@@ -41,13 +39,12 @@ const highlyAvailable: Recipe = {
     },
     ...budgetManifests(ground.chart, { etcd: !hasStore(below) }),
   }),
-  comments: [...replicaComments, fileComments.etcd],
+  comments: [...replicaComments, fileComments.etcd, fileComments.oneMemberPerNode],
 }
 
 const embeddedComments = [...replicaComments, ...memberComments]
 
-const embeddedEtcd: Recipe = {
-  heading: 'Highly available with embedded etcd',
+const embeddedEtcd: Layer = {
   values: (ground) => ({
     controlPlane: {
       backingStore: { etcd: { embedded: { enabled: true } } },
@@ -65,8 +62,7 @@ const embeddedEtcd: Recipe = {
   comments: embeddedComments,
 }
 
-const throwAway: Recipe = {
-  heading: 'Ephemeral',
+const throwAway: Layer = {
   values: () => ({ controlPlane: { statefulSet: { persistence: { volumeClaim: { enabled: false } } } } }),
   comments: [fileComments.noVolume],
 }
@@ -77,8 +73,7 @@ const size = { cpu: '4', memory: '8Gi' }
 const quota = (chart: string): JsonObject =>
   isAtLeast(chart, '0.26') ? { extraArgs: ['--quota-backend-bytes=8589934592'] } : {}
 
-const large: Recipe = {
-  heading: 'Large, highly available with embedded etcd',
+const large: Layer = {
   values: (ground) => ({
     controlPlane: {
       backingStore: { etcd: { embedded: { enabled: true, ...quota(ground.chart) } } },
@@ -106,7 +101,7 @@ const large: Recipe = {
 }
 
 /** The values of each starting point. */
-export const recipes: Readonly<Record<PointId, Recipe>> = {
+export const recipes: Readonly<Record<PointId, Layer>> = {
   'try-out': tryOut,
   ha: highlyAvailable,
   'ha-embedded': embeddedEtcd,

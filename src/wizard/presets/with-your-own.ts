@@ -1,7 +1,7 @@
 import { controlPlaneMemory, fileComments, type JsonObject } from '../../core/index.ts'
 import {
   type PresetInput,
-  type Recipe,
+  type Layer,
   budgetManifests,
   controlPlaneBudget,
   dnsReplicas,
@@ -12,8 +12,7 @@ import {
   spreadOut,
 } from './parts.ts'
 
-export const ownNodes: Recipe = {
-  heading: 'With private nodes',
+export const ownNodes: Layer = {
   values: (ground) => ({
     privateNodes: { enabled: true },
     controlPlane: {
@@ -69,8 +68,7 @@ const onStoreOfYourOwn = (
   ...budgetManifests(ground.chart, { etcd: false }),
 })
 
-export const ownDatabase: Recipe = {
-  heading: 'Highly available with your own database',
+export const ownDatabase: Layer = {
   values: (ground) =>
     onStoreOfYourOwn(ground, mounted('db-tls', `${ground.name}-db-tls`, certificates.database), {
       database: {
@@ -83,8 +81,7 @@ export const ownDatabase: Recipe = {
   comments: [...replicaComments, fileComments.ownDatabase, fileComments.databaseSecret],
 }
 
-export const ownEtcd: Recipe = {
-  heading: 'Highly available with your own etcd',
+export const ownEtcd: Layer = {
   values: (ground) =>
     onStoreOfYourOwn(ground, mounted('etcd-client', `${ground.name}-etcd-client`, certificates.etcd), {
       etcd: {
@@ -101,8 +98,7 @@ export const ownEtcd: Recipe = {
   comments: [...replicaComments, fileComments.ownEtcd, fileComments.etcdSecret],
 }
 
-export const ownVolume: Recipe = {
-  heading: 'With an existing volume',
+export const ownVolume: Layer = {
   values: () => ({
     controlPlane: {
       statefulSet: {

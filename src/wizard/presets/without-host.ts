@@ -1,16 +1,14 @@
 import { fileComments, type JsonObject } from '../../core/index.ts'
-import type { Recipe } from './parts.ts'
+import type { Layer } from './parts.ts'
 
 const standalone = { standalone: { enabled: true } }
 
-export const oneControlPlane: Recipe = {
-  heading: 'Standalone',
+export const oneControlPlane: Layer = {
   values: () => ({ controlPlane: standalone }),
   comments: [],
 }
 
-export const threeControlPlanes: Recipe = {
-  heading: 'Standalone with embedded etcd',
+export const threeControlPlanes: Layer = {
   values: () => ({
     controlPlane: { ...standalone, backingStore: { etcd: { embedded: { enabled: true } } } },
   }),
@@ -21,8 +19,7 @@ export const threeControlPlanes: Recipe = {
 /** The folder of local volumes is in none of the Docker volumes that the CLI creates. */
 const withVolume = (name: string): JsonObject => ({ volumes: [`${name}-data:/opt/local-path-provisioner`] })
 
-const inDocker = (workers: readonly string[]): Recipe => ({
-  heading: 'In Docker',
+const inDocker = (workers: readonly string[]): Layer => ({
   values: ({ name }) => ({
     experimental: {
       docker: {

@@ -21,7 +21,7 @@ const comment = (above: string, text: string, holds: (values: JsonObject) => boo
 
 const controlPlane = 'controlPlane.statefulSet'
 const security = `${controlPlane}.security`
-const scheduling = [...paths.controlPlane, 'scheduling', 'affinity', 'podAntiAffinity']
+const etcd = 'controlPlane.backingStore.etcd'
 const registry = pathOf('controlPlane.advanced.defaultImageRegistry')
 
 const isSet =
@@ -47,13 +47,19 @@ const contains =
   (values: JsonObject): boolean =>
     JSON.stringify(get(values, path) ?? '').includes(example)
 
+function onePerNode(workload: string): FileComment {
+  const terms = `${workload}.scheduling.affinity.podAntiAffinity.${affinityLists.required}`
+  return comment(
+    terms,
+    'At most one of these pods per node',
+    (values) => read.list(values, pathOf(terms)).length > 0,
+  )
+}
+
 /** Every comment that a starting point or one of its boxes writes, by what it explains. */
 export const fileComments = {
-  onePerNode: comment(
-    controlPlane,
-    'At most one of these pods per node',
-    (values) => read.list(values, [...scheduling, affinityLists.required]).length > 0,
-  ),
+  onePerNode: onePerNode(controlPlane),
+  oneMemberPerNode: onePerNode(`${etcd}.deploy.statefulSet`),
   dnsReplicas: comment(
     'controlPlane.coredns.deployment.replicas',
     'DNS keeps working when a node fails',
@@ -72,18 +78,18 @@ export const fileComments = {
     contains(paths.hostManifestsTemplate, 'PodDisruptionBudget'),
   ),
   etcd: comment(
-    'controlPlane.backingStore',
+    `${etcd}.deploy`,
     'etcd stores the state; more than half of its members must run',
     isOn(paths.deployedEtcdEnabled),
   ),
   embeddedEtcd: comment(
-    'controlPlane.backingStore',
+    `${etcd}.embedded`,
     'etcd runs in the control-plane pods; this needs vCluster Platform',
     isOn(paths.embeddedEtcdEnabled),
   ),
   /** The members must not start together: see `newMembers` in core/exchange/targets. */
   members: {
-    above: paths.controlPlane,
+    above: paths.replicas,
     says: (values) => {
       const replicas = read.number(values, paths.replicas) ?? 1
       if (!read.flag(values, paths.embeddedEtcdEnabled) || replicas < 2) return null
@@ -106,7 +112,7 @@ export const fileComments = {
     contains(pathOf(`${controlPlane}.env`), 'GOGC'),
   ),
   requests: comment(
-    'controlPlane.distro.k8s.apiServer',
+    'controlPlane.distro.k8s.apiServer.extraArgs',
     'Allows more concurrent requests than the default',
     contains(pathOf('controlPlane.distro.k8s.apiServer.extraArgs'), 'requests-inflight'),
   ),
@@ -116,7 +122,7 @@ export const fileComments = {
     isOn(pathOf('privateNodes.enabled')),
   ),
   nodeAccess: comment(
-    'controlPlane.service',
+    'controlPlane.service.spec.type',
     'Nodes reach the API here; restrict access for everyone else',
     (values) =>
       read.flag(values, pathOf('privateNodes.enabled')) && isSet('controlPlane.service.spec.type')(values),
@@ -132,7 +138,7 @@ export const fileComments = {
     isOn(paths.externalDatabaseEnabled),
   ),
   databaseSecret: comment(
-    `${controlPlane}.persistence`,
+    `${controlPlane}.persistence.addVolumes`,
     'Create this Secret first; it contains the database CA',
     mounts('-db-tls'),
   ),
@@ -142,7 +148,7 @@ export const fileComments = {
     isOn(paths.externalEtcdEnabled),
   ),
   etcdSecret: comment(
-    `${controlPlane}.persistence`,
+    `${controlPlane}.persistence.addVolumes`,
     'Create this Secret first; it contains the client certificate',
     mounts('-etcd-client'),
   ),
@@ -157,12 +163,12 @@ export const fileComments = {
     contains(pathOf('experimental.docker.volumes'), 'local-path-provisioner'),
   ),
   pullSecret: comment(
-    'controlPlane.advanced.serviceAccount',
+    'controlPlane.advanced.serviceAccount.imagePullSecrets',
     'Secret with the registry credentials',
     isSet('controlPlane.advanced.serviceAccount.imagePullSecrets.0'),
   ),
   nonRoot: comment(
-    security,
+    `${security}.podSecurityContext`,
     'Runs without root privileges; fsGroup makes the volume writable',
     isOn(pathOf(`${security}.podSecurityContext.runAsNonRoot`)),
   ),
@@ -182,7 +188,7 @@ export const fileComments = {
     isOn(pathOf('policies.networkPolicy.enabled')),
   ),
   openshiftUser: comment(
-    security,
+    `${security}.containerSecurityContext.runAsUser`,
     'OpenShift assigns the user ID',
     (values) => (get(values, pathOf(`${security}.containerSecurityContext.runAsUser`)) ?? null) === null,
   ),
@@ -217,31 +223,90 @@ const formerComments: readonly FileComment[] = [
   ),
 ]
 
-/** Everything that the wizard ever wrote as a comment above a key. */
-export const writtenComments: readonly FileComment[] = [...Object.values(fileComments), ...formerComments]
-
-/** What the first line of a starting point can claim, and when that is true. */
-const claims: readonly (readonly [words: RegExp, holds: (values: JsonObject) => boolean])[] = [
-  [
-    /highly available/i,
-    (values) =>
-      (read.number(values, paths.replicas) ?? 1) > 1 &&
-      (!read.flag(values, paths.deployedEtcdEnabled) || (read.number(values, paths.etcdReplicas) ?? 1) > 2),
-  ],
-  [/embedded etcd/, isOn(paths.embeddedEtcdEnabled)],
-  [/your own database/, isOn(paths.externalDatabaseEnabled)],
-  [/your own etcd/, isOn(paths.externalEtcdEnabled)],
-  [/^# With private nodes/, isOn(pathOf('privateNodes.enabled'))],
-  [/^# With an existing volume/, (values) => fileComments.ownVolume.says(values) !== null],
-  [/^# Standalone/, (values) => read.flag(values, pathOf('controlPlane.standalone.enabled'))],
-  [/^# In Docker/, (values) => fileComments.dockerVolume.says(values) !== null],
-  [/^# Ephemeral/, (values) => fileComments.noVolume.says(values) !== null],
-  [/^# Minimal setup/, (values) => (read.number(values, paths.replicas) ?? 1) <= 1],
+/** Files of earlier versions have these comments above a section that contains their key. */
+const formerPlaces: readonly (readonly [FileComment, above: string])[] = [
+  [fileComments.onePerNode, controlPlane],
+  [fileComments.members, controlPlane],
+  [fileComments.etcd, 'controlPlane.backingStore'],
+  [fileComments.embeddedEtcd, 'controlPlane.backingStore'],
+  [fileComments.requests, 'controlPlane.distro.k8s.apiServer'],
+  [fileComments.nodeAccess, 'controlPlane.service'],
+  [fileComments.databaseSecret, `${controlPlane}.persistence`],
+  [fileComments.etcdSecret, `${controlPlane}.persistence`],
+  [fileComments.pullSecret, 'controlPlane.advanced.serviceAccount'],
+  [fileComments.nonRoot, security],
+  [fileComments.openshiftUser, security],
 ]
 
-/** The first line of a starting point without its claim, if an edit has made that false; else null. */
-export function revisedHeading(line: string, before: JsonObject, after: JsonObject): string | null {
-  const version = /^# .+, (vCluster \d+\.\d+)$/.exec(line)?.[1]
-  const isFalse = claims.some(([words, holds]) => words.test(line) && holds(before) && !holds(after))
-  return version !== undefined && isFalse ? `# For ${version}` : null
+/** Everything that the wizard ever wrote as a comment above a key. */
+export const writtenComments: readonly FileComment[] = [
+  ...Object.values(fileComments),
+  ...formerComments,
+  ...formerPlaces.map(([{ says }, above]) => ({ above: pathOf(above), says })),
+]
+
+type Claim = (values: JsonObject) => boolean
+
+const isSingle: Claim = (values) => (read.number(values, paths.replicas) ?? 1) <= 1
+const hasEmbeddedEtcd = isOn(paths.embeddedEtcdEnabled)
+const hasOwnDatabase = isOn(paths.externalDatabaseEnabled)
+const hasOwnEtcd = isOn(paths.externalEtcdEnabled)
+const hasOwnNodes = isOn(pathOf('privateNodes.enabled'))
+const hasOwnVolume: Claim = (values) => fileComments.ownVolume.says(values) !== null
+const hasNoVolume: Claim = (values) => fileComments.noVolume.says(values) !== null
+const isStandalone = isOn(pathOf('controlPlane.standalone.enabled'))
+const isInDocker: Claim = (values) => fileComments.dockerVolume.says(values) !== null
+
+const hasWorkers =
+  (count: number): Claim =>
+  (values) =>
+    read.list(values, pathOf('experimental.docker.nodes')).length === count
+
+/** Neither SQLite nor fewer than 3 etcd members survive the loss of a pod. */
+const isHighlyAvailable: Claim = (values) =>
+  !isSingle(values) &&
+  (read.flag(values, paths.deployedEtcdEnabled)
+    ? (read.number(values, paths.etcdReplicas) ?? 1) > 2
+    : hasEmbeddedEtcd(values)
+      ? (read.number(values, paths.replicas) ?? 1) > 2
+      : hasOwnDatabase(values) || hasOwnEtcd(values))
+
+/** What the name in the first line of a starting point claims. */
+const claims = new Map<string, readonly Claim[]>([
+  ['Highly available', [isHighlyAvailable]],
+  ['Small', [isSingle]],
+  ['Throw-away', [hasNoVolume]],
+  ['HA with fewer pods', [isHighlyAvailable, hasEmbeddedEtcd]],
+  ['Large', [isHighlyAvailable]],
+  ['Own nodes', [hasOwnNodes]],
+  ['Own database', [hasOwnDatabase]],
+  ['Own etcd', [hasOwnEtcd]],
+  ['Own volume', [hasOwnVolume]],
+  ['One control plane, Standalone', [isStandalone]],
+  ['Three control planes, Standalone', [isStandalone, hasEmbeddedEtcd]],
+  ['One node in Docker', [isInDocker, hasWorkers(0)]],
+  ['Three nodes in Docker', [isInDocker, hasWorkers(2)]],
+  // Names that earlier versions wrote.
+  ['Minimal setup', [isSingle]],
+  ['Ephemeral', [hasNoVolume]],
+  ['Highly available with embedded etcd', [isHighlyAvailable, hasEmbeddedEtcd]],
+  ['Large, highly available with embedded etcd', [isHighlyAvailable, hasEmbeddedEtcd]],
+  ['Highly available with your own database', [isHighlyAvailable, hasOwnDatabase]],
+  ['Highly available with your own etcd', [isHighlyAvailable, hasOwnEtcd]],
+  ['With private nodes', [hasOwnNodes]],
+  ['With an existing volume', [hasOwnVolume]],
+  ['Standalone', [isStandalone]],
+  ['Standalone with embedded etcd', [isStandalone, hasEmbeddedEtcd]],
+  ['In Docker', [isInDocker]],
+])
+
+const heading = /^# (.+?)(?: on [\w ]+)?, (vCluster \d+\.\d+)$/
+
+/** Whether a line is the first one of a starting point, of this version or an earlier one. */
+export const isHeading = (line: string): boolean => claims.has(heading.exec(line)?.[1] ?? '')
+
+/** The first line of a starting point without its name, if that is false for these values; else null. */
+export function revisedHeading(line: string, values: JsonObject): string | null {
+  const [, name = '', version] = heading.exec(line) ?? []
+  return claims.get(name)?.some((holds) => !holds(values)) ? `# For ${version}` : null
 }

@@ -108,7 +108,8 @@ test('a comment of a starting point changes with its value', () => {
 
 test('the first line of a starting point goes with what it claims', () => {
   const count = 'controlPlane.statefulSet.highAvailability.replicas'
-  const values = 'controlPlane:\n  statefulSet:\n    highAvailability:\n      replicas: 3\n'
+  const store = '  backingStore:\n    etcd:\n      embedded:\n        enabled: true\n'
+  const values = `controlPlane:\n${store}  statefulSet:\n    highAvailability:\n      replicas: 3\n`
   const heading = '# Highly available on Google GKE, vCluster 0.38\n'
   expect(edited(heading + values, [count, 5])).toContain(heading)
   expect(edited(heading + values, [count, 1])).toMatch(/^# For vCluster 0\.38\n/)

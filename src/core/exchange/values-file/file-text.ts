@@ -23,7 +23,7 @@ export function fileText({ text, overrides }: Config, catalog: Catalog, minimal:
   if (!document || equals(minimise(defaults, document.values), minimise(defaults, overrides))) return text
   const before = coalesce(defaults, document.values)
   const after = coalesce(defaults, overrides)
-  const comments = [...changedHeading(document, before, after), ...changedComments(document, before, after)]
+  const comments = [...changedHeading(document, after), ...changedComments(document, before, after)]
   const marks = marksOf(document).map((mark) => ({ mark, fate: fateOf(mark, before, after, overrides) }))
   const edited = (usesKeys: boolean): string =>
     splice(document, [
@@ -104,12 +104,8 @@ function changedComments(document: Document, before: JsonObject, after: JsonObje
   })
 }
 
-function changedHeading(
-  { source, comments: [first] }: Document,
-  before: JsonObject,
-  after: JsonObject,
-): readonly Splice[] {
+function changedHeading({ source, comments: [first] }: Document, after: JsonObject): readonly Splice[] {
   if (first?.start !== 0) return []
-  const text = revisedHeading(source.slice(0, first.end).trimEnd(), before, after)
+  const text = revisedHeading(source.slice(0, first.end).trimEnd(), after)
   return text === null ? [] : [{ ...first, text }]
 }

@@ -102,8 +102,17 @@ function placeIn(
   const column = first.start - line(first).start
   const isFirst = (child: Child): boolean => source.slice(line(child).start, child.start).trim() === ''
   const above = own ?? (enabled ? undefined : first)
-  if (above && isFirst(above)) return { at: line(above).start, column }
+  if (above && isFirst(above)) return { at: startOfEntry(source, line(above).start, column), column }
   return { at: lineAt(source, (above ?? enabled ?? first).value.end).next, column }
+}
+
+/** The start of the comments that explain a nested key, which a mark must not separate from it. */
+function startOfEntry(source: string, at: number, column: number): number {
+  if (column === 0 || at === 0) return at
+  const { start, end } = lineAt(source, at - (source.startsWith('\r\n', at - 2) ? 2 : 1))
+  const line = source.slice(start, end)
+  const explains = line.startsWith(`${' '.repeat(column)}#`) && !line.includes(sign)
+  return explains ? startOfEntry(source, start, column) : at
 }
 
 const lacks = (marks: readonly Mark[], { path }: Mark): boolean =>

@@ -1,5 +1,6 @@
 import { type JsonArray, isObject, type Json, type JsonObject } from '../json.ts'
 import { type YamlNode, type Child, lineAt } from './nodes.ts'
+import { isSuccessor } from './moved-values.ts'
 import type { Comment } from './read-document.ts'
 import { equals } from './tree.ts'
 import {
@@ -285,7 +286,7 @@ function patchMap(patching: Patching, place: WritingPlace, have: JsonObject, wan
   if (added.length > 0) insertEntries(patching, place, removed, Object.fromEntries(added))
 }
 
-/** Pairs of removed and added keys with the same value, which are renamed in place to keep the comments next to them. */
+/** Pairs of removed and added keys with the same value, or a part of it. They are renamed in place to keep the comments next to them. */
 function renames(
   { document, splices }: Patching,
   { node }: WritingPlace,
@@ -298,9 +299,10 @@ function renames(
   const come = Object.keys(want).filter((key) => !Object.hasOwn(have, key) && /^[a-z][\w-]*$/i.test(key))
   for (const { key, start, after } of gone) {
     const isPlain = document.source.slice(start, after) === `${key}:`
-    const name = come.find(
-      (other) => equals(want[other], have[key]) && ![...renamed.values()].includes(other),
-    )
+    const free = (other: string): boolean => ![...renamed.values()].includes(other)
+    const name =
+      come.find((other) => equals(want[other], have[key]) && free(other)) ??
+      come.find((other) => isSuccessor(have[key], want[other]) && free(other))
     if (!isPlain || name === undefined || renamed.has(key)) continue
     renamed.set(key, name)
     splices.push({ start, end: start + key.length, text: name })

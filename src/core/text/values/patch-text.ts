@@ -1,9 +1,9 @@
 import { type JsonObject, isObject, type Json, type Path } from '../json.ts'
 import { patchValue } from './patch-document.ts'
 import { patchDocuments } from './patch-documents.ts'
-import { lineAt, type YamlNode, nodeAt } from './nodes.ts'
+import { withMovedComments } from './moved-values.ts'
 import { type Document, rememberedDocument } from './read-document.ts'
-import { get, equals, put, diff } from './tree.ts'
+import { get, equals, put } from './tree.ts'
 import { applySplices, type Patching, writeValue, dumpDocument } from './write-document.ts'
 import { splitDocuments } from './documents.ts'
 
@@ -92,45 +92,14 @@ export function patchText(text: string, want: JsonObject): string {
   const each = isSeveral ? patchDocuments(text, want, patchText) : null
   if (each !== null) return each
   // Otherwise a later document would override changes in the first one, so the documents are merged.
-  const patched =
-    patchStepwise(isSeveral ? document.bom + document.source : text, want) ??
-    dumpDocument(isSeveral ? { ...document, rest: '' } : document, want)
-  return withMovedNotes(patched, document, want)
+  const first = isSeveral ? { ...document, rest: '' } : document
+  return withMovedComments(
+    isSeveral ? document.bom + document.source : text,
+    first,
+    want,
+    (from) => patchStepwise(from, want) ?? dumpDocument(rememberedDocument(from) ?? first, want),
+  )
 }
-
-/** Moves comments with their values to another place, where they would otherwise be lost. */
-function withMovedNotes(text: string, before: Document, want: JsonObject): string {
-  if (!before.comments.some(({ isAlone }) => !isAlone)) return text
-  const changes = diff(before.values, want)
-  const notes = changes.flatMap(({ path, before: value, after }) => {
-    const note = after === undefined && value !== undefined ? noteBehind(before, path) : null
-    if (note === null) return []
-    const places = changes.filter(
-      (one) => one.before === undefined && one.path.at(-1) === path.at(-1) && equals(one.after, value),
-    )
-    const [place] = places
-    return place && places.length === 1 ? [{ path: place.path, note }] : []
-  })
-  return notes.reduce((noted, { path, note }) => {
-    const document = rememberedDocument(noted)
-    const value = document && valueAt(document, path)
-    if (!value || noteBehind(document, path) !== null) return noted
-    const at = document.bom.length + lineAt(document.source, value.end).end
-    const next = `${noted.slice(0, at)} ${note}${noted.slice(at)}`
-    return equals(rememberedDocument(next)?.values, want) ? next : noted
-  }, text)
-}
-
-/** The comment on the line of a value; null if there is none or the line has other values. */
-function noteBehind(document: Document, path: Path): string | null {
-  const value = valueAt(document, path)
-  if (value?.kind !== 'scalar') return null
-  const { end } = lineAt(document.source, value.end)
-  const note = document.comments.find((one) => !one.isAlone && one.end === end && one.start >= value.end)
-  return note ? document.source.slice(note.start, note.end) : null
-}
-
-const valueAt = ({ root }: Document, path: Path): YamlNode | null => root && nodeAt(root, path)
 
 /** Each step parses the text again; with more changes than this, all changed top-level keys are rewritten at once. */
 const maxSteps = 100
