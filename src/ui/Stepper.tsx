@@ -13,8 +13,6 @@ interface StepperProps {
   readonly onChange: (text: string) => void
   /** The buttons and arrow keys stop here. */
   readonly least?: number
-  readonly next?: (from: number, up: boolean) => number | null
-  readonly isSet?: boolean
   readonly invalid?: boolean
   readonly describedBy?: string | undefined
   readonly onFocus?: () => void

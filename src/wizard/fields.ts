@@ -22,7 +22,7 @@ export const imageFields = (path: string) =>
       title: 'Pull policy',
       help: 'Default: always for tag latest, otherwise if missing.',
       options: ['', 'IfNotPresent', 'Always', 'Never'],
-      names: { '': 'default', IfNotPresent: 'if missing', Always: 'always', Never: 'never' },
+      names: { '': 'Default' },
     },
   }) as const satisfies Readonly<Record<string, FieldEntry>>
 

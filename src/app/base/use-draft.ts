@@ -1,5 +1,8 @@
 import { useState } from 'react'
-import type { Parsed } from '../../core/index.ts'
+import type { Json, Parsed } from '../../core/index.ts'
+import { go } from './route.ts'
+import type { WizardState } from './store.ts'
+import { unfinishedInput, useUnfinished } from './unfinished.ts'
 
 /** Extends a format to accept empty text as null. */
 export const orEmpty =
@@ -15,6 +18,12 @@ interface DraftOptions<Value extends Plain> {
   readonly parse: (text: string) => Parsed<Value>
   /** Writes a valid input to the config. */
   readonly write: (value: Value) => void
+  /** For a field on a step, whose invalid text is kept while the user is elsewhere. Its title must be unique. */
+  readonly field?: {
+    readonly title: string
+    readonly step: string
+    readonly select: (state: WizardState) => Json | undefined
+  }
 }
 
 interface DraftInput {
@@ -39,11 +48,22 @@ const shown = (value: Plain): string => (value === null ? '' : String(value))
  * A text field for a config value. Its text is discarded if the value changes elsewhere: by undo, a preset or a fix. The first step is shown
  * before react-hook-form is loaded, which the fields of all other steps use.
  */
-export function useDraft<Value extends Plain>({ value, parse, write }: DraftOptions<Value>): DraftInput {
-  const [draft, setDraft] = useState<Draft | null>(null)
+export function useDraft<Value extends Plain>({
+  value,
+  parse,
+  write,
+  field,
+}: DraftOptions<Value>): DraftInput {
+  const name = field?.title ?? ''
+  const [draft, setDraft] = useState(() => (unfinishedInput(name) as Draft | undefined) ?? null)
   const current = draft?.over === shown(value) ? draft : null
   const parsed = current && parse(current.text)
   const reason = parsed && !parsed.ok ? parsed.reason : null
+  useUnfinished(name, () =>
+    field && reason !== null
+      ? { ...field, content: { ...current, wasLeft: true }, message: reason, open: () => go(field.step) }
+      : null,
+  )
   const onChange = (text: string): void => {
     const result = parse(text)
     setDraft({ text, over: shown(result.ok ? result.value : value), wasLeft: current?.wasLeft ?? false })

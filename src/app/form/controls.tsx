@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { use, useMemo } from 'react'
 import type { Field } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -12,6 +12,7 @@ import type { FieldEntry } from '../../wizard/step.ts'
 import { useJson, useWizard } from '../base/store.ts'
 import { type ControlCodec, listCodec, choiceCodec, textCodec, switchCodec, optionWords } from './codecs.ts'
 import { formMessages, messages } from './messages.ts'
+import { FormFrame } from './shown.ts'
 import { useValueField, printDefault } from './use-field.ts'
 import { ValueField } from './ValueField.tsx'
 
@@ -45,7 +46,7 @@ function optionsOf(entry: FieldEntry, fallback: string, content: string) {
   return all.filter(({ label }, index) => all.findIndex((one) => one.label === label) === index)
 }
 
-/** With more options, a select replaces the buttons. */
+/** With more options, and in a table, a select replaces the buttons. */
 const mostSegments = 4
 
 /** Selects one of the values that Kubernetes or the chart accepts. */
@@ -54,7 +55,8 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
   const { content, error, change, onBlur, reset } = useValueField(facts, codec, entry)
   const fallback = codec.write(undefined)
   const options = optionsOf(entry, fallback, content)
-  const isShort = options.length <= mostSegments
+  const { cell } = use(FormFrame)
+  const isShort = !cell && options.length <= mostSegments
   const name = optionWords(content, entry)
   const value = options.find(({ label }) => label === name)?.value ?? content
   return (
@@ -148,7 +150,7 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
   const isNumber = type === 'integer' || type === 'number'
   const Input = isNumber ? NumberInput : TextInput
   // Addresses and connection strings need the whole width.
-  const isLong = !isNumber && Math.max(content.length, entry.example?.length ?? 0) > 28
+  const isLong = !isNumber && Math.max(content.length, placeholder(facts, entry).length) > 26
   const input = {
     id: ids.control,
     value: content,

@@ -1,14 +1,13 @@
-import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useController, useFormContext } from 'react-hook-form'
 import { type Edit, equals, type Field, get, type Json, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { FieldEntry, Lens } from '../../wizard/step.ts'
-import type { Notice } from '../base/notices.ts'
 import { openField } from '../base/open-field.ts'
 import { applyPatch, current, subscribe, type WizardState } from '../base/store.ts'
+import { unfinishedInput, useUnfinished } from '../base/unfinished.ts'
 import type { ControlCodec } from './codecs.ts'
 import { fieldName } from './field-name.ts'
-import { dropUnfinished, keepUnfinished, unfinishedInput } from './unfinished.ts'
 
 /** Formats a default for placeholders and reset links: `1`, `on`, `empty`. Undefined for lists and maps with content. */
 export function printDefault(value: Json | undefined): string | undefined {
@@ -50,7 +49,7 @@ function useBoundField<Content>(
   name: string,
   codec: ControlCodec<Content>,
   binding: Binding,
-  noticeOf: (message: string) => Notice,
+  { path, title }: { readonly path: Path; readonly title: string },
 ): BoundField<Content> {
   const { select, commit } = binding
   const { control, setValue } = useFormContext<Record<string, unknown>>()
@@ -83,14 +82,13 @@ function useBoundField<Content>(
     },
     [name, setValue],
   )
-  const keep = useEffectEvent((): void => {
-    const reading = codec.read(latest.current)
-    if (!reading.ok) keepUnfinished(name, latest.current, select, noticeOf(reading.message))
+  useUnfinished(name, () => {
+    const content = latest.current
+    const reading = codec.read(content)
+    return reading.ok
+      ? null
+      : { content, title, message: reading.message, select, open: () => openField(path) }
   })
-  useEffect(() => {
-    dropUnfinished(name)
-    return () => keep()
-  }, [name])
 
   useEffect(() => {
     let seen = select(current())
@@ -174,21 +172,12 @@ function bindPart(path: Path, lens: Lens): Binding {
 export function useValueField<Content>(
   facts: Field,
   codec: ControlCodec<Content>,
-  { lens, mirrors, title = '' }: Partial<FieldEntry> = {},
+  { lens, mirrors, title }: FieldEntry,
 ): BoundField<Content> {
   const binding = useMemo(
     () => (lens ? bindPart(facts.path, lens) : bind(facts, mirrors)),
     [facts, lens, mirrors],
   )
-  return useBoundField(
-    fieldName(lens ? [...facts.path, lens.name] : facts.path),
-    codec,
-    binding,
-    (message) => ({
-      tone: 'error',
-      text: t`${title}: your input is not in the file. ${message}`,
-      subject: title,
-      action: { title: t`Go to the field`, onClick: () => openField(facts.path) },
-    }),
-  )
+  const { path } = facts
+  return useBoundField(fieldName(lens ? [...path, lens.name] : path), codec, binding, { path, title })
 }
