@@ -13,6 +13,7 @@ import {
 import { t } from '../i18n/index.ts'
 import { type Address, typedHost, isIp, joinAddress, serverOf } from './address.ts'
 import { valueAt } from './choices.ts'
+import { clearScheme } from './load-balancer.ts'
 import type { ChoiceEntry } from './step.ts'
 
 const serviceType = 'controlPlane.service.spec.type'
@@ -44,9 +45,10 @@ export const accessWays: readonly AccessWay[] = [
   {
     id: 'load-balancer',
     title: () => t`Load balancer`,
-    help: () => t`Gets a public address of its own`,
+    help: () => t`Gets an address of its own`,
     sign: [serviceType, 'LoadBalancer'],
-    addressHelp: () => t`May stay empty: the cloud assigns one.`,
+    addressHelp: () =>
+      t`The DNS name that you will give it. Without one, clients use the address that the cloud assigns.`,
     others: [ranges, loadBalancerPorts],
   },
   {
@@ -160,6 +162,7 @@ export function changeWay({ effective }: Pick<View, 'effective'>, id: string, la
     ...(before ? [before.sign[0], before.host ?? [], before.others ?? []].flat() : []).map((path) =>
       put(path, undefined),
     ),
+    ...(before?.id === 'load-balancer' ? clearScheme(effective) : []),
     ...(next ? [put(...next.sign)] : []),
     ...(isLimited ? [put(loadBalancerPorts, false)] : []),
     ...writeAddress(effective, next, old, fits ? { host, port: null } : null),

@@ -13,7 +13,7 @@ const disks: Readonly<Record<NonNullable<HostStorageClass['disk']>, () => string
   'ssd-burst': () => t`SSD, slow at small sizes.`,
   'net-block': () => t`Network storage; measure fsync latency first.`,
   local: () => t`Local disk: fast, but lost with its node.`,
-  hdd: () => t`Hard disk: too slow for etcd.`,
+  hdd: () => t`HDD: too slow for etcd.`,
   'net-file': () => t`File share: unsuitable for etcd.`,
   object: () => t`Object storage: unsuitable for etcd.`,
 }

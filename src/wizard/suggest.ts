@@ -68,7 +68,10 @@ const byPlatform: Readonly<Record<Platform, () => readonly Suggestion[]>> = {
     { value: 'io2', note: t`SSD with provisioned IOPS. Create the class first.` },
   ],
   gke: () => [
-    { value: 'dynamic-rwo', note: t`SSD for all machine types, included since GKE 1.35.3.` },
+    {
+      value: 'dynamic-rwo',
+      note: t`SSD for all machine types. Comes with GKE, unless it is older than 1.35.3.`,
+    },
     { value: 'premium-rwo', note: t`SSD. Not for N4, C4 and newer machines.` },
     { value: 'standard-rwo', note: t`Balanced disk. Not for N4, C4 and newer machines.` },
     {
@@ -85,7 +88,6 @@ const byPlatform: Readonly<Record<Platform, () => readonly Suggestion[]>> = {
     { value: 'gp3-csi', note: t`SSD on AWS.` },
     { value: 'ssd-csi', note: t`SSD on Google Cloud.` },
     { value: 'managed-csi', note: t`SSD on Azure.` },
-    { value: 'standard-csi', note: t`The default class on Google Cloud and OpenStack.` },
     { value: 'thin-csi', note: t`vSphere; speed depends on the datastore.` },
     { value: 'ocs-storagecluster-ceph-rbd', note: t`OpenShift Data Foundation block storage.` },
   ],
@@ -101,12 +103,34 @@ const byPlatform: Readonly<Record<Platform, () => readonly Suggestion[]>> = {
   other: anywhere,
 }
 
+/** Classes on hard disks, so that people recognise them. `standard` is a hard disk only on GKE. */
+function hardDisks(platform: Platform): readonly Suggestion[] {
+  const aws = ['st1', 'sc1'].map((value) => ({ value, note: t`HDD on AWS: too slow for etcd.` }))
+  const google = t`HDD on Google Cloud: too slow for etcd.`
+  const azure = { value: 'standard-hdd', note: t`HDD on Azure (Standard_LRS): too slow for etcd.` }
+  const known: Partial<Record<Platform, readonly Suggestion[]>> = {
+    eks: aws,
+    gke: [{ value: 'standard', note: google }],
+    aks: [azure],
+    openshift: [{ value: 'standard-csi', note: google }],
+    kind: [],
+    other: [...aws, { value: 'pd-standard', note: google }, azure],
+  }
+  const classes = known[platform] ?? [{ value: 'hdd', note: t`HDD: too slow for etcd.` }]
+  return classes.map((one) => ({ ...one, isPoor: true }))
+}
+
 /** Suggests the storage classes of the host cluster. If they were not read: those of its platform, or of self-managed clusters. */
 export const storageClasses: Suggest = ({ cluster, host }) => {
   const { platform, kubeVersion } = cluster
   return host?.storageClasses
     ? describeClasses(host.storageClasses, (one) => isUsable(one, host), startingClass({ cluster, host }))
-    : byPlatform[platform ?? 'other']().filter(({ value }) => !missingUntil(value, platform, kubeVersion))
+    : [
+        ...byPlatform[platform ?? 'other']().filter(
+          ({ value }) => !missingUntil(value, platform, kubeVersion),
+        ),
+        ...hardDisks(platform ?? 'other'),
+      ]
 }
 
 /**

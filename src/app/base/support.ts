@@ -75,16 +75,16 @@ export function supportBrief(minor: string, config: Config): Brief | null {
     : { tone: 'warning', text: t`end of life on ${date}` }
 }
 
-/** Which version to use today and why, in one line. */
+/** Which version to use today and why, in one line; empty if it is the chosen one and there is nothing to add. */
 export function adviceWords(config: Config): string {
   const asker = askerOf(config)
   const isNew = config.cluster.previous === null
   const { minor, support, only } = adviseVersion(asker, isNew)
-  const words = t`Today's choice is ${minor}: ${describe(support)}.`
+  const words = minor === config.chart ? '' : t`Version ${minor} is recommended: ${describe(support)}.`
   if (support.state === 'security' || support.state === 'ended')
-    return `${words} ${t`No later version is known here.`}`
+    return `${words} ${t`No later version is known here.`}`.trim()
   if (only !== 'new') return words
   const other = adviseVersion({ ...asker, hasPlatform: true }, isNew)
   const date = dateWords(other.support.until)
-  return `${words} ${t`With vCluster Platform, it is ${other.minor}, supported until ${date}.`}`
+  return `${words} ${t`With vCluster Platform, use ${other.minor}, which is supported until ${date}.`}`.trim()
 }

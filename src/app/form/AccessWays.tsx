@@ -4,7 +4,6 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { fieldIds, TextInput } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { Panel } from '../../ui/Panel.tsx'
 import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import {
   accessWays,
@@ -21,14 +20,18 @@ import {
   type AccessWay,
 } from '../../wizard/access.ts'
 import { parseAddress } from '../../wizard/address.ts'
+import { distribution } from '../../wizard/distro.ts'
 import type { FieldGroup } from '../../wizard/step.ts'
 import { markInUse } from '../base/field-in-use.ts'
 import { applyPatch, current, useWizard } from '../base/store.ts'
 import { useDraft } from '../base/use-draft.ts'
 import styles from './AccessWays.module.css'
+import { DistroRows } from './DistroRows.tsx'
 import { FieldFindings } from './FieldFindings.tsx'
+import { LoadBalancerScheme } from './LoadBalancerScheme.tsx'
 import { formMessages } from './messages.ts'
 import { More } from './Questions.tsx'
+import { RadioRows } from './RadioRows.tsx'
 
 const messages = {
   ways: () => t`How clients reach the API`,
@@ -37,9 +40,9 @@ const messages = {
   address: () => t`Address of the API`,
   used: () => t`Used for the certificate and the kubeconfig, too.`,
   gateway: () => t`Gateway`,
-  gatewayHelp: () => t`Its namespace and name, such as infra/public`,
-  networks: () => t`Allowed networks`,
-  networksHelp: () => t`Ranges such as 10.0.0.0/8. Empty: everyone.`,
+  gatewayHelp: () => t`Enter the namespace and name of the Gateway, such as infra/public.`,
+  networks: () => t`Source ranges`,
+  networksHelp: () => t`Allowed networks, such as 10.0.0.0/8. Empty allows all.`,
   passthrough: () => t`Your Ingress controller must pass TLS through. That cannot be read from the cluster.`,
   showHow: () => t`Show how`,
   how: () =>
@@ -53,9 +56,12 @@ const networks = 'controlPlane.service.spec.loadBalancerSourceRanges'
 /** Settings with a field of their own here. */
 const ownFields = new Set([server, parents, networks, ...accessWays.map(({ host = server }) => host)])
 
+/** The choice of a group as rows with a radio button each. */
+export const AccessWays = ({ group }: { readonly group: FieldGroup }): React.JSX.Element =>
+  group.decisions?.[0]?.entries[0] === distribution ? <DistroRows /> : <WayRows group={group} />
+
 /** The ways to reach the API, each with its fields. The address is one field, although several settings need it. */
-export function AccessWays({ group }: { readonly group: FieldGroup }): React.JSX.Element {
-  const name = useId()
+function WayRows({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const chosen = useWizard((state) => apiAccess.read(state))
   const offered = useWizard((state) =>
     apiAccess
@@ -71,25 +77,21 @@ export function AccessWays({ group }: { readonly group: FieldGroup }): React.JSX
     markInUse(apiAccess.paths[0]?.split('.') ?? null, apiAccess.choice)
     applyPatch({ edits: changeWay(view, id, last.current) })
   }
-  const row = (id: string, title: string, help: string, fields?: React.ReactNode): React.JSX.Element => (
-    <div key={id} className={styles['way']}>
-      <label>
-        <input type="radio" name={name} value={id} checked={chosen === id} onChange={() => choose(id)} />
-        <span>
-          {title}
-          <small>{help}</small>
-        </span>
-      </label>
-      {chosen === id && fields}
-    </div>
-  )
+  const ways = accessWays.filter(({ id }) => offered.includes(id))
+  const way = ways.find(({ id }) => id === chosen)
   return (
-    <Panel role="radiogroup" aria-label={messages.ways()} data-path={apiAccess.choice}>
-      {row('host', messages.internal(), messages.internalHelp())}
-      {accessWays
-        .filter(({ id }) => offered.includes(id))
-        .map((way) => row(way.id, way.title(), way.help(), <WayFields way={way} group={group} />))}
-    </Panel>
+    <RadioRows
+      label={messages.ways()}
+      anchor={apiAccess.choice}
+      rows={[
+        { id: 'host', title: messages.internal(), help: messages.internalHelp() },
+        ...ways.map(({ id, title, help }) => ({ id, title: title(), help: help() })),
+      ]}
+      chosen={chosen}
+      onChoose={choose}
+    >
+      {way && <WayFields way={way} group={group} />}
+    </RadioRows>
   )
 }
 
@@ -109,7 +111,9 @@ function WayFields({ way, group }: WayFieldsProps): React.JSX.Element {
     [group],
   )
   return (
-    <div className={styles['fields']}>
+    <>
+      {way.id === 'load-balancer' && <LoadBalancerScheme />}
+      <FieldFindings anchors={[apiAccess.choice]} />
       <AskedField
         path={hostPath}
         title={messages.address()}
@@ -118,7 +122,7 @@ function WayFields({ way, group }: WayFieldsProps): React.JSX.Element {
         parse={(text) => parseAddress(text, way.host !== undefined)}
         change={changeAddress}
       />
-      <FieldFindings anchors={[apiAccess.choice, hostPath]} />
+      <FieldFindings anchors={[hostPath]} />
       {way.id === 'ingress' && <PassthroughNote />}
       {way.id === 'gateway' && (
         <>
@@ -134,19 +138,22 @@ function WayFields({ way, group }: WayFieldsProps): React.JSX.Element {
         </>
       )}
       {way.id === 'load-balancer' && (
-        <AskedField
-          path={networks}
-          title={messages.networks()}
-          help={messages.networksHelp}
-          select={networksIn}
-          parse={parseNetworks}
-          change={changeNetworks}
-        />
+        <>
+          <AskedField
+            path={networks}
+            title={messages.networks()}
+            help={messages.networksHelp}
+            select={networksIn}
+            parse={parseNetworks}
+            change={changeNetworks}
+          />
+          <FieldFindings anchors={[networks]} />
+        </>
       )}
       <div className={styles['more']}>
         <More entries={others} isOwn={false} />
       </div>
-    </div>
+    </>
   )
 }
 

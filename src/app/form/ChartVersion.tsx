@@ -9,7 +9,6 @@ import { messages as packageMessages, useOffered } from '../base/offered-charts.
 import { chooseChart } from '../base/starting-point.ts'
 import { applyPatch, current, useWizard } from '../base/store.ts'
 import { adviceWords, chartSupportWords } from '../base/support.ts'
-import styles from './StepPage.module.css'
 
 const messages = {
   chart: () => t`vCluster version`,
@@ -42,12 +41,6 @@ function OpenChart(): React.JSX.Element {
   )
 }
 
-const Advice = ({ config }: { readonly config: Config }): React.JSX.Element => (
-  <p className={styles['advice']}>
-    {adviceWords(config)} <OpenChart />
-  </p>
-)
-
 /** Title of a minor version. The patch release is known only for the loaded version. */
 function versionTitle(minor: string, loaded: Catalog, config: Config): string {
   const version = minor === loaded.minor ? loaded.chartVersion : minor
@@ -68,7 +61,15 @@ function VersionToInstall(): React.JSX.Element {
       .then(({ siteCharts }) => siteCharts())
   }, [])
   return (
-    <LabelledRow title={messages.chart()} htmlFor={id} below={<Advice config={config} />}>
+    <LabelledRow
+      title={messages.chart()}
+      htmlFor={id}
+      note={
+        <>
+          {adviceWords(config)} <OpenChart />
+        </>
+      }
+    >
       <SelectInput
         id={id}
         aria-busy={isComing}

@@ -1,18 +1,15 @@
-import { useId } from 'react'
-import { describe, topologyOf } from '../../core/index.ts'
+import { useId, useState } from 'react'
+import { describe, type Finding, type Fix, topologyOf } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import { Button } from '../../ui/Button.tsx'
 import { PartsRow, PartsTable } from '../../ui/DataTable.tsx'
-import { FieldHelp } from '../../ui/Group.tsx'
+import { fieldPlaceOf } from '../../wizard/pages.ts'
 import { chooseStore, stores, type StoreInfo } from '../../wizard/stores.ts'
 import { markInUse } from '../base/field-in-use.ts'
-import { notify } from '../base/notices.ts'
-import { applyPatch, current, useWizard } from '../base/store.ts'
+import { FindingCard, findingKey } from '../base/FindingCard.tsx'
+import { applyPatch, current, useJson, useWizard } from '../base/store.ts'
 import { useWay } from '../base/way.ts'
-import { FieldFindings, useFindingsAt } from './FieldFindings.tsx'
-import { formMessages } from './messages.ts'
+import { FieldFindings } from './FieldFindings.tsx'
 import styles from './StoreTable.module.css'
-import { useIsInUse } from './ValueField.tsx'
 
 const messages = {
   caption: () => t`Where state is stored`,
@@ -23,8 +20,8 @@ const messages = {
     { id: 'needs', title: t`Requires` },
   ],
   from: (minor: string) => t`vCluster ${minor}`,
-  lasting: () => t`Cannot be changed later, except from deployed to embedded etcd.`,
-  chosen: (store: string) => t`Switched to ${store}`,
+  lasting: () => t`The store cannot be changed later, except from deployed to embedded etcd.`,
+  kind: (kind: string) => t`The control plane runs as a ${kind}.`,
 }
 
 /** Anchor of the table, used by links and findings about the store switches. */
@@ -34,64 +31,80 @@ const anchors = [anchor]
 /** The stores that Standalone and Docker certainly support. */
 const withoutHost: readonly StoreInfo['id'][] = ['sqlite', 'embedded-etcd']
 
-function choose(store: StoreInfo): void {
-  applyPatch(chooseStore(current().config, store))
-  notify({ tone: 'info', text: messages.chosen(translate(store.title)) })
+const isHere = (path: Finding['paths'][number]): boolean => fieldPlaceOf(path)?.step === 'backing-store'
+
+/** Errors whose fields are in other steps. */
+const errorsElsewhere = (findings: readonly Finding[]): readonly Finding[] =>
+  findings.filter(({ severity, isOpen, paths }) => severity === 'error' && !isOpen && !paths.some(isHere))
+
+const changesStore = ({ patch }: Fix): boolean => patch.edits?.some(({ path }) => isHere(path)) ?? false
+
+/** The table already offers the other stores, so only the fixes that keep the chosen one remain, if there are any. */
+function keepingStore(finding: Finding): Finding {
+  const [fix, ...alternatives] = [finding.fix ?? [], finding.alternatives ?? []]
+    .flat()
+    .filter((one) => !changesStore(one))
+  return fix ? { ...finding, fix, alternatives } : finding
 }
 
 /** Selects the backing store. Changing it removes the settings of the previous store in the same undo step. */
 export function StoreTable(): React.JSX.Element {
   const name = useId()
-  const chosen = useWizard((state) => topologyOf(state.view.effective, state.catalog.minor).store)
+  const { store: chosen, kind } = useJson(({ view, catalog }) => topologyOf(view.effective, catalog.minor))
+  /** The rules that had errors before the first choice here. */
+  const [known, setKnown] = useState<readonly string[] | null>(null)
+  const caused = useJson(({ view }) =>
+    errorsElsewhere(view.findings).filter(
+      ({ rule, fix, alternatives = [] }) =>
+        known?.includes(rule) === false || [fix ?? [], alternatives].flat().some(changesStore),
+    ),
+  )
+  const choose = (store: StoreInfo): void => {
+    const { config, view } = current()
+    setKnown(known ?? errorsElsewhere(view.findings).map(({ rule }) => rule))
+    applyPatch(chooseStore(config, store))
+  }
+  const help = stores.find(({ id }) => id === chosen)?.help ?? ''
   const hasHost = useWay() === null
   const offered = stores.filter(({ id }) => hasHost || id === chosen || withoutHost.includes(id))
   return (
     <div data-path={anchor}>
       <PartsTable caption={messages.caption()} part={messages.store()} columns={messages.columns()}>
         {offered.map((store) => (
-          <StoreRow key={store.id} store={store} name={name} isChosen={store.id === chosen} />
+          <StoreRow
+            key={store.id}
+            store={store}
+            name={name}
+            isChosen={store.id === chosen}
+            onChoose={choose}
+          />
         ))}
       </PartsTable>
-      <p className={styles['lasting']}>{messages.lasting()}</p>
+      <div className={styles['below']}>
+        <FieldFindings anchors={anchors} />
+        {caused.map((finding) => (
+          <FindingCard key={findingKey(finding)} finding={keepingStore(finding)} isBrief />
+        ))}
+        <p id={name}>
+          {translate(help)} {hasHost && messages.kind(kind)} {messages.lasting()}
+        </p>
+      </div>
     </div>
   )
 }
 
 interface StoreRowProps {
   readonly store: StoreInfo
-  /** Name of the radio group. */
+  /** Name of the radio group, and ID of the text about the chosen store. */
   readonly name: string
   readonly isChosen: boolean
+  readonly onChoose: (store: StoreInfo) => void
 }
 
-function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
-  const id = useId()
-  const { title, description, mayFail, extraPods, needs, help, enabled, from } = store
+function StoreRow({ store, name, isChosen, onChoose }: StoreRowProps): React.JSX.Element {
+  const { title, description, mayFail, extraPods, needs, enabled, from } = store
   const path = enabled.split('.')
   const isMissing = useWizard(({ catalog }) => describe(catalog, path) === null)
-  const isInUse = useIsInUse(anchor) && isChosen
-  const isWrong = useFindingsAt(anchors).length > 0 && isChosen
-  const sqlite = stores[0]
-  const below = (isInUse || isWrong) && (
-    <div className={styles['below']}>
-      {isInUse && (
-        <FieldHelp
-          id={id}
-          text={translate(help)}
-          path={enabled}
-          aside={
-            sqlite &&
-            store !== sqlite && (
-              <Button variant="link" onClick={() => choose(sqlite)}>
-                {formMessages.backTo(translate(sqlite.title))}
-              </Button>
-            )
-          }
-        />
-      )}
-      <FieldFindings anchors={anchors} />
-    </div>
-  )
   return (
     <PartsRow
       id={store.id}
@@ -104,11 +117,11 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
             value={store.id}
             checked={isChosen}
             disabled={isMissing}
-            aria-describedby={isInUse ? id : undefined}
+            aria-describedby={isChosen ? name : undefined}
             onFocus={() => markInUse(path, anchor)}
             onChange={() => {
               markInUse(path, anchor)
-              choose(store)
+              onChoose(store)
             }}
           />
           <span>
@@ -122,8 +135,6 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
         extraPods,
         needs: isMissing && from ? messages.from(from) : translate(needs),
       }}
-      below={below || undefined}
-      belowTone={isInUse ? 'in-use' : 'plain'}
       isChosen={isChosen}
     />
   )

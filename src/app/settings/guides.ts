@@ -80,6 +80,14 @@ export const guides = (): readonly Guide[] => [
     'uninstall delete remove destroy clean up löschen entfernen deinstallieren',
   ),
   {
+    id: 'distro',
+    title: t`Distro`,
+    place: t`Views`,
+    help: t`Choose k8s, k3s or k0s, and the versions`,
+    words: 'distro distribution k3s k0s',
+    open: () => showView('distro'),
+  },
+  {
     id: 'runs-now',
     title: t`Change a running cluster`,
     place: t`Views`,

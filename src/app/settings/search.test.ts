@@ -30,6 +30,11 @@ describe('the best result', () => {
     ['private registry', 'controlPlane.advanced.defaultImageRegistry'],
     ['load balancer', 'controlPlane.service.spec.type'],
     ['how do I back up the cluster', 'runbook/back-up'],
+    ['distro', 'distro'],
+    ['k3s', 'distro'],
+    ['hdd', 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.storageClass'],
+    ['anti-affinity', 'controlPlane.statefulSet.scheduling.affinity'],
+    ['lease', 'controlPlane.statefulSet.highAvailability.leaseDuration'],
     ['highavailabilty', 'controlPlane.statefulSet.highAvailability'],
   ])('for %s is %s', (query, expected) => {
     expect(texts(query)[0]).toBe(expected)

@@ -51,14 +51,14 @@ const accessFields: readonly StepEntry[] = [
   {
     path: 'controlPlane.tlsRoute.parentRefs',
     title: 'Gateway',
-    help: 'Its namespace and name.',
+    help: 'Namespace and name of the Gateway to attach to.',
     example: '- name: public\n  namespace: infra',
     when: isOn('controlPlane.tlsRoute.enabled'),
   },
   {
     path: 'controlPlane.service.spec.loadBalancerSourceRanges',
-    title: 'Allowed networks',
-    help: 'Ranges such as 10.0.0.0/8. Empty: everyone.',
+    title: 'Source ranges',
+    help: 'Allowed networks, such as 10.0.0.0/8. Empty allows all.',
     example: '- 10.0.0.0/8',
     when: (_, { effective }) => valueAt(effective, 'controlPlane.service.spec.type') === 'LoadBalancer',
   },
@@ -84,7 +84,7 @@ export const accessStep: Step = {
       isPlain: true,
       folds: [
         {
-          title: 'Other names in the certificate',
+          title: 'Other names in the certificate (SANs)',
           says: (_, { effective }) =>
             otherNames(effective)
               .map((name) => textWords(name, ''))
@@ -93,7 +93,7 @@ export const accessStep: Step = {
           entries: [
             {
               path: 'controlPlane.proxy.extraSANs',
-              title: 'Certificate names',
+              title: 'Extra SANs',
               help: 'Clients reject the API under any other name.',
               example: '- api.example.com',
             },
@@ -101,7 +101,6 @@ export const accessStep: Step = {
         },
         {
           title: 'Kubeconfig as a Secret',
-          says: ({ release }) => `vc-${release.name}`,
           entries: [
             {
               path: 'exportKubeConfig.additionalSecrets',

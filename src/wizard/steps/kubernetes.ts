@@ -1,35 +1,18 @@
-import { describe, type Edit, wayOf } from '../../core/index.ts'
+import { wayOf } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { distros, allOf, before, isOn, since, usesK8s, valueAt } from '../choices.ts'
-import { flag, imageFields } from '../fields.ts'
-import { processes } from '../processes.ts'
-import type { ChoiceEntry, FieldEntry, FieldSet, Step } from '../step.ts'
+import { allOf, before, isOn, since, usesK8s, valueAt } from '../choices.ts'
+import { distribution } from '../distro.ts'
+import { field } from '../field.ts'
+import { flag } from '../fields.ts'
+import { imageEntries } from '../images.ts'
+import { processFields, processImages } from '../processes.ts'
+import type { ChoiceEntry, Decision, FieldEntry, FieldSet, Step } from '../step.ts'
 import { suggestKubernetesTags } from '../suggest.ts'
-import { cpuWords, memoryWords, textWords } from '../words.ts'
+import { textWords } from '../words.ts'
 import { yamlExamples } from '../yaml-examples.ts'
 
 const k8s = 'controlPlane.distro.k8s'
 const endpoint = 'controlPlane.endpoint'
-
-/** The distribution, for charts with more than one. */
-const distribution: ChoiceEntry = {
-  choice: 'distribution',
-  paths: distros.map(({ enabled }) => enabled),
-  title: 'Distribution',
-  help: 'Cannot be changed later, except from k3s to Kubernetes.',
-  when: before('0.33'),
-  answers: ({ catalog }) =>
-    distros
-      .filter(({ enabled }) => describe(catalog, enabled.split('.')) !== null)
-      .map(({ id, title }) => ({ value: id, title })),
-  read: ({ view }) => distros.find(({ enabled }) => valueAt(view.effective, enabled) === true)?.id ?? 'k8s',
-  write: (_, value) =>
-    distros.flatMap(({ id, path, enabled }): readonly Edit[] =>
-      id === value
-        ? [{ op: 'set', path: enabled.split('.'), value: true }]
-        : [{ op: 'unset', path: path.split('.') }],
-    ),
-}
 
 const minorOf = (tag: string): string => /^v?(\d+\.\d+)/.exec(tag)?.[1] ?? tag
 
@@ -41,7 +24,7 @@ const minorChoice: ChoiceEntry = {
   choice: 'kubernetes-minor',
   paths: [tag],
   title: 'Kubernetes version',
-  help: 'Upgrade one minor version at a time. No downgrades.',
+  help: 'Independent of the host cluster.',
   answers: ({ config, catalog }) => [
     ...shipped(config, catalog).map(({ value }) => ({ value, title: minorOf(value) })),
     { value: 'own', title: t`Other`, isOwn: true },
@@ -53,126 +36,167 @@ const minorChoice: ChoiceEntry = {
   write: (_, value) => [{ op: 'set', path: tag.split('.'), value }],
 }
 
-const version: FieldEntry = {
-  path: `${k8s}.version`,
-  title: 'Version',
-  help: 'Empty: follows the host version, including upgrades.',
-  example: 'v1.32.1',
-  format: 'image-tag',
-  suggestions: suggestKubernetesTags('k8sApiServer'),
-  when: before('0.25'),
-}
-
-interface Names {
-  readonly distro: 'k3s' | 'k0s'
-  readonly args: string
-  readonly command: string
-  readonly own: FieldEntry
-}
-
-/** The settings of k3s or k0s, shown if it is in use. */
-function otherDistro({ distro, args, command, own }: Names): FieldSet {
-  const path = `controlPlane.distro.${distro}`
-  const { registry, repository, pull } = imageFields(path)
-  return {
-    title: distro,
-    when: isOn(`${path}.enabled`),
-    says: (_, { effective }) => textWords(valueAt(effective, `${path}.image.tag`), t`default`),
-    entries: [
-      { ...registry, help: 'Empty: Docker Hub.', example: 'docker.io' },
-      repository,
+const versions: readonly Decision[] = [
+  {
+    title: 'Kubernetes version',
+    entries: [minorChoice],
+    when: allOf(usesK8s, since('0.25')),
+    more: [
       {
-        path: `${path}.image.tag`,
-        title: 'Version',
+        path: tag,
+        title: 'Kubernetes image tag',
+        help: 'Upgrade one minor version at a time. No downgrades.',
+        example: 'v1.36.0',
+        format: 'image-tag',
+        suggestions: shipped,
+      },
+      {
+        path: `${k8s}.version`,
+        title: 'Kubernetes version (older key)',
+        help: 'Overrides the version above while it is set.',
+        example: 'v1.36.0',
+        format: 'image-tag',
+        suggestions: shipped,
+        when: since('0.25'),
+        rare: true,
+      },
+    ],
+  },
+  {
+    title: 'Kubernetes version',
+    when: allOf(usesK8s, before('0.25')),
+    entries: [
+      {
+        path: `${k8s}.version`,
+        title: 'Kubernetes version',
+        help: 'Empty: follows the host version, including upgrades.',
+        example: 'v1.32.1',
+        format: 'image-tag',
+        suggestions: suggestKubernetesTags('k8sApiServer'),
+      },
+    ],
+  },
+  ...['k3s', 'k0s'].map((distro): Decision => ({
+    title: 'Kubernetes version',
+    when: isOn(`controlPlane.distro.${distro}.enabled`),
+    entries: [
+      {
+        path: `controlPlane.distro.${distro}.image.tag`,
+        title: 'Kubernetes version',
         help: 'Upgrade one minor version at a time.',
         format: 'image-tag',
         suggestions: suggestKubernetesTags(distro),
       },
-      pull,
-      {
-        path: `${path}.extraArgs`,
-        title: 'Extra flags',
-        help: 'Your flags override the built-in ones.',
-        example: args,
-      },
-      {
-        path: `${path}.command`,
-        title: 'Command',
-        help: 'Replaces all flags. For debugging only.',
-        example: command,
-      },
-      {
-        path: `${path}.env`,
-        title: 'Environment variables',
-        help: 'Passed to all Kubernetes components.',
-        example: yamlExamples.distroEnv,
-      },
-      {
-        path: `${path}.resources`,
-        title: 'Init container resources',
-        help: 'If too low, pods start slowly or not at all.',
-        example: yamlExamples.distroResources,
-      },
-      {
-        path: `${path}.securityContext`,
-        title: 'Init container security context',
-        help: 'Needed if pods must not run as root.',
-        example: yamlExamples.containerSecurityContext,
-      },
+    ],
+  })),
+]
+
+/** The variables of a distribution, and the resources of the init container that copies its binaries. */
+const environment = (path: string): readonly FieldEntry[] => [
+  field(
+    `${path}.env`,
+    'Environment variables',
+    'Passed to all Kubernetes components.',
+    yamlExamples.distroEnv,
+  ),
+  {
+    ...field(
+      `${path}.resources`,
+      'Init container resources',
+      'If too low, pods start slowly or not at all.',
+      yamlExamples.distroResources,
+    ),
+    when: (config) => wayOf(config) === null,
+  },
+]
+
+/** The settings of k3s or k0s, shown if it is in use. */
+function otherDistro(distro: 'k3s' | 'k0s', own: FieldEntry): FieldSet {
+  const path = `controlPlane.distro.${distro}`
+  return {
+    title: `${distro} settings`,
+    when: isOn(`${path}.enabled`),
+    entries: [
+      ...imageEntries(path, distro, { registry: { help: 'Empty: Docker Hub.', example: 'docker.io' } }),
+      field(
+        `${path}.extraArgs`,
+        'Extra flags',
+        'Your flags override the built-in ones.',
+        yamlExamples[`${distro}Args`],
+      ),
+      field(
+        `${path}.command`,
+        'Command',
+        'Replaces all flags. For debugging only.',
+        yamlExamples[`${distro}Command`],
+      ),
+      ...environment(path),
+      field(
+        `${path}.securityContext`,
+        'Init container security context',
+        'Needed if pods must not run as root.',
+        yamlExamples.containerSecurityContext,
+      ),
       own,
     ],
   }
 }
 
-const requests = (name: string, title: string, usual: number): FieldEntry => ({
+const limit = (name: string, usual: number, title: string, help: string): FieldEntry => ({
   path: `${k8s}.apiServer.extraArgs`,
   title,
-  help: 'Higher limits use more CPU and memory.',
+  help,
   format: 'natural',
   lens: flag(name, usual),
 })
 
 const limits: readonly FieldEntry[] = [
-  requests('--max-requests-inflight', 'Reads', 400),
-  requests('--max-mutating-requests-inflight', 'Writes', 200),
+  limit(
+    '--max-requests-inflight',
+    400,
+    'Max requests in flight',
+    'Reads at the same time. More need more memory.',
+  ),
+  limit(
+    '--max-mutating-requests-inflight',
+    200,
+    'Max mutating requests in flight',
+    'Writes at the same time. More put load on the store.',
+  ),
 ]
 
 export const kubernetesStep: Step = {
   id: 'distro',
   groups: [
     {
-      title: 'Version',
-      block: 'chart-version',
+      title: 'Distribution',
+      block: 'access',
+      decisions: [{ title: 'Distribution', entries: [distribution] }],
+    },
+    { title: 'Versions', block: 'chart-version', decisions: versions },
+    {
+      title: 'Access',
+      when: (config, view) => wayOf(config) === 'standalone' || valueAt(view.minimal, endpoint) !== undefined,
       decisions: [
-        { title: 'Distribution', entries: [distribution], when: before('0.33') },
         {
-          title: 'Version',
-          entries: [minorChoice],
-          when: allOf(usesK8s, since('0.25')),
-          more: [
-            {
-              path: tag,
-              title: 'Version',
-              help: 'Upgrade one minor version at a time. No downgrades.',
-              example: 'v1.36.0',
-              format: 'image-tag',
-              suggestions: shipped,
-            },
-            {
-              path: `${k8s}.version`,
-              title: 'Version (older key)',
-              help: 'Overrides the version above while it is set.',
-              example: 'v1.36.0',
-              format: 'image-tag',
-              suggestions: shipped,
-              when: since('0.25'),
-              rare: true,
-            },
+          title: 'Address of the API',
+          entries: [
+            field(
+              endpoint,
+              'Address of the API',
+              'Host and port at which all machines reach it.',
+              'api.example.com:8443',
+            ),
           ],
         },
-        { title: 'Version', entries: [version], when: allOf(usesK8s, before('0.25')) },
+      ],
+    },
+    {
+      title: 'Rarely needed',
+      isPlain: true,
+      folds: [
         {
-          title: 'Concurrent requests',
+          title: 'API server rate limits',
           when: usesK8s,
           says: (_, { effective }) => {
             const [reads = '', changes = ''] = limits.map(({ path, lens }) =>
@@ -182,91 +206,26 @@ export const kubernetesStep: Step = {
           },
           entries: limits,
         },
-      ],
-    },
-    {
-      title: 'Access',
-      when: (config, view) => wayOf(config) === 'standalone' || valueAt(view.minimal, endpoint) !== undefined,
-      decisions: [
-        {
-          title: 'Address of the API',
-          entries: [
-            {
-              path: endpoint,
-              title: 'Address of the API',
-              help: 'Host and port at which all machines reach it.',
-              example: 'api.example.com:8443',
-            },
-          ],
-        },
-      ],
-    },
-    {
-      title: 'Control-plane components',
-      when: usesK8s,
-      table: {
-        rowTitle: 'Component',
-        columns: [
-          { id: 'runs', title: 'Runs' },
-          { id: 'flags', title: 'Extra flags' },
-          { id: 'command', title: 'Command' },
-          { id: 'image', title: 'Image' },
-        ],
-        rows: processes,
-      },
-    },
-    {
-      title: 'Rarely needed',
-      folds: [
-        {
-          title: 'Environment variables',
-          when: usesK8s,
-          entries: [
-            {
-              path: `${k8s}.env`,
-              title: 'Environment variables',
-              help: 'Passed to all Kubernetes components.',
-              example: yamlExamples.distroEnv,
-            },
-          ],
-        },
-        {
-          title: 'Init containers',
-          when: allOf(usesK8s, (config) => wayOf(config) === null),
-          says: (_, { effective }) => {
-            const resources = valueAt(effective, `${k8s}.resources`)
-            return t`${cpuWords(resources)} CPU, ${memoryWords(resources)}`
-          },
-          entries: [
-            {
-              path: `${k8s}.resources`,
-              title: 'Init container resources',
-              help: 'If too low, pods start slowly or not at all.',
-              example: yamlExamples.distroResources,
-            },
-          ],
-        },
-        otherDistro({
-          distro: 'k3s',
-          args: yamlExamples.k3sArgs,
-          command: yamlExamples.k3sCommand,
-          own: {
-            path: 'controlPlane.distro.k3s.token',
-            title: 'Server token',
-            help: 'Leave empty: vCluster generates and stores one.',
-          },
-        }),
-        otherDistro({
-          distro: 'k0s',
-          args: yamlExamples.k0sArgs,
-          command: yamlExamples.k0sCommand,
-          own: {
-            path: 'controlPlane.distro.k0s.config',
-            title: 'k0s configuration',
-            help: 'Replaces the whole configuration, including storage.',
-            example: yamlExamples.k0sConfig,
-          },
-        }),
+        { title: 'Flags and commands of the components', when: usesK8s, entries: processFields },
+        ...processImages.map((fold) => ({ ...fold, when: allOf(usesK8s, before('0.25')) })),
+        { title: 'Environment variables and init container', when: usesK8s, entries: environment(k8s) },
+        otherDistro(
+          'k3s',
+          field(
+            'controlPlane.distro.k3s.token',
+            'Server token',
+            'Leave empty: vCluster generates and stores one.',
+          ),
+        ),
+        otherDistro(
+          'k0s',
+          field(
+            'controlPlane.distro.k0s.config',
+            'k0s configuration',
+            'Replaces the whole configuration, including storage.',
+            yamlExamples.k0sConfig,
+          ),
+        ),
       ],
     },
   ],

@@ -1,76 +1,39 @@
-import { t } from '../../i18n/index.ts'
-import { hasEtcdPods, isOn, usesK8s, valueAt } from '../choices.ts'
+import { hasEtcdPods, isOn, usesK8s } from '../choices.ts'
 import { classesOfHost } from '../host-classes.ts'
-import { imageRegistry, componentImages, imageSource } from '../images.ts'
-import type { ConfigTest, FieldEntry, FieldSet, Step } from '../step.ts'
-import { countAllWords, textWords, timeWords } from '../words.ts'
+import { controlPlaneImage, imageRegistry, otherImages } from '../images.ts'
+import { field } from '../field.ts'
+import type { ComponentRow, FieldEntry, FieldSet, Step } from '../step.ts'
 import { yamlExamples } from '../yaml-examples.ts'
 
 const statefulSet = 'controlPlane.statefulSet'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const k8s = 'controlPlane.distro.k8s'
 
-const field = (
-  path: string,
-  title: string,
-  help: string,
-  example?: string,
-  when?: ConfigTest,
-): FieldEntry => ({
-  path,
-  title,
-  help,
-  ...(example !== undefined && { example }),
-  ...(when && { when }),
-})
-
-const pathsOf = (entries: readonly FieldEntry[]): readonly string[] => entries.map(({ path }) => path)
-
-/** A question that shows its number of entries. */
-const listed = (title: string, entries: readonly FieldEntry[]): FieldSet => ({
-  title,
-  entries,
-  says: (_, { effective }) => countAllWords(effective, pathsOf(entries)),
-})
-
-const rights: FieldSet = {
+const security: FieldSet = {
   title: 'Security context',
-  says: ({ cluster }, { effective }) => {
-    // Settings of the container take precedence over those of the pod.
-    const [user, isNonRoot] = ['runAsUser', 'runAsNonRoot'].map((key) =>
-      ['containerSecurityContext', 'podSecurityContext']
-        .map((context) => valueAt(effective, `${statefulSet}.security.${context}.${key}`) ?? undefined)
-        .find((value) => value !== undefined),
-    )
-    if (user !== undefined && user !== 0) return t`user ${textWords(user, '')}`
-    // OpenShift assigns a user if none is set.
-    return user === undefined && (isNonRoot === true || cluster.platform === 'openshift')
-      ? t`not root`
-      : t`root`
-  },
   entries: [
     field(
       `${statefulSet}.security.podSecurityContext`,
-      'Control-plane pod security',
+      'Pod security context',
       'fsGroup makes the volume writable for non-root users.',
       yamlExamples.podSecurityContext,
     ),
     field(
       `${statefulSet}.security.containerSecurityContext`,
-      'Control-plane container security',
+      'Container security context',
       'With runAsNonRoot, also set runAsUser and runAsGroup.',
       yamlExamples.containerSecurityContext,
     ),
     field(
       `${etcd}.security.podSecurityContext`,
-      'etcd pod security',
-      'fsGroup makes the volume writable for non-root users.',
+      'etcd pod security context',
+      'Without root, etcd needs an fsGroup to write its data.',
       yamlExamples.podSecurityContext,
       hasEtcdPods,
     ),
     field(
       `${etcd}.security.containerSecurityContext`,
-      'etcd container security',
+      'etcd container security context',
       'Inherits nothing from the control plane.',
       yamlExamples.containerSecurityContext,
       hasEtcdPods,
@@ -78,81 +41,110 @@ const rights: FieldSet = {
     field(
       `${k8s}.securityContext`,
       'Init container security context',
-      'Inherits nothing from the control plane.',
+      'Needed if pods must not run as root.',
       yamlExamples.containerSecurityContext,
       usesK8s,
     ),
   ],
 }
 
-const commandFields: readonly FieldEntry[] = [
-  field(`${statefulSet}.env`, 'Control-plane variables', 'Put numbers in quotes.', yamlExamples.env),
-  field(`${etcd}.env`, 'etcd variables', 'Put numbers in quotes.', yamlExamples.etcdEnv, hasEtcdPods),
-  field(`${statefulSet}.command`, 'Command', 'For debugging only.', yamlExamples.containerCommand),
-  field(`${statefulSet}.args`, 'Arguments', 'For debugging only.', yamlExamples.containerArgs),
-  field(`${statefulSet}.workingDir`, 'Working directory', '', '/data'),
-]
+const command: FieldSet = {
+  title: 'Environment and command',
+  entries: [
+    field(
+      `${statefulSet}.env`,
+      'Environment variables',
+      'For the control plane, such as HTTP_PROXY.',
+      yamlExamples.env,
+    ),
+    field(
+      `${etcd}.env`,
+      'etcd environment variables',
+      'etcd reads variables that start with ETCD_ as flags.',
+      yamlExamples.etcdEnv,
+      hasEtcdPods,
+    ),
+    field(
+      `${statefulSet}.command`,
+      'Command',
+      'Replaces the entry point of the image. For debugging.',
+      yamlExamples.containerCommand,
+    ),
+    field(
+      `${statefulSet}.args`,
+      'Arguments',
+      'Passed to the command of the container.',
+      yamlExamples.containerArgs,
+    ),
+    field(
+      `${statefulSet}.workingDir`,
+      'Working directory',
+      'The directory in which the command starts.',
+      '/data',
+    ),
+  ],
+}
 
-const takesLabels = 'Usable in selectors. app and release are reserved.'
+const metadata: FieldSet = {
+  title: 'Labels and annotations',
+  entries: [
+    field(
+      `${statefulSet}.pods.labels`,
+      'Control-plane pod labels',
+      'Usable in selectors. app and release are reserved.',
+      yamlExamples.labels,
+    ),
+    field(
+      `${statefulSet}.pods.annotations`,
+      'Control-plane pod annotations',
+      'Changes restart the pods.',
+      yamlExamples.podAnnotations,
+    ),
+    field(
+      `${etcd}.pods.labels`,
+      'etcd pod labels',
+      'Added to the pod of each member.',
+      yamlExamples.labels,
+      hasEtcdPods,
+    ),
+    field(
+      `${etcd}.pods.annotations`,
+      'etcd pod annotations',
+      'Changes restart the etcd members.',
+      yamlExamples.podAnnotations,
+      hasEtcdPods,
+    ),
+    field(
+      `${statefulSet}.labels`,
+      'Control-plane workload labels',
+      'On the StatefulSet or Deployment, not on its pods.',
+      yamlExamples.labels,
+    ),
+    field(
+      `${statefulSet}.annotations`,
+      'Control-plane workload annotations',
+      'For tools that watch the StatefulSet or Deployment.',
+      yamlExamples.annotations,
+    ),
+    field(
+      `${etcd}.labels`,
+      'etcd StatefulSet labels',
+      'Not applied to the pods.',
+      yamlExamples.labels,
+      hasEtcdPods,
+    ),
+    field(
+      `${etcd}.annotations`,
+      'etcd StatefulSet annotations',
+      'For tools that watch the etcd StatefulSet.',
+      yamlExamples.annotations,
+      hasEtcdPods,
+    ),
+  ],
+}
 
-const metadata: readonly FieldEntry[] = [
-  field(`${statefulSet}.pods.labels`, 'Control-plane pod labels', takesLabels, yamlExamples.labels),
-  field(
-    `${statefulSet}.pods.annotations`,
-    'Control-plane pod annotations',
-    'Changes restart the pods.',
-    yamlExamples.podAnnotations,
-  ),
-  field(`${etcd}.pods.labels`, 'etcd pod labels', takesLabels, yamlExamples.labels, hasEtcdPods),
-  field(
-    `${etcd}.pods.annotations`,
-    'etcd pod annotations',
-    'Changes restart the pods.',
-    yamlExamples.podAnnotations,
-    hasEtcdPods,
-  ),
-  field(
-    `${statefulSet}.labels`,
-    'Control-plane workload labels',
-    'Not applied to the pods.',
-    yamlExamples.labels,
-  ),
-  field(
-    `${statefulSet}.annotations`,
-    'Control-plane workload annotations',
-    'Not applied to the pods.',
-    yamlExamples.annotations,
-  ),
-  field(
-    `${etcd}.labels`,
-    'etcd StatefulSet labels',
-    'Not applied to the pods.',
-    yamlExamples.labels,
-    hasEtcdPods,
-  ),
-  field(
-    `${etcd}.annotations`,
-    'etcd StatefulSet annotations',
-    'Not applied to the pods.',
-    yamlExamples.annotations,
-    hasEtcdPods,
-  ),
-]
-
-const serviceLinks = 'Off: faster startup in namespaces with many Services.'
-
-const names: FieldSet = {
-  title: 'DNS',
-  says: (_, { effective }) => {
-    const policy = textWords(valueAt(effective, `${statefulSet}.dnsPolicy`), '')
-    const paths = ['dnsConfig.nameservers', 'dnsConfig.searches', 'dnsConfig.options', 'hostAliases']
-    const rest = countAllWords(
-      effective,
-      paths.map((path) => `${statefulSet}.${path}`),
-    )
-    if (policy !== '') return policy
-    return rest === t`none` ? t`host cluster DNS` : rest
-  },
+const dns: FieldSet = {
+  title: 'DNS and service links',
   entries: [
     {
       path: `${statefulSet}.dnsPolicy`,
@@ -160,7 +152,12 @@ const names: FieldSet = {
       help: 'None: only the servers below are used.',
       options: ['', 'ClusterFirst', 'Default', 'ClusterFirstWithHostNet', 'None'],
     },
-    field(`${statefulSet}.dnsConfig.nameservers`, 'Name servers', 'Three at most.', yamlExamples.nameservers),
+    field(
+      `${statefulSet}.dnsConfig.nameservers`,
+      'Name servers',
+      'IP addresses of up to 3 DNS servers.',
+      yamlExamples.nameservers,
+    ),
     field(
       `${statefulSet}.dnsConfig.searches`,
       'Search domains',
@@ -170,7 +167,7 @@ const names: FieldSet = {
     field(
       `${statefulSet}.dnsConfig.options`,
       'Resolver options',
-      'For example, ndots.',
+      'Added to resolv.conf, such as ndots.',
       yamlExamples.dnsOptions,
     ),
     field(
@@ -179,113 +176,95 @@ const names: FieldSet = {
       'For names that no DNS server knows.',
       yamlExamples.hostAliases,
     ),
-    field(`${statefulSet}.enableServiceLinks`, 'Service links', serviceLinks),
-    field(`${etcd}.enableServiceLinks`, 'Service links for etcd', serviceLinks, undefined, hasEtcdPods),
+    field(
+      `${statefulSet}.enableServiceLinks`,
+      'Service links',
+      'Adds variables for each Service of the namespace.',
+    ),
+    field(
+      `${etcd}.enableServiceLinks`,
+      'Service links for etcd',
+      'Adds these variables to the etcd pods.',
+      undefined,
+      hasEtcdPods,
+    ),
   ],
 }
 
-interface Probe {
-  readonly key: 'livenessProbe' | 'readinessProbe' | 'startupProbe'
-  readonly title: string
-  readonly without: string
+const containers: FieldSet = {
+  title: 'Init and sidecar containers',
+  entries: [
+    field(
+      `${statefulSet}.initContainers`,
+      'Init containers',
+      'The control plane starts after they finish.',
+      yamlExamples.initContainers,
+    ),
+    field(
+      `${statefulSet}.sidecarContainers`,
+      'Sidecar containers',
+      'Run in every pod and add to its resource usage.',
+      yamlExamples.sidecarContainers,
+    ),
+  ],
 }
 
+const runtimeClass: FieldEntry = {
+  path: `${statefulSet}.runtimeClassName`,
+  title: 'Runtime class',
+  help: 'Must exist, or no pod starts.',
+  example: 'gvisor',
+  format: 'dns-subdomain',
+  suggestions: classesOfHost('runtimeClasses'),
+}
+
+const timing = [
+  ['failureThreshold', 'Failure threshold', 'Failed checks in a row before the probe acts.'],
+  ['periodSeconds', 'Period (s)', 'Seconds between two checks.'],
+  ['timeoutSeconds', 'Timeout (s)', 'Seconds until a check counts as failed.'],
+] as const
+
 /** The switch and timing of a probe. The timing is shown only while the probe is on, and exists since chart 0.26. */
-function probe({ key, title, without }: Probe): readonly FieldEntry[] {
-  const path = `${statefulSet}.probes.${key}`
+function probe(id: string, title: string, help: string): ComponentRow {
+  const path = `${statefulSet}.probes.${id}`
   const when = isOn(`${path}.enabled`)
-  return [
-    { path: `${path}.enabled`, title, help: without },
-    {
-      path: `${path}.failureThreshold`,
-      title: 'Failure threshold',
-      help: 'Lower: reacts sooner, even to short pauses.',
-      format: 'positive',
-      when,
-    },
-    {
-      path: `${path}.periodSeconds`,
-      title: 'Check interval',
-      help: 'Interval × failure threshold ≈ time until it acts.',
-      unit: 'seconds',
-      format: 'positive',
-      when,
-    },
-    {
-      path: `${path}.timeoutSeconds`,
-      title: 'Timeout',
-      help: 'Increase it on slow hosts.',
-      unit: 'seconds',
-      format: 'positive',
-      when,
-    },
-  ]
+  const cells = timing.map(([key, name, effect]) => {
+    const entry: FieldEntry = { path: `${path}.${key}`, title: name, help: effect, format: 'positive', when }
+    return [key, { entries: [entry] }] as const
+  })
+  return {
+    id,
+    title,
+    cells: { enabled: { entries: [field(`${path}.enabled`, title, help)] }, ...Object.fromEntries(cells) },
+  }
 }
 
 const liveness = `${statefulSet}.probes.livenessProbe`
 
-const checks: FieldSet = {
-  title: 'Health checks',
-  says: (_, { effective }) => {
-    const [failures, period] = ['failureThreshold', 'periodSeconds'].map((key) =>
-      Number(valueAt(effective, `${liveness}.${key}`)),
-    )
-    if (valueAt(effective, `${liveness}.enabled`) === false) return t`no restart`
-    if (!failures || !period) return t`on`
-    return t`restarts after ${timeWords(failures * period)}`
-  },
-  entries: [
-    ...probe({
-      key: 'startupProbe',
-      title: 'Startup probe',
-      without: 'Off: a slow start counts as a failure.',
-    }),
-    ...probe({
-      key: 'readinessProbe',
-      title: 'Readiness probe',
-      without: 'Off: requests reach pods that cannot serve them.',
-    }),
-    ...probe({
-      key: 'livenessProbe',
-      title: 'Liveness probe',
-      without: 'Off: a hung pod is not restarted.',
-    }),
-    {
-      path: `${liveness}.initialDelaySeconds`,
-      title: 'Initial delay',
-      help: '',
-      unit: 'seconds',
-      format: 'natural',
-      when: isOn(`${liveness}.enabled`),
-    },
-  ],
+const initialDelay: FieldEntry = {
+  path: `${liveness}.initialDelaySeconds`,
+  title: 'Initial delay',
+  help: 'Time before the first liveness check.',
+  unit: 'seconds',
+  format: 'natural',
+  when: isOn(`${liveness}.enabled`),
 }
-
-const secrets: readonly FieldEntry[] = [
-  field(
-    'controlPlane.advanced.serviceAccount.imagePullSecrets',
-    'Pull secrets',
-    'Also added to tenant pods.',
-    yamlExamples.pullSecrets,
-  ),
-  field(
-    'controlPlane.advanced.workloadServiceAccount.imagePullSecrets',
-    'Additional secrets for tenant pods',
-    '',
-    yamlExamples.pullSecrets,
-  ),
-]
 
 export const podsAndImageStep: Step = {
   id: 'pods-and-image',
   groups: [
     {
-      title: 'Images',
-      decisions: [
+      title: 'Control-plane image',
+      decisions: [{ title: 'Control-plane image', entries: controlPlaneImage }],
+    },
+    {
+      title: 'Other images and registries',
+      isPlain: true,
+      folds: [
+        ...otherImages,
         {
-          title: 'Pull images from',
-          entries: [imageSource],
-          more: [
+          title: 'Private registry and pull secrets',
+          entries: [
             {
               path: imageRegistry,
               title: 'Registry for all images',
@@ -293,65 +272,49 @@ export const podsAndImageStep: Step = {
               example: 'registry.internal.example',
               format: 'image-registry',
             },
+            field(
+              'controlPlane.advanced.serviceAccount.imagePullSecrets',
+              'Image pull secrets',
+              'Also added to tenant pods.',
+              yamlExamples.pullSecrets,
+            ),
+            field(
+              'controlPlane.advanced.workloadServiceAccount.imagePullSecrets',
+              'Image pull secrets for workloads',
+              'Added only to tenant pods.',
+              yamlExamples.pullSecrets,
+            ),
           ],
         },
-        listed('Pull secrets', secrets),
       ],
-      table: {
-        rowTitle: 'Component',
-        columns: [
-          { id: 'image', title: 'Image' },
-          { id: 'version', title: 'Version' },
-          { id: 'pull', title: 'Pull policy' },
-        ],
-        rows: componentImages,
-      },
     },
     {
       title: 'Pods',
       folds: [
-        rights,
-        {
-          title: 'Environment and command',
-          entries: commandFields,
-          says: (_, { effective }) => {
-            const words = countAllWords(effective, pathsOf(commandFields))
-            return words === t`none` ? t`image defaults` : words
-          },
-        },
-        listed('Labels and annotations', metadata),
-        names,
-        checks,
-        listed('Additional containers', [
-          field(
-            `${statefulSet}.initContainers`,
-            'Init containers',
-            'The control plane starts after they finish.',
-            yamlExamples.initContainers,
-          ),
-          field(
-            `${statefulSet}.sidecarContainers`,
-            'Sidecar containers',
-            'Run in every pod and add to its resource usage.',
-            yamlExamples.sidecarContainers,
-          ),
-        ]),
-        {
-          title: 'Runtime class',
-          says: (_, { effective }) =>
-            textWords(valueAt(effective, `${statefulSet}.runtimeClassName`), t`host default`),
-          entries: [
-            {
-              path: `${statefulSet}.runtimeClassName`,
-              title: 'Runtime class',
-              help: 'Must exist, or no pod starts.',
-              example: 'gvisor',
-              format: 'dns-subdomain',
-              suggestions: classesOfHost('runtimeClasses'),
-            },
-          ],
-        },
+        security,
+        command,
+        metadata,
+        dns,
+        containers,
+        { title: 'Runtime class', entries: [runtimeClass] },
       ],
+    },
+    {
+      title: 'Probes',
+      table: {
+        rowTitle: 'Probe',
+        columns: [{ id: 'enabled', title: 'Enabled' }, ...timing.map(([id, title]) => ({ id, title }))],
+        rows: [
+          probe('startupProbe', 'Startup probe', 'Gives the control plane time to start.'),
+          probe('readinessProbe', 'Readiness probe', 'Sends requests only to pods that can serve them.'),
+          probe('livenessProbe', 'Liveness probe', 'Restarts a container that hangs.'),
+        ],
+      },
+    },
+    {
+      title: 'Liveness probe',
+      isPlain: true,
+      folds: [{ title: 'Initial delay of the liveness probe', entries: [initialDelay] }],
     },
   ],
 }

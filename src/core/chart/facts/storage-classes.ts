@@ -54,7 +54,13 @@ const storageClasses: readonly StorageClassFact[] = [
   storageClass(eks, 'io1 io2', 'ssd', 'medium', 'You create it; provisioned IOPS'),
   storageClass(eks, 'st1 sc1 standard', 'hdd', 'medium', 'Hard disks'),
   storageClass(eks, 'efs efs-sc', 'net-file', 'medium', 'NFS'),
-  storageClass(gke, 'dynamic-rwo', 'ssd', 'high', 'Comes with GKE; Hyperdisk or persistent disk, by node'),
+  storageClass(
+    gke,
+    'dynamic-rwo',
+    'ssd',
+    'high',
+    'Comes with GKE 1.35.3 and later; Hyperdisk or persistent disk, by node',
+  ),
   storageClass(gke, 'premium-rwo', 'ssd', 'high', 'Comes with GKE; SSD persistent disk'),
   storageClass(
     gke,

@@ -1,0 +1,67 @@
+import { useId } from 'react'
+import type { Platform } from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { Segments } from '../../ui/Choices.tsx'
+import { fieldIds } from '../../ui/Field.tsx'
+import { platforms } from '../../wizard/choices.ts'
+import {
+  changeScheme,
+  hasSchemes,
+  internalElsewhere,
+  schemeIn,
+  serviceAnnotations,
+} from '../../wizard/load-balancer.ts'
+import { markInUse } from '../base/field-in-use.ts'
+import { applyPatch, current, useWizard } from '../base/store.ts'
+import styles from './AccessWays.module.css'
+
+const messages = {
+  title: () => t`Type of load balancer`,
+  options: () => [
+    { value: 'public', label: t`Public` },
+    { value: 'internal', label: t`Internal` },
+  ],
+  public: () => t`Reachable from the internet, unless you set source ranges.`,
+  internal: () => t`Reachable only from the private network of the host cluster.`,
+  undecided: () => t`Choose one: on EKS, the default depends on the load balancer controller.`,
+  noPlatform: () => t`For an internal load balancer, choose EKS, GKE or AKS on Start.`,
+  foreign: (theirs: string, ours: string) =>
+    t`The annotations are for ${theirs} and have no effect on ${ours}. Choose Internal to replace them.`,
+}
+
+const titleOf = (platform: Platform): string => platforms.find(({ id }) => id === platform)?.title ?? platform
+
+function choose(value: string): void {
+  const { view, config } = current()
+  markInUse(serviceAnnotations, serviceAnnotations.join('.'))
+  applyPatch({
+    edits: changeScheme(view.effective, config.cluster.platform, value === 'internal' ? value : 'public'),
+  })
+}
+
+/** Public or internal, for the clouds whose annotations are known. */
+export function LoadBalancerScheme(): React.JSX.Element | null {
+  const id = useId()
+  const ids = fieldIds(id)
+  const platform = useWizard(({ config }) => config.cluster.platform)
+  const scheme = useWizard(({ view }) => schemeIn(view.effective, platform))
+  const other = useWizard(({ view }) => internalElsewhere(view.effective, platform))
+  if (platform === null) return other ? null : <span className={styles['help']}>{messages.noPlatform()}</span>
+  if (!hasSchemes(platform)) return null
+  return (
+    <div className={styles['field']}>
+      <span id={ids.title}>{messages.title()}</span>
+      <Segments
+        name={id}
+        labelledBy={ids.title}
+        describedBy={ids.help}
+        options={messages.options()}
+        value={scheme}
+        onChange={choose}
+      />
+      <span id={ids.help} className={styles[other ? 'error' : 'help']}>
+        {other ? messages.foreign(titleOf(other), titleOf(platform)) : messages[scheme ?? 'undecided']()}
+      </span>
+    </div>
+  )
+}

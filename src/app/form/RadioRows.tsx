@@ -1,0 +1,55 @@
+import { useId } from 'react'
+import { Panel } from '../../ui/Panel.tsx'
+import styles from './RadioRows.module.css'
+
+interface RadioRow {
+  readonly id: string
+  readonly title: string
+  readonly help: string
+  readonly isDisabled?: boolean
+}
+
+interface RadioRowsProps {
+  readonly label: string
+  /** Where links and findings about the choice lead. */
+  readonly anchor: string
+  readonly rows: readonly RadioRow[]
+  readonly chosen: string | null
+  readonly onChoose: (id: string) => void
+  /** Shown in the chosen row: its fields and findings. */
+  readonly children: React.ReactNode
+}
+
+/** A choice whose answers need a line of explanation each. */
+export function RadioRows({
+  label,
+  anchor,
+  rows,
+  chosen,
+  onChoose,
+  children,
+}: RadioRowsProps): React.JSX.Element {
+  const name = useId()
+  return (
+    <Panel role="radiogroup" aria-label={label} data-path={anchor}>
+      {rows.map(({ id, title, help, isDisabled }) => (
+        <div key={id} className={styles['row']}>
+          <label>
+            <input
+              type="radio"
+              name={name}
+              value={id}
+              checked={id === chosen}
+              disabled={isDisabled}
+              onChange={() => onChoose(id)}
+            />
+            <span>
+              {title} <small>{help}</small>
+            </span>
+          </label>
+          {id === chosen && <div className={styles['fields']}>{children}</div>}
+        </div>
+      ))}
+    </Panel>
+  )
+}

@@ -1,0 +1,30 @@
+import { type Config, describe, type Edit, isAtLeast, wayOf } from '../core/index.ts'
+import { distros, valueAt } from './choices.ts'
+import type { ChoiceEntry } from './step.ts'
+
+/** The distribution. Its answers are those that the chart has. */
+export const distribution: ChoiceEntry = {
+  choice: 'distribution',
+  paths: distros.map(({ enabled }) => enabled),
+  title: 'Distribution',
+  help: 'Cannot be changed later, except from k3s to Kubernetes.',
+  answers: ({ catalog }) =>
+    distros
+      .filter(({ enabled }) => describe(catalog, enabled.split('.')) !== null)
+      .map(({ id }) => ({ value: id, title: id })),
+  read: ({ view }) => distros.find(({ enabled }) => valueAt(view.effective, enabled) === true)?.id ?? 'k8s',
+  write: (_, value) =>
+    distros.map(({ id, path, enabled }): Edit =>
+      id === value
+        ? { op: 'set', path: enabled.split('.'), value: true }
+        : { op: 'unset', path: path.split('.') },
+    ),
+}
+
+/** Why an older chart is no option, or null if it is one. If the running version is unknown, every older chart may be a downgrade. */
+export function obstacleTo(chart: string, config: Config): 'downgrade' | 'no-host' | null {
+  if (wayOf(config) !== null) return 'no-host'
+  const { previous } = config.cluster
+  const isDowngrade = previous ? !isAtLeast(chart, previous.chart) : config.release.isUpgrade
+  return isDowngrade ? 'downgrade' : null
+}

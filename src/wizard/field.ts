@@ -1,0 +1,16 @@
+import type { ConfigTest, FieldEntry } from './step.ts'
+
+/** A field that needs no format, options or suggestions. */
+export const field = (
+  path: string,
+  title: string,
+  help: string,
+  example?: string,
+  when?: ConfigTest,
+): FieldEntry => ({
+  path,
+  title,
+  help,
+  ...(example !== undefined && { example }),
+  ...(when && { when }),
+})

@@ -1,0 +1,94 @@
+import { type Edit, isObject, type JsonObject, type Platform } from '../core/index.ts'
+import { valueAt } from './choices.ts'
+
+export type Scheme = 'public' | 'internal'
+
+interface Cloud {
+  readonly platform: Platform
+  /** The annotations of an internal load balancer; the first that is set decides. */
+  readonly internal: Readonly<Record<string, string>>
+  /** An older spelling of them, which is only read. */
+  readonly older?: Readonly<Record<string, string>>
+  /** The annotations of a public one, if that is not the default everywhere. */
+  readonly public?: Readonly<Record<string, string>>
+}
+
+const beta = 'service.beta.kubernetes.io'
+
+/**
+ * On EKS, the AWS Load Balancer Controller and Auto Mode read the scheme and default to internal, while the legacy controller reads only
+ * the other annotation and defaults to public. Source: the Service annotations of the AWS Load Balancer Controller, and the manuals of
+ * Amazon EKS, GKE and AKS.
+ * @checked 2026-12-26
+ */
+const clouds: readonly Cloud[] = [
+  {
+    platform: 'eks',
+    internal: {
+      [`${beta}/aws-load-balancer-scheme`]: 'internal',
+      [`${beta}/aws-load-balancer-internal`]: 'true',
+    },
+    public: { [`${beta}/aws-load-balancer-scheme`]: 'internet-facing' },
+  },
+  {
+    platform: 'gke',
+    internal: { 'networking.gke.io/load-balancer-type': 'Internal' },
+    older: { 'cloud.google.com/load-balancer-type': 'Internal' },
+  },
+  { platform: 'aks', internal: { [`${beta}/azure-load-balancer-internal`]: 'true' } },
+]
+
+const dotted = 'controlPlane.service.annotations'
+export const serviceAnnotations = dotted.split('.')
+
+const cloudOf = (platform: Platform | null): Cloud | undefined =>
+  clouds.find((one) => one.platform === platform)
+
+/** The annotations of a cloud that are set, and whether each asks for an internal load balancer. */
+function annotationsOf({ internal, older }: Cloud, values: JsonObject) {
+  const all = valueAt(values, dotted)
+  return Object.entries({ ...internal, ...older }).flatMap(([key, wanted]) => {
+    const value = isObject(all) ? all[key] : undefined
+    if (value === undefined || typeof value === 'object') return []
+    // Older AWS manuals use the range in place of "true".
+    return [{ key, isInternal: [wanted.toLowerCase(), '0.0.0.0/0'].includes(String(value).toLowerCase()) }]
+  })
+}
+
+/** Whether the annotations of a platform are known. */
+export const hasSchemes = (platform: Platform | null): boolean => cloudOf(platform) !== undefined
+
+/** Who reaches the load balancer on a platform; null if that depends on its controller. */
+export function schemeIn(values: JsonObject, platform: Platform | null): Scheme | null {
+  const cloud = cloudOf(platform)
+  if (!cloud) return null
+  const [first] = annotationsOf(cloud, values)
+  if (!first) return cloud.public ? null : 'public'
+  return first.isInternal ? 'internal' : 'public'
+}
+
+/** The cloud on which the load balancer would be internal, if it is not on this one. */
+export const internalElsewhere = (values: JsonObject, platform: Platform | null): Platform | null =>
+  schemeIn(values, platform) === 'internal'
+    ? null
+    : (clouds.find((cloud) => schemeIn(values, cloud.platform) === 'internal')?.platform ?? null)
+
+/** Removes the annotations of all clouds that make a load balancer public or internal. */
+export const clearScheme = (values: JsonObject): readonly Edit[] =>
+  clouds
+    .flatMap((cloud) => annotationsOf(cloud, values))
+    .map(({ key }) => ({ op: 'unset', path: [...serviceAnnotations, key] }))
+
+/** Edits for a public or internal load balancer. Other annotations stay. */
+export const changeScheme = (
+  values: JsonObject,
+  platform: Platform | null,
+  scheme: Scheme,
+): readonly Edit[] => [
+  ...clearScheme(values),
+  ...Object.entries(cloudOf(platform)?.[scheme] ?? {}).map(([key, value]): Edit => ({
+    op: 'set',
+    path: [...serviceAnnotations, key],
+    value,
+  })),
+]
