@@ -23,6 +23,6 @@ test('the default storage class comes first, and those that are unsuitable for e
     { value: 'fast', note: 'SSD.' },
     { value: 'unknown', note: '' },
     { value: 'shared', note: 'File share: unsuitable for etcd.', isPoor: true },
-    { value: 'slow', note: 'Default class. Hard disk: too slow for etcd.', isPoor: true },
+    { value: 'slow', note: 'Default class. HDD: too slow for etcd.', isPoor: true },
   ])
 })

@@ -1,5 +1,7 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { defaultConfig, type JsonObject, type Platform } from '../../core/index.ts'
+import { current } from '../base/store.ts'
 import { openPage } from '../page.fixture.tsx'
 
 test('the address is one field, says that it is to fill in, and moves to another way', async () => {
@@ -16,4 +18,51 @@ test('the address is one field, says that it is to fill in, and moves to another
   await user.click(screen.getByRole('radio', { name: /^Load balancer/ }))
   await waitFor(() => expect(values()).toContain('- vc1.acme.eu'))
   expect(values()).not.toContain('ingress')
+})
+
+const openBalancer = (platform: Platform, annotations: JsonObject = {}) =>
+  openPage({
+    at: 'access',
+    config: {
+      ...defaultConfig,
+      cluster: { ...defaultConfig.cluster, platform },
+      overrides: {
+        controlPlane: {
+          service: { annotations: { team: 'a', ...annotations }, spec: { type: 'LoadBalancer' } },
+        },
+      },
+    },
+  })
+
+const radio = (name: string | RegExp) => screen.getByRole<HTMLInputElement>('radio', { name })
+const isOpenToAll = (): boolean => current().view.findings.some(({ rule }) => rule === 'lb-public')
+
+test.each([
+  ['eks', /aws-load-balancer-scheme: internal/],
+  ['gke', /networking.gke.io\/load-balancer-type: Internal/],
+  ['aks', /azure-load-balancer-internal: "true"/],
+] as const)('an internal load balancer on %s has its annotation and no warning', async (platform, line) => {
+  const { user, values } = await openBalancer(platform)
+  expect(isOpenToAll()).toBe(true)
+  await user.click(radio('Internal'))
+  expect(values()).toMatch(line)
+  expect([radio('Internal').checked, isOpenToAll()]).toEqual([true, false])
+  await user.click(radio('Public'))
+  expect(values()).not.toMatch(/internal/i)
+  expect(radio('Public').checked).toBe(true)
+  await user.click(radio(/^Internal only/))
+  expect(values()).not.toContain('load-balancer')
+  expect(values()).toContain('team: a')
+})
+
+test('reads an older annotation, and replaces that of another cloud', async () => {
+  const older = { 'cloud.google.com/load-balancer-type': 'internal' }
+  await openBalancer('gke', older)
+  expect(radio('Internal').checked).toBe(true)
+  const { user, values } = await openBalancer('aks', older)
+  expect(radio('Public').checked).toBe(true)
+  screen.getByText(/are for GKE and have no effect on AKS/)
+  await user.click(radio('Internal'))
+  expect(values()).toContain('azure-load-balancer-internal')
+  expect(values()).not.toContain('google')
 })

@@ -155,13 +155,13 @@ const limits: readonly FieldEntry[] = [
     '--max-requests-inflight',
     400,
     'Max requests in flight',
-    'Reads at the same time. More need more memory.',
+    'Concurrent reads. A higher limit needs more memory.',
   ),
   limit(
     '--max-mutating-requests-inflight',
     200,
     'Max mutating requests in flight',
-    'Writes at the same time. More put load on the store.',
+    'Concurrent writes. A higher limit loads the store.',
   ),
 ]
 

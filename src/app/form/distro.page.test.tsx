@@ -1,0 +1,66 @@
+import { act, screen, waitFor, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { type Config, defaultConfig, loadLifetimes } from '../../core/index.ts'
+import { distros } from '../../wizard/choices.ts'
+import { undo } from '../base/store.ts'
+import { openPage } from '../page.fixture.tsx'
+
+const slow = { timeout: 20_000 }
+const radio = (name: RegExp) => screen.getByRole<HTMLInputElement>('radio', { name })
+const form = () => within(screen.getByRole('form'))
+
+test.each(distros)('the last version with $id is that of the charts', async ({ path, to }) => {
+  expect((await loadLifetimes())(path.split('.'))).toMatchObject({ first: '0.20', last: to ?? null })
+})
+
+test.each([
+  ['k3s', '0.32'],
+  ['k0s', '0.25'],
+])('%s switches to %s in one undo step', async (distro, chart) => {
+  const { user, config, values } = await openPage({ at: 'distro' })
+  const before = config()
+  await user.click(radio(new RegExp(`^${distro} Switches to vCluster ${chart}`)))
+  await waitFor(() => expect(config().chart).toBe(chart), slow)
+  expect(values()).toContain(`${distro}:\n      enabled: true`)
+  act(undo)
+  await waitFor(() => expect(config()).toEqual(before), slow)
+})
+
+const withK3s: Config = {
+  ...defaultConfig,
+  overrides: { controlPlane: { distro: { k3s: { enabled: true } } } },
+}
+
+test('a distro that the version lacks stays chosen, with both fixes', async () => {
+  const { user, config } = await openPage({ at: 'distro', config: withK3s })
+  expect(radio(/^k3s Exists only up to vCluster 0.32/).checked).toBe(true)
+  form().getByRole('button', { name: /^Use k8s/ })
+  await user.click(form().getByRole('button', { name: 'Back to 0.32' }))
+  await waitFor(() => expect(config().chart).toBe('0.32'), slow)
+  expect(radio(/^k3s/).checked).toBe(true)
+})
+
+test('offers no downgrade of a running cluster', async () => {
+  const config = { ...withK3s, release: { ...withK3s.release, isUpgrade: true } }
+  await openPage({ at: 'distro', config })
+  expect(radio(/^k0s .*cannot be downgraded/).disabled).toBe(true)
+  expect(form().queryByRole('button', { name: /^Back to/ })).toBeNull()
+})
+
+test('SQLite with 3 replicas shows its error and fix under the table', async () => {
+  const controlPlane = {
+    statefulSet: { highAvailability: { replicas: 3 } },
+    backingStore: { etcd: { deploy: { enabled: true } } },
+  }
+  const { user, values } = await openPage({
+    at: 'backing-store',
+    config: { ...defaultConfig, overrides: { controlPlane } },
+  })
+  form().getByText(/runs as a Deployment/)
+  await user.click(radio(/^SQLite/))
+  await user.click(await form().findByRole('button', { name: /^Use 1 replica/ }))
+  await waitFor(() => expect(values()).not.toContain('replicas: 3'))
+  expect(radio(/^SQLite/).checked).toBe(true)
+  expect(form().queryByRole('button', { name: /^Use 1 replica/ })).toBeNull()
+  form().getByText(/runs as a StatefulSet/)
+})

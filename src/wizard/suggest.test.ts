@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { derive } from '../core/derive.ts'
+import { defaultConfig, loadVersion } from '../core/index.ts'
+import { storageClasses } from './suggest.ts'
+
+test.each([null, 'eks', 'gke', 'aks', 'openshift', 'bare-metal'] as const)(
+  'the hard disks of %s come last, and each is reported for etcd',
+  async (platform) => {
+    const version = await loadVersion(defaultConfig.chart)
+    if (!version) throw new Error('No default chart')
+    const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, platform } }
+    const all = storageClasses(config, version.catalog)
+    const slow = all.filter(({ note }) => note.startsWith('HDD'))
+    expect(all.slice(-slow.length)).toEqual(slow)
+    for (const { value: storageClass } of slow) {
+      const deploy = { enabled: true, statefulSet: { persistence: { volumeClaim: { storageClass } } } }
+      const overrides = { controlPlane: { backingStore: { etcd: { deploy } } } }
+      expect(derive({ ...config, overrides }, version).findings.map(({ rule }) => rule)).toContain(
+        'storageclass-hdd',
+      )
+    }
+  },
+)
