@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { derive } from '../core/derive.ts'
-import { defaultConfig, loadVersion } from '../core/index.ts'
+import { loadVersion } from '../core/chart/load-version.ts'
+import { defaultConfig } from '../core/index.ts'
 import { storageClasses } from './suggest.ts'
 
 test.each([null, 'eks', 'gke', 'aks', 'openshift', 'bare-metal'] as const)(

@@ -4,10 +4,9 @@ import { distros } from '../../wizard/choices.ts'
 import { distribution, obstacleTo } from '../../wizard/distro.ts'
 import { withChart } from '../../wizard/presets/choose.ts'
 import { markInUse } from '../base/field-in-use.ts'
-import { FindingCard, findingKey } from '../base/FindingCard.tsx'
 import { applyPatch, comingConfig, current, useWizard, type WizardState } from '../base/store.ts'
 import { supportBrief } from '../base/support.ts'
-import { useFindingsAt } from './FieldFindings.tsx'
+import { FindingCards, useFindingsAt } from './FieldFindings.tsx'
 import { RadioRows } from './RadioRows.tsx'
 
 const messages = {
@@ -70,13 +69,7 @@ export function DistroRows(): React.JSX.Element {
       chosen={chosen}
       onChoose={choose}
     >
-      {findings.map((finding) => (
-        <FindingCard
-          key={findingKey(finding)}
-          finding={withWayBack(finding, chartFor(chosen, state), config)}
-          isBrief
-        />
-      ))}
+      <FindingCards findings={findings.map((one) => withWayBack(one, chartFor(chosen, state), config))} />
     </RadioRows>
   )
 }

@@ -5,10 +5,9 @@ import { PartsRow, PartsTable } from '../../ui/DataTable.tsx'
 import { fieldPlaceOf } from '../../wizard/pages.ts'
 import { chooseStore, stores, type StoreInfo } from '../../wizard/stores.ts'
 import { markInUse } from '../base/field-in-use.ts'
-import { FindingCard, findingKey } from '../base/FindingCard.tsx'
 import { applyPatch, current, useJson, useWizard } from '../base/store.ts'
 import { useWay } from '../base/way.ts'
-import { FieldFindings } from './FieldFindings.tsx'
+import { FieldFindings, FindingCards } from './FieldFindings.tsx'
 import styles from './StoreTable.module.css'
 
 const messages = {
@@ -82,9 +81,7 @@ export function StoreTable(): React.JSX.Element {
       </PartsTable>
       <div className={styles['below']}>
         <FieldFindings anchors={anchors} />
-        {caused.map((finding) => (
-          <FindingCard key={findingKey(finding)} finding={keepingStore(finding)} isBrief />
-        ))}
+        <FindingCards findings={caused.map(keepingStore)} />
         <p id={name}>
           {translate(help)} {hasHost && messages.kind(kind)} {messages.lasting()}
         </p>

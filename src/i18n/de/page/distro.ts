@@ -65,7 +65,7 @@ export const distro: Translations = {
   'Identifies the control plane to etcd.': 'Weist die Control Plane gegenüber etcd aus.',
   'The private key of the client certificate.': 'Der private Schlüssel des Client-Zertifikats.',
   'The chart creates the etcd pods.': 'Das Chart erstellt die etcd-Pods.',
-  'Migrate from deployed etcd': 'Von separatem etcd migrieren',
+  'Migrate from deployed etcd': 'Von bereitgestelltem etcd migrieren',
   'Copies the data of the old etcd at the first start.':
     'Kopiert beim ersten Start die Daten des alten etcd.',
   'A SQLite file needs no login.': 'Eine SQLite-Datei braucht keine Anmeldung.',
@@ -142,7 +142,7 @@ export const distro: Translations = {
   'The annotations are for {0} and have no effect on {1}. Choose Internal to replace them.':
     'Die Annotationen gelten für {0} und wirken auf {1} nicht. Wählen Sie „Intern“, um sie zu ersetzen.',
   'The store cannot be changed later, except from deployed to embedded etcd.':
-    'Das Backend ist später nicht änderbar, außer von separatem zu eingebettetem etcd.',
+    'Das Backend ist später nicht änderbar, außer von bereitgestelltem zu eingebettetem etcd.',
   'The control plane runs as a {0}.': 'Die Control Plane läuft als {0}.',
   'Choose k8s, k3s or k0s, and the versions': 'k8s, k3s oder k0s und die Versionen wählen',
   'Host that serves the kube-apiserver image.': 'Host, der das kube-apiserver-Image bereitstellt.',
