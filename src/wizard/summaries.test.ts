@@ -56,7 +56,7 @@ const linesOf = (overrides: JsonObject): Record<string, string> => {
 
 test('summarises the values of each step', () => {
   expect(linesOf(highlyAvailable)).toMatchObject({
-    distro: 'k8s 1.36, vCluster 0.36',
+    distro: `k8s 1.36, vCluster ${defaultConfig.chart}`,
     'backing-store': 'Deployed etcd',
     persistence: '3 × 10 Gi, gp3',
   })

@@ -215,6 +215,6 @@ test('a step that depends on the backing store leads to its chapter of the runbo
   )
   const [link] = await screen.findAllByRole('button', { name: 'Show the commands in the runbook' })
   if (link) await user.click(link)
-  const later = await screen.findByRole('button', { name: /^Later/ })
-  expect(later.getAttribute('aria-expanded')).toBe('true')
+  await screen.findByRole('heading', { level: 1, name: /^Runbook/ })
+  await waitFor(() => expect(document.activeElement?.tagName).toBe('H2'))
 })

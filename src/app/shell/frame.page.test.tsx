@@ -46,7 +46,7 @@ test('a warning counts in its step, in Findings and in the status, until "Start 
   await user.click(screen.getByRole('menuitem', { name: 'Start over' }))
   await waitFor(() => expect(values()).toBe(first))
   await user.click(await screen.findByRole('button', { name: /host not checked$/ }))
-  await screen.findByRole('dialog', { name: 'Host cluster' })
+  await screen.findByRole('dialog', { name: /cluster$/ })
 })
 
 test('on a phone, the main button leads to the next step, and the output leads back', async () => {

@@ -20,6 +20,7 @@ import { translate } from '../../../i18n/index.ts'
 import type { Tone } from '../../../ui/Panel.tsx'
 import { accessWayIn } from '../../../wizard/access.ts'
 import { platforms } from '../../../wizard/choices.ts'
+import { replicasOf } from '../../../wizard/parts.ts'
 import { stores } from '../../../wizard/stores.ts'
 import { summaryOf } from '../../../wizard/summaries.ts'
 import { quantityWords } from '../../../wizard/words.ts'
@@ -176,7 +177,9 @@ export function describeShared({ config, view, ready }: WizardState): string {
   const installation = installationOf(config, view)
   const starts = view.findings.every(({ severity, isOpen }) => severity !== 'error' || isOpen)
   const survives = starts && installation && outlives('node', installation) !== 'no'
-  const kind = survives ? messages.highlyAvailable() : summaryOf('high-availability', view, config)
+  const kind = survives
+    ? messages.highlyAvailable()
+    : messages.replicas(replicasOf(view.effective, 'controlPlane'))
   const platform = platforms.find(({ id }) => id !== 'other' && id === config.cluster.platform)
   const way = accessWayIn(view.effective)
   return [

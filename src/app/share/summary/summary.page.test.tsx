@@ -30,7 +30,7 @@ async function rows(): Promise<readonly (string | null)[]> {
   const table = await screen.findByRole('table', { name: 'Changes' })
   return within(table)
     .getAllByRole('row')
-    .map(({ textContent }) => textContent)
+    .map(({ textContent }) => textContent.trim())
 }
 const draftReplicas = (): readonly unknown[] =>
   recentDrafts().map(({ config }) => get(config.overrides, replicas.split('.')))
@@ -64,9 +64,9 @@ test('a link of a running cluster opens on the worst change and what it does', a
   screen.getByText(/^With this, a failed node stops the API for \d+ to \d+ minutes\.$/)
   screen.getByText('Frees 1 CPU over Christmas')
   expect(await rows()).toEqual([
-    'SettingRuns nowProposedEffect',
-    'Control-plane replicasRuns now3Proposed1EffectOnly one replica remains. If its node fails, no other one takes over.',
-    'telemetry.enabledRuns nowonProposedoffEffectone restart',
+    'SettingRuns now Proposed Effect',
+    'Control-plane replicasRuns now 3Proposed 1Effect Only one replica remains. If its node fails, no other one takes over.',
+    'telemetry.enabledRuns now onProposed offEffect one restart',
   ])
 })
 
@@ -79,18 +79,18 @@ test('a link says what it is, and shows its warnings', async () => {
   await screen.findByText('Highly available on GKE, load balancer')
   within(screen.getByRole('main')).getByText(/exposes the API to everyone/)
   await visitPage(linkOf(apply(config, { edits: [set(replicas, 1)] })))
-  await screen.findByText('One replica, etcd × 3 on GKE, load balancer')
+  await screen.findByText('One replica on GKE, load balancer')
 })
 
 test('without a running cluster, a link is compared with the own draft, else with the starting point', async () => {
   const link = linkOf(shop(set(replicas, 3), set('telemetry.enabled', false)))
   await visitPage(link)
   await hasHeading(title)
-  expect((await rows())[0]).toBe('SettingDefaultProposed')
+  expect((await rows())[0]).toBe('SettingDefault Proposed')
   saveDraft('another-tab', shop(set(replicas, 2), set('telemetry.enabled', false)))
   await visitPage(link)
   await hasHeading(title)
-  expect(await rows()).toEqual(['SettingYour draftProposed', 'Control-plane replicasYour draft2Proposed3'])
+  expect(await rows()).toEqual(['SettingYour draft Proposed', 'Control-plane replicasYour draft 2Proposed 3'])
   await visitPage(linkOf(shop(set(replicas, 2), set('telemetry.enabled', false))))
   await screen.findByText('It is the same as your draft.')
 })

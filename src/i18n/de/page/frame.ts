@@ -35,3 +35,14 @@ export const sharedWithYou: Translations = {
   'It is the unchanged starting point.': 'Die Konfiguration ist der unveränderte Ausgangspunkt.',
   'It has only the chart defaults.': 'Die Konfiguration hat nur die Standardwerte des Charts.',
 }
+
+/** How a tool applies a change. The runbook shows these without a diagnosis. */
+export const applying: Translations = {
+  'Apply the changed values.': 'Die geänderten Werte anwenden.',
+  'Apply the changed configuration.': 'Die geänderte Konfiguration anwenden.',
+  'Apply the changed VCluster.': 'Den geänderten VCluster anwenden.',
+  'Commit the changed values.': 'Die geänderten Werte committen.',
+  'Let Flux apply them.': 'Von Flux anwenden lassen.',
+  'Commit the changed Application, then apply and sync it.':
+    'Die geänderte Application committen, dann anwenden und synchronisieren.',
+}
