@@ -21,12 +21,12 @@ import { stores } from './stores.ts'
 /** The steps that edit values. */
 export const pages: readonly Step[] = [
   kubernetesStep,
-  accessStep,
   backingStoreStep,
   highAvailabilityStep,
   schedulingStep,
   persistenceStep,
   podsAndImageStep,
+  accessStep,
 ]
 
 /** The fields of one question, table cell, tab or fold. */

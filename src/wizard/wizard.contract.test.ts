@@ -26,12 +26,12 @@ test('steps are in order', () => {
   expect(steps.map(({ id }) => id)).toEqual([
     'start',
     'distro',
-    'access',
     'backing-store',
     'high-availability',
     'scheduling',
     'persistence',
     'pods-and-image',
+    'access',
     'install',
   ])
 })

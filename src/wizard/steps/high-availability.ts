@@ -223,7 +223,7 @@ export const highAvailabilityStep: Step = {
             {
               path: `${budget}.enabled`,
               title: 'Pod disruption budgets',
-              help: 'A node drain evicts one pod at a time.',
+              help: 'A node drain evicts one control-plane pod at a time.',
             },
           ],
           note: ({ cluster: { nodes } }, { effective }) => {

@@ -59,14 +59,12 @@ function hasClaim(effective: JsonObject): boolean {
   )
 }
 
-/** The value of `volumeClaim.enabled` for each answer. The chart ignores an existing claim if it also claims a new volume. */
-const switches = { auto: 'auto', new: true, existing: false, none: false } as const
-
 /** Null if the switch has a value that no answer writes. */
 function volumeAnswer(effective: JsonObject): string | null {
   const value = valueAt(effective, enabled)
   if (value === false) return hasClaim(effective) ? 'existing' : 'none'
-  return Object.entries(switches).find(([, one]) => one === value)?.[0] ?? null
+  if (value === true) return 'new'
+  return value === 'auto' ? 'auto' : null
 }
 
 const volume: ChoiceEntry = {
@@ -84,11 +82,10 @@ const volume: ChoiceEntry = {
   write: ({ view: { effective } }, answer) => {
     const path = dataVolume.split('.')
     const volumes = valueAt(effective, dataVolume)
-    const own: Edit = {
-      op: 'set',
-      path: enabled.split('.'),
-      value: switches[answer as keyof typeof switches],
-    }
+    // The chart ignores an existing claim if it also claims a new volume.
+    const at = enabled.split('.')
+    const own: Edit =
+      answer === 'auto' ? { op: 'unset', path: at } : { op: 'set', path: at, value: answer === 'new' }
     if (answer !== 'existing') return hasClaim(effective) ? [own, { op: 'unset', path }] : [own]
     const value = existingClaim.write(volumes, existingClaim.read(volumes)) ?? []
     return [own, { op: 'set', path, value }]
