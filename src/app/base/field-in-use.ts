@@ -30,19 +30,6 @@ const partOf = (path: Path): PodComponent | null =>
 /** The field in use. It stays selected until another field is used or the step changes, so that the user can look at the output. */
 export const useFieldInUse = create<FieldInUse>()(() => none)
 
-let isPressed = false
-if (typeof document !== 'undefined') {
-  const follow = (pressed: boolean) => (): void => void (isPressed = pressed)
-  document.addEventListener('pointerdown', follow(true), true)
-  for (const end of ['pointerup', 'pointercancel']) document.addEventListener(end, follow(false), true)
-}
-
-/** Runs an action that moves fields, but not while the pointer is pressed: the target would move away and the click would miss it. */
-export function whenReleased(action: () => void): void {
-  if (isPressed) document.addEventListener('pointerup', () => setTimeout(action, 0), { once: true })
-  else action()
-}
-
 /** Marks a setting as in use. Null resets it when the step changes. */
 export function markInUse(path: Path | null, anchor: string | null = path?.join('.') ?? null): void {
   if (useFieldInUse.getState().anchor !== anchor)

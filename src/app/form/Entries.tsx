@@ -41,7 +41,9 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
         <SelectInput
           id={id}
           aria-describedby={ids.describedBy(false)}
-          options={answer === null ? [{ value: '', label: t`Custom`, disabled: true }, ...options] : options}
+          options={
+            answer === null ? [{ value: '', label: t`Custom rules`, disabled: true }, ...options] : options
+          }
           value={answer ?? ''}
           onChange={({ target }) => choose(target.value)}
         />

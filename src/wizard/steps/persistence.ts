@@ -70,7 +70,7 @@ function volumeAnswer(effective: JsonObject): string | null {
 const volume: ChoiceEntry = {
   choice: 'volume',
   paths: [enabled, dataVolume],
-  title: 'Volume',
+  title: 'Persistent volume',
   help: '',
   answers: () => [
     { value: 'auto', title: t`If needed` },
@@ -95,7 +95,7 @@ const volume: ChoiceEntry = {
 const usesClaim: ConfigTest = (_, { effective }) => hasClaim(effective)
 
 const volumeDecision: Decision = {
-  title: 'Volume',
+  title: 'Persistent volume',
   entries: [volume],
   note: (config, view) => {
     if (claimsDisks(config, view)) return t`Each replica gets a volume of its own.`

@@ -7,6 +7,7 @@ export const form: Translations = {
   defaults: 'Standardwerte',
   'Host cluster…': 'Host-Cluster…',
   Preferred: 'Bevorzugt',
+  'Custom rules': 'Eigene Regeln',
   'serves the API': 'bedient die API',
   'resolves names': 'löst Namen auf',
   'no new volume': 'kein neues Volume',
@@ -14,7 +15,7 @@ export const form: Translations = {
   'Existing claim': 'Vorhandener Claim',
   'Each replica gets a volume of its own.': 'Jedes Replikat erhält ein eigenes Volume.',
   'One claim serves only one replica.': 'Ein Claim reicht nur für ein Replikat.',
-  'This backing store needs none.': 'Dieser Datenspeicher braucht keines.',
+  'This backing store needs none.': 'Dieses Speicher-Backend braucht keines.',
   'Its files are lost with the pod.': 'Die Dateien gehen mit dem Pod verloren.',
   '1 rule': '1 Regel',
   'More than half must run. Cannot be changed later.':
@@ -25,11 +26,11 @@ export const form: Translations = {
   'How long it tries to renew before it steps down.': 'Wie lange er zu erneuern versucht, bevor er abgibt.',
   'The pause between two attempts.': 'Die Pause zwischen zwei Versuchen.',
   'Drains and more': 'Drains und Weiteres',
-  'Pod disruption budgets': 'Pod Disruption Budgets',
+  'Pod disruption budgets': 'PodDisruptionBudgets',
   'A node drain evicts one control-plane pod at a time.':
-    'Ein Drain räumt die Pods der Control Plane einzeln.',
+    'Ein Drain verdrängt die Pods der Control Plane einzeln.',
   'Resolves names inside the virtual cluster.': 'Löst Namen im virtuellen Cluster auf.',
-  'Limits of the disruption budget': 'Grenzen des Disruption Budgets',
+  'Limits of the disruption budget': 'Grenzen des PDB',
   'Anti-affinity': 'Anti-Affinität',
   'Topology spread': 'Topology Spread',
   'different nodes': 'verschiedene Nodes',
@@ -59,7 +60,8 @@ export const form: Translations = {
   'Retention policy': 'Aufbewahrung',
   'Whether the data outlives an uninstall.': 'Ob die Daten eine Deinstallation überdauern.',
   'A claim in the same namespace.': 'Ein Claim im selben Namespace.',
-  'Access modes and claim templates': 'Zugriffsmodi und Claim-Vorlagen',
-  'One must be named "data". Replaces the volume above.': 'Eine muss „data“ heißen. Ersetzt das Volume oben.',
+  'Access modes and claim templates': 'Zugriffsmodi und Claim-Templates',
+  'One must be named "data". Replaces the volume above.':
+    'Eines muss „data“ heißen. Ersetzt das Volume oben.',
   'More volumes and mounts': 'Weitere Volumes und Mounts',
 }
