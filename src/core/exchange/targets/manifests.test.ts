@@ -86,7 +86,7 @@ describe('namespaces', () => {
     )
     const overrides = { ...budget, ...configMap({ name: 'a', namespace: 'b' }) }
     const mixed = notes(manifestsTarget, await targetInput({ overrides }))
-    expect(mixed).toMatch(/kubectl apply --filename=manifests\.yaml$/m)
+    expect(mixed).toMatch(/kubectl apply --filename=my-vcluster\.yaml$/m)
     expect(mixed).toContain('PodDisruptionBudget')
   })
 
