@@ -41,15 +41,17 @@ export default function Install(): React.JSX.Element {
       </h1>
       <p className={styles['lead']}>
         {messages.youRun()}{' '}
-        {hasTools && (
-          <>
-            <Button variant="link" aria-expanded={showsTools} onClick={() => setShowsTools(!showsTools)}>
-              {messages.getTools()}
-            </Button>
-            {' · '}
-          </>
-        )}
-        <a href="#runbook">{messages.runbook()}</a>
+        <span>
+          {hasTools && (
+            <>
+              <Button variant="link" aria-expanded={showsTools} onClick={() => setShowsTools(!showsTools)}>
+                {messages.getTools()}
+              </Button>
+              {' · '}
+            </>
+          )}
+          <a href="#runbook">{messages.runbook()}</a>
+        </span>
       </p>
       {hasTools && showsTools && <MissingPrograms target={target} isLocal={isLocal} />}
       {/* Without the chart's templates, the steps would be wrong. */}
@@ -83,8 +85,8 @@ function OpenValues(): React.JSX.Element | null {
         <p key={path.join('.')}>
           <Button variant="link" onClick={() => openField(path)}>
             {title}
-          </Button>{' '}
-          {help}
+          </Button>
+          {help && `: ${help}`}
         </p>
       ))}
     </Panel>

@@ -145,9 +145,9 @@ export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.
   )
 }
 
-/** Lines wrap between words, because an option that is broken after its hyphens looks like another one. */
+/** Keeps the start of each option on one line: broken after a hyphen, it looks like another one. */
 const Words = ({ text }: { readonly text: string }): React.ReactNode =>
-  text.split(/(?<=\s)(--?[a-z]\S*)/).map((part, index) =>
+  text.split(/(?<=\s)(--?[a-z]\S{0,32})/).map((part, index) =>
     // Parts have no other identity than their position.
     // oxlint-disable-next-line react/no-array-index-key
     index % 2 === 0 ? part : <span key={index}>{part}</span>,
