@@ -15,8 +15,10 @@ export function factsAt(catalog: Catalog, path: Path, text = pathText(path)): Fi
   let facts = known.get(text)
   if (facts === undefined) {
     facts = describe(catalog, path)
-    // The schema has no defaults for the keys of free-form maps, such as `requests.cpu`.
-    if (facts && facts.default === undefined) facts = { ...facts, default: get(catalog.defaults, path) }
+    // The schema has no defaults for the keys of free-form maps, such as `requests.cpu`. List items have none: Helm replaces lists.
+    const isInList = path.some((key) => /^\d+$/.test(key))
+    if (facts && facts.default === undefined && !isInList)
+      facts = { ...facts, default: get(catalog.defaults, path) }
     known.set(text, facts)
   }
   return facts

@@ -1,0 +1,206 @@
+import { act, fireEvent, screen, waitFor } from '@testing-library/react'
+import { describe, expect, test } from 'vitest'
+import { type Config, defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { mergeValues } from '../../core/text/values/coalesce.ts'
+import { steps } from '../../wizard/index.ts'
+import { writeStartingPoint } from '../../wizard/presets/choose.ts'
+import { applyPatch, current, undo } from '../base/store.ts'
+import { openPage } from '../page.fixture.tsx'
+
+// Queries by role and key-by-key typing would take minutes for all fields.
+type Input = HTMLInputElement | HTMLTextAreaElement
+const all = <Found extends Element = HTMLElement>(selector: string, root: ParentNode = document): Found[] => [
+  ...root.querySelectorAll<Found>(selector),
+]
+const texts = ':is(input[type=text], input[role=spinbutton], textarea):not([readonly])'
+const inputs = (): Input[] =>
+  all<Input>(`main [data-path] ${texts}`).filter((one) => !one.closest('[data-path][class*=field]'))
+const nameOf = (input: Input): string =>
+  `${input.closest<HTMLElement>('[data-path]')?.dataset['path'] ?? input.id} ${input.getAttribute('aria-label') ?? ''}`
+const file = (): string => current().view.valuesYaml
+
+function type(input: Input, ...values: readonly string[]): void {
+  fireEvent.focusIn(input)
+  for (const value of values) fireEvent.change(input, { target: { value } })
+  fireEvent.focusOut(input)
+}
+
+/** The error of an input, as a screen reader finds it. */
+function messageOf(input: Input): string {
+  const ids = input.closest('[aria-describedby]')?.getAttribute('aria-describedby')?.split(' ') ?? []
+  return ids.flatMap((id) => all(`[role=alert][id="${id}"]`).map((one) => one.textContent)).join(' ')
+}
+
+const loaded = (): Promise<void> => waitFor(() => expect(all('main [aria-busy=true]')).toEqual([]))
+
+async function visit(id: string): Promise<void> {
+  await act(async () => {
+    location.hash = id
+    dispatchEvent(new Event('hashchange'))
+  })
+  const { title } = steps.find((step) => step.id === id) ?? {}
+  if (id !== 'start') await waitFor(() => expect(document.querySelector('h1')?.textContent).toContain(title))
+  await loaded()
+}
+
+/** Opens the folds, and the tab with that position if there are so many. */
+async function reveal(tab: number): Promise<boolean> {
+  const closed = 'main button[aria-expanded=false]:not([aria-haspopup], [data-path] *, [data-finding] *)'
+  for (const fold of all(closed)) fireEvent.click(fold)
+  const tabs = all('main [role=radiogroup][aria-label=Component] input')
+  if (tabs[tab]) fireEvent.click(tabs[tab])
+  await loaded()
+  return tab === 0 || tab < tabs.length
+}
+
+/** Invalid for numbers, formats and YAML. Free text takes it, and the test takes it back. */
+const nonsense = '[ ?'
+
+/** Types nonsense into every field that can refuse it, and half fills a new row of every map and list of objects. */
+function spoil(fields: ReadonlySet<string>): void {
+  const isOpen = (input: Input): boolean => fields.has(nameOf(input)) && !input.closest('li')
+  for (const input of inputs().filter(isOpen)) {
+    const { config } = current()
+    type(input, nonsense)
+    if (current().config !== config) act(undo)
+  }
+  for (const rows of all('main [data-path] fieldset:has(> button)')) {
+    fireEvent.click(all(':scope > button', rows)[0] as Element)
+    const [, value] = all<Input>('li:last-child input', rows)
+    if (value) type(value, 'half')
+  }
+}
+
+const spoiled = () =>
+  inputs()
+    .filter(({ value }) => value === nonsense || value === 'half')
+    .map((input) => ({ name: nameOf(input), text: input.value, message: messageOf(input) }))
+
+function startingPoint(card: string, more: JsonObject = {}, chart = defaultConfig.chart): Config {
+  const base = { ...defaultConfig, chart }
+  const { text, values } = writeStartingPoint({ card, boxes: [] }, base)
+  return { ...base, text, overrides: mergeValues(values, more) }
+}
+
+const scheduling = { nodeSelector: { pool: 'infra', gen: 5 }, tolerations: [{ key: 'a', operator: 'Equal' }] }
+const configs = {
+  'highly available': startingPoint('ha'),
+  'a database, an Ingress and rows': startingPoint('own-database', {
+    controlPlane: {
+      ingress: { enabled: true },
+      statefulSet: { scheduling, env: [{ name: 'A', value: '1' }], resources: { limits: { cpu: 2 } } },
+    },
+  }),
+  'an own etcd and a load balancer': startingPoint('own-etcd', {
+    controlPlane: { service: { spec: { type: 'LoadBalancer' } } },
+  }),
+  'k3s with a volume': startingPoint(
+    'try-out',
+    { controlPlane: { distro: { k3s: { enabled: true } } } },
+    '0.24',
+  ),
+  k0s: startingPoint('try-out', { controlPlane: { distro: { k0s: { enabled: true } } } }, '0.24'),
+}
+
+describe('every field of every step', () => {
+  /** A field is tested again only if it has another text. */
+  const tested = new Set<string>()
+
+  async function check(id: string, next: string, tab: number): Promise<number> {
+    const fresh = inputs().filter((input) => !tested.has(`${nameOf(input)} ${input.value}`))
+    if (fresh.length === 0) return 0
+    const before = file()
+    for (const input of fresh) {
+      const { value } = input
+      tested.add(`${nameOf(input)} ${value}`)
+      type(input, `${value} `, value)
+      expect({ field: nameOf(input), file: file() }).toEqual({ field: nameOf(input), file: before })
+    }
+    spoil(new Set(fresh.map(nameOf)))
+    await waitFor(() => expect(spoiled().filter(({ message }) => message === '')).toEqual([]))
+    const typed = spoiled()
+    await visit(next)
+    await visit(id)
+    await reveal(tab)
+    await waitFor(() => expect(spoiled()).toEqual(typed))
+    expect(file()).toBe(before)
+    for (const input of inputs())
+      if (input.value === 'half') type(input, '')
+      else if (input.value === nonsense) {
+        const { config } = current()
+        type(input, '')
+        if (current().config !== config) act(undo)
+      }
+    return typed.length
+  }
+
+  test.each(Object.entries(configs))(
+    'loses nothing that is typed, with %s',
+    async (_, config) => {
+      await openPage({ config })
+      let refused = 0
+      for (const [index, { id }] of steps.slice(0, -1).entries()) {
+        await visit(id)
+        for (let tab = 0; await reveal(tab); tab++)
+          refused += await check(id, steps[index + 1]?.id ?? '', tab)
+      }
+      expect(refused).toBeGreaterThan(0)
+    },
+    120_000,
+  )
+})
+
+const selector = ['controlPlane', 'statefulSet', 'scheduling', 'nodeSelector']
+
+test('takes a label and a taint as kubectl writes them, key by key', async () => {
+  const { user, values } = await openPage({ at: 'scheduling', config: configs['highly available'] })
+  await reveal(0)
+  await user.click(screen.getByText('Add label'))
+  await user.keyboard('pool=infra')
+  // Once for each component.
+  expect(values().match(/pool: infra/g)).toHaveLength(3)
+  await user.click(screen.getByText('Add toleration'))
+  await user.keyboard('a=b:NoSchedule{Tab}')
+  expect(all<Input>('main li :is(input, select)').map(({ value }) => value)).toEqual([
+    'pool',
+    'infra',
+    'a',
+    'b',
+    'NoSchedule',
+  ])
+  expect(values()).toMatch(/- key: a\n +value: b\n +effect: NoSchedule/)
+})
+
+test('says that input is not in the file when its step is left, until the value changes by other means', async () => {
+  const { user } = await openPage({ at: 'scheduling' })
+  await reveal(0)
+  await user.click(screen.getByText('Add label'))
+  await user.keyboard('=infra')
+  await visit('persistence')
+  const notice = (): boolean =>
+    document.body.textContent.includes('your input is not in the file. The key is missing.')
+  expect(notice()).toBe(true)
+  await user.click(screen.getByText('Go to the field'))
+  await screen.findByText('The key is missing.')
+  expect(notice()).toBe(false)
+  await visit('persistence')
+  act(() => applyPatch({ edits: [{ op: 'set', path: selector, value: { a: 'b' } }] }))
+  expect(notice()).toBe(false)
+  await visit('scheduling')
+  expect(all<Input>('main li input').map(({ value }) => value)).toEqual(['a', 'b'])
+})
+
+test('shows a string with line breaks in a box, and writes its exact text', async () => {
+  const text = 'a: 1\n\n  b: 2 \n'
+  const workingDir = ['controlPlane', 'statefulSet', 'workingDir']
+  await openPage({
+    at: `settings/${workingDir.join('.')}`,
+    config: { ...defaultConfig, overrides: { controlPlane: { statefulSet: { workingDir: text } } } },
+  })
+  const box = await screen.findByDisplayValue<Input>(/b: 2/)
+  expect([box.tagName, box.value]).toEqual(['TEXTAREA', text])
+  type(box, `${text}c`)
+  expect(get(current().config.overrides, workingDir)).toBe(`${text}c`)
+  type(box, 'one line')
+  expect(box.isConnected).toBe(true)
+}, 60_000)
