@@ -47,8 +47,7 @@ export const accessWays: readonly AccessWay[] = [
     title: () => t`Load balancer`,
     help: () => t`Gets an address of its own`,
     sign: [serviceType, 'LoadBalancer'],
-    addressHelp: () =>
-      t`The DNS name that you will give it. Without one, clients use the address that the cloud assigns.`,
+    addressHelp: () => t`Enter a DNS name for the load balancer, or leave it empty.`,
     others: [ranges, loadBalancerPorts],
   },
   {

@@ -1,17 +1,14 @@
-import { type Config, describe, type Edit, isAtLeast, wayOf } from '../core/index.ts'
+import { type Config, type Edit, isAtLeast, wayOf } from '../core/index.ts'
 import { distros, valueAt } from './choices.ts'
 import type { ChoiceEntry } from './step.ts'
 
-/** The distribution. Its answers are those that the chart has. */
+/** The distribution. All of them are answers, even if the chart lacks one. */
 export const distribution: ChoiceEntry = {
   choice: 'distribution',
   paths: distros.map(({ enabled }) => enabled),
   title: 'Distribution',
   help: 'Cannot be changed later, except from k3s to Kubernetes.',
-  answers: ({ catalog }) =>
-    distros
-      .filter(({ enabled }) => describe(catalog, enabled.split('.')) !== null)
-      .map(({ id }) => ({ value: id, title: id })),
+  answers: () => distros.map(({ id }) => ({ value: id, title: id })),
   read: ({ view }) => distros.find(({ enabled }) => valueAt(view.effective, enabled) === true)?.id ?? 'k8s',
   write: (_, value) =>
     distros.map(({ id, path, enabled }): Edit =>

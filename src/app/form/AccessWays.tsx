@@ -151,7 +151,7 @@ function WayFields({ way, group }: WayFieldsProps): React.JSX.Element {
         </>
       )}
       <div className={styles['more']}>
-        <More entries={others} isOwn={false} />
+        <More entries={others} />
       </div>
     </>
   )

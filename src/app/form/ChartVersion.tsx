@@ -62,6 +62,7 @@ function VersionToInstall(): React.JSX.Element {
   }, [])
   return (
     <LabelledRow
+      wide
       title={messages.chart()}
       htmlFor={id}
       note={

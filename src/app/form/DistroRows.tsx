@@ -1,12 +1,13 @@
-import type { Config, Finding } from '../../core/index.ts'
+import { type Catalog, describe, type Patch } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { distros } from '../../wizard/choices.ts'
 import { distribution, obstacleTo } from '../../wizard/distro.ts'
-import { withChart } from '../../wizard/presets/choose.ts'
 import { markInUse } from '../base/field-in-use.ts'
-import { applyPatch, comingConfig, current, useWizard, type WizardState } from '../base/store.ts'
+import { FindingCard, findingKey } from '../base/FindingCard.tsx'
+import { tellFailure } from '../base/load-failure.ts'
+import { applyPatch, comingConfig, current, useWizard } from '../base/store.ts'
 import { supportBrief } from '../base/support.ts'
-import { FindingCards, useFindingsAt } from './FieldFindings.tsx'
+import { useFindingsAt } from './FieldFindings.tsx'
 import { RadioRows } from './RadioRows.tsx'
 
 const messages = {
@@ -22,35 +23,34 @@ const messages = {
 const anchors = [distribution.choice]
 
 /** The last chart with a distribution, if the current one lacks it. */
-const chartFor = (id: string | null, state: WizardState): string | undefined =>
-  distribution.answers(state).some(({ value }) => value === id)
-    ? undefined
-    : distros.find((one) => one.id === id)?.to
+const chartFor = (id: string | null, catalog: Catalog): string | undefined =>
+  distros.find((one) => one.id === id && describe(catalog, one.path.split('.')) === null)?.to
 
 function choose(id: string): void {
-  const state = current()
-  const chart = chartFor(id, state)
-  const patch = chart === undefined ? {} : withChart(comingConfig(state), chart)
+  const chart = chartFor(id, current().catalog)
+  const applyWith = (patch: Patch): void =>
+    applyPatch({ ...patch, edits: [...(patch.edits ?? []), ...distribution.write(current(), id)] })
   markInUse(['controlPlane', 'distro', id, 'enabled'], distribution.choice)
-  applyPatch({ ...patch, edits: [...(patch.edits ?? []), ...distribution.write(state, id)] })
-}
-
-/** Adds the fix that keeps the distribution. */
-function withWayBack(finding: Finding, chart: string | undefined, config: Config): Finding {
-  if (chart === undefined || finding.severity !== 'error' || obstacleTo(chart, config)) return finding
-  const back = { kind: 'safe', title: messages.back(chart), patch: withChart(config, chart) } as const
-  return { ...finding, alternatives: [...(finding.alternatives ?? []), back] }
+  if (chart === undefined) return applyWith({})
+  import('../../wizard/presets/choose.ts')
+    .then(({ withChart }) => applyWith(withChart(comingConfig(current()), chart)))
+    .catch(tellFailure)
 }
 
 /** All distributions, in every version. Choosing one that the chart lacks also changes the chart, in the same undo step. */
 export function DistroRows(): React.JSX.Element {
   const state = useWizard((all) => all)
-  const { config } = state
+  const { config, catalog } = state
   const chosen = distribution.read(state)
   const findings = useFindingsAt(anchors)
+  const last = chartFor(chosen, catalog)
+  const back =
+    chosen && last && !obstacleTo(last, config)
+      ? [{ title: messages.back(last), onClick: () => choose(chosen) }]
+      : []
   const rows = distros.map(({ id, to }) => {
     if (to === undefined) return { id, title: id, help: messages.upstream() }
-    const switches = id !== chosen && chartFor(id, state) !== undefined
+    const switches = id !== chosen && chartFor(id, catalog) !== undefined
     const obstacle = switches ? obstacleTo(to, config) : null
     const fact = switches && !obstacle ? messages.switches(to, id) : messages.upTo(to)
     const ended = supportBrief(to, config)?.tone === 'error' ? messages.ended() : ''
@@ -69,7 +69,9 @@ export function DistroRows(): React.JSX.Element {
       chosen={chosen}
       onChoose={choose}
     >
-      <FindingCards findings={findings.map((one) => withWayBack(one, chartFor(chosen, state), config))} />
+      {findings.map((finding) => (
+        <FindingCard key={findingKey(finding)} finding={finding} links={back} isBrief />
+      ))}
     </RadioRows>
   )
 }

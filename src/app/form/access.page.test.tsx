@@ -40,7 +40,7 @@ const isOpenToAll = (): boolean => current().view.findings.some(({ rule }) => ru
 test.each([
   ['eks', /aws-load-balancer-scheme: internal/],
   ['gke', /networking.gke.io\/load-balancer-type: Internal/],
-  ['aks', /azure-load-balancer-internal: "true"/],
+  ['aks', /azure-load-balancer-internal: 'true'/],
 ] as const)('an internal load balancer on %s has its annotation and no warning', async (platform, line) => {
   const { user, values } = await openBalancer(platform)
   expect(isOpenToAll()).toBe(true)

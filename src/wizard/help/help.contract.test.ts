@@ -89,7 +89,7 @@ describe('titleAt', () => {
     const others = fields.filter(({ path, title, lens }) => !lens && titleAt(segments(path)) !== title)
     // These have two fields, because their meaning depends on the chart version.
     expect(others.map(({ path }) => titleAt(segments(path)))).toEqual([
-      'Version (older key)',
+      'Kubernetes version (older key)',
       'Virtual scheduler',
     ])
     expect(titleAt(segments('controlPlane.backingStore.database.external.dataSource'))).toBe(

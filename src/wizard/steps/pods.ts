@@ -2,7 +2,7 @@ import { hasEtcdPods, isOn, usesK8s } from '../choices.ts'
 import { classesOfHost } from '../host-classes.ts'
 import { controlPlaneImage, imageRegistry, otherImages } from '../images.ts'
 import { field } from '../field.ts'
-import type { ComponentRow, FieldEntry, FieldSet, FoldedFields, Step } from '../step.ts'
+import type { ComponentRow, ComponentTable, FieldEntry, FieldSet, Step } from '../step.ts'
 import { yamlExamples } from '../yaml-examples.ts'
 
 const statefulSet = 'controlPlane.statefulSet'
@@ -241,27 +241,23 @@ function probe(id: string, title: string, help: string): ComponentRow {
 
 const liveness = `${statefulSet}.probes.livenessProbe`
 
-const probes: FoldedFields = {
-  title: 'Probes',
-  table: {
-    rowTitle: 'Probe',
-    columns: [{ id: 'enabled', title: 'Enabled' }, ...timing.map(([id, title]) => ({ id, title }))],
-    rows: [
-      probe('startupProbe', 'Startup probe', 'Gives the control plane time to start.'),
-      probe('readinessProbe', 'Readiness probe', 'Sends requests only to pods that can serve them.'),
-      probe('livenessProbe', 'Liveness probe', 'Restarts a container that hangs.'),
-    ],
-  },
-  entries: [
-    {
-      path: `${liveness}.initialDelaySeconds`,
-      title: 'Initial delay',
-      help: 'Time before the first liveness check.',
-      unit: 'seconds',
-      format: 'natural',
-      when: isOn(`${liveness}.enabled`),
-    },
+const probes: ComponentTable = {
+  rowTitle: 'Probe',
+  columns: [{ id: 'enabled', title: 'Enabled' }, ...timing.map(([id, title]) => ({ id, title }))],
+  rows: [
+    probe('startupProbe', 'Startup probe', 'Gives the control plane time to start.'),
+    probe('readinessProbe', 'Readiness probe', 'Sends requests only to pods that can serve them.'),
+    probe('livenessProbe', 'Liveness probe', 'Restarts a container that hangs.'),
   ],
+}
+
+const initialDelay: FieldEntry = {
+  path: `${liveness}.initialDelaySeconds`,
+  title: 'Initial delay',
+  help: 'Time before the first liveness check.',
+  unit: 'seconds',
+  format: 'natural',
+  when: isOn(`${liveness}.enabled`),
 }
 
 export const podsAndImageStep: Step = {
@@ -309,10 +305,15 @@ export const podsAndImageStep: Step = {
         command,
         metadata,
         dns,
-        probes,
         containers,
         { title: 'Runtime class', entries: [runtimeClass] },
       ],
+    },
+    { title: 'Probes', table: probes },
+    {
+      title: 'Liveness probe',
+      isPlain: true,
+      decisions: [{ title: 'Initial delay', entries: [initialDelay] }],
     },
   ],
 }

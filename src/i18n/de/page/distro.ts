@@ -3,8 +3,8 @@ import type { Translations } from '../../index.ts'
 /** The steps Distro, Backing store, Pods and images, and Access. */
 export const distro: Translations = {
   'Gets an address of its own': 'Erhält eine eigene Adresse',
-  'The DNS name that you will give it. Without one, clients use the address that the cloud assigns.':
-    'Der DNS-Name, den Sie ihm geben werden. Ohne Namen nutzen Clients die Adresse, die die Cloud vergibt.',
+  'Enter a DNS name for the load balancer, or leave it empty.':
+    'Geben Sie einen DNS-Namen für den Load Balancer ein, oder lassen Sie das Feld leer.',
   'HDD: too slow for etcd.': 'HDD: zu langsam für etcd.',
   'SSD for all machine types. Comes with GKE, unless it is older than 1.35.3.':
     'SSD für alle Maschinentypen. In GKE enthalten, außer vor 1.35.3.',
