@@ -80,3 +80,12 @@ test('in a narrow form, components are blocks, and nothing scrolls sideways', as
   expect(cell?.y).toBeGreaterThan((name?.y ?? 0) + (name?.height ?? 0) - 1)
   await expectFit(page)
 })
+
+test('two clicks choose a hard disk for etcd and show its warning', async ({ wizard, page }) => {
+  await wizard.open('persistence')
+  await wizard.whole()
+  const field = page.getByRole('combobox', { name: 'Storage class' })
+  await field.click()
+  await page.getByRole('option', { name: /HDD/ }).first().click()
+  await expect(field).toHaveAccessibleDescription(/HDD storage for etcd/)
+})

@@ -80,8 +80,6 @@ interface PartsRowProps {
   readonly below?: React.ReactNode
   /** Receives the element below the row, for content that the cells provide. */
   readonly belowRef?: React.Ref<HTMLTableCellElement>
-  /** Whether the content below belongs to the field in use. */
-  readonly belowTone?: 'in-use' | 'plain'
   /** Whether the row is the selected option. */
   readonly isChosen?: boolean
 }

@@ -3,7 +3,7 @@ import { classNames } from './Button.tsx'
 import styles from './Group.module.css'
 import { Icon } from './Icon.tsx'
 import { PanelRow } from './Panel.tsx'
-import { PathCode, VisuallyHidden } from './Text.tsx'
+import { VisuallyHidden } from './Text.tsx'
 
 interface GroupProps {
   readonly title: string
@@ -71,30 +71,6 @@ export function LabelledRow(props: DecisionProps): React.JSX.Element {
       <div className={styles['control']}>{children}</div>
       {below && <div className={styles['below']}>{below}</div>}
     </PanelRow>
-  )
-}
-
-interface FieldHelpProps {
-  /** For `aria-describedby`. */
-  readonly id?: string
-  /** One sentence about the effect on the user. */
-  readonly text?: string | undefined
-  readonly path?: string | undefined
-  /** Next to the sentence: the link that resets the value. */
-  readonly aside?: React.ReactNode
-  /** The long help text, once requested. */
-  readonly children?: React.ReactNode
-}
-
-/** Help for the field in use. */
-export function FieldHelp({ id, text, path, aside, children }: FieldHelpProps): React.JSX.Element {
-  return (
-    <div className={styles['help']}>
-      <p id={id}>{text}</p>
-      {aside && <span className={styles['ways']}>{aside}</span>}
-      {path && <PathCode path={path} />}
-      {children && <div className={styles['more']}>{children}</div>}
-    </div>
   )
 }
 

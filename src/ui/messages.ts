@@ -16,7 +16,6 @@ export const messages = {
   cellOf: (column: string, item: string, number: number) => t`${item} ${number}: ${column}`,
   less: (what: string) => t`Fewer ${what}`,
   moreOf: (what: string) => t`More ${what}`,
-  setByYou: () => t`set by you`,
 }
 
 export const severityNames: Readonly<Record<Severity, () => string>> = {

@@ -45,8 +45,7 @@ export const questionId = (group: FieldGroup, ...place: readonly string[]): stri
   [group.title, ...place].join('/')
 
 /** Whether a table cell contains fields. */
-export const hasFields = (cell: CellEntry): cell is Omit<FieldSet, 'title'> =>
-  typeof cell === 'object' && 'entries' in cell
+export const hasFields = (cell: CellEntry): cell is Omit<FieldSet, 'title'> => typeof cell === 'object'
 
 function* questionsOf(group: FieldGroup): Generator<Placed> {
   for (const { title, entries, more = [], when } of group.decisions ?? [])

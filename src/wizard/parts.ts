@@ -3,7 +3,6 @@ import { t } from '../i18n/index.ts'
 import { nodeAnswer, onDifferentNodes, spreadOver } from './apart.ts'
 import { valueAt } from './choices.ts'
 import type { ChoiceEntry, ConfigTest, Lens } from './step.ts'
-import { quantityWords, textWords } from './words.ts'
 
 /** Components with their own pods. */
 export type PartId = 'controlPlane' | 'etcd' | 'coredns'
@@ -65,15 +64,6 @@ export function apartWords(effective: JsonObject, part: 'controlPlane' | 'etcd')
   if (answer === 'always') return t`one per node`
   if (answer === 'if-possible') return t`one per node if possible`
   return answer === null ? t`custom rules` : t`any node`
-}
-
-/** The volumes of a component: `3 × 10 Gi volume`. */
-export function disksWords(effective: JsonObject, part: 'controlPlane' | 'etcd'): string {
-  const claim = `${homes[part]}.persistence.volumeClaim`
-  const size = quantityWords(valueAt(effective, `${claim}.size`))
-  const count = valueAt(effective, `${homes[part]}.highAvailability.replicas`)
-  if (valueAt(effective, `${claim}.enabled`) === false) return t`no volume`
-  return t`${Number(count ?? 1)} × ${textWords(size, '?')} volume`
 }
 
 const claimOf = (volume: Json | undefined): string | undefined => {

@@ -68,8 +68,6 @@ export interface FieldEntry {
   readonly names?: Readonly<Record<string, string>>
   /** Suggested values. Others are possible. */
   readonly suggestions?: Suggest
-  /** Common values, shown as buttons next to one for any other value. */
-  readonly common?: readonly string[]
   readonly when?: ConfigTest
   /** The chart evaluates template actions in the value. The field then lists the functions that the preview supports. */
   readonly templated?: ConfigTest
@@ -150,15 +148,8 @@ export interface Column {
   readonly narrow?: 'main' | 'hidden'
 }
 
-/** A link that shows a value and leads to its field. */
-export interface Elsewhere {
-  readonly path: string
-  readonly says: ValueWords
-  readonly when?: ConfigTest
-}
-
-/** Content of a table cell: fields, a link, or text. */
-export type CellEntry = Omit<FieldSet, 'title'> | Elsewhere | ValueWords
+/** Content of a table cell: fields or text. */
+export type CellEntry = Omit<FieldSet, 'title'> | ValueWords
 
 /** A component of the virtual cluster in a table. */
 export interface ComponentRow {
@@ -204,8 +195,6 @@ export interface FieldGroup {
   readonly note?: (config: Config, view: View) => string
   /** Whether only screen readers need the title. */
   readonly isPlain?: true
-  /** Related values that are edited elsewhere. */
-  readonly also?: { readonly title: string; readonly links: readonly Elsewhere[] }
 }
 
 export interface Step {

@@ -1,6 +1,5 @@
-import { formats, isObject, type Json, type JsonObject } from '../core/index.ts'
+import { isObject, type Json } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
-import { valueAt } from './choices.ts'
 
 const binary = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 } as const
 const units = ['Ti', 'Gi', 'Mi', 'Ki'] as const
@@ -22,55 +21,11 @@ function split(text: string): readonly [amount: string, unit: string] {
 /** A quantity with a space before its unit: `10 Gi`. */
 export const quantityWords = (value: Json | undefined): string => split(textOf(value)).join(' ').trim()
 
-const cores = (text: string): string => {
-  const parsed = formats.quantity(text)
-  return parsed.ok ? short(parsed.value) : text
-}
-
-/** A request and a limit as a range. An empty text means not set. */
-function range(from: string, to: string): string {
-  if (from !== '' && to !== '') return from === to ? from : t`${from} to ${to}`
-  if (from !== '') return t`from ${from}`
-  return to === '' ? t`not set` : t`up to ${to}`
-}
-
-const partsOf = (resources: Json | undefined, key: string): readonly [string, string] => {
-  const at = (kind: string): string =>
-    isObject(resources) && isObject(resources[kind]) ? textOf(resources[kind][key]) : ''
-  return [at('requests'), at('limits')]
-}
-
-/** CPU of a container, in cores: `0.5 to 2`. */
-export function cpuWords(resources: Json | undefined): string {
-  const [from, to] = partsOf(resources, 'cpu').map((text) => (text === '' ? '' : cores(text)))
-  return range(from ?? '', to ?? '')
-}
-
-/** Memory or ephemeral storage of a container: `1 to 4 Gi`. */
-export function memoryWords(resources: Json | undefined, key = 'memory'): string {
-  const [from, to] = partsOf(resources, key)
-  const [least, unit] = split(from)
-  const [most, other] = split(to)
-  const isShared = from !== '' && to !== '' && unit === other && least !== most
-  return isShared ? t`${least} to ${most} ${unit}` : range(quantityWords(from), quantityWords(to))
-}
-
 /** Number of entries in a list or map: `none`, `1 entry`, `3 entries`. */
 export function entryCountWords(value: Json | undefined): string {
   const count = Array.isArray(value) ? value.length : isObject(value) ? Object.keys(value).length : 0
   if (count === 0) return t`none`
   return count === 1 ? t`1 entry` : t`${count} entries`
-}
-
-/** Number of entries in several values, given by dotted paths. */
-export function countAllWords(values: JsonObject, paths: readonly string[]): string {
-  const all = paths.flatMap((path) => {
-    const value = valueAt(values, path)
-    if (Array.isArray(value)) return value as readonly Json[]
-    if (isObject(value)) return Object.keys(value)
-    return textOf(value) === '' ? [] : [textOf(value)]
-  })
-  return entryCountWords([...all])
 }
 
 /** A rounded duration: `24 s`, `about 2 minutes`. */

@@ -2,9 +2,8 @@ import { useMemo, useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { PartsRow, PartsTable, type PartsColumn } from '../../ui/DataTable.tsx'
 import { hasFields } from '../../wizard/pages.ts'
-import type { CellEntry, ComponentRow, ComponentTable, ValueWords } from '../../wizard/step.ts'
+import type { ComponentRow, ComponentTable, ValueWords } from '../../wizard/step.ts'
 import { useJson, useWizard, type WizardState } from '../base/store.ts'
-import { ElsewhereLink } from './ElsewhereLink.tsx'
 import { Entries } from './Entries.tsx'
 import { FormFrame, isCellShown } from './shown.ts'
 
@@ -54,7 +53,13 @@ function PartRow({ row, columns }: PartRowProps): React.JSX.Element {
   const frame = useMemo(() => ({ cell: { row: title, below }, note: null }), [title, below])
   const cells = Object.entries(row.cells)
     .filter(([id]) => shown.includes(id))
-    .map(([id, cell]) => [id, <CellView key={id} cell={cell} />] as const)
+    .map(
+      ([id, cell]) =>
+        [
+          id,
+          hasFields(cell) ? <Entries key={id} entries={cell.entries} /> : <Words key={id} say={cell} />,
+        ] as const,
+    )
   return (
     <FormFrame value={frame}>
       <PartsRow
@@ -71,8 +76,3 @@ function PartRow({ row, columns }: PartRowProps): React.JSX.Element {
 
 const Words = ({ say }: { readonly say: ValueWords }): string =>
   useWizard(({ config, view, catalog }) => say(config, view, catalog))
-
-function CellView({ cell }: { readonly cell: CellEntry }): React.JSX.Element {
-  if (typeof cell === 'function') return <Words say={cell} />
-  return hasFields(cell) ? <Entries entries={cell.entries} /> : <ElsewhereLink link={cell} />
-}

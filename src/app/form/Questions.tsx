@@ -12,9 +12,7 @@ import { FieldFindings, useFindingsAt } from './FieldFindings.tsx'
 import { formMessages as messages } from './messages.ts'
 import { isAsked, isEntrySet, isEntryShown } from './shown.ts'
 
-export const More = ({ entries }: { readonly entries: readonly StepEntry[]; readonly isOwn?: boolean }) => (
-  <Entries entries={entries} />
-)
+export { Entries as More }
 
 /** A question that is always visible, with a row for each of its fields. */
 export function DecisionRows({ question }: { readonly question: Decision }): React.JSX.Element | null {

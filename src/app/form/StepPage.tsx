@@ -9,7 +9,6 @@ import { anchorOf, pages } from '../../wizard/pages.ts'
 import type { BlockName, FieldGroup, Step } from '../../wizard/step.ts'
 import { useStepTitle } from '../base/step-title.ts'
 import { useWizard } from '../base/store.ts'
-import { ElsewhereLink } from './ElsewhereLink.tsx'
 import { FieldFindings, StepContext } from './FieldFindings.tsx'
 import { topOfStep } from './findings-at.ts'
 import { AccessWays } from './AccessWays.tsx'
@@ -90,7 +89,7 @@ const GroupView = memo(function GroupView({
 }: {
   readonly group: FieldGroup
 }): React.JSX.Element | null {
-  const { title, block, decisions = [], table, tabs, folds = [], also, isPlain } = group
+  const { title, block, decisions = [], table, tabs, folds = [], isPlain } = group
   const isShown = useWizard((state) => isGroupShown(group, state))
   const hasPanel = useWizard((state) => hasRows(group, state))
   const note = useWizard(({ config, view }) => group.note?.(config, view))
@@ -114,14 +113,6 @@ const GroupView = memo(function GroupView({
         </Panel>
       )}
       {table && <PartTable caption={title} table={table} />}
-      {also && (
-        <p className={styles['also']}>
-          {translate(also.title)}
-          {also.links.map((link) => (
-            <ElsewhereLink key={link.path} link={link} />
-          ))}
-        </p>
-      )}
     </Group>
   )
 })

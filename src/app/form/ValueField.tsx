@@ -6,7 +6,6 @@ import { Icon } from '../../ui/Icon.tsx'
 import { Tag } from '../../ui/Text.tsx'
 import { anchorOf } from '../../wizard/pages.ts'
 import type { FieldEntry } from '../../wizard/step.ts'
-import { useFieldInUse } from '../base/field-in-use.ts'
 import { later } from '../base/first-paint.tsx'
 import { keepingFocus } from '../base/keep-focus.ts'
 import { wasWords } from '../base/running-values.ts'
@@ -45,9 +44,6 @@ function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element | nu
     </span>
   )
 }
-
-/** Whether a field was the last one to have the focus. */
-export const useIsInUse = (anchor: string): boolean => useFieldInUse((state) => state.anchor === anchor)
 
 interface ValueFieldProps {
   /** Id of the control. */

@@ -232,13 +232,6 @@ test('uses an existing volume instead of a new one, and switches back', async ()
   expect(config().overrides).toEqual({})
 })
 
-test('links a value that is edited elsewhere to its field', async () => {
-  const { user } = await openPage({ at: 'backing-store', config: withEtcd(members(3)) })
-  await user.click(screen.getByRole('link', { name: '3 members' }))
-  const field = await screen.findByRole('spinbutton', { name: 'etcd members' })
-  await waitFor(() => expect(document.activeElement).toBe(field))
-})
-
 test('removes the settings of the previous store in one undo step', async () => {
   const { user, values } = await openPage({ at: 'backing-store', config: withEtcd(members(3)) })
   await user.click(screen.getByRole('radio', { name: /^SQLite/ }))

@@ -19,8 +19,6 @@ export const formMessages = {
   toFillIn: () => t`To fill in`,
   more: () => t`More`,
   moreAbout: (field: string) => t`More about ${field}`,
-  backTo: (value: string | undefined) =>
-    value === undefined ? t`Reset to the default` : t`Reset to ${value} (default)`,
   reset: () => t`Reset`,
   resetOf: (field: string) => t`Reset ${field}`,
   changed: (count: number) => (count === 0 ? t`defaults` : t`${count} changed`),

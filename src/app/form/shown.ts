@@ -28,11 +28,8 @@ export const shownEntries = ({ entries, when }: Asked, state: WizardState): read
 export const isAsked = (question: Asked, state: WizardState): boolean =>
   shownEntries(question, state).length > 0
 
-export function isCellShown(cell: CellEntry | undefined, state: WizardState): boolean {
-  if (cell === undefined) return false
-  if (hasFields(cell)) return isAsked(cell, state)
-  return typeof cell === 'function' || cell.when?.(state.config, state.view) !== false
-}
+export const isCellShown = (cell: CellEntry | undefined, state: WizardState): boolean =>
+  cell !== undefined && (!hasFields(cell) || isAsked(cell, state))
 
 /** Whether any row or fold of a group applies. */
 export const hasRows = ({ decisions = [], folds = [] }: FieldGroup, state: WizardState): boolean =>

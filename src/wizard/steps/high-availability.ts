@@ -306,6 +306,7 @@ export const highAvailabilityStep: Step = {
             const text = textWords(valueAt(effective, manifests), '')
             if (text.trim() === '') return t`none`
             const kinds = [...text.matchAll(/^kind:\s*(\S+)/gm)].map(([, kind]) => kind)
+            if (kinds.length === 0) return t`set`
             return kinds.every((kind) => kind === 'PodDisruptionBudget')
               ? t`disruption budgets`
               : t`${kinds.length} objects`

@@ -22,7 +22,6 @@ const claim = (persistence: string, when: ConfigTest): Decision => ({
       title: 'Size',
       help: 'Can be expanded later, but never shrunk.',
       format: 'quantity',
-      common: ['5Gi', '10Gi', '20Gi', '100Gi'],
     },
     {
       path: `${persistence}.volumeClaim.storageClass`,
