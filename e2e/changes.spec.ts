@@ -42,10 +42,7 @@ test('paste a running configuration, revert a harmful change and copy the plan, 
   await expect(wizard.heading).toBeFocused()
 
   await wizard.steps.getByRole('link', { name: /^High availability/ }).press('Enter')
-  await page
-    .getByRole('spinbutton', { name: /etcd/ })
-    .or(page.getByRole('textbox', { name: /etcd/ }))
-    .press('ArrowUp')
+  await page.getByRole('spinbutton', { name: /etcd/ }).press('ArrowUp')
   await expect(wizard.steps.getByText('4 members, was 3')).toBeVisible()
   await wizard.steps.getByRole('link', { name: /^Changes/ }).press('Enter')
   await page.getByRole('button', { name: 'Keep 3' }).press('Enter')
