@@ -3,14 +3,14 @@ import { t } from '../../i18n/index.ts'
 import { fieldIds, TextInput } from '../../ui/Field.tsx'
 import { LabelledInput } from './LabelledInput.tsx'
 import { chooseName } from './starting-point.ts'
-import { applyPatch, useWizard } from './store.ts'
+import { applyPatch, useWizard, type WizardState } from './store.ts'
 import { useDraft } from './use-draft.ts'
 
 const messages = {
   name: () => t`Name`,
   nameHelp: () => t`Cannot be changed later.`,
   namespace: () => t`Namespace`,
-  namespaceHelp: () => t`Cannot be changed later. One virtual cluster per namespace.`,
+  namespaceHelp: () => t`One for each virtual cluster.`,
 }
 
 const fields = {
@@ -23,6 +23,12 @@ const fields = {
   },
 } as const
 
+/** Applies a name that was typed before the page could react. */
+export function writeName(of: keyof typeof fields, text: string): void {
+  const parsed = fields[of].parse(text)
+  if (parsed.ok) fields[of].write(parsed.value)
+}
+
 interface NameFieldProps {
   readonly of: keyof typeof fields
   /** The field may be on the page twice. */
@@ -32,10 +38,12 @@ interface NameFieldProps {
 /** The name or namespace of the release. */
 export function NameField({ of, id }: NameFieldProps): React.JSX.Element {
   const { title, help, parse, write } = fields[of]
-  const value = useWizard((state) => state.config.release[of])
-  const { text, error, onChange, onBlur } = useDraft({ value, parse, write })
+  const select = ({ config }: WizardState): string => config.release[of]
+  const value = useWizard(select)
+  const field = { title: title(), step: 'start', select }
+  const { text, error, onChange, onBlur } = useDraft({ value, parse, write, field })
   return (
-    <LabelledInput id={id} title={title()} help={help()} error={error} width={300}>
+    <LabelledInput id={id} title={title()} help={help()} error={error}>
       <TextInput
         id={id}
         value={text}

@@ -1,43 +1,93 @@
-import { defaultKubeVersion, isTestedWith, parsePositive } from '../../core/index.ts'
-import { fieldIds, NumberInput } from '../../ui/Field.tsx'
+import { defaultKubeVersion, type Fact, isTestedWith, parsePositive, unsure } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { fieldIds, NumberInput, SelectInput } from '../../ui/Field.tsx'
+import { Panel } from '../../ui/Panel.tsx'
 import { SuggestInput } from '../../ui/SuggestInput.tsx'
+import { licences, platforms } from '../../wizard/choices.ts'
+import { keepingFocus } from '../base/keep-focus.ts'
 import { LabelledInput } from '../base/LabelledInput.tsx'
 import { chooseHost } from '../base/starting-point.ts'
 import { applyPatch, useWizard } from '../base/store.ts'
 import { orEmpty, useDraft } from '../base/use-draft.ts'
+import { useWay } from '../base/way.ts'
 import { parseHostVersion } from './host-version.ts'
-import styles from './HostDialog.module.css'
+import { tick } from './HostNeeds.tsx'
 import { answerMessages as messages } from './reading-messages.ts'
 
-const parseCount = orEmpty(parsePositive)
+const idOf = (fact: Fact): string => `host-${fact}`
 
-interface CountProps {
-  readonly of: 'nodes' | 'zones'
-  readonly title: string
-  readonly help: string
+interface RowProps {
+  readonly fact: Fact
+  readonly error?: string | null
+  readonly children: React.ReactNode
 }
 
-function Count({ of, title, help }: CountProps): React.JSX.Element {
-  const id = `host-${of}`
-  const value = useWizard((state) => state.config.cluster[of])
-  const write = (count: number | null): void => chooseHost({ [of]: count }, { burst: `cluster.${of}` })
-  const { text, error, onChange, onBlur } = useDraft({ value, parse: parseCount, write })
+/** The row of a fact. While findings wait for the answer, it says why, and "Not sure" shows them as notes. */
+function Row({ fact, error = null, children }: RowProps): React.JSX.Element {
+  const question = useWizard(({ view }) => view.questions.find((one) => one.fact === fact))
+  const [title, help] = messages.facts[fact]()
   return (
-    <LabelledInput id={id} title={title} help={help} error={error} width={92}>
-      <NumberInput
-        id={id}
-        value={text}
-        invalid={error !== null}
-        placeholder={messages.notSure()}
-        aria-describedby={fieldIds(id).describedBy(error !== null)}
-        onChange={(event) => onChange(event.target.value)}
-        onBlur={onBlur}
-      />
+    <LabelledInput
+      id={idOf(fact)}
+      title={title}
+      help={question ? `${question.title} ${question.why}` : help}
+      error={error}
+    >
+      {question && (
+        <Button
+          variant="link"
+          aria-label={`${title}: ${messages.notSure()}`}
+          onClick={() => keepingFocus(() => tick(unsure(fact), true))}
+        >
+          {messages.notSure()}
+        </Button>
+      )}
+      {children}
     </LabelledInput>
   )
 }
 
-const versionId = 'host-kube-version'
+const choices = { platform: platforms, licence: licences }
+
+function Choice({ of }: { readonly of: keyof typeof choices }): React.JSX.Element {
+  const value = useWizard((state) => state.config.cluster[of])
+  const options = choices[of].map(({ id, title }) => ({ value: id, label: translate(title) }))
+  return (
+    <Row fact={of}>
+      <SelectInput
+        id={idOf(of)}
+        value={value ?? ''}
+        aria-describedby={fieldIds(idOf(of)).help}
+        options={[{ value: '', label: messages.notKnown() }, ...options]}
+        onChange={({ target }) => chooseHost({ [of]: target.value || null })}
+      />
+    </Row>
+  )
+}
+
+const parseCount = orEmpty(parsePositive)
+
+function Count({ of }: { readonly of: 'nodes' | 'zones' }): React.JSX.Element {
+  const id = idOf(of)
+  const value = useWizard((state) => state.config.cluster[of])
+  const write = (count: number | null): void => chooseHost({ [of]: count }, { burst: `cluster.${of}` })
+  const { text, error, onChange, onBlur } = useDraft({ value, parse: parseCount, write })
+  return (
+    <Row fact={of} error={error}>
+      <NumberInput
+        id={id}
+        value={text}
+        invalid={error !== null}
+        aria-describedby={fieldIds(id).describedBy(error !== null)}
+        onChange={(event) => onChange(event.target.value)}
+        onBlur={onBlur}
+      />
+    </Row>
+  )
+}
+
+const versionId = idOf('kubeVersion')
 const parseVersion = orEmpty(parseHostVersion)
 const writeVersion = (kubeVersion: string | null): void =>
   applyPatch({ cluster: { kubeVersion } }, { burst: 'cluster.kubeVersion' })
@@ -53,13 +103,7 @@ function HostVersion(): React.JSX.Element {
     .toSorted((a, b) => Number(b.slice(2)) - Number(a.slice(2)))
     .map((version) => ({ value: version, note: messages.sameInside() }))
   return (
-    <LabelledInput
-      id={versionId}
-      title={messages.kubernetes()}
-      help={messages.kubernetesHelp()}
-      error={error}
-      width={164}
-    >
+    <Row fact="kubeVersion" error={error}>
       <SuggestInput
         id={versionId}
         value={text}
@@ -70,17 +114,24 @@ function HostVersion(): React.JSX.Element {
         onChange={onChange}
         onBlur={onBlur}
       />
-    </LabelledInput>
+    </Row>
   )
 }
 
-/** Answers for clusters that cannot be read: nodes and zones for the control plane, and the Kubernetes version. */
+/** All facts about the host cluster that rules can ask for. Without one, only the licence matters. */
 export function HostAnswers(): React.JSX.Element {
+  const hasHost = useWay() === null
   return (
-    <div className={styles['answers']}>
-      <Count of="nodes" title={messages.nodesTitle()} help={messages.nodesHelp()} />
-      <Count of="zones" title={messages.zonesTitle()} help={messages.zonesHelp()} />
-      <HostVersion />
-    </div>
+    <Panel>
+      {hasHost && (
+        <>
+          <Choice of="platform" />
+          <Count of="nodes" />
+          <Count of="zones" />
+          <HostVersion />
+        </>
+      )}
+      <Choice of="licence" />
+    </Panel>
   )
 }

@@ -1,17 +1,19 @@
 import { useId, useState } from 'react'
-import { hostCommands } from '../../core/cluster/host/index.ts'
+import { hostCommands, type HostFacts } from '../../core/cluster/host/index.ts'
 import { Button, classNames } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/CopyButton.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
+import { Group } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { notify } from '../base/notices.ts'
-import { applyPatch, current, useWizard } from '../base/store.ts'
+import { applyPatch, current } from '../base/store.ts'
+import { useWay } from '../base/way.ts'
 import { describeHost } from './describe-host.ts'
 import { HostAnswers } from './HostAnswers.tsx'
 import styles from './HostDialog.module.css'
+import { HostNeeds } from './HostNeeds.tsx'
 import HostSummary from './HostSummary.tsx'
 import { readOutput } from './read-output.ts'
-import { messages as firstMessages } from './messages.ts'
 import { answerMessages, readingMessages as messages } from './reading-messages.ts'
 import { takeFacts } from './take-facts.ts'
 
@@ -33,73 +35,99 @@ function ReadingCommand({ text }: { readonly text: string }): React.JSX.Element 
 /** `showModal` focuses the element with this attribute, which React does not write. */
 const focusFirst = (field: HTMLTextAreaElement | null): void => field?.setAttribute('autofocus', '')
 
-interface HostDialogProps {
-  readonly onClose: () => void
+interface ReadingProps {
   /** Also asks for the virtual clusters that run. */
   readonly isForClusters?: boolean
+  readonly onRead?: (facts: HostFacts) => void
 }
 
 /** Reads facts about the host cluster from the output of a command. Pasted text is read at once, typed text on request. */
-export default function HostDialog({ onClose, isForClusters = false }: HostDialogProps): React.JSX.Element {
+function Reading({ isForClusters = false, onRead }: ReadingProps): React.JSX.Element {
   const id = useId()
   const { host, running } = hostCommands
   const [text, setText] = useState('')
-  const isRead = useWizard(({ config }) => config.host !== null)
   const [problem, setProblem] = useState<string | null>(null)
   const read = (output: string): void => {
     const found = readOutput(output, isForClusters)
     if (!found.ok) return setProblem(found.message)
     applyPatch(takeFacts(current().config, found.facts, Date.now()))
-    notify({ tone: 'info', text: messages.wasRead(describeHost(found.facts)) })
-    onClose()
+    setText('')
+    onRead?.(found.facts)
   }
   return (
-    <Dialog title={firstMessages.read()} onClose={onClose} wide>
-      <div className={styles['steps']}>
-        {isRead && <HostSummary />}
-        <p>{isForClusters ? messages.leadOfTwo() : messages.lead()}</p>
-        <h3>{messages.run()}</h3>
-        <ReadingCommand text={isForClusters ? `${host.text}\n${running.text}` : host.text} />
-        <h3>
-          <label htmlFor={id}>{messages.paste()}</label>
-        </h3>
-        <textarea
-          id={id}
-          ref={focusFirst}
-          aria-describedby={`${id}-help`}
-          aria-invalid={problem !== null}
-          autoComplete="off"
-          autoCapitalize="off"
-          spellCheck={false}
-          rows={6}
-          value={text}
-          onChange={({ target, nativeEvent }) => {
-            setText(target.value)
-            setProblem(null)
-            const isPasted =
-              'inputType' in nativeEvent && String(nativeEvent.inputType).startsWith('insertFrom')
-            if (isPasted) read(target.value)
-          }}
-        />
-        {problem !== null && (
-          <p role="alert" className={styles['problem']}>
-            <Icon name="error" size={14} />
-            <span>{problem}</span>
-          </p>
-        )}
-        {text.trim() !== '' && problem === null && (
-          <Button onClick={() => read(text)}>{messages.readText()}</Button>
-        )}
-        <p id={`${id}-help`}>
-          {messages.stays()} {isForClusters ? messages.readsRunning() : messages.reads()}
+    <div className={styles['steps']}>
+      <h3>{messages.run()}</h3>
+      <p>{isForClusters ? messages.leadOfTwo() : messages.lead()}</p>
+      <ReadingCommand text={isForClusters ? `${host.text}\n${running.text}` : host.text} />
+      <h3>
+        <label htmlFor={id}>{messages.paste()}</label>
+      </h3>
+      <textarea
+        id={id}
+        ref={focusFirst}
+        aria-describedby={`${id}-help`}
+        aria-invalid={problem !== null}
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        rows={3}
+        value={text}
+        onChange={({ target, nativeEvent }) => {
+          setText(target.value)
+          setProblem(null)
+          const isPasted =
+            'inputType' in nativeEvent && String(nativeEvent.inputType).startsWith('insertFrom')
+          if (isPasted) read(target.value)
+        }}
+      />
+      {problem !== null && (
+        <p role="alert" className={styles['problem']}>
+          <Icon name="error" size={14} />
+          <span>{problem}</span>
         </p>
-        {!isForClusters && (
-          <>
-            <h3>{answerMessages.title()}</h3>
-            <HostAnswers />
-          </>
-        )}
-      </div>
+      )}
+      {text.trim() !== '' && problem === null && (
+        <Button onClick={() => read(text)}>{messages.readText()}</Button>
+      )}
+      <output>
+        <HostSummary />
+      </output>
+      <p id={`${id}-help`}>
+        {messages.stays()} {isForClusters ? messages.readsRunning() : messages.reads()}
+      </p>
+    </div>
+  )
+}
+
+interface HostDialogProps extends Pick<ReadingProps, 'isForClusters'> {
+  readonly onClose: () => void
+}
+
+/** The one place for facts and answers about the host cluster. For the list of virtual clusters, it only reads. */
+export default function HostDialog({ onClose, isForClusters }: HostDialogProps): React.JSX.Element {
+  const hasHost = useWay() === null
+  const onRead = (facts: HostFacts): void => {
+    notify({ tone: 'info', text: messages.wasRead(describeHost(facts)) })
+    onClose()
+  }
+  if (isForClusters)
+    return (
+      <Dialog title={messages.titleOfRunning()} onClose={onClose} wide>
+        <Reading isForClusters onRead={onRead} />
+      </Dialog>
+    )
+  const done = (
+    <Button variant="primary" onClick={onClose}>
+      {messages.done()}
+    </Button>
+  )
+  return (
+    <Dialog title={messages.title()} onClose={onClose} actions={done} wide>
+      {hasHost && <Reading />}
+      {hasHost && <HostNeeds />}
+      <Group title={answerMessages.title()} hideTitle={!hasHost}>
+        <HostAnswers />
+      </Group>
     </Dialog>
   )
 }

@@ -5,27 +5,71 @@ import { defaultConfig, encodeLink } from '../../core/index.ts'
 import { recentDrafts } from '../base/drafts.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
 
-const main = () => within(screen.getByRole('main'))
+const dialog = () => within(screen.getByRole('dialog', { name: 'Host cluster' }))
+
+async function open({ user }: TestPage): Promise<HTMLElement> {
+  if (!screen.queryByRole('dialog'))
+    await user.click(screen.getByRole('button', { name: 'Check your cluster' }))
+  return screen.findByRole('textbox', { name: 'Paste the output' })
+}
 
 /** Opens the dialog and pastes a text. */
-async function paste({ user }: TestPage, text: string, button = 'Let the cluster answer'): Promise<void> {
-  await user.click(screen.getByRole('button', { name: button }))
-  await user.click(await screen.findByRole('textbox', { name: 'Paste the output' }))
-  await user.paste(text)
+async function paste(page: TestPage, text: string): Promise<void> {
+  await page.user.click(await open(page))
+  await page.user.paste(text)
 }
+
+test('says what the host cluster must have, and what is known about it', async () => {
+  const page = await visitPage()
+  await open(page)
+  dialog().getByText('3 nodes or more')
+  await page.user.type(dialog().getByRole('textbox', { name: 'Nodes' }), '2')
+  await dialog().findByText('It has 2 nodes')
+  await page.user.selectOptions(dialog().getByRole('combobox', { name: /storage class/ }), 'Confirmed by you')
+  expect(page.config().ticks).toEqual(['storageclass'])
+  await page.user.click(dialog().getByRole('button', { name: 'How to check it' }))
+  dialog().getByRole('button', { name: /^Copy.*kubectl get storageclass/ })
+  await paste(page, recordedOutput('aks/host'))
+  await dialog().findAllByText('Found')
+  expect(dialog().queryByText('Not checked')).toBeNull()
+})
+
+test('the ticks of an earlier draft are still confirmed', async () => {
+  await open(await openPage({ config: { ...defaultConfig, ticks: ['storageclass'] } }))
+  expect(dialog().getByRole('combobox', { name: /storage class/ })).toHaveProperty('value', 'yes')
+})
+
+test('the questions of rules are answered here', async () => {
+  const overrides = { controlPlane: { backingStore: { etcd: { embedded: { enabled: true } } } } }
+  const page = await openPage({ config: { ...defaultConfig, overrides } })
+  await open(page)
+  const question = dialog().getByText(/^Is vCluster Platform connected\?/)
+  await page.user.click(dialog().getByRole('button', { name: 'Licence: Not sure' }))
+  expect(page.config().ticks).toEqual(['unsure/licence'])
+  expect(question.textContent).not.toMatch(/connected/)
+  await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Licence' }), 'Free tier')
+  await page.user.selectOptions(dialog().getByRole('combobox', { name: 'Platform' }), 'Talos')
+  await page.user.type(dialog().getByRole('textbox', { name: 'Zones' }), '3')
+  await page.user.type(dialog().getByRole('combobox', { name: 'Kubernetes version' }), '1.35')
+  expect(page.config().cluster).toMatchObject({
+    licence: 'free',
+    platform: 'talos',
+    zones: 3,
+    kubeVersion: '1.35',
+  })
+})
 
 test('the output answers the questions about the host cluster, and "Forget" asks them again', async () => {
   const page = await openPage()
   await paste(page, recordedOutput('gke-n4/host'))
-  await main().findByText(/^GKE, Kubernetes 1\.34, 3 nodes in 3 zones/)
-  main().getByText(', read just now')
-  expect(screen.queryByRole('dialog')).toBeNull()
-  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Read again' }))
+  await dialog().findByText(/^GKE, Kubernetes 1\.34, 3 nodes in 3 zones/)
+  dialog().getByText(', read just now')
   expect(page.config().cluster).toMatchObject({ platform: 'gke', kubeVersion: '1.34', nodes: 3, zones: 3 })
   expect(JSON.stringify(page.config())).not.toContain('KIND  ')
   await page.user.click(screen.getByRole('button', { name: 'Forget what was read from your cluster' }))
   expect(page.config().cluster).toEqual(defaultConfig.cluster)
   expect(page.config().host).toBeNull()
+  await page.user.click(screen.getByRole('button', { name: 'Done' }))
   await page.user.click(screen.getByRole('button', { name: 'Undo' }))
   expect(page.config().cluster.nodes).toBe(3)
 })
@@ -36,8 +80,8 @@ test('own answers win, survive "Forget", and are named where they differ', async
   await paste(page, recordedOutput('gke-n4/host'))
   await screen.findByText('Your own answers are used instead: 5 nodes.')
   expect(page.config().cluster).toMatchObject({ platform: 'gke', nodes: 5, zones: 3 })
-  await paste(page, recordedOutput('aks/host'), 'Read again')
-  await main().findByText(/^AKS, Kubernetes 1\.34/)
+  await paste(page, recordedOutput('aks/host'))
+  await dialog().findByText(/^AKS, Kubernetes 1\.34/)
   expect(page.config().cluster).toMatchObject({ platform: 'aks', nodes: 5, zones: 3 })
   await page.user.click(screen.getByRole('button', { name: 'Forget what was read from your cluster' }))
   expect(page.config().cluster).toEqual(cluster)
@@ -66,13 +110,13 @@ test('an error of kubectl is told apart from other text', async () => {
 
 test('what the user may not list is named', async () => {
   await paste(await openPage(), recordedOutput('forbidden'))
-  const unknown = await screen.findByText(/^Not known/)
+  const unknown = await screen.findByText(/^Not known:/)
   expect(unknown.textContent).toBe('Not known: host platform, nodes, runtime classes.')
 })
 
 test('the corner of the steps offers it as well, and gets the focus back', async () => {
   const { user } = await openPage()
-  const corner = screen.getByRole('button', { name: 'Read your cluster' })
+  const corner = screen.getByRole('button', { name: /^Host cluster/ })
   await user.click(corner)
   await user.click(await screen.findByRole('button', { name: 'Close' }))
   expect(document.activeElement).toBe(corner)
@@ -81,7 +125,7 @@ test('the corner of the steps offers it as well, and gets the focus back', async
 test('facts stay with the draft, and links have no names of the cluster', async () => {
   const page = await visitPage()
   await paste(page, recordedOutput('gke-n4/host'))
-  await main().findByText(/^GKE, /)
+  await dialog().findByText(/^GKE, /)
   const { host, ...config } = page.config()
   expect(host?.nodes).toHaveLength(3)
   const link = (from: typeof host): string =>
@@ -89,14 +133,16 @@ test('facts stay with the draft, and links have no names of the cluster', async 
   expect(link(host)).toBe(link(null))
   await waitFor(() => expect(recentDrafts()[0]?.config.host).toEqual(host))
   const again = await visitPage()
-  await main().findByText(/^GKE, /)
+  await open(again)
+  await dialog().findByText(/^GKE, /)
   expect(again.config().host).toEqual(host)
 })
 
 test('fields suggest the classes of the cluster', async () => {
   const page = await openPage()
   await paste(page, recordedOutput('gke-n4/host'))
-  await main().findByText(/^GKE, /)
+  await dialog().findByText(/^GKE, /)
+  await page.user.click(screen.getByRole('button', { name: 'Done' }))
   await page.step(/^Persistence/)
   await page.user.click(await screen.findByRole('button', { name: /^Control plane, Storage class/ }))
   await screen.findByRole('combobox', { name: /Storage class/, expanded: true })

@@ -1,9 +1,13 @@
+import type { Fact } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 
 /** Messages of what is loaded when somebody reads a cluster. */
 export const readingMessages = {
-  lead: () => t`One command that only reads. It changes nothing.`,
-  leadOfTwo: () => t`Two commands that only read. They change nothing.`,
+  title: () => t`Host cluster`,
+  titleOfRunning: () => t`Read your cluster`,
+  done: () => t`Done`,
+  lead: () => t`This command only reads. It changes nothing.`,
+  leadOfTwo: () => t`These commands only read. They change nothing.`,
   readsRunning: () =>
     t`The commands read nodes, classes and namespaces, and the pods and volume claims of virtual clusters. No Secrets.`,
   run: () => t`Run this where kubectl works`,
@@ -53,14 +57,28 @@ export const readingMessages = {
 /** Fields for what the output did not say. */
 export const answerMessages = {
   title: () => t`Or answer yourself`,
-  notSure: () => t`not sure`,
-  nodesTitle: () => t`Nodes`,
-  nodesHelp: () => t`How many can run these pods?`,
-  zonesTitle: () => t`Zones`,
-  zonesHelp: () =>
-    t`How many zones do these nodes span? Only zones in the label topology.kubernetes.io/zone count.`,
-  kubernetes: () => 'Kubernetes',
-  kubernetesHelp: () => t`"kubectl version" shows it.`,
+  notSure: () => t`Not sure`,
+  notKnown: () => t`Not known`,
+  facts: {
+    platform: () => [t`Platform`, t`Platforms have different storage classes.`],
+    nodes: () => [t`Nodes`, t`How many can run these pods?`],
+    zones: () => [t`Zones`, t`Only zones in the label topology.kubernetes.io/zone count.`],
+    kubeVersion: () => [t`Kubernetes version`, t`"kubectl version" shows it.`],
+    licence: () => [t`Licence`, t`Your plan of vCluster Platform.`],
+  } satisfies Record<Fact, () => readonly [title: string, help: string]>,
   assumed: (version: string) => t`${version}, assumed`,
   sameInside: () => t`The virtual cluster can run the same version.`,
+}
+
+/** What the host cluster must have. */
+export const needMessages = {
+  title: () => t`What it must have`,
+  nodesOrMore: (count: number) => t`${count} nodes or more`,
+  has: (count: number) => (count === 1 ? t`It has 1 node` : t`It has ${count} nodes`),
+  notChecked: () => t`Not checked`,
+  confirmed: () => t`Confirmed by you`,
+  found: () => t`Found`,
+  missing: () => t`Missing`,
+  howToCheck: () => t`How to check it`,
+  howToAdd: () => t`How to add it`,
 }

@@ -3,7 +3,6 @@ import { translate } from '../../i18n/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { RichText } from '../../ui/Text.tsx'
 import { type Card as Point, cards, hostlessCards } from '../../wizard/presets/cards.ts'
-import { later } from '../base/first-paint.tsx'
 import { chooseCard, useQuestion } from '../base/starting-point.ts'
 import { useWizard } from '../base/store.ts'
 import styles from './Cards.module.css'
@@ -116,18 +115,16 @@ function Card(props: ChoiceProps): React.JSX.Element {
   )
 }
 
-/** The chart version and starting point as they will be, and the question that waits for an answer. */
+/** The chart version and starting point as they will be. */
 export function usePendingChoice(config: Config) {
   const chart = useWizard(({ awaited }) => (awaited ?? config).chart)
   const question = useQuestion(config)
-  return { chart, question, chosen: question?.card ?? config.start.card }
+  return { chart, chosen: question?.card ?? config.start.card }
 }
-
-const Replaces = later(() => import('./Replaces.tsx'), null)
 
 /** The most common starting points. They apply immediately. */
 export function Cards({ config }: { readonly config: Config }): React.JSX.Element {
-  const { chart, question, chosen } = usePendingChoice(config)
+  const { chart, chosen } = usePendingChoice(config)
   const way = wayOf(config)
   return (
     <fieldset>
@@ -137,7 +134,6 @@ export function Cards({ config }: { readonly config: Config }): React.JSX.Elemen
           <Card key={point.id} {...{ point, chosen, chart }} />
         ))}
       </div>
-      {question && <Replaces question={question} />}
     </fieldset>
   )
 }

@@ -2,29 +2,31 @@ import { formats } from '../../core/index.ts'
 import { fieldIds, TextInput } from '../../ui/Field.tsx'
 import { valueAt } from '../../wizard/choices.ts'
 import { imageRegistry } from '../../wizard/images.ts'
-import { applyPatch, useWizard } from '../base/store.ts'
+import { applyPatch, useWizard, type WizardState } from '../base/store.ts'
 import { LabelledInput } from '../base/LabelledInput.tsx'
 import { messages } from './messages.ts'
 import { useDraft } from '../base/use-draft.ts'
 
 const id = 'start-registry'
 
+const select = ({ config }: WizardState) => valueAt(config.overrides, imageRegistry)
+
 const write = (value: string): void =>
   applyPatch({ edits: [{ op: 'set', path: imageRegistry.split('.'), value }] }, { burst: imageRegistry })
 
 /** The registry without which nothing can be pulled offline. */
 export default function OwnRegistry(): React.JSX.Element {
-  const given = useWizard(({ config }) => valueAt(config.overrides, imageRegistry))
+  const given = useWizard(select)
   const value = typeof given === 'string' ? given : ''
-  const { text, error, onChange, onBlur } = useDraft({ value, parse: formats['image-registry'], write })
+  const field = { title: messages.registry(), step: 'start', select }
+  const { text, error, onChange, onBlur } = useDraft({
+    value,
+    parse: formats['image-registry'],
+    write,
+    field,
+  })
   return (
-    <LabelledInput
-      id={id}
-      title={messages.registry()}
-      help={messages.registryHelp()}
-      error={error}
-      width={304}
-    >
+    <LabelledInput id={id} title={messages.registry()} help={messages.registryHelp()} error={error}>
       <TextInput
         id={id}
         value={text}

@@ -1,7 +1,7 @@
-import { useState } from 'react'
 import { formatPath, type Json } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import type { PendingChoice } from '../base/starting-point.ts'
+import { keepingFocus } from '../base/keep-focus.ts'
+import { cancelQuestion, type PendingChoice } from '../base/starting-point.ts'
 import styles from './Cards.module.css'
 import { messages } from './messages.ts'
 
@@ -10,33 +10,30 @@ const short = (value: Json | undefined): string => {
   return text.length > 40 ? `${text.slice(0, 40)}…` : text
 }
 
-/** Asks before replacing the user's settings. Ignoring the question changes nothing. */
+const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
+
+/** Asks about the user's settings that contradict a choice. Ignoring the question changes nothing. */
 export default function Replaces({ question }: { readonly question: PendingChoice }): React.JSX.Element {
-  const [isShown, setShown] = useState(false)
   const { replaced, answer } = question
   return (
-    <div className={styles['question']}>
-      <output>{messages.replaces(replaced.length)}</output>
-      <Button size="small" onClick={() => answer(true)}>
+    <div ref={reveal} className={styles['question']}>
+      <output>{messages.conflicts(replaced.length)}</output>
+      <ul>
+        {replaced.map(({ path, before, after }) => (
+          <li key={formatPath(path)}>
+            <code>{formatPath(path)}</code> {messages.conflict(short(before), short(after))}
+          </li>
+        ))}
+      </ul>
+      <Button size="small" onClick={() => keepingFocus(() => answer(true))}>
         {messages.replace()}
       </Button>
-      <Button size="small" onClick={() => answer(false)}>
+      <Button size="small" onClick={() => keepingFocus(() => answer(false))}>
         {messages.keep()}
       </Button>
-      {replaced.length > 0 && (
-        <Button variant="link" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
-          {isShown ? messages.hide() : messages.show()}
-        </Button>
-      )}
-      {isShown && (
-        <ul>
-          {replaced.map(({ path, after }) => (
-            <li key={formatPath(path)}>
-              <code>{formatPath(path)}</code> {short(after)}
-            </li>
-          ))}
-        </ul>
-      )}
+      <Button size="small" variant="quiet" onClick={() => keepingFocus(cancelQuestion)}>
+        {messages.cancel()}
+      </Button>
     </div>
   )
 }

@@ -1,15 +1,22 @@
-import { wayOf } from '../../core/index.ts'
+import { useState } from 'react'
+import { type Config, wayOf } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
+import { boxes, others } from '../../wizard/presets/cards.ts'
 import { afterPicture, later } from '../base/first-paint.tsx'
+import { LazyPart } from '../base/LazyPart.tsx'
+import { NameField } from '../base/NameField.tsx'
+import { openDialog } from '../base/open-dialog.ts'
 import { openMore, useMore } from '../base/open-fact.ts'
 import { useNarrow } from '../base/output-view.ts'
-import { LazyPart } from '../base/LazyPart.tsx'
+import { useQuestion } from '../base/starting-point.ts'
 import { useStepTitle } from '../base/step-title.ts'
 import { useWizard } from '../base/store.ts'
 import { useTeamFile } from '../base/team.ts'
+import { classNeeded, nodesNeeded } from '../host/needs.ts'
 import { Cards } from './Cards.tsx'
-import { HostHas } from './HostHas.tsx'
 import { messages } from './messages.ts'
 import { PlaceQuestion } from './PlaceQuestion.tsx'
 import styles from './StartStep.module.css'
@@ -19,25 +26,81 @@ const Problems = afterPicture(() => import('./Problems.tsx'))
 const Picture = afterPicture(() => import('../picture/Picture.tsx'))
 const TeamStarts = later(() => import('./TeamStarts.tsx'), null)
 const MachineCount = later(() => import('./MachineCount.tsx'), null)
+const Replaces = later(() => import('./Replaces.tsx'), null)
 const MoreStarts = later(() => import('./MoreStarts.tsx'))
+const Restrictions = later(() => import('./Restrictions.tsx'))
+const Purpose = later(() => import('../base/Purpose.tsx'), null)
 
-/** The first step: where it will run, and what is needed. Choices apply immediately. */
+/** What the host cluster must have, in one sentence. */
+function HostNeeds(): React.JSX.Element {
+  const sentence = useWizard(({ view }) =>
+    messages.needs(nodesNeeded(view.effective), classNeeded(view.effective)),
+  )
+  return (
+    <p className={styles['needs']}>
+      {sentence}{' '}
+      <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
+        {messages.check()}
+      </Button>
+    </p>
+  )
+}
+
+const titles = (list: readonly { readonly title: string }[]): string =>
+  list.map(({ title }) => translate(title)).join(', ')
+
+/** What few people need. */
+function Folds({ config: { start } }: { readonly config: Config }): React.JSX.Element {
+  const hasMore = useMore()
+  const [hasRestrictions, showRestrictions] = useState(false)
+  const chosen = others.filter(({ id }) => id === start.card)
+  const ticked = boxes.filter(({ id }) => start.boxes.includes(id))
+  return (
+    <Panel className={styles['folds']}>
+      <Fold
+        title={messages.others()}
+        value={titles(chosen.length > 0 ? chosen : others)}
+        isSet={chosen.length > 0}
+        open={hasMore}
+        onToggle={() => openMore(!hasMore)}
+      >
+        <MoreStarts />
+      </Fold>
+      <Fold
+        title={messages.restrictions()}
+        value={titles(ticked) || messages.none()}
+        isSet={ticked.length > 0}
+        open={hasRestrictions}
+        onToggle={() => showRestrictions(!hasRestrictions)}
+      >
+        <Restrictions />
+      </Fold>
+    </Panel>
+  )
+}
+
+/** The first step: where it will run, what is needed, and its name. Choices apply immediately. */
 export function StartStep(): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const way = wayOf(config)
-  const isOpen = useMore()
   const teamFile = useTeamFile()
   // Elsewhere, the picture is beside the questions.
   const isPhone = useNarrow(true)
   const heading = useStepTitle('start')
+  const question = useQuestion(config)
+  const isFromFold = question?.box !== null || others.some(({ id }) => id === question.card)
   return (
     <div className={styles['start']}>
       <h1 ref={heading} tabIndex={-1}>
         {messages.title()}
       </h1>
-      <p className={styles['lead']}>{way ? messages.leadWithoutHost() : messages.lead()}</p>
+      <p className={styles['lead']}>
+        {way ? messages.leadWithoutHost() : messages.lead()} <a href="#open">{messages.openExisting()}</a>
+      </p>
       <PlaceQuestion config={config} />
       <Cards config={config} />
+      {question && !isFromFold && <Replaces question={question} />}
+      {way === null && <HostNeeds />}
       {way === 'standalone' && <MachineCount config={config} />}
       {teamFile && <TeamStarts file={teamFile} />}
       <div className={styles['picture']}>
@@ -47,17 +110,15 @@ export function StartStep(): React.JSX.Element {
           </LazyPart>
         )}
       </div>
-      {way === null && <HostHas config={config} />}
-      <Panel className={styles['fold']}>
-        <Fold
-          title={way ? messages.nameAndPurpose() : messages.more()}
-          value={config.release.name}
-          open={isOpen}
-          onToggle={() => openMore(!isOpen)}
-        >
-          <MoreStarts />
-        </Fold>
-      </Panel>
+      <fieldset>
+        <legend>{messages.called()}</legend>
+        <Panel>
+          <NameField of="name" id="release-name" />
+          {way === null ? <NameField of="namespace" id="release-namespace" /> : <Purpose />}
+        </Panel>
+      </fieldset>
+      {way === null && <Folds config={config} />}
+      {question && isFromFold && <Replaces question={question} />}
       <LazyPart quiet>
         <Problems />
       </LazyPart>

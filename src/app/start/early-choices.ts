@@ -1,23 +1,26 @@
 import type { Platform } from '../../core/index.ts'
+import { writeName } from '../base/NameField.tsx'
 import { search } from '../base/setting-address.ts'
 import { chooseCard, chooseHost } from '../base/starting-point.ts'
-import { applyPatch } from '../base/store.ts'
 
-/** What the inputs of the first step do, by their name. */
+/** What the inputs of the first step do: radio buttons by their name, text fields by their ID. */
 const actions: Readonly<Record<string, (value: string) => void>> = {
   'start-platform': (platform) => chooseHost({ platform: platform as Platform }),
   'starting-point': chooseCard,
-  'start-nodes': (nodes) => chooseHost({ nodes: Number(nodes) }),
-  'start-disks': (check) => applyPatch({ ticks: [check] }),
+  'release-name': (text) => writeName('name', text),
+  'release-namespace': (text) => writeName('namespace', text),
+  search,
 }
+
+const isChanged = (input: HTMLInputElement): boolean =>
+  input.type === 'radio' ? input.checked && !input.defaultChecked : input.value !== input.defaultValue
 
 /** Reads what the visitor chose on the prerendered page, of which React knows nothing. Returns a function that applies it. */
 export function readEarlyChoices(root: HTMLElement): () => void {
-  const inputs = [...root.querySelectorAll('input')]
-  const chosen = inputs.filter((input) => input.checked && !input.defaultChecked)
-  const typed = inputs.find(({ id }) => id === 'search')?.value ?? ''
+  const chosen = [...root.querySelectorAll('input')]
+    .filter(isChanged)
+    .map(({ type, name, id, value }) => ({ key: type === 'radio' ? name : id, value }))
   return () => {
-    for (const { name, value } of chosen) actions[name]?.(value)
-    if (typed !== '') search(typed)
+    for (const { key, value } of chosen) actions[key]?.(value)
   }
 }

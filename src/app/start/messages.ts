@@ -6,6 +6,7 @@ export const messages = {
   title: () => t`Set up a virtual cluster`,
   lead: () => t`It runs as a few pods in a Kubernetes cluster that you have.`,
   leadWithoutHost: () => t`It runs without a Kubernetes cluster below it.`,
+  openExisting: () => t`Open an existing one`,
   where: () => t`Where will it run?`,
   places: {
     kind: () => t`This computer`,
@@ -23,38 +24,41 @@ export const messages = {
     'bare-metal': () => [t`In a Kubernetes cluster`, t`as pods, next to other workloads`],
     standalone: () => [t`Directly on the machines`, t`Standalone, no cluster needed`],
   },
-  nameAndPurpose: () => t`Name and purpose`,
   howMany: () => t`How many machines?`,
   roles: (controlPlanes: number, workers: number) => t`Control plane: ${controlPlanes}, workers: ${workers}`,
   needsThree: () => t`With fewer than 3, only one runs the control plane.`,
   thisComputer: () => 'kind, minikube, Docker Desktop',
   need: () => t`What do you need?`,
-  hasThis: () => t`Does your cluster have this?`,
-  nodesOrMore: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes or more`),
-  fewer: () => t`With fewer, some pods cannot run`,
-  oneIsEnough: () => t`Any cluster is enough`,
-  has: (count: number) => (count === 1 ? t`It has 1 node` : t`It has ${count} nodes`),
-  defaultClass: () => t`A default storage class`,
-  namedClass: (name: string) => t`The storage class ${name}`,
-  noDisk: () => t`No disk needed`,
-  withoutDisk: () => t`Without one, it cannot start`,
-  isThere: () => t`It is there`,
-  isMissing: () => t`Your cluster does not have it`,
-  comesWith: () => t`It comes with one`,
-  more: () => t`Name, conditions, more starting points`,
+  needs: (nodes: number, storageClass: string | null) => {
+    const disk = storageClass === '' ? t`a default storage class` : t`the storage class ${storageClass ?? ''}`
+    if (storageClass === null)
+      return nodes === 1 ? t`Any cluster is enough.` : t`Your cluster needs ${nodes} nodes or more.`
+    return nodes === 1
+      ? t`Your cluster needs ${disk}.`
+      : t`Your cluster needs ${nodes} nodes or more, and ${disk}.`
+  },
+  check: () => t`Check your cluster`,
+  called: () => t`What is it called?`,
+  restrictions: () => t`Restrictions of your cluster`,
+  none: () => t`none`,
+  effects: {
+    offline: () => t`Pulls images from your registry, and sends no telemetry.`,
+    rootless: () => t`Runs the control plane and workloads without root privileges.`,
+    untrusted: () => t`Adds a quota, network policies and a Pod Security Standard.`,
+  },
   others: () => t`More starting points`,
   ofTeam: () => t`Starting points of your team`,
-  withMyOwn: () => t`Bring your own`,
-  from: (minor: string) => t`from ${minor}`,
+  from: (minor: string) => t`needs vCluster ${minor} or later`,
   disk: (gibi: string) => (gibi === '0' ? t`no disk` : t`<b>${gibi} Gi</b> disk`),
   nodes: (count: number) => (count === 1 ? t`<b>1</b> node` : t`<b>${count}</b> nodes`),
-  replaces: (count: number) =>
-    count === 1 ? t`This replaces 1 of your settings.` : t`This replaces ${count} of your settings.`,
-  replacesText: () => t`This replaces your edits to the file.`,
-  replace: () => t`Replace`,
-  keep: () => t`Keep mine`,
-  show: () => t`Show them`,
-  hide: () => t`Hide them`,
+  conflicts: (count: number) =>
+    count === 1
+      ? t`This choice conflicts with 1 of your settings.`
+      : t`This choice conflicts with ${count} of your settings.`,
+  conflict: (own: string, wanted: string) => t`is ${own}, would be ${wanted}`,
+  replace: () => t`Apply and replace mine`,
+  keep: () => t`Apply and keep mine`,
+  cancel: () => t`Cancel`,
   theDefault: () => t`the default`,
   registry: () => t`Your registry`,
   registryHelp: () => t`All images come from here, and the chart as well.`,

@@ -1,12 +1,14 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
+import { startOver } from '../base/starting-point.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
+import { readEarlyChoices } from './early-choices.ts'
 
 const radio = (name: RegExp | string): HTMLElement => screen.getByRole('radio', { name })
 
-const opened = (): Promise<HTMLElement> => screen.findByRole('textbox', { name: 'Name' })
-const more = { name: /^Name, conditions/ }
+const name = (): HTMLInputElement => screen.getByRole('textbox', { name: 'Name' })
+const more = { name: /^More starting points/ }
 
 test('starts new visitors with a highly available cluster, and a small one on their own computer', async () => {
   const { user, config, values } = await visitPage()
@@ -23,68 +25,97 @@ test('starts new visitors with a highly available cluster, and a small one on th
   expect(config().start.card).toBe('try-out')
 })
 
-test('asks what the host cluster has', async () => {
-  const { user, config } = await openPage()
-  await user.click(radio(/^Highly available/))
-  await user.click(await screen.findByRole('checkbox', { name: /^3 nodes or more/ }))
-  await waitFor(() => expect(config().cluster.nodes).toBe(3))
-  await user.click(screen.getByRole('checkbox', { name: /^A default storage class/ }))
-  expect(config().ticks).toEqual(['storageclass'])
-  await user.click(radio('Google GKE'))
-  await screen.findByText('It comes with one')
+test('says in one sentence what the host cluster must have', async () => {
+  const { user } = await visitPage()
+  expect(screen.getByRole('link', { name: 'Open an existing one' }).getAttribute('href')).toBe('#open')
+  screen.getByText('Your cluster needs 3 nodes or more, and a default storage class.')
+  await user.click(radio('Amazon EKS'))
+  await screen.findByText('Your cluster needs 3 nodes or more, and the storage class gp3.')
+  await user.click(radio(/^Throw-away/))
+  await screen.findByText('Any cluster is enough.')
+  expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
 })
 
-test('asks before a card replaces the user’s settings', async () => {
-  const overrides = { controlPlane: { coredns: { deployment: { replicas: 3 } } } }
+test('asks only about settings that conflict with a card', async () => {
+  const sync = { toHost: { ingresses: { enabled: true } } }
+  const overrides = { sync, controlPlane: { coredns: { deployment: { replicas: 3 } } } }
   const { user, config } = await openPage({ config: { ...defaultConfig, overrides } })
+  await user.click(radio(/^Throw-away/))
+  await waitFor(() => expect(config().start.card).toBe('throw-away'))
+  expect(config().overrides).toMatchObject(overrides)
   await user.click(radio(/^Highly available/))
-  const question = await screen.findByText('This replaces 1 of your settings.')
-  expect(config().overrides).toBe(overrides)
-  await user.click(screen.getByRole('button', { name: 'Show them' }))
-  screen.getByText('controlPlane.coredns.deployment.replicas')
-  await user.click(screen.getByRole('button', { name: 'Keep mine' }))
-  expect(question.isConnected).toBe(false)
-  expect(config().overrides['controlPlane']).toMatchObject({
-    coredns: { deployment: { replicas: 3 } },
-    statefulSet: { highAvailability: { replicas: 3 } },
-  })
+  await screen.findByText('This choice conflicts with 1 of your settings.')
+  screen.getByText('is 3, would be 2')
+  await user.click(screen.getByRole('button', { name: 'Cancel' }))
+  expect(radio(/^Throw-away/)).toHaveProperty('checked', true)
+  await user.click(radio(/^Highly available/))
+  await user.click(await screen.findByRole('button', { name: 'Apply and keep mine' }))
+  expect(config().start.card).toBe('ha')
+  expect(config().overrides).toMatchObject(overrides)
 })
 
-test('applies requirements and the name immediately', async () => {
-  const { user, config, values } = await openPage()
-  await user.click(radio(/^Highly available/))
-  await user.click(screen.getByRole('button', more))
-  const name = await opened()
-  await user.click(screen.getByRole('checkbox', { name: 'No internet access' }))
-  await user.clear(name)
-  await user.type(name, 'blue')
+test('applies restrictions and the name immediately, and sums up its folds', async () => {
+  const { user, config, values } = await visitPage()
+  await user.click(screen.getByRole('button', { name: /^Restrictions of your cluster\s*none/ }))
+  await user.click(await screen.findByRole('checkbox', { name: /^No internet access/ }))
+  await screen.findByRole('button', { name: /^Restrictions of your cluster\s*No internet access$/ })
+  await user.clear(name())
+  await user.type(name(), 'blue')
   expect(config().release).toMatchObject({ name: 'blue', namespace: 'vcluster-blue' })
   expect(values()).toContain('release: blue')
   await user.type(await screen.findByRole('textbox', { name: 'Your registry' }), 'registry.corp')
   expect(values()).toContain('defaultImageRegistry: registry.corp')
+  await user.click(screen.getByRole('button', more))
+  await user.click(await screen.findByRole('radio', { name: /^Large/ }))
+  await screen.findByRole('button', { name: /^More starting points\s*Large$/ })
   await user.selectOptions(screen.getByRole('combobox', { name: 'Purpose' }), 'Staging')
   expect(config().cluster).toMatchObject({ intent: 'staging', confirmed: ['name', 'purpose'] })
 })
 
-test('keeps a name that Helm rejects out of the config', async () => {
-  const { user, config } = await openPage()
-  await user.click(screen.getByRole('button', more))
-  const name = await opened()
-  await user.clear(name)
-  await user.type(name, 'My Cluster{Tab}')
-  expect(name.getAttribute('aria-invalid')).toBe('true')
+test('keeps a name that Helm rejects in its field, and out of the config', async () => {
+  const { user, config, step } = await openPage()
+  await user.clear(name())
+  await user.type(name(), 'My Cluster{Tab}')
+  await step(/^Backing store/)
+  await step(/^Start/)
   await screen.findByRole('alert')
+  expect([name().value, name().getAttribute('aria-invalid')]).toEqual(['My Cluster', 'true'])
   expect(config().release.name).toBe('my-vcluster')
+  await user.clear(name())
+  await user.type(name(), 'blue')
+  expect(screen.queryByRole('alert')).toBeNull()
 })
 
 test('shows since which version a missing starting point is available', async () => {
   const { user } = await openPage({ config: { ...defaultConfig, chart: '0.24' } })
   await user.click(screen.getByRole('button', more))
-  await opened()
-  expect(radio('nodes from 0.26')).toHaveProperty('disabled', true)
-  expect(
-    within(screen.getByRole('group', { name: 'More starting points' })).getAllByRole('radio'),
-  ).toHaveLength(6)
+  const list = await screen.findByRole('radiogroup', more)
+  expect(radio(/^Own nodes needs vCluster 0\.26 or later/)).toHaveProperty('disabled', true)
+  expect(within(list).getAllByRole('radio')).toHaveLength(6)
+})
+
+test('applies what was chosen and typed before the page could react', async () => {
+  const { config } = await visitPage()
+  const early = document.createElement('div')
+  early.innerHTML =
+    '<input type="radio" name="start-platform" value="gke"><input id="release-name" value="my-vcluster">'
+  const [place, field] = early.querySelectorAll('input')
+  Object.assign(place ?? {}, { checked: true })
+  Object.assign(field ?? {}, { value: 'blue' })
+  act(readEarlyChoices(early))
+  await waitFor(() => expect([config().cluster.platform, config().release.name]).toEqual(['gke', 'blue']))
+})
+
+test('starts over with one undo step', async () => {
+  const { user, config } = await visitPage()
+  const first = config()
+  await user.click(radio('Google GKE'))
+  await user.type(name(), '-2')
+  const edited = config()
+  act(startOver)
+  expect(config()).toEqual(first)
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
+  expect(config()).toBe(edited)
 })
 
 test('leads from two bare servers to the commands of Standalone', async () => {

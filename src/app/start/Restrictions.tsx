@@ -1,0 +1,34 @@
+import { translate } from '../../i18n/index.ts'
+import checkStyles from '../../ui/CheckList.module.css'
+import { boxes } from '../../wizard/presets/cards.ts'
+import { chooseBox, useQuestion } from '../base/starting-point.ts'
+import { useWizard } from '../base/store.ts'
+import { messages } from './messages.ts'
+import styles from './Options.module.css'
+import OwnRegistry from './OwnRegistry.tsx'
+
+/** Requirements that can be combined with any starting point. */
+export default function Restrictions(): React.JSX.Element {
+  const config = useWizard((state) => state.config)
+  const asked = useQuestion(config)?.box
+  return (
+    <>
+      <div className={styles['options']}>
+        {boxes.map(({ id, title }) => (
+          <label key={id}>
+            <input
+              type="checkbox"
+              className={checkStyles['box']}
+              checked={config.start.boxes.includes(id) || id === asked}
+              onChange={(event) => chooseBox(id, event.target.checked)}
+            />
+            <span>
+              {translate(title)} <small>{messages.effects[id]()}</small>
+            </span>
+          </label>
+        ))}
+      </div>
+      {config.start.boxes.includes('offline') && <OwnRegistry />}
+    </>
+  )
+}
