@@ -5,6 +5,7 @@ import { derive } from '../derive.ts'
 import type { JsonObject } from '../text/json.ts'
 import { loadVersion } from '../chart/load-version.ts'
 import { outline } from '../outline.ts'
+import type { HostFacts } from '../cluster/host/host-facts.ts'
 import { readHost } from '../cluster/host/index.ts'
 import { type Readiness, readiness } from './readiness.ts'
 import { unsure } from './rules/questions.ts'
@@ -34,15 +35,14 @@ const three = {
   },
 }
 
-function readAs(...lines: readonly string[]): Patch {
+function hostOf(...lines: readonly string[]): HostFacts {
   const read = readHost(lines.join('\n'))
   if (!read.ok) throw new Error(read.message)
-  return { host: read.facts }
+  return read.facts
 }
 const nodes = 'NAME STATUS ROLES AGE VERSION\nworker-1 Ready <none> 5d v1.35.3\n'
 const classes = 'NAME PROVISIONER RECLAIMPOLICY VOLUMEBINDINGMODE ALLOWVOLUMEEXPANSION AGE'
 const fast = 'fast (default) example.com/ssd Delete WaitForFirstConsumer true 5d'
-const namespaces = '\nNAME STATUS AGE\ndefault Active 5d\nkube-system Active 5d'
 const withSecret = controlPlane({
   env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'a', key: 'a' } } }],
 })
@@ -80,13 +80,13 @@ test.each<[string, Patch, Partial<Readiness>]>([
   ],
   ['defaults', {}, { state: 'unchecked', title: 'No warnings · host not checked', tone: 'plain' }],
   ['answers without a read', { cluster: told, ticks: ['storageclass'] }, { state: 'unchecked' }],
-  ['a read without storage classes', readAs(nodes), { title: 'No warnings · host partly checked' }],
+  ['a read without storage classes', { host: hostOf(nodes) }, { title: 'No warnings · host partly checked' }],
   [
     'a read without the namespace of a Secret',
-    { ...readAs(nodes, classes, fast, namespaces), overrides: withSecret },
+    { host: { ...hostOf(nodes, classes, fast), namespaces: [{ name: 'default' }] }, overrides: withSecret },
     { state: 'unchecked', title: 'The host lacks 1 thing', tone: 'warning' },
   ],
-  ['a read with all that is needed', readAs(nodes, classes, fast), { state: 'ready', tone: 'ok' }],
+  ['a read with all that is needed', { host: hostOf(nodes, classes, fast) }, { state: 'ready', tone: 'ok' }],
 ])('the status of %s', (_, patch, expected) => {
   expect(stateOf(at(patch))).toMatchObject(expected)
 })
