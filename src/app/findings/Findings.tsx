@@ -32,7 +32,7 @@ export default function Findings(): React.JSX.Element {
   const view = useWizard((state) => state.view)
   const chart = useWizard((state) => state.config.chart)
   const read = useTeamFile()?.read
-  const { state, tone, title } = useStanding()
+  const { state, tone, title, warnings: count } = useStanding()
   const locate = useMemo(() => locator(view.valuesYaml), [view.valuesYaml])
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
@@ -58,17 +58,22 @@ export default function Findings(): React.JSX.Element {
       )
     )
   })
+  const isHeading = state === 'unfilled' || title === messages.warning(count)
   const own = read?.ok ? (read.team.rules?.length ?? 0) : 0
   return (
     <Page foot={state !== 'loading' && <small>{messages.checked(chart, own)}</small>}>
       <div className={styles['page']}>
-        <h1 ref={heading} tabIndex={-1}>
-          {messages.title()}
-        </h1>
-        <div className={styles['state']}>
-          <VerdictLine tone={tone}>{title}</VerdictLine>
+        <div className={styles['head']}>
+          <h1 ref={heading} tabIndex={-1}>
+            {messages.title()}
+          </h1>
           <FixSeveral />
         </div>
+        {!isHeading && (
+          <p className={styles['state']}>
+            <VerdictLine tone={tone}>{title}</VerdictLine>
+          </p>
+        )}
         {errors}
         <OpenValues />
         {warnings}

@@ -81,7 +81,7 @@ const Drawn = memo(function Drawn({
               isAccepted={isAccepted}
             />
           </div>
-          <Foot installation={installation} failure={failure} total={total} canFail={canFail} />
+          <Foot installation={installation} failure={failure} total={total} />
         </>
       ) : (
         <p className={styles['head']}>
@@ -150,8 +150,7 @@ function Foot({
   installation,
   failure,
   total,
-  canFail,
-}: PartProps & { readonly total: Footprint; readonly canFail: boolean }): React.JSX.Element {
+}: PartProps & { readonly total: Footprint }): React.JSX.Element {
   const [open, setOpen] = useState(false)
   const isOff = failure !== null && nodesOff(failure).length > 0
   const answers = answersTo(installation, failure)
@@ -172,7 +171,6 @@ function Foot({
               onClick={() => setOpen(true)}
             />
           </FootprintFigures>
-          {canFail && <span className={styles['key']}>{messages.clickNode()}</span>}
         </div>
       )}
       {open && <FootprintDialog footprint={total} onClose={() => setOpen(false)} />}

@@ -87,7 +87,7 @@ test('invents no node if none of the real ones can run the pods', async () => {
   const cluster = { ...defaultConfig.cluster, ...hostClusterOf(read.facts) }
   await openPage({ config: { ...defaultConfig, host: read.facts, cluster } })
   const shown = await picture()
-  expect(shown.textContent).toMatch(/^\d pods? cannot run/)
+  expect(shown.textContent).toContain('It will not start')
   expect(within(shown).queryByRole('button', { name: /^Node/ })).toBeNull()
 })
 

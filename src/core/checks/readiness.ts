@@ -32,7 +32,6 @@ export interface Readiness {
   readonly warnings: number
   /** Whether the steps to install are what to do next, so that their button stands out. */
   readonly isInstallable: boolean
-  readonly asksFirst: boolean
 }
 
 type Status = Pick<Readiness, 'state' | 'tone' | 'title'> & Partial<Pick<Readiness, 'short' | 'detail'>>
@@ -80,7 +79,6 @@ export function readiness(view: View, config: Config): Readiness {
     ...status,
     ...counts,
     isInstallable: !blocked,
-    asksFirst: false,
   }
 }
 
