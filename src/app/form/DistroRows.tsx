@@ -3,7 +3,8 @@ import { t, translate } from '../../i18n/index.ts'
 import { distros } from '../../wizard/choices.ts'
 import { distribution, obstacleTo } from '../../wizard/distro.ts'
 import { markInUse } from '../base/field-in-use.ts'
-import { FindingCard, findingKey } from '../base/FindingCard.tsx'
+import { FindingCard, findingKey, FindingNote } from '../base/FindingCard.tsx'
+import { keepingFocus } from '../base/keep-focus.ts'
 import { tellFailure } from '../base/load-failure.ts'
 import { applyPatch, comingConfig, current, useWizard } from '../base/store.ts'
 import { supportBrief } from '../base/support.ts'
@@ -17,6 +18,7 @@ const messages = {
   ended: () => t`No longer supported.`,
   downgrade: () => t`A running cluster cannot be downgraded.`,
   'no-host': () => t`Needs a host cluster.`,
+  toUpstream: () => t`Use k8s`,
   back: (last: string) => t`Back to ${last}`,
 }
 
@@ -44,10 +46,12 @@ export function DistroRows(): React.JSX.Element {
   const chosen = distribution.read(state)
   const findings = useFindingsAt(anchors)
   const last = chartFor(chosen, catalog)
-  const back =
-    chosen && last && !obstacleTo(last, config)
-      ? [{ title: messages.back(last), onClick: () => choose(chosen) }]
-      : []
+  const fixes = chosen &&
+    last &&
+    !obstacleTo(last, config) && [
+      { title: messages.toUpstream(), onClick: () => keepingFocus(() => choose('k8s')) },
+      { title: messages.back(last), onClick: () => keepingFocus(() => choose(chosen)) },
+    ]
   const rows = distros.map(({ id, to }) => {
     if (to === undefined) return { id, title: id, help: messages.upstream() }
     const switches = id !== chosen && chartFor(id, catalog) !== undefined
@@ -69,9 +73,19 @@ export function DistroRows(): React.JSX.Element {
       chosen={chosen}
       onChoose={choose}
     >
-      {findings.map((finding) => (
-        <FindingCard key={findingKey(finding)} finding={finding} links={back} isBrief />
-      ))}
+      {findings.map((finding) =>
+        fixes && finding.rule === `distro-${chosen}` ? (
+          <FindingNote
+            key={findingKey(finding)}
+            severity={finding.severity}
+            title={finding.title}
+            message={finding.message}
+            fixes={fixes}
+          />
+        ) : (
+          <FindingCard key={findingKey(finding)} finding={finding} isBrief />
+        ),
+      )}
     </RadioRows>
   )
 }

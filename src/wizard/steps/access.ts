@@ -89,7 +89,6 @@ export const accessStep: Step = {
             otherNames(effective)
               .map((name) => textWords(name, ''))
               .join(', ') || t`none`,
-          isSet: (_, { effective }) => otherNames(effective).length > 0,
           entries: [
             {
               path: 'controlPlane.proxy.extraSANs',

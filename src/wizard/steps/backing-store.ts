@@ -151,7 +151,7 @@ export const backingStoreStep: Step = {
       decisions: [
         field(
           `${database}.dataSource`,
-          'Data source',
+          'Connection string',
           'The password ends up in a Secret and in the pod log.',
           'postgres://vcluster:CHANGE_ME@postgres.db.svc:5432/my_vcluster?sslmode=verify-full',
         ),
