@@ -91,14 +91,15 @@ export class Wizard {
     return field.getByRole('textbox').or(field.getByRole('spinbutton')).or(field.getByRole('combobox'))
   }
 
-  /** Opens cells and sections of the current step until the field is visible. */
+  /** Opens folds and the tabs of components in the current step until the field is visible. */
   async reveal(path: string): Promise<void> {
     await this.whole()
-    const closed = this.page.locator('main [aria-expanded="false"][id^="cell-"]')
-    for (const id of await closed.evaluateAll((found) => found.map((one) => one.id))) {
-      if ((await this.field(path).count()) > 0) return
-      await this.page.locator(`[id="${id}"]`).click()
-    }
+    const main = this.page.getByRole('main')
+    const folds = main.locator('[class*="fold"] > button[aria-expanded="false"]')
+    const isMissing = async (): Promise<boolean> => (await this.field(path).count()) === 0
+    while ((await isMissing()) && (await folds.count()) > 0) await folds.first().click()
+    for (const tab of await main.getByRole('radiogroup', { name: 'Component' }).getByRole('radio').all())
+      if (await isMissing()) await tab.check()
     await expect(this.field(path)).toBeVisible()
   }
 

@@ -9,19 +9,20 @@ interface Shown {
 
 const store = create<Shown>()(() => ({ tab: 'values', chapter: null }))
 
-/** Tabs of earlier versions whose content is now the last step. */
-const formerly = ['install', 'export', 'upgrade', 'runbook']
+/** Tabs of earlier versions whose content is now the last step. The runbook has its own page. */
+const formerly = ['install', 'export', 'upgrade']
 
 /** Selects an output tab. Links may name tabs of other versions of the wizard. */
 export function openTab(tab: string): void {
-  if (formerly.includes(tab)) location.hash = 'install'
+  if (tab === 'runbook') location.hash = 'runbook'
+  else if (formerly.includes(tab)) location.hash = 'install'
   else store.setState({ tab })
 }
 
 /** Opens the runbook at a chapter, or at the top if it has no such chapter. */
 export function openChapter(chapter: string): void {
   store.setState({ chapter })
-  location.hash = 'install'
+  location.hash = 'runbook'
 }
 
 /** The requested chapter; null once it was shown. */
@@ -40,10 +41,6 @@ export const useOutputTab = (): string => store((state) => state.tab)
 const narrow = (): MediaQueryList => window.matchMedia('(max-width: 900px)')
 
 export const isNarrow = (): boolean => narrow().matches
-
-/** Whether the steps are a row without the other views. The style sheets use the same widths. */
-export const hasStepRow = (): boolean =>
-  window.matchMedia('(min-width: 901px) and (max-width: 1180px)').matches
 
 function subscribe(listener: () => void): () => void {
   const query = narrow()
