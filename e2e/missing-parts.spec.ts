@@ -62,7 +62,7 @@ test(
     const replicas = page.getByRole('spinbutton', { name: 'Control-plane replicas' })
     await wizard.step('High availability')
     await replicas.fill('4')
-    await wizard.step('Kubernetes')
+    await wizard.step('Distro')
     await version.selectOption('0.24')
     await expect(failure).toBeVisible()
     await expect(version).toHaveValue('0.38')
