@@ -44,6 +44,10 @@ export const serviceAnnotations = dotted.split('.')
 const cloudOf = (platform: Platform | null): Cloud | undefined =>
   clouds.find((one) => one.platform === platform)
 
+/** The annotations that make a load balancer internal; undefined outside the clouds. */
+export const internalAnnotations = (platform: Platform | null): Cloud['internal'] | undefined =>
+  cloudOf(platform)?.internal
+
 /** The annotations of a cloud that are set, and whether each asks for an internal load balancer. */
 function annotationsOf({ internal, older }: Cloud, values: JsonObject) {
   const all = valueAt(values, dotted)

@@ -84,7 +84,7 @@ export const others: readonly Card[] = [
   {
     id: 'own-nodes',
     title: 'Own nodes',
-    summary: 'Workloads run on dedicated nodes. Needs vCluster Platform.',
+    summary: 'Workloads run on nodes in your private network. Needs vCluster Platform.',
     from: '0.26',
     needs: { disk: 60, nodes: 3 },
   },

@@ -82,27 +82,20 @@ test.each(cases)('$id needs the resources on its card with $chart', ({ point, ch
   expect({ disk: storage / 2 ** 30, nodes }).toEqual(point.needs)
 })
 
-/** Findings that the user must fix, as the card says. */
-const left: Readonly<Record<string, readonly string[]>> = {
-  'own-nodes': ['lb-public'],
-  'own-volume': ['datavolume-rollout'],
-}
-
-function problems({ view }: Written, { id }: Card): readonly string[] {
-  const expected = left[id] ?? []
+function problems({ view }: Written): readonly string[] {
   return [
     ...view.refusals.map(({ message }) => message),
     ...view.findings
-      .filter(({ severity, rule, isOpen }) => severity !== 'info' && !isOpen && !expected.includes(rule))
+      .filter(({ severity, isOpen }) => severity !== 'info' && !isOpen)
       .map(({ message }) => message),
   ]
 }
 
-/** All platforms and boxes for the cards in the latest chart, and a selection for everything else. */
+/** All platforms in the latest chart, all boxes for its cards, and a selection for everything else. */
 const combinations = allCards.flatMap((point) =>
   minors.slice(0, 2).flatMap((chart, age) => {
     const isCommon = cards.includes(point) && age === 0
-    return (isCommon ? everyPlatform : [null, 'openshift' as const]).map((platform) => {
+    return (age === 0 ? everyPlatform : [null, 'openshift' as const]).map((platform) => {
       const sets = isCommon ? everyBoxes : [[], boxes.map(({ id }) => id)]
       return { id: point.id, point, chart, platform, sets }
     })
@@ -114,7 +107,7 @@ test.each(combinations)(
   ({ point, chart, platform, sets }) => {
     for (const ids of sets) {
       const written = start(point, chart, ids, platform)
-      expect([ids, misread(written), ...problems(written, point)]).toEqual([ids, false])
+      expect([ids, misread(written), ...problems(written)]).toEqual([ids, false])
     }
   },
 )

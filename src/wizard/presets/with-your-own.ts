@@ -1,4 +1,5 @@
 import { controlPlaneMemory, fileComments, type JsonObject } from '../../core/index.ts'
+import { internalAnnotations } from '../load-balancer.ts'
 import {
   type PresetInput,
   type Layer,
@@ -12,11 +13,20 @@ import {
   spreadOut,
 } from './parts.ts'
 
+/** A load balancer for private networks: an internal one on the clouds, elsewhere one for the ranges of RFC 1918. */
+function privateService({ platform }: PresetInput): JsonObject {
+  const annotations = internalAnnotations(platform)
+  const loadBalancerSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
+  return annotations
+    ? { spec: { type: 'LoadBalancer' }, annotations }
+    : { spec: { type: 'LoadBalancer', loadBalancerSourceRanges } }
+}
+
 export const ownNodes: Layer = {
   values: (ground) => ({
     privateNodes: { enabled: true },
     controlPlane: {
-      service: { spec: { type: 'LoadBalancer' } },
+      service: privateService(ground),
       backingStore: { etcd: { embedded: { enabled: true } } },
       statefulSet: {
         highAvailability: { replicas: 3 },
