@@ -10,7 +10,7 @@ const messages = {
   name: () => t`Name`,
   nameHelp: () => t`Cannot be changed later.`,
   namespace: () => t`Namespace`,
-  namespaceHelp: () => t`One for each virtual cluster.`,
+  namespaceHelp: () => t`Cannot be changed later. One virtual cluster per namespace.`,
 }
 
 const fields = {
@@ -31,7 +31,6 @@ export function writeName(of: keyof typeof fields, text: string): void {
 
 interface NameFieldProps {
   readonly of: keyof typeof fields
-  /** The field may be on the page twice. */
   readonly id: string
 }
 

@@ -123,8 +123,8 @@ export default function HostDialog({ onClose, isForClusters }: HostDialogProps):
   )
   return (
     <Dialog title={messages.title()} onClose={onClose} actions={done} wide>
-      {hasHost && <Reading />}
       {hasHost && <HostNeeds />}
+      {hasHost && <Reading />}
       <Group title={answerMessages.title()} hideTitle={!hasHost}>
         <HostAnswers />
       </Group>

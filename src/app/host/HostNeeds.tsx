@@ -41,6 +41,7 @@ function Need({ check }: { readonly check: View['answers'][number] }): React.JSX
   const below = isOpen && isMet !== true && (
     <div className={styles['help']}>
       <CommandBlock text={command} look="picture" />
+      {help && <p>{messages.ifMissing()}</p>}
       {[help, help?.other].map(
         (one) => one && <CommandBlock key={one.label} text={one.text} note={one.label} look="picture" />,
       )}

@@ -80,5 +80,6 @@ export const needMessages = {
   found: () => t`Found`,
   missing: () => t`Missing`,
   howToCheck: () => t`How to check it`,
+  ifMissing: () => t`If it is missing:`,
   howToAdd: () => t`How to add it`,
 }

@@ -59,7 +59,7 @@ function Folds({ config: { start } }: { readonly config: Config }): React.JSX.El
     <Panel className={styles['folds']}>
       <Fold
         title={messages.others()}
-        value={titles(chosen.length > 0 ? chosen : others)}
+        value={titles(chosen) || `${titles(others.slice(0, 3))}, …`}
         isSet={chosen.length > 0}
         open={hasMore}
         onToggle={() => openMore(!hasMore)}

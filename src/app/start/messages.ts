@@ -32,7 +32,9 @@ export const messages = {
   needs: (nodes: number, storageClass: string | null) => {
     const disk = storageClass === '' ? t`a default storage class` : t`the storage class ${storageClass ?? ''}`
     if (storageClass === null)
-      return nodes === 1 ? t`Any cluster is enough.` : t`Your cluster needs ${nodes} nodes or more.`
+      return nodes === 1
+        ? t`Your cluster needs 1 node, and no storage class.`
+        : t`Your cluster needs ${nodes} nodes or more.`
     return nodes === 1
       ? t`Your cluster needs ${disk}.`
       : t`Your cluster needs ${nodes} nodes or more, and ${disk}.`

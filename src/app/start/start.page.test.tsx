@@ -32,7 +32,7 @@ test('says in one sentence what the host cluster must have', async () => {
   await user.click(radio('Amazon EKS'))
   await screen.findByText('Your cluster needs 3 nodes or more, and the storage class gp3.')
   await user.click(radio(/^Throw-away/))
-  await screen.findByText('Any cluster is enough.')
+  await screen.findByText('Your cluster needs 1 node, and no storage class.')
   expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
 })
 

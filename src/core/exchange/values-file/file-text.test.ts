@@ -115,3 +115,11 @@ test('the first line of a starting point goes with what it claims', () => {
   expect(edited(heading + values, [count, 1])).toMatch(/^# For vCluster 0\.38\n/)
   expect(edited(`# Highly available, says Ada\n${values}`, [count, 1])).toContain('says Ada')
 })
+
+test('a setting that a fix moves keeps its comment and its place', () => {
+  const old = 'sleepMode:\n  enabled: true\n  autoSleep:\n    afterInactivity: 3h\n'
+  const text = `a: 1\n\n# Sleep at night to save money\n${old}\nb: 2\n`
+  expect(edited(text, ['sleepMode', null], ['sleep.auto.afterInactivity', '3h'])).toBe(
+    text.replace(old, 'sleep:\n  auto:\n    afterInactivity: 3h\n'),
+  )
+})

@@ -5,14 +5,14 @@ export const start: Translations = {
   'Open an existing one': 'Vorhandenen öffnen',
   'a default storage class': 'eine Standard-Storage-Klasse',
   'the storage class {0}': 'die Storage-Klasse {0}',
-  'Any cluster is enough.': 'Jeder Cluster genügt.',
+  'Your cluster needs 1 node, and no storage class.': 'Ihr Cluster braucht 1 Node und keine Storage-Klasse.',
   'Your cluster needs {0} nodes or more.': 'Ihr Cluster braucht mindestens {0} Nodes.',
   'Your cluster needs {0}.': 'Ihr Cluster braucht {0}.',
   'Your cluster needs {0} nodes or more, and {1}.': 'Ihr Cluster braucht mindestens {0} Nodes und {1}.',
   'Check your cluster': 'Cluster prüfen',
   'What is it called?': 'Wie heißt er?',
-  'One for each virtual cluster.': 'Einer je virtuellem Cluster.',
-  'Restrictions of your cluster': 'Einschränkungen Ihres Clusters',
+  'If it is missing:': 'Falls es fehlt:',
+  'Restrictions of your cluster': 'Vorgaben Ihres Clusters',
   'Pulls images from your registry, and sends no telemetry.':
     'Lädt Images aus Ihrer Registry und sendet keine Telemetrie.',
   'Runs the control plane and workloads without root privileges.':
@@ -25,6 +25,8 @@ export const start: Translations = {
   'is {0}, would be {1}': 'ist {0}, wäre {1}',
   'Apply and replace mine': 'Anwenden und meine ersetzen',
   'Apply and keep mine': 'Anwenden und meine behalten',
+  'Workloads run on nodes in your private network. Needs vCluster Platform.':
+    'Workloads laufen auf Nodes in Ihrem privaten Netz. Braucht vCluster Platform.',
   'Own nodes': 'Eigene Nodes',
   'Own database': 'Eigene Datenbank',
   'Own etcd': 'Eigenes etcd',
