@@ -8,7 +8,7 @@ async function makeHighlyAvailable(wizard: Wizard): Promise<void> {
   const { page } = wizard
   await page.getByRole('radio', { name: /^Highly available/ }).check({ force: true })
   await page.getByRole('radio', { name: 'EKS' }).check({ force: true })
-  await page.getByRole('button', { name: 'Let the cluster answer' }).click()
+  await page.getByRole('navigation').getByRole('button', { name: /^Host cluster/ }).click()
   await page.getByRole('textbox', { name: 'Nodes', exact: true }).fill('3')
   await page.getByRole('textbox', { name: 'Zones', exact: true }).fill('3')
   await page.keyboard.press('Escape')
@@ -38,6 +38,15 @@ test('switching a node off shows the same results as the table', async ({ wizard
   await page.getByRole('button', { name: 'All etcd volumes' }).click()
   await expect(wizard.heading).toHaveText('All etcd volumes: all data is lost')
   await expect(answers).toContainText('Are deleted, possibly with their volumes')
+})
+
+test('in a low window, the picture leaves out the nodes', async ({ wizard, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await wizard.open()
+  await wizard.whole()
+  const picture = page.getByRole('region', { name: 'What will run' })
+  await expect(picture.getByRole('button', { name: 'What if…' })).toBeVisible()
+  expect((await picture.boundingBox())?.height).toBe(59)
 })
 
 /** Three etcd members on different nodes, but not necessarily in different zones. */
