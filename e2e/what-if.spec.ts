@@ -8,13 +8,17 @@ async function makeHighlyAvailable(wizard: Wizard): Promise<void> {
   const { page } = wizard
   await page.getByRole('radio', { name: /^Highly available/ }).check({ force: true })
   await page.getByRole('radio', { name: 'EKS' }).check({ force: true })
-  await page.getByRole('navigation').getByRole('button', { name: /^Host cluster/ }).click()
+  await page
+    .getByRole('navigation')
+    .getByRole('button', { name: /^Host cluster/ })
+    .click()
   await page.getByRole('textbox', { name: 'Nodes', exact: true }).fill('3')
   await page.getByRole('textbox', { name: 'Zones', exact: true }).fill('3')
   await page.keyboard.press('Escape')
 }
 
 test('switching a node off shows the same results as the table', async ({ wizard, page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
   await wizard.open()
   await wizard.whole()
   await makeHighlyAvailable(wizard)

@@ -124,18 +124,15 @@ test.each(allCards)('status, picture and counts agree after edits of $id', ({ id
     expect([status.errors, sum('errors')]).toEqual([count('error'), count('error')])
     expect([status.warnings, sum('warnings')]).toEqual([count('warning'), count('warning')])
     expect(status.state).not.toBe('ready')
-    if (status.state === 'unchecked') expect(status.errors + status.warnings).toBe(0)
-    if (status.errors > 0) {
-      const installation = installationOf(config, view)
-      expect(status.tone).toBe('error')
-      expect(installation ? headlineOf(status, installation).title : status.title).toBe(status.title)
-      expect(steps.map(({ summary }) => summary).join()).not.toMatch(/survives/i)
-    }
+    expect(status.state === 'unchecked' && status.errors + status.warnings > 0).toBe(false)
     const several = fixSeveral(config, view, viewAt)
-    if (several) {
-      const after = readiness(viewAt(apply(config, several.patch)), config)
-      expect(after.errors + after.warnings).toBe(several.all - several.fixed)
-    }
+    const after = several ? readiness(viewAt(apply(config, several.patch)), config) : status
+    expect(after.errors + after.warnings).toBe(status.errors + status.warnings - (several?.fixed ?? 0))
+    if (status.errors === 0) return
+    const installation = installationOf(config, view)
+    expect(status.tone).toBe('error')
+    expect(installation ? headlineOf(status, installation).title : status.title).toBe(status.title)
+    expect(steps.map(({ summary }) => summary).join()).not.toMatch(/survives/i)
   })
   fc.assert(agree, { numRuns: 8 })
 })
