@@ -164,12 +164,12 @@ export const chooseName = (name: string): void =>
 export const chooseChart = (chart: string): void =>
   withChoosing((module) => applyPatch(keepGiven(module.withChart(current().config, chart))))
 
+/** A patch is merged, so it must name the answers that it removes. */
+const cleared = (part: object): object => Object.fromEntries(Object.keys(part).map((key) => [key, undefined]))
+
 /** Returns to the configuration of a first visit, as one undo step. */
 export function startOver(): void {
   const { release, cluster } = comingConfig(current())
-  // A patch is merged, so answers that a first visit lacks must be named.
-  const cleared = (part: object): object =>
-    Object.fromEntries(Object.keys(part).map((key) => [key, undefined]))
   applyPatch({
     ...newConfig,
     release: { ...cleared(release), ...newConfig.release },

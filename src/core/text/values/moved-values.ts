@@ -12,11 +12,12 @@ interface Move {
   readonly value: Json
 }
 
+const idOf = ({ path, before: old, after: value }: PathChange): string =>
+  JSON.stringify([path.at(-1), old ?? value])
+
 /** The moves between two trees. A value with several possible destinations has none. */
 function movesBetween(before: JsonObject, after: JsonObject): readonly Move[] {
   const changes = diff(before, after)
-  const idOf = ({ path, before: old, after: value }: PathChange): string =>
-    JSON.stringify([path.at(-1), old ?? value])
   const added = new Map<string, Path | null>()
   for (const change of changes)
     if (change.before === undefined) added.set(idOf(change), added.has(idOf(change)) ? null : change.path)
