@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { applyPatch } from '../base/store.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
 
-const bar = (): ReturnType<typeof within> => within(screen.getAllByRole('banner')[0] as HTMLElement)
+const bar = (): ReturnType<typeof within> => within(screen.getByRole('banner'))
 const stepList = (): HTMLElement | null => screen.queryByRole('navigation', { name: 'Steps' })
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'.split('.')
 

@@ -79,7 +79,7 @@ test('a link says what it is, and shows its warnings', async () => {
   await screen.findByText('Highly available on GKE, load balancer')
   within(screen.getByRole('main')).getByText(/exposes the API to everyone/)
   await visitPage(linkOf(apply(config, { edits: [set(replicas, 1)] })))
-  await screen.findByText('One replica on GKE, load balancer')
+  expect(await screen.findByText('One replica on GKE, load balancer')).toBeTruthy()
 })
 
 test('without a running cluster, a link is compared with the own draft, else with the starting point', async () => {
