@@ -168,6 +168,7 @@ test('suggests storage classes of the platform', async () => {
     'premium-rwo',
     'standard-rwo',
     'hyperdisk-balanced',
+    'standard',
   ])
   expect(valuesOf(await suggestionsFor(path, '0.36', { platform: null }))).toContain('longhorn')
 })

@@ -11,7 +11,7 @@ import { keepingFocus } from '../base/keep-focus.ts'
 import { wasWords } from '../base/running-values.ts'
 import { current, preview, useJson, useWizard } from '../base/store.ts'
 import { questionWords } from './codecs.ts'
-import { useFindingsAt } from './FieldFindings.tsx'
+import { StepContext, useFindingsAt } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { faultOf } from './findings-at.ts'
 import { formMessages as messages } from './messages.ts'
@@ -72,11 +72,13 @@ function faultsWithout({ lens, mirrors }: FieldEntry, { path }: Field): readonly
 
 /** Returns to the default, unless that would cause a warning or compete with the fix of one. */
 function Reset({ entry, facts, onReset }: ValueFieldProps): React.JSX.Element | null {
+  // Under "All settings", it is the way to remove any value.
+  const isAlways = use(StepContext) === 'settings'
   // The result does not depend on what is typed, so keystrokes do not pay for it.
-  const [after] = useState(() => faultsWithout(entry, facts))
+  const [after] = useState(() => (isAlways ? [] : faultsWithout(entry, facts)))
   const isHarmless = useWizard(({ view }) => after.every((one) => faultsOf(view.findings).includes(one)))
   const hasFix = useFindingsAt([anchorOf(entry)]).some(({ fix }) => fix)
-  if (!isHarmless || hasFix) return null
+  if (!isHarmless || (hasFix && !isAlways)) return null
   return (
     <Button variant="link" aria-label={messages.resetOf(entry.title)} onClick={() => keepingFocus(onReset)}>
       {messages.reset()}
