@@ -98,6 +98,8 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
   }
 
   return (
+    // The events come from the inputs inside.
+    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <fieldset
       ref={frame}
       aria-labelledby={labelledBy}
@@ -107,7 +109,9 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
       onBlur={({ currentTarget, relatedTarget }) => onBlur(!currentTarget.contains(relatedTarget))}
     >
       {rows.length > 0 && (
-        <ul>
+        <ul
+          className={classNames(rows.some(({ cells }) => (cells[0] ?? '').length > 28) && styles['longKeys'])}
+        >
           {rows.map((row, at) => (
             // Rows have no other identity than their position, because their keys change while typing.
             // eslint-disable-next-line react/no-array-index-key

@@ -24,7 +24,10 @@ export function SuggestInput({ suggestions, ...input }: SuggestInputProps): Reac
   // Only typing filters the list. A click shows all of it.
   const [typed, setTyped] = useState('')
   const filter = typed === input.value ? typed.toLowerCase() : ''
-  const shown = suggestions.filter(({ value }) => value.toLowerCase().includes(filter))
+  const shown = suggestions.filter(
+    ({ value }, index) =>
+      value.toLowerCase().includes(filter) && suggestions.findIndex((one) => one.value === value) === index,
+  )
   const options = shown.map(({ value, note, isPoor }) => ({
     id: value,
     isSelected: value === input.value,

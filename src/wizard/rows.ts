@@ -81,7 +81,7 @@ const shapes: readonly RowShape[] = [
     // Kubernetes assumes Equal, which without a value matches only taints that have none.
     implied: {
       properties: ['operator'],
-      add: ({ operator: _, ...item }) => ('value' in item ? item : { ...item, operator: 'Exists' }),
+      add: (item) => ('value' in item ? item : { ...item, operator: 'Exists' }),
     },
   },
   { type: 'array', path: /\.(env|extraEnv)$/, item: () => t`variable`, columns: namedValue },

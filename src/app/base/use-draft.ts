@@ -1,8 +1,9 @@
 import { useState } from 'react'
 import type { Json, Parsed } from '../../core/index.ts'
-import { go } from './route.ts'
+import { currentAddress, go } from './route.ts'
 import type { WizardState } from './store.ts'
 import { unfinishedInput, useUnfinished } from './unfinished.ts'
+import { whenReleased } from './when-released.ts'
 
 /** Extends a format to accept empty text as null. */
 export const orEmpty =
@@ -21,7 +22,6 @@ interface DraftOptions<Value extends Plain> {
   /** For a field on a step, whose invalid text is kept while the user is elsewhere. Its title must be unique. */
   readonly field?: {
     readonly title: string
-    readonly step: string
     readonly select: (state: WizardState) => Json | undefined
   }
 }
@@ -36,6 +36,8 @@ interface DraftInput {
 
 interface Draft {
   readonly text: string
+  /** The step on which it was typed. */
+  readonly address: string
   /** The config value when typing began. */
   readonly over: string
   /** The field has lost focus with invalid text. From then on, the error updates on every keystroke. */
@@ -61,15 +63,26 @@ export function useDraft<Value extends Plain>({
   const reason = parsed && !parsed.ok ? parsed.reason : null
   useUnfinished(name, () =>
     field && reason !== null
-      ? { ...field, content: { ...current, wasLeft: true }, message: reason, open: () => go(field.step) }
+      ? {
+          ...field,
+          content: { ...current, wasLeft: true },
+          message: reason,
+          open: () => go(current?.address ?? ''),
+        }
       : null,
   )
   const onChange = (text: string): void => {
     const result = parse(text)
-    setDraft({ text, over: shown(result.ok ? result.value : value), wasLeft: current?.wasLeft ?? false })
+    setDraft({
+      text,
+      address: currentAddress(),
+      over: shown(result.ok ? result.value : value),
+      wasLeft: current?.wasLeft ?? false,
+    })
     if (result.ok) write(result.value)
   }
-  const onBlur = (): void => setDraft(current && reason !== null ? { ...current, wasLeft: true } : null)
+  const onBlur = (): void =>
+    whenReleased(() => setDraft(current && reason !== null ? { ...current, wasLeft: true } : null))
   const error = current?.wasLeft ? reason : null
   return { text: current?.text ?? shown(value), error, onChange, onBlur }
 }

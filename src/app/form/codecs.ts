@@ -8,7 +8,7 @@ import { messages } from './messages.ts'
 import { isEntryShown } from './shown.ts'
 
 /** Formats a scalar for an input; empty if unset. Lists and maps, which do not fit a text field, are shown as JSON. */
-const scalarText = (value: Json | undefined): string =>
+export const scalarText = (value: Json | undefined): string =>
   value === undefined ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value)
 
 /** Codec for a choice of values. An unset value shows the default. */

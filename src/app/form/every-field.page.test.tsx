@@ -39,7 +39,7 @@ async function visit(id: string): Promise<void> {
     dispatchEvent(new Event('hashchange'))
   })
   const { title } = steps.find((step) => step.id === id) ?? {}
-  if (id !== 'start') await waitFor(() => expect(document.querySelector('h1')?.textContent).toContain(title))
+  await waitFor(() => expect(all('nav [aria-current=step]')[0]?.textContent).toContain(title))
   await loaded()
 }
 
@@ -64,8 +64,9 @@ function spoil(fields: ReadonlySet<string>): void {
     type(input, nonsense)
     if (current().config !== config) act(undo)
   }
-  for (const rows of all('main [data-path] fieldset:has(> button)')) {
-    fireEvent.click(all(':scope > button', rows)[0] as Element)
+  for (const add of all('main [data-path] fieldset > button')) {
+    const rows = add.parentElement ?? add
+    fireEvent.click(add)
     const [, value] = all<Input>('li:last-child input', rows)
     if (value) type(value, 'half')
   }
@@ -150,6 +151,8 @@ describe('every field of every step', () => {
   )
 })
 
+const notice = (): boolean =>
+  document.body.textContent.includes('your input is not in the file. The key is missing.')
 const selector = ['controlPlane', 'statefulSet', 'scheduling', 'nodeSelector']
 
 test('takes a label and a taint as kubectl writes them, key by key', async () => {
@@ -177,8 +180,6 @@ test('says that input is not in the file when its step is left, until the value 
   await user.click(screen.getByText('Add label'))
   await user.keyboard('=infra')
   await visit('persistence')
-  const notice = (): boolean =>
-    document.body.textContent.includes('your input is not in the file. The key is missing.')
   expect(notice()).toBe(true)
   await user.click(screen.getByText('Go to the field'))
   await screen.findByText('The key is missing.')
@@ -204,3 +205,13 @@ test('shows a string with line breaks in a box, and writes its exact text', asyn
   type(box, 'one line')
   expect(box.isConnected).toBe(true)
 }, 60_000)
+
+test('shows an error only after the click that left its field, which it would push aside', async () => {
+  const { user } = await openPage({ at: 'persistence' })
+  const size = screen.getByLabelText<Input>('Size')
+  await user.type(size, 'x')
+  await user.pointer({ keys: '[MouseLeft>]', target: screen.getByLabelText('Storage class') })
+  expect(messageOf(size)).toBe('')
+  await user.pointer({ keys: '[/MouseLeft]' })
+  await waitFor(() => expect(messageOf(size)).not.toBe(''))
+})

@@ -6,6 +6,7 @@ import type { FieldEntry, Lens } from '../../wizard/step.ts'
 import { openField } from '../base/open-field.ts'
 import { applyPatch, current, subscribe, type WizardState } from '../base/store.ts'
 import { unfinishedInput, useUnfinished } from '../base/unfinished.ts'
+import { whenReleased } from '../base/when-released.ts'
 import type { ControlCodec } from './codecs.ts'
 import { fieldName } from './field-name.ts'
 
@@ -123,7 +124,7 @@ function useBoundField<Content>(
     onFocus: () => {
       before.current = select(current())
     },
-    onBlur: field.onBlur,
+    onBlur: () => whenReleased(field.onBlur),
     reset: () => {
       write(undefined)
       before.current = select(current())
