@@ -6,7 +6,7 @@ import commandStyles from '../../ui/CopyButton.module.css'
 import { Panel } from '../../ui/Panel.tsx'
 import { FixDialog } from '../base/FixDialog.tsx'
 import { notify } from '../base/notices.ts'
-import { isNarrow, openChapter } from '../base/output-view.ts'
+import { openChapter } from '../base/output-view.ts'
 import { go } from '../base/route.ts'
 import { applyPatch, undo, useWizard } from '../base/store.ts'
 import { openFailedNode } from '../base/what-if.ts'
@@ -118,7 +118,7 @@ function ToDo({ answer, never, isOther }: ToDoProps): React.JSX.Element | null {
               commands.map((command) => <CommandBlock key={command} text={command} look="picture" />)
             )}
             {runbook !== undefined && !isOther && isFileOpen() && (
-              <Button variant="link" onClick={() => showChapter(runbook)}>
+              <Button variant="link" onClick={() => openChapter(runbook)}>
                 {messages.inRunbook()}
               </Button>
             )}
@@ -132,12 +132,6 @@ function ToDo({ answer, never, isOther }: ToDoProps): React.JSX.Element | null {
       )}
     </section>
   )
-}
-
-/** The runbook of the open file has the commands for its backing store. It is beside the steps, or a view of its own on phones. */
-function showChapter(id: string): void {
-  openChapter(id)
-  go(isNarrow() ? 'output' : 'install')
 }
 
 interface FixButtonProps {
