@@ -21,8 +21,6 @@ async function unzipped(zip: File): Promise<Readonly<Record<string, string>>> {
 
 async function openSteps(config: Config): Promise<TestPage> {
   const page = await openPage({ config, at: 'install' })
-  const skip = screen.queryByRole('button', { name: 'Show the steps anyway' })
-  if (skip) await page.user.click(skip)
   return page
 }
 

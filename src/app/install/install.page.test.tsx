@@ -142,7 +142,7 @@ test.each([
   await waitFor(() => expect(steps().textContent).toContain(`git add ${name}`))
   expect(steps().textContent).not.toContain('Or commit')
   const [save] = within(steps()).getAllByRole('button', { name: `Download ${name}` })
-  expect((await savedBy(() => page.user.click(save as HTMLElement))).name).toBe(name)
+  expect((await savedBy(() => page.user.click(save))).name).toBe(name)
   expect(toolFileName(page.config())).toBe(name)
   await page.user.click(screen.getByRole('link', { name: 'Runbook' }))
   const runbook = await screen.findByRole('article', { name: 'Runbook' })

@@ -1,7 +1,8 @@
-import { screen, within } from '@testing-library/react'
+import { act, screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { defaultConfig, type Config, type JsonObject } from '../../core/index.ts'
+import { openChapter } from '../base/output-view.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
 
 const password = 'hunter2secret'
@@ -77,4 +78,11 @@ test('has the DNS record right before Connect', async () => {
   })
   expect(chapter('Create the DNS record').textContent).toContain('point vc.acme.eu')
   expect(chapter('Create the DNS record').nextElementSibling).toBe(chapter('Connect'))
+})
+
+test('another view opens it at a chapter', async () => {
+  await openPage({ config: named, at: 'install' })
+  act(() => openChapter('restore'))
+  const heading = await screen.findByRole('heading', { level: 2, name: 'Restore' })
+  await waitFor(() => expect(document.activeElement).toBe(heading))
 })
