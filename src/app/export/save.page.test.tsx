@@ -19,10 +19,7 @@ async function unzipped(zip: File): Promise<Readonly<Record<string, string>>> {
   return Object.fromEntries(Object.entries(files).map(([name, bytes]) => [name, strFromU8(bytes)]))
 }
 
-async function openSteps(config: Config): Promise<TestPage> {
-  const page = await openPage({ config, at: 'install' })
-  return page
-}
+const openSteps = (config: Config): Promise<TestPage> => openPage({ config, at: 'install' })
 
 async function fromMenu({ user }: TestPage, item: string): Promise<void> {
   if (!screen.queryByRole('button', { name: item }))

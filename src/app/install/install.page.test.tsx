@@ -141,7 +141,7 @@ test.each([
   await choice(page, tool)
   await waitFor(() => expect(steps().textContent).toContain(`git add ${name}`))
   expect(steps().textContent).not.toContain('Or commit')
-  const [save] = within(steps()).getAllByRole('button', { name: `Download ${name}` })
+  const save = within(steps()).getByRole('button', { name: `Download ${name}` })
   expect((await savedBy(() => page.user.click(save))).name).toBe(name)
   expect(toolFileName(page.config())).toBe(name)
   await page.user.click(screen.getByRole('link', { name: 'Runbook' }))
