@@ -31,7 +31,7 @@ test('without the editor, all outputs are there and the values can be edited as 
   wizard,
   page,
 }) => {
-  await page.route(fileOf('editor\\.api'), (route) => route.abort())
+  await page.route(fileOf('editor'), (route) => route.abort())
   await wizard.open()
   await expect(page.getByRole('banner').getByText(says)).toBeVisible()
   await page.getByRole('button', { name: 'Dismiss' }).click()

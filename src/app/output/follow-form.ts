@@ -5,7 +5,6 @@ import type { LineRequest } from '../../editor/CodePane.tsx'
 import { toEditor } from '../../editor/text.ts'
 import { steps } from '../../wizard/index.ts'
 import { fieldsOf, pages } from '../../wizard/pages.ts'
-import { stores } from '../../wizard/stores.ts'
 import { useFieldInUse } from '../base/field-in-use.ts'
 import { useReveal } from '../base/place-finding.ts'
 import { useView } from '../base/route.ts'
@@ -30,15 +29,14 @@ function lineOf(path: Path): number | null {
   return place?.depth === path.length ? place.startLine : null
 }
 
-/** The line above the first field of a step that the file has, which opens its block; the first line if there is none. */
+/** The first line of the block around a step's first setting in the file; 1 if the file has none of them. */
 function lineOfStep(id: string): number {
+  // The choice of the store is a table, not a field.
+  if (id === 'backing-store') return lineOf(['controlPlane', 'backingStore']) ?? 1
   const step = pages.find((one) => one.id === id)
-  const paths = [
-    ...(id === 'backing-store' ? stores.map(({ enabled }) => enabled) : []),
-    ...(step ? fieldsOf(step).map(({ path }) => path) : []),
-  ]
-  const line = paths.map((path) => lineOf(path.split('.'))).find((one) => one !== null)
-  return Math.max(1, (line ?? 1) - 1)
+  const paths = step ? fieldsOf(step).map(({ path }) => path.split('.')) : []
+  const first = paths.find((path) => lineOf(path) !== null)
+  return (first && lineOf(first.slice(0, -1))) ?? 1
 }
 
 function showView(view: string): void {
