@@ -97,7 +97,7 @@ test('the button for several fixes removes as many findings as it says, after a 
 test('links to the dialog about the host cluster', async () => {
   const { user } = await openFindings()
   await user.click(screen.getByRole('button', { name: 'What the host cluster needs' }))
-  await screen.findByRole('dialog', { name: /Host cluster/i })
+  expect(await screen.findByRole('dialog', { name: 'Host cluster' })).toBeTruthy()
 })
 
 test('previews a fix that removes settings, and keeps the focus on the page', async () => {
