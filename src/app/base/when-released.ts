@@ -8,8 +8,8 @@ function release(): void {
 
 if (typeof document !== 'undefined') {
   document.addEventListener('mousedown', () => void (waiting ??= []), true)
-  // The list of a select swallows the release.
-  for (const end of ['mouseup', 'change', 'keydown']) document.addEventListener(end, release, true)
+  // The list of a select may swallow the release.
+  for (const end of ['mouseup', 'keydown']) document.addEventListener(end, release, true)
 }
 
 /** Runs an action that moves fields, but not during a click: its target would move away from under the pointer. */
