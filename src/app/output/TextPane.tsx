@@ -2,6 +2,7 @@ import { useEffect, useRef, lazy, useState } from 'react'
 import type { CodePaneProps } from '../../editor/CodePane.tsx'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { Button } from '../../ui/Button.tsx'
+import { Kbd, RichText } from '../../ui/Text.tsx'
 import { useShownTheme } from '../base/preferences.ts'
 import { useWizard } from '../base/store.ts'
 import { messages } from './messages.ts'
@@ -43,7 +44,7 @@ interface PhoneTextProps extends PlainEditorProps {
 function PhoneText({ children, ...editor }: PhoneTextProps): React.JSX.Element {
   const [isEditing, setEditing] = useState(false)
   return (
-    <div className={styles['editable']}>
+    <div className={styles['rows']}>
       <div className={styles['pane']}>{isEditing ? <PlainEditor {...editor} /> : children}</div>
       <div className={styles['switch']}>
         <Button onClick={() => setEditing(!isEditing)}>
@@ -58,6 +59,8 @@ interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'problems' | 'serv
   /** Editor with language support. Pass a lazily loaded component. */
   readonly editor?: React.ComponentType<CodePaneProps>
 }
+
+const marks = { key: (words: string) => <Kbd>{words}</Kbd> }
 
 const CodePane = lazy(() => loadEditor(() => import('../../editor/CodePane.tsx')))
 
@@ -96,7 +99,16 @@ export function TextPane(props: TextPaneProps): React.JSX.Element {
     <div className={styles['pane']}>
       {wanted ? (
         <LazyPart quiet fallback={plain} instead={editable}>
-          <Editor {...shown} theme={theme} />
+          <div className={styles['rows']}>
+            <div className={styles['pane']}>
+              <Editor {...shown} theme={theme} />
+            </div>
+            {writing && (
+              <p className={styles['leave']}>
+                <RichText text={messages.leaveEditor()} marks={marks} />
+              </p>
+            )}
+          </div>
         </LazyPart>
       ) : (
         plain

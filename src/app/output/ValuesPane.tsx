@@ -3,7 +3,6 @@ import { nestValuesText, readValues } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { toEditor } from '../../editor/text.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Kbd, RichText } from '../../ui/Text.tsx'
 import { editValues, settleValues, shownValues } from '../base/edit-values.ts'
 import { useNarrow } from '../base/output-view.ts'
 import { type FindingMarker, findMarkers } from '../base/place-finding.ts'
@@ -21,7 +20,6 @@ const settled = (step: () => void) => (): void => {
   settleValues()
   step()
 }
-const marks = { key: (words: string) => <Kbd>{words}</Kbd> }
 const writing = { onEdit: editValues, onUndo: settled(undo), onRedo: settled(redo) }
 
 /** How long a text must stay invalid before the page reports it, in milliseconds. While typing, it is often invalid for a moment. */
@@ -105,9 +103,6 @@ export default function ValuesPane(): React.JSX.Element {
         writing={writing}
         editor={ValuesEditor}
       />
-      <p className={styles['leave']}>
-        <RichText text={messages.leaveEditor()} marks={marks} />
-      </p>
       {ready && text === '' && <p className={styles['note']}>{messages.nothingSet()}</p>}
       <Below />
       {problem && (
