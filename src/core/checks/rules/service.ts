@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { JsonObject } from '../../text/json.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './safety.ts'
@@ -20,6 +20,16 @@ const portsOf = ({ values }: RuleContext) =>
     .map((path) => ({ path, port: read.number(values, path) ?? 0 }))
     .filter(({ port }) => port !== 0)
 
+/** Each cloud reads only its own annotations. */
+const cloudKeys = { eks: /\/aws-/, gke: /gke\.io|google\.com/, aks: /\/azure-/ }
+
+function asksForInternal(key: string, value: Json, platform: string | null): boolean {
+  const [cloud] = Object.entries(cloudKeys).find(([, pattern]) => pattern.test(key)) ?? []
+  if (cloud && platform !== null && platform in cloudKeys && cloud !== platform) return false
+  const text = typeof value === 'object' ? '' : String(value)
+  return /^internal$/i.test(text) || (/internal/i.test(key) && text !== 'false')
+}
+
 const withService = (settings: JsonObject): Example => ({
   overrides: { controlPlane: { service: settings } },
 })
@@ -33,10 +43,10 @@ export const serviceRules: readonly Rule[] = [
     title: 'API is open to everyone',
     why: 'The load balancer has neither source ranges nor an annotation that keeps it internal.',
     docs: [template],
-    check({ values }) {
+    check({ values, cluster }) {
       if (read.text(values, type) !== 'LoadBalancer') return []
       const isInternal = Object.entries(read.map(values, annotations)).some(([key, value]) =>
-        /internal|scheme/i.test(`${key}=${shown(value)}`),
+        asksForInternal(key, value, cluster.platform),
       )
       if (isInternal || read.list(values, [...spec, 'loadBalancerSourceRanges']).length > 0) return []
       return [
@@ -47,7 +57,20 @@ export const serviceRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [withService({ spec: { type: 'LoadBalancer' } })],
+      bad: [
+        withService({ spec: { type: 'LoadBalancer' } }),
+        withService({
+          spec: { type: 'LoadBalancer' },
+          annotations: { 'service.beta.kubernetes.io/aws-load-balancer-scheme': 'internet-facing' },
+        }),
+        {
+          ...withService({
+            spec: { type: 'LoadBalancer' },
+            annotations: { 'networking.gke.io/load-balancer-type': 'Internal' },
+          }),
+          cluster: { platform: 'aks' },
+        },
+      ],
       good: [
         {},
         withService({ spec: { type: 'LoadBalancer', loadBalancerSourceRanges: ['10.0.0.0/8'] } }),
