@@ -49,7 +49,7 @@ test('imports files dropped anywhere, but not text of the page or drops onto a d
   await drag(wizard, 'dragover', { file })
   await drag(wizard, 'drop', { file })
   await expect(hint).toBeHidden()
-  await expect(wizard.heading).toHaveText('What is running now?')
+  await expect(wizard.heading).toHaveText('Open an existing virtual cluster')
   await expect(page.getByText(/team-b-vc runs vCluster 0\.33.*, installed with Argo CD/)).toBeVisible()
   for (const [colorScheme, width] of looks) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })

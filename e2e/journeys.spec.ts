@@ -29,7 +29,7 @@ class Visitor {
 
   /** Pastes a values file and continues with its settings. */
   async bring(text: string): Promise<void> {
-    await this.follow('Change a running one')
+    await this.follow('Open existing')
     await this.page.getByRole('textbox', { name: 'Running configuration' }).fill(text)
     await this.click('Start a new cluster from it')
   }
@@ -38,7 +38,7 @@ class Visitor {
   async download(): Promise<string> {
     const download = this.page.waitForEvent('download')
     this.clicks += 1
-    await this.page.getByRole('button', { name: 'Download the file' }).click()
+    await this.page.getByRole('button', { name: 'Download values.yaml' }).click()
     return readFileSync(await (await download).path(), 'utf8')
   }
 }
@@ -69,14 +69,13 @@ async function shareOf(page: Page, part: Locator): Promise<number> {
 test.describe('on a wide screen', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
-  test('gives the command for a highly available cluster on GKE in four clicks, without scrolling', async ({
+  test('gives the command for a highly available cluster on GKE in three clicks, without scrolling', async ({
     wizard,
     page,
   }) => {
     const visitor = new Visitor(page)
     await wizard.open()
     await visitor.choose('Google GKE')
-    await visitor.choose('3 nodes or more')
     await expect(wizard.output.getByText('# Highly available on Google GKE, vCluster 0.38')).toBeVisible()
     await expect(wizard.output.getByText('Survives one failed node')).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.33)
@@ -86,7 +85,7 @@ test.describe('on a wide screen', () => {
     await expect
       .poll(() => page.evaluate(() => navigator.clipboard.readText()))
       .toMatch(/^helm install my-vcluster [^]*<<'VALUES'\n# Highly available on Google GKE[^]*\nVALUES\n?$/)
-    expect(visitor.clicks).toBeLessThanOrEqual(4)
+    expect(visitor.clicks).toBeLessThanOrEqual(3)
     // No part of the page required scrolling.
     const hidden = await page
       .locator('main')
@@ -106,7 +105,7 @@ test('fixes the guide’s example in a few clicks and keeps its comments', async
   await visitor.follow('Findings')
   await wizard.whole()
   const before = visitor.clicks
-  const fixes = page.getByRole('main').getByRole('button', { name: /^(Apply \d+ fix.*|(?!Accept).*…)$/ })
+  const fixes = page.getByRole('main').getByRole('button', { name: /^((?!Accept).*…)$/ })
   for (let left = await fixes.count(); left > 0; left = await fixes.count()) {
     const words = (await fixes.first().textContent()) ?? ''
     await visitor.click(words)
@@ -115,9 +114,35 @@ test('fixes the guide’s example in a few clicks and keeps its comments', async
   }
   expect(visitor.clicks - before).toBeLessThanOrEqual(6)
   await expect(page.getByRole('main').getByText(/\d+ (warning|error)s?$/)).toHaveCount(0)
-  await expect(page.getByRole('main').getByText(/^(Almost r|R)eady/)).toBeVisible()
+  await expect(page.getByRole('main').getByText('No warnings')).toBeVisible()
   const file = await visitor.download()
   for (const comment of guide.match(/#.*/g) ?? []) expect(file).toContain(comment)
+})
+
+test('each mistake of the guide has a warning with its name, and a changed line', async ({
+  wizard,
+  page,
+}) => {
+  const shows = async (warning: string, line: RegExp): Promise<void> => {
+    await expect(page.getByRole('main').getByText(warning, { exact: true })).toBeVisible()
+    await expect(wizard.output.locator('.view-lines').getByText(line).first()).toBeInViewport()
+  }
+  await wizard.open()
+  await wizard.step('High availability')
+  for (const name of ['Lease duration', 'Renew deadline', 'Retry period'])
+    await expect(page.getByRole('main').getByText(name, { exact: true })).toBeVisible()
+  await page.getByRole('button', { name: 'More etcd members' }).click()
+  await shows('Even number of etcd members', /replicas:\s4/)
+
+  await wizard.step('Scheduling')
+  await page.getByRole('combobox', { name: 'Control plane, Anti-affinity' }).selectOption({ index: 2 })
+  await shows('No anti-affinity', /scheduling:/)
+
+  await wizard.step('Persistence')
+  await page.getByRole('combobox', { name: 'Storage class' }).click()
+  await page.getByRole('option', { name: /^sc1.*HDD/ }).click()
+  await shows('HDD storage for etcd', /storageClass:\ssc1/)
+  await expect(page.getByRole('main').getByRole('link', { name: '3 warnings' })).toBeVisible()
 })
 
 test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizard, page }) => {
@@ -129,7 +154,7 @@ test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizar
   await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toBeVisible()
   await visitor.click('Use deployed etcd with 3 members…')
   await visitor.click('Apply')
-  await expect(page.getByRole('main').getByText(/^(Almost r|R)eady/)).toBeVisible()
+  await expect(page.getByRole('main').getByText('No warnings')).toBeVisible()
   expect(await visitor.download()).toContain('replicas: 3')
 })
 
@@ -142,7 +167,7 @@ test.describe('on a phone', () => {
     await visitor.choose('Amazon EKS')
     await visitor.choose('Small')
     await visitor.click('Result')
-    await expect(wizard.output.getByText('# Minimal setup on Amazon EKS, vCluster 0.38')).toBeVisible()
+    await expect(wizard.output.getByText('# Small on Amazon EKS, vCluster 0.38')).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.7)
     const file = await visitor.download()
     expect(file).toContain('storageClass: gp3')
@@ -173,8 +198,8 @@ for (const width of [390, 1024])
   }) => {
     await page.setViewportSize({ width, height: 800 })
     await wizard.open('persistence')
-    await page.getByRole('button', { name: /^etcd, Storage class/ }).click()
+    await page.getByRole('combobox', { name: 'Storage class' }).click()
     await expect(page.getByRole('listbox')).toBeInViewport({ ratio: 1 })
     await page.getByRole('option').last().click()
-    await expect(page.getByRole('button', { name: /^etcd, Storage class, local-path/ })).toBeVisible()
+    await expect(page.getByRole('main').getByText('HDD storage for etcd', { exact: true })).toBeVisible()
   })

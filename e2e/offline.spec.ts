@@ -56,7 +56,7 @@ test(
 
     await page.goto(`${site.url}?from=elsewhere#start`)
     await expect(wizard.heading).toHaveText('Set up a virtual cluster')
-    await wizard.step('Kubernetes')
+    await wizard.step('Distro')
     const chart = page.getByRole('combobox', { name: 'vCluster version' })
     await expect(chart.locator('option').nth(10)).toBeAttached()
     const minors = await chart

@@ -87,7 +87,7 @@ test('a chart that never finishes is stopped and leaves the page unchanged', asy
 test('an installed cluster can be upgraded to a dropped chart', async ({ wizard, page }) => {
   await wizard.openSmall()
   await wizard.whole()
-  await page.getByRole('link', { name: 'Change a running one' }).click()
+  await page.getByRole('link', { name: 'Open existing' }).click()
   const running = `kind: HelmRelease
 apiVersion: helm.toolkit.fluxcd.io/v2
 metadata: {name: team, namespace: tenants}

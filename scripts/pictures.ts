@@ -10,7 +10,6 @@ await withSite(async (browser, url) => {
     await page.goto(url)
     await page.getByTestId('code-pane').waitFor()
     await page.getByRole('radio', { name: 'Google GKE' }).click()
-    await page.getByRole('checkbox', { name: /^3 nodes/ }).click()
     // Waits until the notice and the highlights of recent changes are gone.
     await page.mouse.move(0, 0)
     await page.waitForTimeout(9000)
