@@ -39,8 +39,6 @@ export interface Lens {
   readonly read: (whole: Json | undefined) => Json | undefined
   /** The whole value with a new part, or undefined if it would be empty. */
   readonly write: (whole: Json | undefined, part: Json | undefined) => Json | undefined
-  /** Edits to other values that the part needs. */
-  readonly also?: (part: Json | undefined) => readonly Edit[]
 }
 
 /**
@@ -71,8 +69,8 @@ export interface FieldEntry {
   readonly when?: ConfigTest
   /** The chart evaluates template actions in the value. The field then lists the functions that the preview supports. */
   readonly templated?: ConfigTest
-  /** Adds buttons that change a number by one, or to the next odd number. */
-  readonly steps?: 'all' | 'odd'
+  /** Adds buttons that change a number by one. */
+  readonly hasStepper?: true
   readonly lens?: Lens
   /** Dotted paths that get the same value, such as the same setting of the other components. */
   readonly mirrors?: (config: Config, view: View) => readonly string[]
@@ -127,8 +125,6 @@ export interface FieldSet {
   readonly entries: readonly StepEntry[]
   /** The summary of a fold. By default, it counts the fields that are set. */
   readonly says?: ValueWords
-  /** Whether the user changed the answer. By default, that is the case if any field is set. */
-  readonly isSet?: ConfigTest
   readonly when?: ConfigTest
 }
 
@@ -178,6 +174,7 @@ export interface ComponentTab {
 /** Parts of a step that have their own component in the app. */
 export type BlockName =
   | 'chart-version' // the vCluster version, before the other decisions
+  | 'distro' // the distributions, in place of the decisions
   | 'access' // the ways to reach the API, in place of the decisions
   | 'stores' // table of the backing stores
   | 'storage-class' // manifests of storage classes that do not exist yet

@@ -20,17 +20,15 @@ import {
   type AccessWay,
 } from '../../wizard/access.ts'
 import { parseAddress } from '../../wizard/address.ts'
-import { distribution } from '../../wizard/distro.ts'
 import type { FieldGroup } from '../../wizard/step.ts'
 import { markInUse } from '../base/field-in-use.ts'
 import { applyPatch, current, useWizard } from '../base/store.ts'
 import { useDraft } from '../base/use-draft.ts'
 import styles from './AccessWays.module.css'
-import { DistroRows } from './DistroRows.tsx'
+import { Entries } from './Entries.tsx'
 import { FieldFindings } from './FieldFindings.tsx'
 import { LoadBalancerScheme } from './LoadBalancerScheme.tsx'
 import { formMessages } from './messages.ts'
-import { More } from './Questions.tsx'
 import { RadioRows } from './RadioRows.tsx'
 
 const messages = {
@@ -56,12 +54,8 @@ const networks = 'controlPlane.service.spec.loadBalancerSourceRanges'
 /** Settings with a field of their own here. */
 const ownFields = new Set([server, parents, networks, ...accessWays.map(({ host = server }) => host)])
 
-/** The choice of a group as rows with a radio button each. */
-export const AccessWays = ({ group }: { readonly group: FieldGroup }): React.JSX.Element =>
-  group.decisions?.[0]?.entries[0] === distribution ? <DistroRows /> : <WayRows group={group} />
-
 /** The ways to reach the API, each with its fields. The address is one field, although several settings need it. */
-function WayRows({ group }: { readonly group: FieldGroup }): React.JSX.Element {
+export function AccessWays({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const chosen = useWizard((state) => apiAccess.read(state))
   const offered = useWizard((state) =>
     apiAccess
@@ -151,7 +145,7 @@ function WayFields({ way, group }: WayFieldsProps): React.JSX.Element {
         </>
       )}
       <div className={styles['more']}>
-        <More entries={others} />
+        <Entries entries={others} />
       </div>
     </>
   )

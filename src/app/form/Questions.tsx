@@ -12,8 +12,6 @@ import { FieldFindings, useFindingsAt } from './FieldFindings.tsx'
 import { formMessages as messages } from './messages.ts'
 import { isAsked, isEntrySet, isEntryShown } from './shown.ts'
 
-export { Entries as More }
-
 /** A question that is always visible, with a row for each of its fields. */
 export function DecisionRows({ question }: { readonly question: Decision }): React.JSX.Element | null {
   const asked = useWizard((state) => isAsked(question, state))

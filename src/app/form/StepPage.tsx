@@ -13,6 +13,7 @@ import { FieldFindings, StepContext } from './FieldFindings.tsx'
 import { topOfStep } from './findings-at.ts'
 import { AccessWays } from './AccessWays.tsx'
 import { ChartVersion } from './ChartVersion.tsx'
+import { DistroRows } from './DistroRows.tsx'
 import { FieldForm } from './FieldRow.tsx'
 import { pageMessages } from './messages.ts'
 import { NodesRow } from './NodesRow.tsx'
@@ -77,6 +78,7 @@ interface Block {
 /** Components for the parts of a step that are more than a list of fields. */
 const blocks: Readonly<Record<BlockName, Block>> = {
   'chart-version': { View: ChartVersion, place: 'first' },
+  distro: { View: DistroRows, place: 'decisions' },
   access: { View: AccessWays, place: 'decisions' },
   stores: { View: StoreTable, place: 'above' },
   'storage-class': { View: StorageClass, place: 'group' },

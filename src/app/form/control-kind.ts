@@ -21,7 +21,7 @@ function wanted(facts: Field, entry: FieldEntry): ControlKind {
   if (entry.lens) return 'text'
   if (type === 'boolean') return 'switch'
   if (type === 'string|boolean') return 'options'
-  if (type === 'integer' || type === 'number') return entry.steps ? 'stepper' : 'text'
+  if (type === 'integer' || type === 'number') return entry.hasStepper ? 'stepper' : 'text'
   if (type === 'string' || type === 'any') return textKind(facts, entry)
   if (type === 'array' && entry.options) return 'checks'
   return shapeOf(facts) ? 'rows' : 'yaml'

@@ -161,10 +161,7 @@ function bindPart(path: Path, lens: Lens): Binding {
     commit: (part) => {
       const value = lens.write(get(current().view.effective, path), part)
       const edit: Edit = value === undefined ? { op: 'unset', path } : { op: 'set', path, value }
-      applyPatch(
-        { edits: [edit, ...(lens.also?.(part) ?? [])] },
-        { burst: [...path, lens.name].join('\0'), inField: true },
-      )
+      applyPatch({ edits: [edit] }, { burst: [...path, lens.name].join('\0'), inField: true })
     },
   }
 }

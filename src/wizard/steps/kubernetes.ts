@@ -170,7 +170,7 @@ export const kubernetesStep: Step = {
   groups: [
     {
       title: 'Distribution',
-      block: 'access',
+      block: 'distro',
       decisions: [{ title: 'Distribution', entries: [distribution] }],
     },
     { title: 'Versions', block: 'chart-version', decisions: versions },
