@@ -3,7 +3,6 @@ import type { Translations } from '../../index.ts'
 /** The page that asks what is broken. */
 export const page: Translations = {
   'What to do': 'Was zu tun ist',
-  'Something is broken': 'Etwas ist kaputt',
   'What is broken?': 'Was ist kaputt?',
   'Paste what you see': 'Einfügen, was zu sehen ist',
   'It stays in your browser.': 'Es bleibt in diesem Browser.',
@@ -15,7 +14,6 @@ export const page: Translations = {
   'This is not a text file.': 'Das ist keine Textdatei.',
   'Edit the text': 'Text bearbeiten',
   'Name of the virtual cluster': 'Name des virtuellen Clusters',
-  'Its namespace': 'Sein Namespace',
   'Make sure:': 'Sichergehen:',
   'The command shows something else': 'Der Befehl zeigt etwas anderes',
   'Previous cause': 'Vorige Ursache',
@@ -31,9 +29,6 @@ export const page: Translations = {
   'The cause is not known yet': 'Die Ursache ist noch nicht bekannt',
   'The output of this command may show it.': 'Die Ausgabe dieses Befehls zeigt sie vielleicht.',
   Tasks: 'Aufgaben',
-  'Open file': 'Offene Datei',
-  'Set up a new one': 'Einen neuen einrichten',
-  'Change a running one': 'Einen laufenden ändern',
   'Your virtual clusters': 'Eigene virtuelle Cluster',
   'Reading the text…': 'Der Text wird gelesen …',
   'A text with {0} characters': 'Ein Text mit {0} Zeichen',

@@ -3,7 +3,6 @@ import type { Translations } from '../../index.ts'
 /** Reading the host cluster from the output of kubectl. */
 export const host: Translations = {
   'Read your cluster': 'Cluster auslesen',
-  'One command that only reads. It changes nothing.': 'Ein Befehl, der nur liest. Er ändert nichts.',
   'Run this where kubectl works': 'Dort ausführen, wo kubectl funktioniert',
   'Show the whole command': 'Ganzen Befehl zeigen',
   'Show less': 'Weniger zeigen',
@@ -40,10 +39,8 @@ export const host: Translations = {
   'Your own answers are used instead: {0}.': 'Stattdessen gelten Ihre eigenen Angaben: {0}.',
   Forget: 'Vergessen',
   'Forget what was read from your cluster': 'Vergessen, was aus Ihrem Cluster gelesen wurde',
-  'Let the cluster answer': 'Den Cluster fragen',
   'Or answer yourself': 'Oder selbst antworten',
   'Read again': 'Erneut lesen',
-  'Two commands that only read. They change nothing.': 'Zwei Befehle, die nur lesen. Sie ändern nichts.',
   'The commands read nodes, classes and namespaces, and the pods and volume claims of virtual clusters. No Secrets.':
     'Die Befehle lesen Nodes, Klassen und Namespaces sowie die Pods und Volume-Claims virtueller Cluster. Keine Secrets.',
 }

@@ -134,11 +134,6 @@ export const findings: Translations = {
   'No errors, no warnings': 'Keine Fehler, keine Warnungen',
   'Line {0}': 'Zeile {0}',
 
-  'Applied {0} fix{1}: {2}. Undo takes them back together.': (count, _plural, fixes) =>
-    count === 1
-      ? `1 Korrektur angewendet: ${fixes}. „Rückgängig“ nimmt sie zurück.`
-      : `${count} Korrekturen angewendet: ${fixes}. „Rückgängig“ nimmt sie zusammen zurück.`,
-
   'This changes several settings or removes something you entered. Undo brings it back.':
     'Das ändert mehrere Einstellungen oder entfernt etwas, das Sie eingegeben haben. „Rückgängig“ holt es zurück.',
   Cancel: 'Abbrechen',
@@ -162,7 +157,6 @@ export const output: Translations = {
   'Helm rejects this file until that is fixed.': 'Helm lehnt diese Datei ab, bis das behoben ist.',
   'Helm would install it, but it would not work.':
     'Helm würde es installieren, aber es würde nicht funktionieren.',
-  '# No changes: the chart defaults apply.': '# Keine Änderungen: Es gilt der Chart-Standard.',
   Done: 'Fertig',
   'Show them': 'Anzeigen',
   'Your file reads its values from another source. Copy those of values.yaml there.':
@@ -226,7 +220,6 @@ export const output: Translations = {
   Ephemeral: 'Ephemeral',
   'init container': 'Init-Container',
   sidecar: 'Sidecar',
-  any: 'beliebig',
   '{0}, no limit': '{0}, kein Limit',
   '{0} to {1}': '{0} bis {1}',
 
@@ -277,9 +270,7 @@ export const runbookPage: Translations = {
   Chapters: 'Kapitel',
   Warning: 'Warnung',
   'command: {0}': 'Befehl: {0}',
-  'As Markdown': 'Als Text',
   Markdown: 'Markdown',
-  'Save as Markdown': 'Als Markdown speichern',
   Save: 'Speichern',
   Print: 'Drucken',
   'Why there is no runbook': 'Warum es kein Runbook gibt',
@@ -547,9 +538,7 @@ export const share: Translations = {
   'Objects by kind': 'Objekte nach Art',
   'Helm would reject these values, so nothing would be created:':
     'Helm würde diese Values ablehnen; es würde also nichts erstellt:',
-  'Download the file': 'Datei herunterladen',
   'Decides which commands you get.': 'Bestimmt, welche Befehle Sie bekommen.',
-  'Download the manifests': 'Manifeste herunterladen',
   'Go to an object': 'Zu einem Objekt springen',
   'Previous change': 'Vorige Änderung',
   'Next change': 'Nächste Änderung',

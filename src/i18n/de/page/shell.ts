@@ -239,7 +239,6 @@ export const suggest: Translations = {
   'SSD.': 'SSD.',
   'SSD, slow at small sizes.': 'SSD, bei kleiner Größe langsam.',
   'Network storage; measure fsync latency first.': 'Netzwerk-Storage; zuerst die fsync-Latenz messen.',
-  'Hard disk: too slow for etcd.': 'Festplatte: zu langsam für etcd.',
   'File share: unsuitable for etcd.': 'Dateifreigabe: für etcd ungeeignet.',
   'Object storage: unsuitable for etcd.': 'Objektspeicher: für etcd ungeeignet.',
   'Default class. {0}': 'Standardklasse. {0}',
@@ -279,13 +278,10 @@ export const ui: Translations = {
   Why: 'Warum',
   'Add {0}': '{0} hinzufügen',
   'Remove {0} {1}': '{0} {1} entfernen',
-  'Key of {0} {1}': 'Schlüssel von {0} {1}',
-  'Value of {0} {1}': 'Wert von {0} {1}',
   key: 'Schlüssel',
   value: 'Wert',
   'Fewer {0}': 'Weniger {0}',
   'More {0}': 'Mehr {0}',
-  'set by you': 'von Ihnen gesetzt',
 
   Error: 'Fehler',
   Warning: 'Warnung',
@@ -311,8 +307,6 @@ export const readiness: Translations = {
   'It will not start': 'Es startet nicht',
   'Will not start': 'Startet nicht',
   'Checking…': 'Wird geprüft …',
-  ', 1 warning': ', 1 Warnung',
-  ', {0} warnings': ', {0} Warnungen',
   Ready: 'Bereit',
   '1 pod cannot run': '1 Pod kann nicht laufen',
   '{0} pods cannot run': '{0} Pods können nicht laufen',
@@ -320,10 +314,6 @@ export const readiness: Translations = {
   '{0} pods wait for a node': '{0} Pods warten auf einen Node',
   '1 value to fill in': '1 Wert fehlt noch',
   '{0} values to fill in': '{0} Werte fehlen noch',
-  'Almost ready: 1 question left': 'Fast bereit: noch 1 Frage',
-  'Almost ready: {0} questions left': 'Fast bereit: noch {0} Fragen',
-  '1 question left': 'Noch 1 Frage',
-  '{0} questions left': 'Noch {0} Fragen',
 }
 
 export const shortage: Translations = {
@@ -357,18 +347,10 @@ export const shortage: Translations = {
 
 export const findings: Translations = {
   'Go to {0}': 'Zu {0}',
-  'Good to know': 'Gut zu wissen',
   '1 warning': '1 Warnung',
   '{0} warnings': '{0} Warnungen',
-  'Apply 1 fix': '1 Korrektur anwenden',
-  'Apply {0} fixes': '{0} Korrekturen anwenden',
-  'Buttons that end in “…” show the change before they apply it.':
-    'Schaltflächen mit „…“ zeigen die Änderung, bevor sie sie übernehmen.',
   'All rules for chart {0} were checked.': 'Alle Regeln für Chart {0} wurden geprüft.',
-  Choose: 'Auswählen',
 }
-
-export const review: Translations = {}
 
 const own: Readonly<Record<string, string>> = {
   Nodes: 'eigenen Nodes',
@@ -379,34 +361,21 @@ const own: Readonly<Record<string, string>> = {
 
 /** The German of the first step. */
 export const start: Translations = {
-  'Bring your own': 'Mitbringen',
-  'from {0}': 'ab {0}',
   'no disk': 'keine Disk',
-  'no volume': 'kein Volume',
   '<b>{0} Gi</b> disk': '<b>{0} Gi</b> Disk',
   '1 node': '1 Node',
   '{0} nodes': '{0} Nodes',
-  'This replaces 1 of your settings.': 'Das ersetzt 1 Ihrer Einstellungen.',
-  'This replaces {0} of your settings.': 'Das ersetzt {0} Ihrer Einstellungen.',
-  'This replaces your edits to the file.': 'Das ersetzt Ihre Änderungen an der Datei.',
-  'Keep mine': 'Meine behalten',
   'Show them': 'Anzeigen',
-  'Hide them': 'Ausblenden',
   'Applied {0}': 'Übernommen: {0}',
   'Applied {0} for {1}': 'Übernommen: {0} für {1}',
-  'Now uses your own {0}': (title) => `Jetzt mit ${own[title] ?? title}`,
   'Applied: {0}': 'Übernommen: {0}',
   'Removed: {0}': 'Entfernt: {0}',
   'Where will it run?': 'Wo soll es laufen?',
-  'not sure': 'unklar',
   'Not sure': 'Unklar',
   'How many can run these pods?': 'Auf wie vielen können diese Pods laufen?',
-  'How many zones do these nodes span? Only zones in the label topology.kubernetes.io/zone count.':
-    'Auf wie viele Zonen verteilen sich diese Nodes? Es zählen nur Zonen im Label topology.kubernetes.io/zone.',
   '"kubectl version" shows it.': '„kubectl version“ zeigt sie.',
   '{0}, assumed': 'Annahme: {0}',
   'The virtual cluster can run the same version.': 'Der virtuelle Cluster kann dieselbe Version haben.',
-  Choose: 'Auswählen',
   no: 'nein',
   'Your registry': 'Ihre Registry',
   'All images come from here, and the chart as well.': 'Alle Images kommen von hier, ebenso das Chart.',
@@ -424,13 +393,9 @@ export const start: Translations = {
   'For thousands of pods. Needs vCluster Platform and fast disks.':
     'Für Tausende Pods. Braucht vCluster Platform und schnelle Disks.',
   nodes: 'Nodes',
-  'Workloads run on dedicated nodes. Needs vCluster Platform.':
-    'Workloads laufen auf dedizierten Nodes. Braucht vCluster Platform.',
-  database: 'Datenbank',
   'PostgreSQL or MySQL stores the state. Needs a paid licence.':
     'PostgreSQL oder MySQL hält den Zustand. Braucht eine bezahlte Lizenz.',
   'An etcd cluster that you run stores the state.': 'Ein etcd-Cluster, den Sie betreiben, hält den Zustand.',
-  volume: 'Volume',
   'Mounts an existing volume claim. Limited to one pod.':
     'Bindet einen vorhandenen Volume-Claim ein. Auf einen Pod beschränkt.',
   'No internet access': 'Kein Internetzugang',
@@ -444,7 +409,6 @@ export const start: Translations = {
   OpenShift: 'OpenShift',
   kind: 'kind',
   Other: 'Andere',
-  Adjust: 'Anpassen',
   'Steps to install': 'Installationsschritte',
   'Steps to apply': 'Änderungsschritte',
   'Set up a virtual cluster': 'Virtuellen Cluster einrichten',
@@ -454,18 +418,9 @@ export const start: Translations = {
   'Own servers': 'Eigene Server',
   Elsewhere: 'Woanders',
   'What do you need?': 'Was brauchen Sie?',
-  'Does your cluster have this?': 'Hat Ihr Cluster das?',
   '{0} nodes or more': '{0} Nodes oder mehr',
-  'With fewer, some pods cannot run': 'Sonst laufen manche Pods nicht',
-  'Any cluster is enough': 'Jeder Cluster reicht aus',
   'It has 1 node': 'Er hat 1 Node',
   'It has {0} nodes': 'Er hat {0} Nodes',
-  'A default storage class': 'Eine Standard-Storage-Klasse',
-  'The storage class {0}': 'Die Storage-Klasse {0}',
-  'No disk needed': 'Kein Volume nötig',
-  'Without one, it cannot start': 'Sonst startet er nicht',
-  'It comes with one': 'Ist schon vorhanden',
-  'Name, conditions, more starting points': 'Name, Bedingungen, weitere Startpunkte',
   'Decides how strict the warnings are.': 'Bestimmt, wie streng die Warnungen sind.',
   'More starting points': 'Weitere Startpunkte',
   '<b>1</b> node': '<b>1</b> Node',
@@ -476,8 +431,6 @@ export const start: Translations = {
   'Throw-away': 'Zum Wegwerfen',
   'For a quick test. Its data is lost with the pod.': 'Für Tests. Ohne Pod sind die Daten weg.',
   'Users you do not trust': 'Nutzer, denen Sie nicht vertrauen',
-  'It is there': 'Sie ist vorhanden',
-  'Your cluster does not have it': 'Fehlt in Ihrem Cluster',
   'vCluster\'s documentation calls a virtual cluster "tenant cluster", and a host cluster "control plane cluster".':
     'Die Dokumentation von vCluster nennt einen virtuellen Cluster „tenant cluster“ und einen Host-Cluster „control plane cluster“.',
   'It runs without a Kubernetes cluster below it.': 'Er läuft ohne einen Kubernetes-Cluster darunter.',
@@ -505,5 +458,4 @@ export const start: Translations = {
   'The whole cluster in one container.': 'Der ganze Cluster in einem Container.',
   'Three nodes': 'Drei Nodes',
   'Two more containers join as workers.': 'Zwei weitere Container werden Worker.',
-  'Name and purpose': 'Name und Zweck',
 }

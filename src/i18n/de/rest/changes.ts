@@ -353,7 +353,6 @@ export const changes: Translations = {
   'Was it installed before 0.33?': 'Wurde er vor 0.33 installiert?',
   'Nothing to do': 'Nichts zu tun',
   'The steps below depend on it.': 'Die Schritte darunter hängen davon ab.',
-  'What is running now?': 'Was läuft jetzt?',
   'On this upgrade path, the virtual cluster follows the host version and may be downgraded.':
     'Auf diesem Upgrade-Pfad folgt der virtuelle Cluster der Version des Hosts; dabei ist ein Downgrade möglich.',
   'Intermediate versions': 'Zwischenversionen',
@@ -381,7 +380,6 @@ export const changes: Translations = {
   'Get it from the cluster': 'Aus dem Cluster holen',
   '{0}, {1}': '{0}, {1}',
   '{0}, {1} to {2}': '{0}, {1} auf {2}',
-  'Start a new cluster instead': 'Stattdessen neuen Cluster anlegen',
 }
 
 const objects = (count: Value | undefined): string => (count === 1 ? '1 Objekt' : `${count} Objekte`)
@@ -571,7 +569,6 @@ export const failures: Translations = {
   'If it does not come back, add a node in zone {0}, then take the old one out of service. Its machine must be powered off.':
     'Kommt er nicht zurück, fügen Sie einen Node in Zone {0} hinzu, und nehmen Sie dann den alten außer Betrieb. Dessen Maschine muss ausgeschaltet sein.',
   'Survives one failed node': 'Übersteht einen Node-Ausfall',
-  'Probably survives one failed node': 'Übersteht wahrscheinlich einen Node-Ausfall',
   'A failed node stops the API': 'Ein Node-Ausfall stoppt die API',
   'A failed node deletes all data': 'Ein Node-Ausfall löscht alle Daten',
   'The API will not start': 'Die API startet nicht',
@@ -606,7 +603,6 @@ export const failures: Translations = {
 export const picture: Translations = {
   'What will run': 'Was laufen wird',
   'Checking…': 'Wird geprüft …',
-  'Nothing runs: Helm rejects this file': 'Nichts läuft: Helm lehnt diese Datei ab',
   'What if…': 'Was wäre, wenn …',
   'with {0} nodes': 'bei {0} Nodes',
   'with {0} nodes in {1} zones': 'bei {0} Nodes in {1} Zonen',

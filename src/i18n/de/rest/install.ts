@@ -2,20 +2,9 @@ import type { Translations } from '../../index.ts'
 
 /** The last step, and the commands that install a virtual cluster. */
 export const install: Translations = {
-  'You run these steps yourself; nothing happens in your cluster until then.':
-    'Sie führen diese Schritte selbst aus; vorher passiert im Cluster nichts.',
-  'Answer these, and the steps appear. You run them yourself.':
-    'Beantworten Sie das, dann erscheinen die Schritte. Sie führen sie selbst aus.',
   'To fill in': 'Auszufüllen',
-  'Fill in': 'Ausfüllen',
-  'Show why': 'Gründe zeigen',
   'Download {0}': '{0} herunterladen',
   'All manifests in one file': 'Alle Manifeste in einer Datei',
-  'Show the steps anyway': 'Schritte trotzdem zeigen',
-  'These cannot be changed later': 'Das lässt sich später nicht ändern',
-  'etcd, 1 member': 'etcd, 1 Mitglied',
-  'etcd, {0} members': 'etcd, {0} Mitglieder',
-  'macOS, Linux': 'macOS, Linux',
   'PowerShell cannot run these commands: use WSL or Git Bash.':
     'PowerShell kann diese Befehle nicht ausführen: Nehmen Sie WSL oder Git Bash.',
   '{0} lines of values': '{0} Zeilen Werte',
@@ -25,18 +14,14 @@ export const install: Translations = {
     'Ein Terminal würde diese Werte beim Einfügen verändern. Speichern Sie sie zuerst:',
   'Command copied': 'Befehl kopiert',
   'Copy install command': 'Installationsbefehl kopieren',
-  'Copy file': 'Datei kopieren',
   'File copied': 'Datei kopiert',
   'Download the files': 'Dateien herunterladen',
   '1 more file: “Download the files” saves all of them.':
     '1 weitere Datei: „Dateien herunterladen“ speichert alle.',
   '{0} more files: “Download the files” saves all of them.':
     '{0} weitere Dateien: „Dateien herunterladen“ speichert alle.',
-  'Not installed yet?': 'Noch nicht installiert?',
-  Programs: 'Programme',
   'A Kubernetes cluster on this computer; Docker must run':
     'Ein Kubernetes-Cluster auf diesem Computer; Docker muss laufen',
-  Later: 'Später',
   'Options and notes': 'Optionen und Hinweise',
   '1 note': '1 Hinweis',
   '{0} notes': '{0} Hinweise',
@@ -51,18 +36,6 @@ export const install: Translations = {
 
   'The CLI installs the chart and does not wait for the pods.':
     'Die CLI installiert das Chart und wartet nicht auf die Pods.',
-  'must name your EKS cluster': 'muss Ihren EKS-Cluster nennen',
-  'must name your GKE cluster': 'muss Ihren GKE-Cluster nennen',
-  'must name your AKS cluster': 'muss Ihren AKS-Cluster nennen',
-  'must name your OpenShift cluster': 'muss Ihren OpenShift-Cluster nennen',
-  'must print kind-kind, minikube or docker-desktop': 'muss kind-kind, minikube oder docker-desktop ausgeben',
-  'must name your cluster': 'muss Ihren Cluster nennen',
-  'Check the cluster': 'Cluster prüfen',
-  'Check the cluster, and that the name is free': 'Prüfen, ob Cluster und Name stimmen',
-  '{0}, then “No resources found”': '{0}, dann „No resources found“',
-  '{0}, then “not found”': '{0}, dann „not found“',
-  'If it prints anything else, choose another name: this tool would change the existing installation.':
-    'Gibt er etwas anderes aus, wählen Sie einen anderen Namen: Dieses Werkzeug würde die vorhandene Installation ändern.',
   'Add a node': 'Einen Node hinzufügen',
   'Add {0} nodes': '{0} Nodes hinzufügen',
   '{0} nodes, all Ready': '{0} Nodes, alle Ready',
@@ -72,12 +45,10 @@ export const install: Translations = {
   '2 pods, both Running': '2 Pods, beide Running',
   '{0} pods, all Running': '{0} Pods, alle Running',
   'See that it worked': 'Ergebnis prüfen',
-  'after some minutes: {0}': 'nach einigen Minuten: {0}',
   'kubectl then uses the virtual cluster': 'kubectl nutzt dann den virtuellen Cluster',
   'The values contain a password. Encrypt the file that has it before you commit it.':
     'Die Werte enthalten ein Passwort. Verschlüsseln Sie die Datei damit vor dem Commit.',
   '{0} Running, {1} Pending': '{0} Running, {1} Pending',
   'These pods wait until more nodes join. Until then, a failed node may stop the API.':
     'Diese Pods warten, bis weitere Nodes beitreten. Bis dahin kann ein Node-Ausfall die API stoppen.',
-  'upgrade, back up, remove': 'aktualisieren, sichern, entfernen',
 }

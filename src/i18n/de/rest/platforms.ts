@@ -2,8 +2,6 @@ import type { Translations } from '../../index.ts'
 
 /** Disks and admission on each platform. */
 export const platforms: Translations = {
-  'An EBS driver is listed: that of Auto Mode, or else the add-on':
-    'Ein EBS-Treiber ist aufgeführt: der von Auto Mode, sonst das Add-on',
   'Without Auto Mode': 'Ohne Auto Mode',
   'On bare metal, a default storage class was added':
     'Auf Bare Metal wurde eine Standard-Storage-Klasse ergänzt',
@@ -46,8 +44,6 @@ export const platforms: Translations = {
   'SSD with Auto Mode. Create the class first.': 'SSD mit Auto Mode. Zuerst die Klasse erstellen.',
   'SSD, slow at small sizes. Does not work with Auto Mode.':
     'SSD, bei kleiner Größe langsam. Funktioniert nicht mit Auto Mode.',
-  'SSD for all machine types, included since GKE 1.35.3.':
-    'SSD für alle Maschinentypen, ab GKE 1.35.3 enthalten.',
   'SSD. Not for N4, C4 and newer machines.': 'SSD. Nicht für N4, C4 und neuere Maschinen.',
   'Balanced disk. Not for N4, C4 and newer machines.':
     'Balanced Disk. Nicht für N4, C4 und neuere Maschinen.',
@@ -55,7 +51,6 @@ export const platforms: Translations = {
     'Hyperdisk, für N4, C4 und neuere Maschinen. Zuerst die Klasse erstellen.',
   'Premium SSD v2, included since AKS 1.35. Stays in one zone.':
     'Premium SSD v2, ab AKS 1.35 enthalten. Bleibt in einer Zone.',
-  'The default class on Google Cloud and OpenStack.': 'Die Standardklasse auf Google Cloud und OpenStack.',
   'The same in Docker Desktop.': 'Dasselbe in Docker Desktop.',
   'AKS Automatic may reject the chart': 'AKS Automatic kann das Chart ablehnen',
   'Its Deployment Safeguards forbid two Services with the same selector, which the chart has. This is inferred from its manual, and was not tried.':

@@ -126,11 +126,6 @@ export const embeddedEtcd: Translations = {
   'Only one etcd member': 'Nur ein etcd-Mitglied',
   'If its pod fails, the virtual cluster stops. You can scale to 3 members later without losing data.':
     'Fällt sein Pod aus, steht der virtuelle Cluster still. Später lässt er sich ohne Datenverlust auf 3 Mitglieder skalieren.',
-  '{0} members tolerate no failure, just like {1}.':
-    '{0} Mitglieder verkraften keinen Ausfall, genau wie {1}.',
-  '{0} members tolerate 1 failure, just like {1}.': '{0} Mitglieder verkraften 1 Ausfall, genau wie {1}.',
-  '{0} members tolerate {1} failures, just like {2}.':
-    '{0} Mitglieder verkraften {1} Ausfälle, genau wie {2}.',
   'Use 1 replica': '1 Replikat verwenden',
   'Use {0}': '{0} verwenden',
   'Use {0} replicas': '{0} Replikate verwenden',
@@ -142,10 +137,8 @@ export const embeddedEtcd: Translations = {
 }
 
 export const etcdAffinity: Translations = {
-  'Custom affinity replaces the etcd anti-affinity': 'Eigene Affinität ersetzt die Anti-Affinität von etcd',
   'The chart spreads etcd members across nodes and zones only if affinity is empty.':
     'Das Chart verteilt etcd-Mitglieder nur dann über Nodes und Zonen, wenn affinity leer ist.',
-  'No rule keeps etcd members on different nodes': 'Keine Regel hält etcd-Mitglieder auf verschiedenen Nodes',
   'The default anti-affinity is only preferred. If two members share a node, its failure can cost the quorum.':
     'Die Standard-Anti-Affinität ist nur bevorzugt. Teilen sich zwei Mitglieder einen Node, kann dessen Ausfall das Quorum kosten.',
   'All {0} etcd members share the only node.': 'Alle {0} etcd-Mitglieder teilen sich den einzigen Node.',
@@ -156,7 +149,6 @@ export const etcdAffinity: Translations = {
   'Your affinity replaces the default anti-affinity, so the {0} etcd members may share a node.':
     'Die eigene Affinität ersetzt die Standard-Anti-Affinität, daher können sich die {0} etcd-Mitglieder einen Node teilen.',
   'Add node anti-affinity': 'Anti-Affinität ergänzen',
-  'Require one node per member': 'Einen Node je Mitglied verlangen',
   'Two of the {0} etcd members may share a node.':
     'Zwei der {0} etcd-Mitglieder können sich einen Node teilen.',
 }
@@ -533,7 +525,6 @@ export const accessModes: Translations = {
 }
 
 export const claimSize: Translations = {
-  'The etcd volume may fill up': 'Das etcd-Volume kann volllaufen',
   'The etcd database can grow to 2 GiB, and its WAL and snapshots need space too. Small cloud disks are also slower.':
     'Die etcd-Datenbank kann auf 2 GiB wachsen, und auch WAL und Snapshots brauchen Platz. Kleine Cloud-Disks sind außerdem langsamer.',
   'Invalid volume size': 'Ungültige Volume-Größe',
@@ -721,7 +712,6 @@ export const storageClass: Translations = {
     'gp2 hat 3 IOPS pro GiB, mindestens 100, und die Burst-Credits sind irgendwann verbraucht. gp3 hat bei jeder Größe 3000, aber seine Storage-Klasse müssen Sie erst anlegen.',
   'On gp2, a volume of 10Gi has 100 IOPS for {0} once its burst credits are used up.':
     'Auf gp2 hat ein Volume mit 10Gi für {0} nur 100 IOPS, sobald die Burst-Credits verbraucht sind.',
-  'Storage is too slow': 'Der Speicher ist zu langsam',
   'etcd needs each write on disk within 10 ms (99th percentile of WAL fsync). On slower disks, it keeps electing new leaders, and API requests time out.':
     'etcd muss jeden Schreibvorgang innerhalb von 10 ms auf die Disk bringen (99. Perzentil des WAL-fsync). Auf langsameren Disks wählt es ständig neue Leader, und API-Anfragen laufen in Timeouts.',
   '{0} uses hard disks, which are too slow for {1}: API requests time out.':
@@ -733,7 +723,6 @@ export const storageClass: Translations = {
     'Auf SSD-Pools ist das meist schnell genug. etcd repliziert seine Daten selbst, daher genügt im Speichersystem eine Kopie.',
   '{0} replicates over the network: measure its fsync latency before {1} depends on it.':
     '{0} repliziert über das Netzwerk: vor dem Einsatz für {1} die fsync-Latenz messen.',
-  'This storage can corrupt the database': 'Dieser Speicher kann die Datenbank beschädigen',
   'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.':
     'Netzwerk-Dateisysteme schreiben langsam, und ihre Sperren sind eine bekannte Ursache beschädigter SQLite- und etcd-Datenbanken.',
   '{0} is not block storage: the database of {1} may get corrupted.':

@@ -20,8 +20,6 @@ export const affinity: Translations = {
   'Anti-affinity rule does not match its own pods': 'Anti-Affinität passt nicht zu den eigenen Pods',
   'The selector must match the labels of the pods. Labels under "labels" go on the workload object; only "pods.labels" reach the pods.':
     'Der Selektor muss zu den Labels der Pods passen. Labels unter „labels“ landen am Workload-Objekt; nur „pods.labels“ erreichen die Pods.',
-  'Required anti-affinity needs a node for each replica':
-    'Zwingende Anti-Affinität braucht einen Node je Replica',
   'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.':
     'Ein Pod ohne eigenen Node bleibt Pending. Fehlt einem etcd-Cluster ein Mitglied, übersteht er womöglich keinen weiteren Ausfall.',
   'Rolling updates cannot finish on a single node':
@@ -196,13 +194,9 @@ export const componentFlags: Translations = {
 }
 
 export const cpAntiaffinityMissing: Translations = {
-  'Control-plane replicas may share a node': 'Control-Plane-Replikate können sich einen Node teilen',
   'The chart spreads etcd members across nodes, but not control-plane pods. If all replicas run on one node, the API fails with it.':
     'Das Chart verteilt etcd-Mitglieder über Nodes, Control-Plane-Pods aber nicht. Laufen alle Replikate auf einem Node, fällt mit ihm die API aus.',
-  'Require one node per replica': 'Einen Node je Replikat verlangen',
   'Prefer different nodes': 'Verschiedene Nodes bevorzugen',
-  'No rule spreads the {0} control-plane replicas across nodes.':
-    'Keine Regel verteilt die {0} Control-Plane-Replikate über Nodes.',
 }
 
 export const deployedWorkload: Translations = {
@@ -321,7 +315,6 @@ export const qosNote: Translations = {
 
 /** The German of rules/resources.ts. */
 export const resources: Translations = {
-  'This is less than the control plane needs': 'Das ist weniger, als die Control Plane braucht',
   'The API server, controllers, syncer and SQLite run in one container. The defaults are the minimum.':
     'API-Server, Controller, Syncer und SQLite laufen in einem Container. Die Standardwerte sind das Minimum.',
   'The {0} limit of {1} is less than the control plane needs.':

@@ -320,10 +320,6 @@ export const runbookVerify: Translations = {
 export const imports: Translations = {
   'Helm prints “STATUS: deployed” and does not wait for the pods.':
     'Helm meldet „STATUS: deployed“ und wartet nicht auf die Pods.',
-  'Or commit the file to the repository that Argo CD watches, and click Sync.':
-    'Oder die Datei in das von Argo CD überwachte Repository einchecken und auf „Sync“ klicken.',
-  'Or commit the file to the repository that Flux watches. Flux installs it within minutes.':
-    'Oder die Datei in das von Flux überwachte Repository einchecken. Flux installiert sie innerhalb von Minuten.',
   'Terraform shows a plan, asks for confirmation and waits for the pods.':
     'Terraform zeigt einen Plan, fragt nach und wartet dann auf die Pods.',
   'Helm does not manage objects that you apply manually.':
@@ -334,8 +330,6 @@ export const imports: Translations = {
   'Copy where both the internet and your registry can be reached, after “docker login” and “helm registry login”.':
     'Kopieren Sie dort, wo Internet und Registry erreichbar sind, nach „docker login“ und „helm registry login“.',
   'Replace USER and PASSWORD.': 'Ersetzen Sie USER und PASSWORD.',
-  'The pods need objects in this namespace before they start.':
-    'Die Pods brauchen Objekte in diesem Namespace, bevor sie starten.',
   'Check the host cluster': 'Host-Cluster prüfen',
   'Supported formats are a values file, a Flux HelmRelease, an Argo CD Application, Terraform, the output of "helm get values" and a Secret vc-config-*.':
     'Unterstützt werden eine Werte-Datei, ein HelmRelease von Flux, eine Application von Argo CD, Terraform, die Ausgabe von „helm get values“ und ein Secret vc-config-*.',
@@ -539,10 +533,6 @@ export const targets: Translations = {
     'Vorher mit vcluster platform login anmelden. Gibt es mehrere Projekte, fragt die CLI nach einem.',
   'The platform installs it. The CLI waits, then points kubectl to the new cluster.':
     'Die Plattform installiert ihn. Die CLI wartet und stellt kubectl dann auf den neuen Cluster um.',
-  'Commit the files for {0} to the repository that it watches, or save them in the current directory and apply them.':
-    'Die Dateien für {0} in das Repository committen, das es beobachtet, oder im aktuellen Verzeichnis speichern und anwenden.',
-  'Save the files for {0} in the current directory.':
-    'Die Dateien für {0} im aktuellen Verzeichnis speichern.',
   'Resume Flux.': 'Flux fortsetzen.',
   'The pods on the node of the leader. Those with the CONTROLLER <none> would not be recreated, so the drain evicts nothing while there are any: delete them first, or add --force to delete them with the drain.':
     'Die Pods auf dem Node des Leaders. Pods mit CONTROLLER <none> würden nicht neu erstellt. Solange es welche gibt, verdrängt der Drain nichts: vorher löschen, oder mit --force beim Drain löschen.',
@@ -563,8 +553,6 @@ export const targets: Translations = {
   'Starts one etcd member. Several that start at the same time may form separate clusters.':
     'Startet ein etcd-Mitglied. Mehrere, die gleichzeitig starten, können getrennte Cluster bilden.',
   'The other members join: {0} pods are ready.': 'Die anderen Mitglieder treten bei: {0} Pods sind bereit.',
-  'If you commit the files instead, commit them with 1 replica first.':
-    'Wer die Dateien stattdessen committet, tut das zuerst mit 1 Replikat.',
   'Add the other etcd members': 'Weitere etcd-Mitglieder hinzufügen',
   'Install with 1 replica first, and with {0} when it is ready: etcd members that start at the same time may form separate clusters.':
     'Zuerst mit 1 Replikat installieren, und mit {0}, sobald es bereit ist: etcd-Mitglieder, die gleichzeitig starten, können getrennte Cluster bilden.',

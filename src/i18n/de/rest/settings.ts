@@ -83,13 +83,11 @@ export const stepDistro: Translations = {
     'Kubernetes-Version des virtuellen Clusters, mit führendem v und Patch-Version. Ohne Angabe folgt sie dem Chart. Bei einem laufenden Cluster nur um je eine Minor-Version erhöhen.',
   'When a node pulls the Kubernetes image. Empty means the Kubernetes default: Always for the tag latest, otherwise IfNotPresent.':
     'Wann ein Node das Kubernetes-Image lädt. Leer gilt der Kubernetes-Standard: Always beim Tag latest, sonst IfNotPresent.',
-  'Version (older key)': 'Version (älterer Schlüssel)',
   'Overrides the tag above if it is set. Kept for values from older charts; use the tag instead.':
     'Hat Vorrang vor dem Tag darüber, wenn gesetzt. Nur noch für Values älterer Charts; stattdessen das Tag verwenden.',
 
   'Image registry': 'Image-Registry',
   'API server': 'API-Server',
-  'Run the API server': 'API-Server ausführen',
   'Starts the API server of the virtual cluster. If off, the control plane waits for the API server and exits after 5 minutes.':
     'Startet den API-Server des virtuellen Clusters. Ausgeschaltet wartet die Control Plane auf den API-Server und beendet sich nach 5 Minuten.',
   'Flags appended to the generated command, one per entry in the form --name=value. They override flags that vCluster already sets.':
@@ -106,7 +104,6 @@ export const stepDistro: Translations = {
     'Wann ein Node das API-Server-Image lädt. Leer gilt der Kubernetes-Standard.',
 
   'Controller manager': 'Controller-Manager',
-  'Run the controller manager': 'Controller-Manager ausführen',
   'Starts the controller manager of the virtual cluster. If off, Deployments create no pods, new namespaces get no default service account and nothing is garbage collected.':
     'Startet den Controller-Manager des virtuellen Clusters. Ausgeschaltet erzeugen Deployments keine Pods, neue Namespaces bekommen keinen Standard-ServiceAccount, und es gibt keine Garbage Collection.',
   'Flags appended to the generated command, one per entry in the form --name=value.':
@@ -343,7 +340,6 @@ export const stepPersistence: Translations = {
   'Binaries volume': 'Volume für Binaries',
   'Volume that init containers unpack the Kubernetes binaries to; one entry must be named binaries. An empty list breaks the pod.':
     'Volume, in das Init-Container die Kubernetes-Binaries entpacken; ein Eintrag muss binaries heißen. Mit einer leeren Liste startet der Pod nicht.',
-  'Additional volumes': 'Zusätzliche Volumes',
   'Additional volumes of the control-plane pods, such as Secrets with certificates. Names of built-in volumes, such as data, certs or tmp, are reserved.':
     'Weitere Volumes der Control-Plane-Pods, etwa Secrets mit Zertifikaten. Namen eingebauter Volumes wie data, certs oder tmp sind vergeben.',
   'Where the additional volumes are mounted in the control-plane container. Each name must match a volume, and the path must not be a built-in one.':
@@ -356,7 +352,6 @@ export const stepPersistence: Translations = {
 
 export const stepPodsAndImage: Translations = {
   'Pods and images': 'Pods und Images',
-  Images: 'Images',
   'Registry for all images': 'Registry für alle Images',
   'Replaces the registry of every image of this virtual cluster. Repository paths stay the same, so mirror images under their original paths.':
     'Ersetzt die Registry jedes Images dieses virtuellen Clusters. Die Repository-Pfade bleiben gleich; Images daher unter ihren ursprünglichen Pfaden spiegeln.',
