@@ -39,7 +39,7 @@ export function NameField({ of, id }: NameFieldProps): React.JSX.Element {
   const { title, help, parse, write } = fields[of]
   const select = ({ config }: WizardState): string => config.release[of]
   const value = useWizard(select)
-  const field = { title: title(), step: 'start', select }
+  const field = { title: title(), select }
   const { text, error, onChange, onBlur } = useDraft({ value, parse, write, field })
   return (
     <LabelledInput id={id} title={title()} help={help()} error={error}>

@@ -172,6 +172,7 @@ function AskedField({ path, title, help, select, parse, change }: AskedFieldProp
     value,
     parse,
     write: (next) => applyPatch({ edits: change(current().view, next) }, { burst: path }),
+    field: { title, select: ({ view }) => select(view.effective) },
   })
   const tag = `${id}-open`
   const isAsked = isOpen && text === ''

@@ -13,8 +13,7 @@ const all = <Found extends Element = HTMLElement>(selector: string, root: Parent
   ...root.querySelectorAll<Found>(selector),
 ]
 const texts = ':is(input[type=text], input[role=spinbutton], textarea):not([readonly])'
-const inputs = (): Input[] =>
-  all<Input>(`main [data-path] ${texts}`).filter((one) => !one.closest('[data-path][class*=field]'))
+const inputs = (): Input[] => all<Input>(`main ${texts}`)
 const nameOf = (input: Input): string =>
   `${input.closest<HTMLElement>('[data-path]')?.dataset['path'] ?? input.id} ${input.getAttribute('aria-label') ?? ''}`
 const file = (): string => current().view.valuesYaml

@@ -18,7 +18,7 @@ const write = (value: string): void =>
 export default function OwnRegistry(): React.JSX.Element {
   const given = useWizard(select)
   const value = typeof given === 'string' ? given : ''
-  const field = { title: messages.registry(), step: 'start', select }
+  const field = { title: messages.registry(), select }
   const { text, error, onChange, onBlur } = useDraft({
     value,
     parse: formats['image-registry'],
