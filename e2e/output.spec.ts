@@ -35,9 +35,7 @@ test('the editor shows the lines of the downloaded file, and no others', async (
   await expect(pane(page)).toContainText('controlPlane')
   const downloading = page.waitForEvent('download')
   await wizard.output.getByRole('button', { name: 'Download values.yaml' }).click()
-  const saved = readFileSync(await (await downloading).path(), 'utf8')
-  // A download starts with the link that opens it again.
-  const file = saved.replace(/^# Made with vCluster Wizard.*\n# http.*\n/, '')
+  const file = readFileSync(await (await downloading).path(), 'utf8')
   expect(file).toContain('requiredDuringScheduling')
   await expect.poll(async () => (await linesIn(page)).join('\n').trimEnd()).toBe(file.trimEnd())
 })

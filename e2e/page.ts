@@ -74,10 +74,9 @@ export class Wizard {
     await this.page.getByRole('menuitem', { name: title }).click()
   }
 
-  /** Copies the share link. The button is in the menu on phones. */
+  /** Copies the share link. */
   async share(): Promise<void> {
-    const button = this.page.getByRole('button', { name: 'Share', exact: true })
-    await ((await button.isVisible()) ? button.click() : this.more('Share'))
+    await this.page.getByRole('button', { name: 'Share', exact: true }).click()
   }
 
   /** The form row of a values path. */

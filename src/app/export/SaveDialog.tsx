@@ -105,7 +105,7 @@ export default function SaveDialog({ parcel, secrets, onClose }: SaveDialogProps
     choices.find((one) => one === secrets) ?? choices[0] ?? 'hidden',
   )
   const isOwn = parcel === 'tool' && config.cluster.previous?.file !== undefined
-  const takesLink = parcel !== 'manifests' && !isOwn && !(parcel === 'text' && config.unread !== null)
+  const takesLink = parcel !== 'manifests' && parcel !== 'text' && !isOwn
   const isZip = choice === 'apart' && parcel !== 'everything'
   const { state, title, detail, tone } = useStanding()
   const isBroken = state === 'refused' || state === 'broken'

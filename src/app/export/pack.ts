@@ -63,22 +63,22 @@ const inputFor = (choice: SecretChoice): ReturnType<typeof exportInput> =>
   exportInput(current(), choice, exportChoices().ociChart || null)
 
 /** The files of a target; empty if it cannot be generated. */
-function filesOf(id: string, choice: SecretChoice): readonly TargetFile[] {
+function filesOf(id: string, choice: SecretChoice, link = linkNow()): readonly TargetFile[] {
   const result = targets.find((target) => target.id === id)?.files(inputFor(choice))
-  const link = linkNow()
   return result?.ok ? result.files.map((file) => withLink(file, link)) : []
 }
 
 /** Saves two values files together with the command that uses both. */
-async function packValues(choice: SecretChoice): Promise<void> {
-  if (choice === 'apart') return saveZip(`${fileStem()}-values.zip`, filesOf('helm', choice))
-  for (const file of filesOf('values', choice)) download(file.name, file.text)
+async function packValues(choice: SecretChoice, link = linkNow()): Promise<void> {
+  if (choice === 'apart') return saveZip(`${fileStem()}-values.zip`, filesOf('helm', choice, link))
+  for (const file of filesOf('values', choice, link)) download(file.name, file.text)
   return undefined
 }
 
+/** The file as the editor shows it, so without a link. */
 function packText(choice: SecretChoice): Promise<void> {
   const { config } = current()
-  if (config.unread === null) return packValues(choice)
+  if (config.unread === null) return packValues(choice, null)
   download('values.yaml', choice === 'included' ? config.unread : (unreadText(config) ?? ''))
   return Promise.resolve()
 }

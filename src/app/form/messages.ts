@@ -41,7 +41,7 @@ export const formMessages = {
 export const pageMessages = {
   /** What a step asks, below its title. */
   asks: {
-    distro: () => t`Which Kubernetes do its users get?`,
+    distro: () => t`Which Kubernetes do tenants get?`,
     access: () => t`How do people and tools reach the API?`,
     'backing-store': () => t`Where is its data stored?`,
     'high-availability': () => t`What may fail without stopping the API?`,
