@@ -55,19 +55,19 @@ function useBoundField<Content>(
   const { select, commit } = binding
   const { control, setValue } = useFormContext<Record<string, unknown>>()
   const [first] = useState(() => keptInput(name, codec) ?? codec.write(select(current())))
+  // react-hook-form has forgotten the input by the time the field is hidden.
+  const latest = useRef(first)
   const { field, fieldState } = useController({
     name,
     control,
     defaultValue: first,
     rules: {
-      validate: (content) => {
-        const reading = codec.read(content as Content)
+      validate: () => {
+        const reading = codec.read(latest.current)
         return reading.ok || reading.message
       },
     },
   })
-  // react-hook-form has forgotten the input by the time the field is hidden.
-  const latest = useRef(first)
   const committing = useRef(false)
   const before = useRef<Json | undefined>(undefined)
 
