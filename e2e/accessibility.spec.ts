@@ -83,7 +83,7 @@ test('all views fit the window on phones, when zoomed and from right to left', a
     [wizard.steps, page.getByRole('main'), wizard.output].map((pane) => pane.boundingBox()),
   )
   // Code is always left to right.
-  const line = await wizard.output.getByText('controlPlane').first().boundingBox()
+  const line = await wizard.output.getByText('backingStore').first().boundingBox()
   if (!list || !form || !output || !line) throw new Error('a pane is missing')
   expect(list.x).toBeGreaterThanOrEqual(form.x + form.width - 1)
   expect(form.x).toBeGreaterThanOrEqual(output.x + output.width - 1)

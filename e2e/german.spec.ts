@@ -28,7 +28,7 @@ test('the editor is in German, and changing the language keeps the user’s work
   await page.keyboard.press('Control+F')
   await expect(editor.getByRole('textbox', { name: 'Suchen' })).toBeFocused()
 
-  await page.getByRole('button', { name: /^Mehr/ }).click()
+  await page.getByRole('button', { name: 'Mehr', exact: true }).click()
   await page.getByRole('menuitemradio', { name: 'English' }).click()
   await expect(page.locator('html')).toHaveAttribute('lang', 'en')
   expect(await wizard.values()).toContain('distr: 1')

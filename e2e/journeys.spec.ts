@@ -105,12 +105,10 @@ test('fixes the guide’s example in a few clicks and keeps its comments', async
   await visitor.follow('Findings')
   await wizard.whole()
   const before = visitor.clicks
-  const fixes = page.getByRole('main').getByRole('button', { name: /^((?!Accept).*…)$/ })
-  for (let left = await fixes.count(); left > 0; left = await fixes.count()) {
-    const words = (await fixes.first().textContent()) ?? ''
-    await visitor.click(words)
-    if (words.endsWith('…')) await visitor.click('Apply')
-    await expect.poll(() => fixes.count()).toBeLessThan(left)
+  for (const fix of ['Use no volume', 'Remove the priority class', 'Remove the priority class']) {
+    await visitor.click(fix)
+    await visitor.click('Apply')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
   }
   expect(visitor.clicks - before).toBeLessThanOrEqual(6)
   await expect(page.getByRole('main').getByText(/\d+ (warning|error)s?$/)).toHaveCount(0)
@@ -124,7 +122,7 @@ test('each mistake of the guide has a warning with its name, and a changed line'
   page,
 }) => {
   const shows = async (warning: string, line: RegExp): Promise<void> => {
-    await expect(page.getByRole('main').getByText(warning, { exact: true })).toBeVisible()
+    await expect(page.getByRole('main').getByText(`Warning: ${warning}`)).toBeVisible()
     await expect(wizard.output.locator('.view-lines').getByText(line).first()).toBeInViewport()
   }
   await wizard.open()
@@ -152,7 +150,7 @@ test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizar
   await expect(page.getByRole('main').getByText('It will not start')).toBeVisible()
   await visitor.follow('Findings')
   await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toBeVisible()
-  await visitor.click('Use deployed etcd with 3 members…')
+  await visitor.click('Use deployed etcd with 3 members')
   await visitor.click('Apply')
   await expect(page.getByRole('main').getByText('No warnings')).toBeVisible()
   expect(await visitor.download()).toContain('replicas: 3')
@@ -166,7 +164,7 @@ test.describe('on a phone', () => {
     await wizard.open()
     await visitor.choose('Amazon EKS')
     await visitor.choose('Small')
-    await visitor.click('Result')
+    await visitor.follow('Result')
     await expect(wizard.output.getByText('# Small on Amazon EKS, vCluster 0.38')).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.7)
     const file = await visitor.download()
@@ -201,5 +199,5 @@ for (const width of [390, 1024])
     await page.getByRole('combobox', { name: 'Storage class' }).click()
     await expect(page.getByRole('listbox')).toBeInViewport({ ratio: 1 })
     await page.getByRole('option').last().click()
-    await expect(page.getByRole('main').getByText('HDD storage for etcd', { exact: true })).toBeVisible()
+    await expect(page.getByRole('main').getByText('Warning: HDD storage for etcd')).toBeVisible()
   })
