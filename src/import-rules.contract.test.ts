@@ -320,7 +320,7 @@ const layers: readonly {
     packages: ['node:', 'vscode', 'vscode-languageclient'],
     why: 'the extension only starts the language server',
   },
-  { folder: 'ui', may: [], packages: ['react', 'diff'], why: 'components show props' },
+  { folder: 'ui', may: [], packages: ['react', 'react-dom', 'diff'], why: 'components show props' },
   { folder: 'i18n', may: [], packages: [], why: 'a message is words, whoever says it' },
   { folder: 'sw', may: [], packages: [], why: 'the service worker is a script of its own' },
   {
@@ -494,8 +494,8 @@ const exceptions: Readonly<Record<string, { may: readonly string[] | 'all'; why:
     why: 'clusters come from files or from the host cluster, and their changes are saved',
   },
   install: {
-    may: ['start', 'export', 'runbook', 'changes'],
-    why: 'the last step asks what the first one left open, and brings files, runbook and changes together',
+    may: ['export', 'changes'],
+    why: 'the last step brings files and changes together',
   },
   export: { may: ['runbook'], why: 'the zip file with everything contains the runbook' },
   start: {

@@ -41,7 +41,7 @@ const imageWords =
     return [[host, repository].filter(Boolean).join('/'), tag].filter(Boolean).join(':')
   }
 
-export const controlPlaneImage = imageEntries(statefulSet, 'vCluster', {
+export const vclusterImageFields = imageEntries(statefulSet, 'vCluster', {
   repository: {
     help: 'The open-source build exits if a Pro feature is enabled.',
     suggestions: vclusterBuilds,

@@ -8,7 +8,7 @@ import { messages } from './messages.ts'
 import { isEntryShown } from './shown.ts'
 
 /** Formats a scalar for an input; empty if unset. Lists and maps, which do not fit a text field, are shown as JSON. */
-export const scalarText = (value: Json | undefined): string =>
+export const inputText = (value: Json | undefined): string =>
   value === undefined ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value)
 
 /** Codec for a choice of values. An unset value shows the default. */
@@ -16,7 +16,7 @@ export const choiceCodec = ({
   type,
   default: fallback,
 }: Pick<Field, 'type' | 'default'>): ControlCodec<string> => ({
-  write: (value) => scalarText(value ?? fallback),
+  write: (value) => inputText(value ?? fallback),
   read: (text) => ({ ok: true, value: choiceValue(text, type) }),
 })
 
@@ -41,7 +41,7 @@ export interface ControlCodec<Content> {
 export const listCodec = (fallback: Json | undefined): ControlCodec<readonly string[]> => ({
   write: (value) => {
     const list = value ?? fallback
-    return Array.isArray(list) ? list.map((item) => scalarText(item)) : []
+    return Array.isArray(list) ? list.map((item) => inputText(item)) : []
   },
   read: (value) => ({ ok: true, value }),
 })
@@ -95,7 +95,7 @@ export function textCodec(facts: Facts, format: FormatName | undefined): Control
   const schema = schemaOf(facts, format)
   const trims = format !== undefined || facts.type !== 'string'
   return {
-    write: scalarText,
+    write: inputText,
     read: (content): ControlReading => {
       const text = trims ? content.trim() : content
       if (text === '') return { ok: true, value: undefined }

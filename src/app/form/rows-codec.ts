@@ -2,7 +2,7 @@ import { equals, formats, isObject, type Json, type JsonObject } from '../../cor
 import { t } from '../../i18n/index.ts'
 import type { InputRow } from '../../ui/RowsInput.tsx'
 import type { RowColumn, RowShape } from '../../wizard/rows.ts'
-import { type ControlCodec, type ControlReading, scalarText } from './codecs.ts'
+import { type ControlCodec, type ControlReading, inputText } from './codecs.ts'
 
 /** An entry of a map or an item of a list while it is being edited. */
 export interface Row extends InputRow {
@@ -19,7 +19,7 @@ function fitsItem({ columns, implied }: RowShape, item: Json): boolean {
   const fits = ([key, part]: [string, Json]): boolean => {
     const column = columns.find(({ property }) => property === key)
     if (!column) return implied?.properties.includes(key) ?? false
-    return isLine(part) && (part === '' || (column.options?.includes(scalarText(part)) ?? true))
+    return isLine(part) && (part === '' || (column.options?.includes(inputText(part)) ?? true))
   }
   return isObject(item) && Object.entries(item).every(fits)
 }
@@ -114,7 +114,7 @@ function readMap(shape: RowShape, rows: readonly Row[], fallback: JsonObject): J
 }
 
 const rowOf = (value: Json, parts: readonly (Json | undefined)[]): Row => {
-  const cells = parts.map(scalarText)
+  const cells = parts.map(inputText)
   return { cells, given: { cells, value } }
 }
 
@@ -122,7 +122,7 @@ function mapRows(own: JsonObject, fallback: JsonObject): readonly Row[] {
   return Object.entries({ ...fallback, ...own }).flatMap(([key, part]) => {
     if (part === null) return []
     const row = Object.hasOwn(own, key) ? rowOf(part, [key, part]) : { cells: [key, ''] }
-    return [Object.hasOwn(fallback, key) ? { ...row, fallback: scalarText(fallback[key]) } : row]
+    return [Object.hasOwn(fallback, key) ? { ...row, fallback: inputText(fallback[key]) } : row]
   })
 }
 

@@ -128,7 +128,7 @@ interface EntriesProps {
 }
 
 /** Entries of a list or map of objects, each with its own page, and controls to add and remove them. */
-export function Entries({ path, inside, isList }: EntriesProps): React.JSX.Element {
+export function SettingEntries({ path, inside, isList }: EntriesProps): React.JSX.Element {
   const keys = useJson(({ view }) => entryKeys(view.effective, path))
   const defaults = useWizard(({ catalog }) => catalog.defaults)
   const name = path.at(-1) ?? ''

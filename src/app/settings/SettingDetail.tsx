@@ -14,7 +14,7 @@ import { factsAt } from '../base/setting-facts.ts'
 import { applyPatch, useJson, useWizard } from '../base/store.ts'
 import { FieldFindings } from '../form/FieldFindings.tsx'
 import { FieldForm } from '../form/FieldRow.tsx'
-import { Entries, SectionChildren, SettingMarks, SettingRow } from './Entries.tsx'
+import { SettingEntries, SectionChildren, SettingMarks, SettingRow } from './Entries.tsx'
 import { absentMessages as messages, factMessages, messages as settingsMessages } from './messages.ts'
 import { missingStep } from './edit-entries.ts'
 import { useLifetimes } from './search.ts'
@@ -180,7 +180,7 @@ function Present({ facts }: { readonly facts: Field }): React.JSX.Element {
       {(!isField || !editable) && <SectionWords facts={facts} />}
       {facts.rejected && <p className={styles['refused']}>{settingsMessages.refused(catalog.minor)}</p>}
       {missing !== null && <Pattern path={path} missing={missing} />}
-      {editable && isEntries && <Entries path={path} inside={[]} isList={facts.type === 'array'} />}
+      {editable && isEntries && <SettingEntries path={path} inside={[]} isList={facts.type === 'array'} />}
       {editable && isField && <SettingRow facts={facts} />}
       {node && <SectionChildren path={path} node={node} editable={editable} />}
       <SettingFacts facts={facts} isField={isField} />
@@ -213,7 +213,7 @@ function Pattern({ path, missing }: { readonly path: Path; readonly missing: num
       <p className={styles['pattern']}>
         <RichText text={settingsMessages.pattern()} marks={pathMark(above)} />
       </p>
-      <Entries path={above} inside={path.slice(missing + 1)} isList={type === 'array'} />
+      <SettingEntries path={above} inside={path.slice(missing + 1)} isList={type === 'array'} />
     </>
   )
 }

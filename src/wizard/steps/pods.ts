@@ -1,6 +1,6 @@
 import { hasEtcdPods, isOn, usesK8s } from '../choices.ts'
 import { classesOfHost } from '../host-classes.ts'
-import { controlPlaneImage, imageRegistry, otherImages } from '../images.ts'
+import { vclusterImageFields, imageRegistry, otherImages } from '../images.ts'
 import { field } from '../field.ts'
 import type { ComponentRow, ComponentTable, FieldEntry, FieldSet, Step } from '../step.ts'
 import { yamlExamples } from '../yaml-examples.ts'
@@ -265,7 +265,7 @@ export const podsAndImageStep: Step = {
   groups: [
     {
       title: 'Control-plane image',
-      decisions: [{ title: 'Control-plane image', entries: controlPlaneImage }],
+      decisions: [{ title: 'Control-plane image', entries: vclusterImageFields }],
     },
     {
       title: 'Other images and registries',

@@ -2,7 +2,7 @@ import type { Translations } from '../../index.ts'
 
 /** The steps Distro, Backing store, Pods and images, and Access. */
 export const distro: Translations = {
-  'Which Kubernetes do tenants get?': 'Welches Kubernetes bekommen die Mandanten?',
+  'Which Kubernetes do tenants get?': 'Welches Kubernetes bekommen die Nutzer?',
   'Gets an address of its own': 'Erhält eine eigene Adresse',
   'Enter a DNS name for the load balancer, or leave it empty.':
     'Geben Sie einen DNS-Namen für den Load Balancer ein, oder lassen Sie das Feld leer.',

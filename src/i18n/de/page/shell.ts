@@ -352,13 +352,6 @@ export const findings: Translations = {
   'All rules for chart {0} were checked.': 'Alle Regeln für Chart {0} wurden geprüft.',
 }
 
-const own: Readonly<Record<string, string>> = {
-  Nodes: 'eigenen Nodes',
-  Datenbank: 'eigener Datenbank',
-  etcd: 'eigenem etcd',
-  Volume: 'eigenem Volume',
-}
-
 /** The German of the first step. */
 export const start: Translations = {
   'no disk': 'keine Disk',
