@@ -23,6 +23,8 @@ async function leaks(): Promise<() => readonly string[]> {
       .filter(([text, german]) => text !== german && !/\{\d\}/.test(text) && text.length > 2)
       .map(([text]) => text),
   )
+  // Also a retention policy, which is shown as Kubernetes spells it.
+  english.delete('Delete')
   expect(english.size).toBeGreaterThan(2000)
   return () => {
     const texts = [...document.body.querySelectorAll('*')]

@@ -13,7 +13,7 @@ import { current, preview, useJson, useWizard } from '../base/store.ts'
 import { questionWords } from './codecs.ts'
 import { StepContext, useFindingsAt } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
-import { findingKey } from './findings-at.ts'
+import { ruleAndPath } from './findings-at.ts'
 import { formMessages as messages } from './messages.ts'
 import { FormFrame, isEntrySet } from './shown.ts'
 import styles from './ValueField.module.css'
@@ -58,7 +58,7 @@ interface ValueFieldProps {
 }
 
 const faultsOf = (findings: readonly Finding[]): readonly string[] =>
-  findings.flatMap((one) => (one.severity === 'info' ? [] : findingKey(one)))
+  findings.flatMap((one) => (one.severity === 'info' ? [] : ruleAndPath(one)))
 
 /** The errors and warnings that the configuration would have without the value of a field. */
 function faultsWithout({ lens, mirrors }: FieldEntry, { path }: Field): readonly string[] {

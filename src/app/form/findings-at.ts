@@ -13,7 +13,7 @@ interface Placed {
 }
 
 /** Unlike the message, this stays the same while a value is edited. */
-export const findingKey = ({ rule, paths }: Finding): string => `${rule} ${paths[0]?.join('.')}`
+export const ruleAndPath = ({ rule, paths }: Finding): string => `${rule} ${paths[0]?.join('.')}`
 
 const isShown = ({ entry, when }: FieldPlace, state: WizardState): boolean =>
   when.every((one) => one?.(state.config, state.view) !== false) && (!entry || isEntryShown(entry, state))
@@ -36,7 +36,7 @@ export function placeFindings(
     if (step === 'high-availability' && finding.rule === aboutNodes && shortage?.needed != null) return []
     const places = finding.paths.flatMap(fieldPlacesOf)
     const anchors = places.filter((one) => one.step === step && isShown(one, state)).map((one) => one.anchor)
-    const wanted = before.find((one) => findingKey(one.finding) === findingKey(finding))?.anchor ?? inUse
+    const wanted = before.find((one) => ruleAndPath(one.finding) === ruleAndPath(finding))?.anchor ?? inUse
     const anchor = anchors.find((one) => one === wanted) ?? anchors[0]
     if (anchor !== undefined) return { finding, anchor }
     return places[0]?.step === step ? { finding, anchor: topOfStep } : []

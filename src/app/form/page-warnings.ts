@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
 import { useJson } from '../base/store.ts'
-import { findingKey, findingsOfStep } from './findings-at.ts'
+import { ruleAndPath, findingsOfStep } from './findings-at.ts'
 
 /** The text of warnings that are new since the step was opened, so that each is announced once. */
 export function useNews(step: string): string {
   const warnings = useJson((state) =>
     findingsOfStep(state, step).map(({ finding }) => ({
-      key: findingKey(finding),
+      key: ruleAndPath(finding),
       text: `${finding.title}. ${finding.message}`,
     })),
   )

@@ -41,7 +41,11 @@ function lineOfStep(id: string): number {
 
 function showView(view: string): void {
   const { reveal } = store.getState()
-  if (ids.includes(view))
+  const { path } = useFieldInUse.getState()
+  // A field can be used before the file can be written.
+  const line = path && document.activeElement?.closest('[data-path]') ? lineOf(path) : null
+  if (line !== null) store.setState({ markedLines: [line], reveal: { line, place: 'middle' } })
+  else if (ids.includes(view))
     store.setState({ markedLines: none, reveal: { line: lineOfStep(view), place: 'top' } })
   // On phones, the text was hidden until now, and could not scroll.
   else if (view === 'output') store.setState({ reveal: reveal && { ...reveal } })

@@ -1,5 +1,5 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { startOver } from '../base/starting-point.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
@@ -9,6 +9,12 @@ const radio = (name: RegExp | string): HTMLElement => screen.getByRole('radio', 
 
 const name = (): HTMLInputElement => screen.getByRole('textbox', { name: 'Name' })
 const more = { name: /^More starting points/ }
+
+// Each test is a first visit.
+beforeEach(() => {
+  localStorage.clear()
+  sessionStorage.clear()
+})
 
 test('starts new visitors with a highly available cluster, and a small one on their own computer', async () => {
   const { user, config, values } = await visitPage()

@@ -103,7 +103,7 @@ test('a dropped file with rules is not read as values, and its purpose applies',
   })
   const dialog = within(await screen.findByRole('dialog', { name: 'Platform team rules' }))
   await user.click(dialog.getByRole('button', { name: 'Close' }))
-  await user.click(screen.getByRole('button', { name: /^Name, conditions/ }))
+  await user.click(screen.getByRole('button', { name: /^More starting points/ }))
   expect((await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Purpose' })).value).toBe(
     'production',
   )
