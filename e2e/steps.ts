@@ -8,5 +8,7 @@ export const steps = [
   'Persistence',
   'Pods and images',
   'Access',
+  'Workloads',
+  'Isolation',
   'Install',
 ]

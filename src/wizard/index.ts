@@ -19,5 +19,7 @@ export const steps: readonly StepName[] = [
   { id: 'persistence', title: 'Persistence', group: 'Control plane', needsHost: true },
   { id: 'pods-and-image', title: 'Pods and images', group: 'Control plane', needsHost: true },
   { id: 'access', title: 'Access', group: 'Usage', needsHost: true },
+  { id: 'workloads', title: 'Workloads', group: 'Usage' },
+  { id: 'isolation', title: 'Isolation', group: 'Usage' },
   { id: 'install', title: 'Install' },
 ]

@@ -12,10 +12,12 @@ import type {
 import { accessStep } from './steps/access.ts'
 import { backingStoreStep } from './steps/backing-store.ts'
 import { highAvailabilityStep } from './steps/high-availability.ts'
+import { isolationStep } from './steps/isolation.ts'
 import { kubernetesStep } from './steps/kubernetes.ts'
 import { persistenceStep } from './steps/persistence.ts'
 import { podsAndImageStep } from './steps/pods.ts'
 import { schedulingStep } from './steps/scheduling.ts'
+import { workloadsStep } from './steps/workloads.ts'
 import { stores } from './stores.ts'
 
 /** The steps that edit values. */
@@ -27,6 +29,8 @@ export const pages: readonly Step[] = [
   persistenceStep,
   podsAndImageStep,
   accessStep,
+  workloadsStep,
+  isolationStep,
 ]
 
 /** The fields of one question, table cell, tab or fold. */

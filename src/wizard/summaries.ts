@@ -13,6 +13,7 @@ import { distros, platforms, valueAt } from './choices.ts'
 import { fieldsOf, pages } from './pages.ts'
 import { apartWords, replicasOf, claimsDisks } from './parts.ts'
 import { allCards } from './presets/cards.ts'
+import { isolationSummary } from './steps/isolation.ts'
 import { stores } from './stores.ts'
 import { quantityWords, textWords } from './words.ts'
 
@@ -103,6 +104,7 @@ const lines: Readonly<Record<string, Say<string>>> = {
   },
   scheduling: placement,
   persistence: disks,
+  isolation: isolationSummary,
   'pods-and-image': ({ minimal }) => {
     const count = countSet('pods-and-image', minimal)
     if (count === 0) return t`Defaults`

@@ -48,6 +48,8 @@ export const pageMessages = {
     scheduling: () => t`Which nodes may it use?`,
     persistence: () => t`Which disks hold the data?`,
     'pods-and-image': () => t`Where do its images come from?`,
+    workloads: () => t`What may tenants use from the host cluster?`,
+    isolation: () => t`What must tenants not do?`,
   } as Readonly<Record<string, () => string>>,
 }
 
