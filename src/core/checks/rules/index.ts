@@ -30,6 +30,7 @@ import { hostNodes } from './host-nodes.ts'
 import { hostStorage } from './host-storage.ts'
 import { hosts } from './hosts.ts'
 import { airGapped, imageRules } from './images.ts'
+import { initManifestRules } from './init-manifests.ts'
 import { kubernetesValues } from './kubernetes-values.ts'
 import { kubernetesTagRules } from './kubernetes-tag.ts'
 import { kubernetesVersionRules } from './kubernetes-version.ts'
@@ -62,6 +63,7 @@ import { startChecks } from './start-refused.ts'
 import { storageClass } from './storage-class.ts'
 import { distroRules, storeChoice } from './store-choice.ts'
 import { syncGatewaysRule, syncMappings } from './sync-mappings.ts'
+import { syncOptionRules } from './sync-options.ts'
 import { syncCustomResources, syncDirection } from './sync.ts'
 import {
   filledLater,
@@ -127,6 +129,7 @@ export const rules: readonly Rule[] = [
   ...hostStorage,
   ...hosts,
   ...imageRules,
+  ...initManifestRules,
   kubernetesValues,
   ...kubernetesTagRules,
   ...kubernetesVersionRules,
@@ -169,6 +172,7 @@ export const rules: readonly Rule[] = [
   ...syncDirection,
   syncGatewaysRule,
   ...syncMappings,
+  ...syncOptionRules,
   ...tenantQuota,
   ...unknownInVersion,
   valueKeyRemoved,
