@@ -136,7 +136,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
   {
     file: 'src/wizard/steps',
     data: [steps, pages],
-    keys: ['title', 'help', 'unit', 'note', 'rowTitle', 'group', ...optionsWithNames],
+    keys: ['title', 'help', 'needs', 'unit', 'note', 'rowTitle', 'group', ...optionsWithNames],
   },
   { file: 'src/wizard/presets', data: [allCards, boxes], keys: ['title', 'summary'] },
   { file: 'src/wizard/stores', data: stores, keys: ['title', 'description', 'mayFail', 'needs', 'help'] },

@@ -74,6 +74,8 @@ export interface FieldEntry {
   readonly lens?: Lens
   /** Dotted paths that get the same value, such as the same setting of the other components. */
   readonly mirrors?: (config: Config, view: View) => readonly string[]
+  /** What the host cluster must have, as a sentence. Shown below a switch that is on. */
+  readonly needs?: string
   /** Shown only if it is set, because few people need it. */
   readonly rare?: true
 }
@@ -115,6 +117,10 @@ export interface ChoiceEntry {
   readonly read: (situation: ChoiceInput) => string | null
   readonly write: (situation: ChoiceInput, value: string) => readonly Edit[]
   readonly when?: ConfigTest
+  /** The answers are `on` and `off`, and are shown as a switch. */
+  readonly isSwitch?: true
+  /** What the host cluster must have, as a sentence. Shown below a switch that is on. */
+  readonly needs?: string
 }
 
 export type StepEntry = FieldEntry | ChoiceEntry
@@ -134,6 +140,8 @@ export interface Decision extends FieldSet {
   readonly note?: (config: Config, view: View) => string | null
   /** Fields for some answers only, shown below the question. */
   readonly more?: readonly StepEntry[]
+  /** The fields of `more` stand side by side, with small labels. */
+  readonly isInline?: true
 }
 
 export interface Column {
@@ -179,6 +187,8 @@ export type BlockName =
   | 'stores' // table of the backing stores
   | 'storage-class' // manifests of storage classes that do not exist yet
   | 'priority-class'
+  | 'synced' // table of all kinds that can be synced, in a fold after the others
+  | 'untrusted' // all limits for users who are not trusted, above the decisions
 
 export interface FieldGroup {
   readonly title: string

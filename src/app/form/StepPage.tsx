@@ -24,6 +24,8 @@ import { DecisionRows, FoldRow } from './Questions.tsx'
 import { hasRows, isGroupShown } from './shown.ts'
 import styles from './StepPage.module.css'
 import { StoreTable } from './StoreTable.tsx'
+import { SyncTable } from './SyncTable.tsx'
+import { Untrusted } from './Untrusted.tsx'
 
 const messages = {
   title: (name: string) => t`Create ${name} first`,
@@ -71,8 +73,8 @@ const PriorityClass = (): React.JSX.Element => <MakeFirst prefix="priorityclass/
 
 interface Block {
   readonly View: React.ComponentType<{ readonly group: FieldGroup }>
-  /** Where it is shown: in place of the group or of its decisions, above them, or as the first of them. */
-  readonly place: 'group' | 'decisions' | 'above' | 'first'
+  /** Where it is shown: in place of the group or of its decisions, above them, or as the first or last of them. */
+  readonly place: 'group' | 'decisions' | 'above' | 'first' | 'last'
 }
 
 /** Components for the parts of a step that are more than a list of fields. */
@@ -83,6 +85,8 @@ const blocks: Readonly<Record<BlockName, Block>> = {
   stores: { View: StoreTable, place: 'above' },
   'storage-class': { View: StorageClass, place: 'group' },
   'priority-class': { View: PriorityClass, place: 'group' },
+  synced: { View: SyncTable, place: 'last' },
+  untrusted: { View: Untrusted, place: 'above' },
 }
 
 /** A group of questions, tables and collapsible sections. */
@@ -100,10 +104,11 @@ const GroupView = memo(function GroupView({
   const { View, place } = (block && blocks[block]) ?? {}
   const own = View && <View group={group} />
   if (own && place === 'group') return own
+  const isInPanel = place === 'first' || place === 'last'
   return (
     <Group title={translate(title)} hideTitle={isPlain} note={note}>
-      {place !== 'first' && own}
-      {(place === 'first' || (hasPanel && place !== 'decisions')) && (
+      {!isInPanel && own}
+      {(isInPanel || (hasPanel && place !== 'decisions')) && (
         <Panel className={styles['panel']}>
           {place === 'first' && own}
           {decisions.map((question) => (
@@ -112,6 +117,7 @@ const GroupView = memo(function GroupView({
           {folds.map((fold) => (
             <FoldRow key={fold.title} group={group} fold={fold} />
           ))}
+          {place === 'last' && own}
         </Panel>
       )}
       {table && <PartTable caption={title} table={table} />}
