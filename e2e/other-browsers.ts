@@ -55,7 +55,8 @@ async function journey(session: Session, url: string): Promise<void> {
   await shows(editor, 'backingStore')
   await click('//input[@value="gke"]')
   await shows(editor, 'on Google GKE')
-  await click(link('Persistence'))
+  // WebKit's window is too narrow for the step list.
+  await open(`${url}#persistence`)
   await click('//main//input[@role="combobox"]')
   await click('//*[@role="option"][contains(., "standard-rwo")]')
   await shows(editor, 'standard-rwo')
