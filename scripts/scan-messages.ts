@@ -8,6 +8,7 @@ import { symptoms } from '../src/core/chart/facts/symptoms/index.ts'
 import { rules } from '../src/core/checks/rules/index.ts'
 import { messageOf, type Translations } from '../src/i18n/index.ts'
 import { distros, intents, licences, platforms } from '../src/wizard/choices.ts'
+import { syncedWords } from '../src/wizard/synced-kinds.ts'
 import { tables } from '../src/wizard/help/index.ts'
 import { steps } from '../src/wizard/index.ts'
 import { fieldsOf, pages } from '../src/wizard/pages.ts'
@@ -139,6 +140,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
     keys: ['title', 'help', 'needs', 'unit', 'note', 'rowTitle', 'group', ...optionsWithNames],
   },
   { file: 'src/wizard/presets', data: [allCards, boxes], keys: ['title', 'summary'] },
+  { file: 'src/wizard/synced-kinds', data: syncedWords, keys: ['title', 'rowTitle'] },
   { file: 'src/wizard/stores', data: stores, keys: ['title', 'description', 'mayFail', 'needs', 'help'] },
   { file: 'src/wizard/distros', data: distros, keys: ['title', 'description'] },
   { file: 'src/wizard/intents', data: intents, keys: ['title', 'description'] },

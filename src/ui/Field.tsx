@@ -12,6 +12,9 @@ export interface FieldIds {
   readonly error: string
   /** Warnings about the field. */
   readonly findings: string
+  readonly licence: string
+  /** What the setting needs and allows. */
+  readonly consequences: string
   /** Value for `aria-describedby`. Includes the error only if there is one. Ids that are not on the page have no effect. */
   readonly describedBy: (hasError: boolean) => string
 }
@@ -20,13 +23,18 @@ export function fieldIds(control: string): FieldIds {
   const help = `${control}-help`
   const error = `${control}-error`
   const findings = `${control}-findings`
+  const licence = `${control}-licence`
+  const consequences = `${control}-consequences`
+  const usual = `${findings} ${help} ${licence} ${consequences}`
   return {
     control,
     title: `${control}-title`,
     help,
     error,
     findings,
-    describedBy: (hasError) => (hasError ? `${error} ${findings} ${help}` : `${findings} ${help}`),
+    licence,
+    consequences,
+    describedBy: (hasError) => (hasError ? `${error} ${usual}` : usual),
   }
 }
 

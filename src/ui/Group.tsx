@@ -43,6 +43,8 @@ interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
   readonly titleId?: string | undefined
   /** Id of the input that the title labels; unset for a group of inputs. */
   readonly htmlFor?: string | undefined
+  /** A tag after the title. */
+  readonly mark?: React.ReactNode
   /** One line of help. */
   readonly note?: React.ReactNode
   /** Id of the help, for `aria-describedby`. */
@@ -55,7 +57,7 @@ interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
 
 /** A question and its control in one row, or below each other if they do not fit. */
 export function LabelledRow(props: DecisionProps): React.JSX.Element {
-  const { title, titleId, htmlFor, note, noteId, wide, below, children, ...rest } = props
+  const { title, titleId, htmlFor, mark, note, noteId, wide, below, children, ...rest } = props
   return (
     <PanelRow {...rest} className={classNames(styles['decision'], wide && styles['wide'])}>
       <div className={styles['words']}>
@@ -66,6 +68,7 @@ export function LabelledRow(props: DecisionProps): React.JSX.Element {
         ) : (
           <span id={titleId}>{title}</span>
         )}
+        {mark && <> {mark}</>}
         {note && <small id={noteId}>{note}</small>}
       </div>
       <div className={styles['control']}>{children}</div>
@@ -78,6 +81,8 @@ interface FoldProps {
   /** Id of the row that opens the section. */
   readonly id?: string
   readonly title: string
+  /** A tag after the title. */
+  readonly mark?: React.ReactNode
   /** Summary of the current value. */
   readonly value: React.ReactNode
   /** The value was set by the user and is not the default. */
@@ -94,6 +99,7 @@ interface FoldProps {
 export function Fold({
   id: lineId,
   title,
+  mark,
   value,
   isSet,
   open,
@@ -112,7 +118,10 @@ export function Fold({
         onClick={onToggle}
       >
         <Icon name={open ? 'chevron-down' : 'chevron-right'} size={14} />
-        <span>{title}</span>
+        <span>
+          {title}
+          {mark && <> {mark}</>}
+        </span>
         <span className={classNames(styles['value'], isSet && styles['isSet'])}>{value}</span>
       </button>
       {!open && whileClosed && <div className={styles['closed']}>{whileClosed}</div>}

@@ -19,6 +19,7 @@ import { podsAndImageStep } from './steps/pods.ts'
 import { schedulingStep } from './steps/scheduling.ts'
 import { workloadsStep } from './steps/workloads.ts'
 import { stores } from './stores.ts'
+import { kindAt, syncedEntry, syncedWords } from './synced-kinds.ts'
 
 /** The steps that edit values. */
 export const pages: readonly Step[] = [
@@ -151,8 +152,20 @@ const choices: readonly ChoiceEntry[] = allQuestions
 export const choiceFor = (path: string): ChoiceEntry | undefined =>
   choices.find(({ paths }) => paths[0] === path)
 
+/** The cell of a switch in the table of synced kinds. Its rows depend on the chart, so only the form of the path decides. */
+function syncedPlacesOf(path: Path): readonly FieldPlace[] {
+  const kind = kindAt(path)
+  const group = workloadsStep.groups.find(({ block }) => block === 'synced')
+  if (!kind || !group) return []
+  const entry = syncedEntry(kind)
+  const question = questionId(group, syncedWords.title)
+  return [{ step: workloadsStep.id, question, anchor: anchorOf(entry), entry, when: [group.when] }]
+}
+
 /** The fields for a path or for its nearest ancestor, in page order. */
 export function fieldPlacesOf(path: Path): readonly FieldPlace[] {
+  const synced = syncedPlacesOf(path)
+  if (synced.length > 0) return [...(places.get(path.join('.')) ?? []), ...synced]
   for (let length = path.length; length > 0; length--) {
     const found = places.get(path.slice(0, length).join('.'))
     if (found) return found

@@ -2,6 +2,7 @@ import { use, useId, useMemo } from 'react'
 import { t, translate } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { fieldIds, SelectInput } from '../../ui/Field.tsx'
+import { Switch } from '../../ui/ListInput.tsx'
 import { anchorOf } from '../../wizard/pages.ts'
 import type { ChoiceEntry, StepEntry } from '../../wizard/step.ts'
 import { wasWords } from '../base/running-values.ts'
@@ -17,15 +18,23 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
   const id = useId()
   const ids = fieldIds(id)
   const { cell } = use(FormFrame)
-  const { answers, answer, usual, was } = useJson((state) => ({
+  const { answers, answer, usual, was, inUse } = useJson((state) => ({
     answers: entry.answers(state),
     answer: entry.read(state),
+    inUse:
+      entry.isSwitch && entry.read(state) === 'on'
+        ? { needs: entry.needs, off: entry.write(state, 'off') }
+        : null,
     usual: defaultAnswer(entry, state),
     was: wasWords(state, (one) => questionWords({ entries: [entry] }, one)),
   }))
+  const isSelect = cell !== null && !cell.isInline
   const options = answers
     .filter(({ value, isOwn }) => !isOwn || value === answer)
-    .map(({ value, title }) => ({ value, label: cell && value === usual ? t`${title} (default)` : title }))
+    .map(({ value, title }) => ({
+      value,
+      label: isSelect && value === usual ? t`${title} (default)` : title,
+    }))
   const choose = (value: string): void => applyPatch({ edits: entry.write(current(), value) })
   return (
     <FieldFrame
@@ -35,9 +44,18 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
       title={translate(entry.title)}
       help={translate(entry.help)}
       was={was}
-      group={!cell}
+      inUse={inUse}
+      group={!isSelect && !entry.isSwitch}
     >
-      {cell ? (
+      {entry.isSwitch ? (
+        <Switch
+          id={id}
+          checked={answer === 'on'}
+          aria-labelledby={ids.title}
+          aria-describedby={ids.describedBy(false)}
+          onChange={({ target }) => choose(target.checked ? 'on' : 'off')}
+        />
+      ) : isSelect ? (
         <SelectInput
           id={id}
           aria-describedby={ids.describedBy(false)}

@@ -3,10 +3,13 @@ import { createPortal } from 'react-dom'
 import { fieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
-import type { Path } from '../../core/index.ts'
+import { type Path, proFeatureAbove } from '../../core/index.ts'
 import { markInUse, useFieldInUse } from '../base/field-in-use.ts'
+import { useWizard } from '../base/store.ts'
+import { Consequences, type InUse } from './Consequences.tsx'
 import { FindingCards, StepContext, useFindingsAt } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
+import { LicenceTag } from './LicenceTag.tsx'
 import { FormFrame } from './shown.ts'
 
 interface FieldFrameProps {
@@ -22,6 +25,8 @@ interface FieldFrameProps {
   /** The control consists of several inputs, which refer to the title. */
   readonly group?: boolean | undefined
   readonly wide?: boolean | undefined
+  /** Null unless the setting is in use. */
+  readonly inUse: InUse | null
   /** Buttons next to the path. */
   readonly actions?: React.ReactNode
   /** Shown above the findings. */
@@ -39,6 +44,12 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   const { cell, note } = use(FormFrame)
   const isAlone = use(StepContext) === 'settings'
   const findings = useFindingsAt(anchors)
+  const tier = useWizard(({ catalog }) => proFeatureAbove(path, catalog.minor)?.tier)
+  const licence = tier && (
+    <span id={ids.licence}>
+      <LicenceTag tiers={[tier]} />
+    </span>
+  )
   const [hasFocus, setFocus] = useState(false)
   // A button that is removed while it has the focus causes no blur event.
   const isInUse = useFieldInUse(({ anchor }) => anchor === anchors[0]) && hasFocus
@@ -65,6 +76,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   )
   const below = (
     <>
+      {props.inUse && !isAlone && <Consequences id={ids.consequences} {...props.inUse} />}
       {props.below}
       <FindingCards id={ids.findings} findings={findings} />
     </>
@@ -72,12 +84,19 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   if (cell)
     return (
       <div {...frame} className={styles['cell']}>
-        <VisuallyHidden>
-          <label id={ids.title} htmlFor={group ? undefined : id}>
-            {title.includes(cell.row) ? title : `${cell.row}, ${title}`}
+        {cell.isInline ? (
+          <label id={ids.title} htmlFor={group ? undefined : id} className={styles['label']}>
+            {title}
           </label>
-        </VisuallyHidden>
+        ) : (
+          <VisuallyHidden>
+            <label id={ids.title} htmlFor={group ? undefined : id}>
+              {title.includes(cell.row) ? title : `${cell.row}, ${title}`}
+            </label>
+          </VisuallyHidden>
+        )}
         {children}
+        {licence}
         {was && <small>{was}</small>}
         <span id={ids.help} hidden={!isInUse || help === ''} className={styles['hint']}>
           {help}
@@ -90,6 +109,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
     <LabelledRow
       {...frame}
       title={title}
+      mark={licence}
       titleId={ids.title}
       htmlFor={group ? undefined : id}
       note={[help, note === help ? null : note, was].filter(Boolean).join(' ')}

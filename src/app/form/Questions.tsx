@@ -1,4 +1,5 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect, useMemo, useState } from 'react'
+import { type Path, proFeatureAround, type Tier } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Fold } from '../../ui/Group.tsx'
 import { anchorOf, questionId } from '../../wizard/pages.ts'
@@ -6,18 +7,46 @@ import type { Decision, FieldGroup, FieldSet, StepEntry } from '../../wizard/ste
 import { tellFailure } from '../base/load-failure.ts'
 import { setFold, useOpened } from '../base/open-field.ts'
 import { withWas } from '../base/running-values.ts'
-import { current, useWizard, type WizardState } from '../base/store.ts'
+import { current, useJson, useWizard, type WizardState } from '../base/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, useFindingsAt } from './FieldFindings.tsx'
+import { LicenceTag } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
-import { isAsked, isEntrySet, isEntryShown } from './shown.ts'
+import styles from './Questions.module.css'
+import { FormFrame, isAsked, isEntrySet, isEntryShown } from './shown.ts'
+
+/** Fields side by side. Their errors and findings follow at full width. */
+function InlineFields({ title, entries }: FieldSet): React.JSX.Element {
+  const [below, setBelow] = useState<HTMLElement | null>(null)
+  const row = translate(title)
+  const frame = useMemo(() => ({ cell: { row, below, isInline: true as const }, note: null }), [row, below])
+  return (
+    <FormFrame value={frame}>
+      <div role="group" aria-label={row} className={styles['inline']}>
+        <Entries entries={entries} />
+      </div>
+      <div ref={setBelow} className={styles['below']} />
+    </FormFrame>
+  )
+}
 
 /** A question that is always visible, with a row for each of its fields. */
 export function DecisionRows({ question }: { readonly question: Decision }): React.JSX.Element | null {
   const asked = useWizard((state) => isAsked(question, state))
   const note = useWizard((state) => question.note?.(state.config, state.view) ?? null)
-  return asked ? <Entries entries={[...question.entries, ...(question.more ?? [])]} note={note} /> : null
+  const { title, entries, more = [], isInline } = question
+  if (!asked) return null
+  if (!isInline) return <Entries entries={[...entries, ...more]} note={note} />
+  return (
+    <div className={styles['question']}>
+      <Entries entries={entries} note={note} />
+      <InlineFields title={title} entries={more} />
+    </div>
+  )
 }
+
+const pathsOf = (entry: StepEntry): readonly Path[] =>
+  ('choice' in entry ? entry.paths : [entry.path]).map((path) => path.split('.'))
 
 const visited = new Set<string>()
 
@@ -27,9 +56,7 @@ function useFirstVisit(id: string, entries: readonly StepEntry[], isSet: boolean
     if (visited.has(id)) return
     visited.add(id)
     if (!isSet) return
-    const paths = entries
-      .flatMap((entry) => ('choice' in entry ? entry.paths : [entry.path]))
-      .map((path) => path.split('.'))
+    const paths = entries.flatMap(pathsOf)
     import('../../wizard/presets/choose.ts')
       .then(({ isOwn }) => {
         if (isOwn(current().config, paths)) setFold(id, true)
@@ -41,13 +68,28 @@ function useFirstVisit(id: string, entries: readonly StepEntry[], isSet: boolean
 const countSet = (entries: readonly StepEntry[], state: WizardState): number =>
   entries.filter((entry) => isEntrySet(entry, state) && isEntryShown(entry, state)).length
 
+/** The tiers that the visible fields need; empty if one of them needs no licence. */
+function tiersOf(entries: readonly StepEntry[], state: WizardState): readonly Tier[] {
+  const tiers: Tier[] = []
+  for (const entry of entries) {
+    if (!isEntryShown(entry, state)) continue
+    // A choice can list the paths of several chart versions.
+    const [feature] = pathsOf(entry).flatMap((path) => proFeatureAround(path, state.catalog.minor) ?? [])
+    if (!feature) return []
+    tiers.push(feature.tier)
+  }
+  return tiers
+}
+
 interface FoldRowProps {
   readonly group: FieldGroup
   readonly fold: FieldSet
+  /** Shows the fields in another layout than rows. Such a fold does not open because something in it is set. */
+  readonly children?: React.ReactNode
 }
 
 /** A collapsible section. It opens when something in it gets a finding. */
-export function FoldRow({ group, fold }: FoldRowProps): React.JSX.Element | null {
+export function FoldRow({ group, fold, children }: FoldRowProps): React.JSX.Element | null {
   const id = questionId(group, fold.title)
   const { entries } = fold
   const anchors = useMemo(() => entries.map(anchorOf), [entries])
@@ -61,7 +103,8 @@ export function FoldRow({ group, fold }: FoldRowProps): React.JSX.Element | null
   )
   const open = useOpened((state) => state.folds.has(id))
   const isWrong = useFindingsAt(anchors).length > 0
-  useFirstVisit(id, entries, isSet)
+  const [tier, ...tiers] = useJson((state) => tiersOf(entries, state))
+  useFirstVisit(id, entries, isSet && !children)
   useEffect(() => {
     if (isWrong) setFold(id, true)
   }, [isWrong, id])
@@ -69,13 +112,14 @@ export function FoldRow({ group, fold }: FoldRowProps): React.JSX.Element | null
   return (
     <Fold
       title={translate(fold.title)}
+      mark={tier && <LicenceTag tiers={[tier, ...tiers]} />}
       value={value}
       isSet={isSet}
       open={open}
       onToggle={() => setFold(id, !open)}
       whileClosed={isWrong && <FieldFindings anchors={anchors} />}
     >
-      <Entries entries={entries} />
+      {children ?? <Entries entries={entries} />}
     </Fold>
   )
 }

@@ -1,5 +1,5 @@
 import { use, useState } from 'react'
-import { type Edit, get, proFeatureAt, type Field, type Finding } from '../../core/index.ts'
+import { type Edit, get, proFeatureAt, type Field, type Finding, type View } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -11,6 +11,7 @@ import { keepingFocus } from '../base/keep-focus.ts'
 import { wasWords } from '../base/running-values.ts'
 import { current, preview, useJson, useWizard } from '../base/store.ts'
 import { questionWords } from './codecs.ts'
+import type { InUse } from './Consequences.tsx'
 import { StepContext, useFindingsAt } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { ruleAndPath } from './findings-at.ts'
@@ -57,6 +58,18 @@ interface ValueFieldProps {
   readonly children: React.ReactNode
 }
 
+/** A switch is in use if it is on, any other field if it is set. Only switches, lists and maps add permissions. */
+function inUseOf({ needs, lens }: FieldEntry, { path, type }: Field, view: View): InUse | null {
+  if (lens) return null
+  if (type === 'boolean' || type === 'string|boolean') {
+    const value = get(view.effective, path)
+    return value === true || value === 'true' ? { needs, off: [{ op: 'set', path, value: false }] } : null
+  }
+  const value = get(view.minimal, path)
+  if (value === undefined) return null
+  return { needs, off: typeof value === 'object' ? [{ op: 'unset', path }] : [] }
+}
+
 const faultsOf = (findings: readonly Finding[]): readonly string[] =>
   findings.flatMap((one) => (one.severity === 'info' ? [] : ruleAndPath(one)))
 
@@ -91,15 +104,16 @@ export function ValueField(props: ValueFieldProps): React.JSX.Element {
   const { id, entry, facts, error, group, wide, children } = props
   const { cell } = use(FormFrame)
   const [isLong, setLong] = useState(false)
-  const { anchors, isSet, isTemplated, was } = useJson((state) => ({
+  const { anchors, isSet, isTemplated, was, inUse } = useJson((state) => ({
     anchors: [anchorOf(entry), ...(entry.mirrors?.(state.config, state.view) ?? [])],
     isSet: entry.lens ? isEntrySet(entry, state) : get(state.view.minimal, facts.path) !== undefined,
+    inUse: inUseOf(entry, facts, state.view),
     isTemplated: entry.templated?.(state.config, state.view) ?? false,
     was: entry.lens ? null : wasWords(state, (one) => questionWords({ entries: [entry] }, one)),
   }))
   return (
     <FieldFrame
-      {...{ id, anchors, was, group, wide }}
+      {...{ id, anchors, was, inUse, group, wide }}
       path={facts.path}
       title={entry.title}
       help={entry.help}

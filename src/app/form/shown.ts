@@ -2,6 +2,7 @@ import { createContext } from 'react'
 import { equals, get } from '../../core/index.ts'
 import { hasFields } from '../../wizard/pages.ts'
 import type { CellEntry, ChoiceEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/step.ts'
+import { isSyncing } from '../../wizard/synced-kinds.ts'
 import type { WizardState } from '../base/store.ts'
 import { factsOf } from '../base/setting-facts.ts'
 
@@ -37,6 +38,7 @@ export const hasRows = ({ decisions = [], folds = [] }: FieldGroup, state: Wizar
 
 export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
   if (group.when?.(state.config, state.view) === false) return false
+  if (group.block === 'synced') return isSyncing(state.config, state.view) || hasRows(group, state)
   return (group.block ?? group.table ?? group.tabs) !== undefined || hasRows(group, state)
 }
 
@@ -55,8 +57,11 @@ export function isEntrySet(entry: StepEntry, state: WizardState): boolean {
 
 /** Context of a field. */
 interface FrameOf {
-  /** In a table: the title of the row, and the element below it for errors and findings. */
-  readonly cell: { readonly row: string; readonly below: HTMLElement | null } | null
+  /**
+   * In a table, or side by side with others: the title of the row, and the element below it for errors and findings. Inline fields show
+   * their own titles.
+   */
+  readonly cell: { readonly row: string; readonly below: HTMLElement | null; readonly isInline?: true } | null
   /** Follows the help. */
   readonly note: string | null
 }

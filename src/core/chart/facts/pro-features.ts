@@ -1,7 +1,7 @@
 import type { Path } from '../../text/json.ts'
 
 /** Tiers of vCluster Platform in August 2026, lowest first: `free` needs a connected platform, the others are paid. */
-type Tier = 'free' | 'dev' | 'prod' | 'scale'
+export type Tier = 'free' | 'dev' | 'prod' | 'scale'
 
 export interface ProFeature {
   /** The name used in messages. */
@@ -79,6 +79,11 @@ export const proFeatures: readonly ProFeature[] = [
   feature('Resource claims', 'sync.toHost.resourceClaims.enabled', 32, 'free'),
   feature('Resource claim templates', 'sync.toHost.resourceClaimTemplates.enabled', 32, 'free'),
   feature('Device classes', 'sync.fromHost.deviceClasses.enabled', 32, 'free'),
+  feature('Sleep', 'experimental.sleepMode.enabled', 22, 'dev', {
+    until: 23,
+    isRefused: false,
+    instead: 'Use "vcluster pause" instead.',
+  }),
   feature('Sleep', 'sleepMode.enabled', 24, 'dev', {
     until: 31,
     instead: 'Use "vcluster pause" instead.',
@@ -89,25 +94,35 @@ export const proFeatures: readonly ProFeature[] = [
   }),
   feature('Scheduled deletion', 'deletion', 32, 'dev', { instead: 'Use "vcluster delete" instead.' }),
   feature('A connection to vCluster Platform', 'platform', 32, 'free'),
-  feature('The External Secrets integration', 'integrations.externalSecrets.enabled', 20, 'dev'),
-  feature('The cert-manager integration', 'integrations.certManager.enabled', 20, 'dev'),
+  feature('The External Secrets integration', 'integrations.externalSecrets.enabled', 21, 'dev'),
+  feature('The cert-manager integration', 'integrations.certManager.enabled', 22, 'dev'),
   feature('The Istio integration', 'integrations.istio.enabled', 25, 'prod'),
   feature('The KubeVirt integration', 'integrations.kubeVirt.enabled', 21, 'scale'),
   // The open-source build has no check for it.
   feature('The Netris integration', 'integrations.netris.enabled', 30, 'scale', { isRefused: false }),
 ]
 
-/** The Pro feature that a setting enables in a chart minor version (`0.36`); undefined if it needs no licence. */
-export function proFeatureAt(path: Path, minor: string): ProFeature | undefined {
+function featuresIn(minor: string): readonly ProFeature[] {
   const number = Number(minor.split('.')[1])
-  return proFeatures.find(
-    (one) =>
-      one.since <= number &&
-      number <= one.until &&
-      one.path.length === path.length &&
-      one.path.every((key, index) => key === '*' || key === path[index]),
-  )
+  return proFeatures.filter(({ since, until }) => since <= number && number <= until)
 }
+
+const startsWith = (path: Path, start: Path): boolean =>
+  start.length <= path.length && start.every((key, index) => key === '*' || key === path[index])
+
+/** The Pro feature that a setting enables in a chart minor version (`0.36`); undefined if it needs no licence. */
+export const proFeatureAt = (path: Path, minor: string): ProFeature | undefined =>
+  featuresIn(minor).find((one) => one.path.length === path.length && startsWith(path, one.path))
+
+/** The same, also for a part of the value that enables it: `sleep.auto.afterInactivity`. */
+export const proFeatureAbove = (path: Path, minor: string): ProFeature | undefined =>
+  featuresIn(minor).find((one) => startsWith(path, one.path))
+
+/** The same, also for the options next to its switch. */
+export const proFeatureAround = (path: Path, minor: string): ProFeature | undefined =>
+  featuresIn(minor).find((one) =>
+    startsWith(path, one.path.at(-1) === 'enabled' ? one.path.slice(0, -1) : one.path),
+  )
 
 const resource = (name: string, integration: string, ...switches: readonly string[]) => ({
   name,

@@ -1,0 +1,47 @@
+import { act, screen, waitFor, within } from '@testing-library/react'
+import { expect, test, vi } from 'vitest'
+import { defaultConfig } from '../../core/index.ts'
+import { openField } from '../base/open-field.ts'
+import { applyPatch } from '../base/store.ts'
+import { openPage } from '../page.fixture.tsx'
+import { permissionsOf } from './permissions-of.ts'
+
+vi.mock('./permissions-of.ts', { spy: true })
+
+const fold = (): HTMLElement => screen.getByRole('button', { name: /^Everything that is synced/ })
+const row = (kind: string): HTMLElement => document.querySelector(`[data-part="${kind}"]`) as HTMLElement
+
+test('opens the table at a kind, switches it, and says what that allows', async () => {
+  const { user, config } = await openPage({ at: 'workloads' })
+  expect(fold().textContent).toContain('8 kinds')
+  act(() => openField(['sync', 'toHost', 'gatewayApi', 'tlsRoutes', 'enabled']))
+  const routes = await screen.findByLabelText('TLSRoutes, To the host')
+  await waitFor(() => expect(document.activeElement).toBe(routes))
+  await user.click(routes)
+  expect(config().overrides).toEqual({ sync: { toHost: { gatewayApi: { tlsRoutes: { enabled: true } } } } })
+  expect(fold().textContent).toContain('9 kinds')
+  await within(row('TLSRoutes')).findByText(/^Lets vCluster write TLSRoutes/, {}, { timeout: 10_000 })
+  within(row('DeviceClasses')).getByText('Free licence')
+
+  const pause = (): Promise<void> => act(() => new Promise((done) => setTimeout(done, 500)))
+  await pause()
+  expect(permissionsOf).toHaveBeenCalled()
+  vi.mocked(permissionsOf).mockClear()
+  const path = ['controlPlane', 'statefulSet', 'image', 'tag']
+  act(() => applyPatch({ edits: [{ op: 'set', path, value: '1' }] }))
+  await pause()
+  expect(permissionsOf).not.toHaveBeenCalled()
+
+  await user.click(routes)
+  expect(row('TLSRoutes').textContent).not.toContain('Lets vCluster')
+  await user.selectOptions(screen.getByLabelText('CSINodes, From the host'), 'Off')
+  expect(config().overrides['sync']).toEqual({ fromHost: { csiNodes: { enabled: false } } })
+})
+
+test('has no table with private nodes', async () => {
+  await openPage({
+    at: 'workloads',
+    config: { ...defaultConfig, overrides: { privateNodes: { enabled: true } } },
+  })
+  expect(screen.queryByText('Everything that is synced')).toBeNull()
+})
