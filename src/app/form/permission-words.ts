@@ -27,7 +27,9 @@ const listed = (items: readonly string[]): string =>
 
 /** The names of resources. A subresource such as `nodes/status` goes without saying next to its resource. */
 function namesOf(permissions: readonly Permission[], titles: readonly string[]): readonly string[] {
-  const names = permissions.flatMap(({ group, resource, isNamed }) => {
+  // "Certain" comes last, because it would seem to limit the names after it.
+  const sorted = permissions.toSorted((one, other) => Number(one.isNamed) - Number(other.isNamed))
+  const names = sorted.flatMap(({ group, resource, isNamed }) => {
     const plain = plainNames[`${resource}.${group}`]?.()
     const isPart = permissions.some((one) => one.group === group && resource.startsWith(`${one.resource}/`))
     if (plain === undefined && isPart) return []

@@ -27,7 +27,7 @@ test.each<[string, string, Json?]>([
   ['integrations.metricsServer.enabled', `read pod metrics ${here} and read node metrics ${everywhere}`],
   [
     'sync.fromHost.secrets',
-    `read certain Namespaces and Secrets ${everywhere}`,
+    `read Secrets and certain Namespaces ${everywhere}`,
     { enabled: true, mappings: { byName: { 'a/b': 'a/b' } } },
   ],
   ['sync.toHost.networkPolicies.enabled', `write NetworkPolicies ${here}`],
@@ -36,7 +36,7 @@ test.each<[string, string, Json?]>([
   ['sync.toHost.priorityClasses.enabled', `write PriorityClasses ${everywhere}`],
   [
     'integrations.certManager.enabled',
-    `write issuers and certificates ${here} and read CRDs and clusterissuers ${everywhere}`,
+    `write certificates and issuers ${here} and read CRDs and clusterissuers ${everywhere}`,
   ],
   ['sync.toHost.serviceAccounts.enabled', `write ServiceAccounts ${here}`],
   [
@@ -46,7 +46,10 @@ test.each<[string, string, Json?]>([
   ],
   ['sync.toHost.persistentVolumes.enabled', `write PersistentVolumes ${everywhere}`],
   ['sync.toHost.storageClasses.enabled', `write StorageClasses ${everywhere}`],
-  ['sync.toHost.gatewayApi.httpRoutes.enabled', `write HTTPRoutes ${here} and read CRDs ${everywhere}`],
+  [
+    'sync.toHost.gatewayApi.httpRoutes.enabled',
+    `write HTTPRoutes ${here}, read ReferenceGrants ${here} and read CRDs ${everywhere}`,
+  ],
   ['sync.fromHost.runtimeClasses.enabled', `read RuntimeClasses ${everywhere}`],
   ['sync.toHost.resourceClaims.enabled', `write ResourceClaims ${here} and read DeviceClasses ${everywhere}`],
 ])('%s lets vCluster %s', async (path, words, value = true) => {
