@@ -37,6 +37,7 @@ import { kubernetesVersionRules } from './kubernetes-version.ts'
 import { licence } from './licence.ts'
 import { limitRangeRules, resourceUnits, ownPods } from './limits.ts'
 import { clusterRoleName, namespace, releaseName } from './names.ts'
+import { networkIsolationRules } from './network-isolation.ts'
 import { networkPolicyRules } from './network-policy.ts'
 import { permissions } from './permissions.ts'
 import { claimTemplates, persistenceRules, volumeSnapshotRules } from './persistence.ts'
@@ -51,6 +52,7 @@ import {
 import { quotaTooSmall } from './quota-use.ts'
 import { tenantQuota } from './quota.ts'
 import { rejectedObjects } from './rejected-objects.ts'
+import { replicatedServiceRules } from './replicated-services.ts'
 import { qosNote, resourceRules } from './resources.ts'
 import type { Rule } from './rule.ts'
 import { runningCluster, migrateFlagAlone } from './running-cluster.ts'
@@ -58,6 +60,7 @@ import { patchTooOld, support } from './support.ts'
 import { podManagement, scheduling } from './scheduling.ts'
 import { securityContext } from './security-context.ts'
 import { serviceRules } from './service.ts'
+import { sharedHostRules } from './shared-host.ts'
 import { spreadConstraints, spreadDuplicate, spreadZonalVolumes } from './spread.ts'
 import { startChecks } from './start-refused.ts'
 import { storageClass } from './storage-class.ts'
@@ -138,6 +141,7 @@ export const rules: readonly Rule[] = [
   ...limitRangeRules,
   ...namespace,
   migrateFlagAlone,
+  ...networkIsolationRules,
   ...networkPolicyRules,
   ...ownPods,
   ...ownRouting,
@@ -152,6 +156,7 @@ export const rules: readonly Rule[] = [
   quotaTooSmall,
   ...rejectedObjects,
   ...releaseName,
+  ...replicatedServiceRules,
   ...resourceUnits,
   qosNote,
   ...resourceRules,
@@ -162,6 +167,7 @@ export const rules: readonly Rule[] = [
   ...runningCluster,
   ...securityContext,
   ...serviceRules,
+  ...sharedHostRules,
   ...spreadConstraints,
   spreadDuplicate,
   spreadZonalVolumes,

@@ -14,17 +14,19 @@ const template = 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.36.1'
 
 const isOn = ({ values }: RuleContext): boolean => read.flag(values, enabled)
 
-/** The setting for egress rules of the control plane; null before 0.25, which needs a host manifest instead. */
-function egressPath(minor: number): Path | null {
-  if (minor >= 31) return pathOf('policies.networkPolicy.controlPlane.egress')
-  return minor >= 25 ? pathOf('policies.networkPolicy.extraControlPlaneRules') : null
+/** The setting for additional egress rules; null before 0.25, which needs a host manifest instead. */
+export function egressRulesPath(minor: number, side: 'controlPlane' | 'workload'): Path | null {
+  if (minor >= 31) return pathOf(`policies.networkPolicy.${side}.egress`)
+  const key = side === 'workload' ? 'extraWorkloadRules' : 'extraControlPlaneRules'
+  return minor >= 25 ? pathOf(`policies.networkPolicy.${key}`) : null
 }
 
-/** Settings for egress rules of the control plane and of workloads, since 0.25. */
 const dnsPaths = (minor: number): readonly Path[] =>
-  minor >= 31
-    ? ['controlPlane', 'workload'].map((side) => pathOf(`policies.networkPolicy.${side}.egress`))
-    : ['extraControlPlaneRules', 'extraWorkloadRules'].map((key) => pathOf(`policies.networkPolicy.${key}`))
+  [egressRulesPath(minor, 'controlPlane'), egressRulesPath(minor, 'workload')].filter((path) => path !== null)
+
+/** Whether the manifests for the host cluster contain a NetworkPolicy. */
+export const hasOwnNetworkPolicy = (values: JsonObject): boolean =>
+  hostDocuments(values).some((text) => /^\s*kind:\s*["']?NetworkPolicy["']?\s*$/m.test(text))
 
 /** The DNS pods of OpenShift listen on 5353, behind a Service on 53. */
 const openshiftDns = {
@@ -32,7 +34,7 @@ const openshiftDns = {
 }
 
 /** The port of the external store; null if the data source does not contain its type. */
-function storePort({ values, topology }: RuleContext): number | null {
+export function externalStorePort({ values, topology }: RuleContext): number | null {
   if (topology.store === 'external-etcd') {
     const port = /:(\d{1,5})$/.exec(read.text(values, [...paths.externalEtcd, 'endpoint']))?.[1]
     return port === undefined ? 2379 : Number(port)
@@ -77,18 +79,25 @@ spec:
 const isPrivate = (range: Json): boolean =>
   typeof range === 'string' && /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./.test(range)
 
-/** Whether workloads can reach the internet, but not private networks, as in the defaults. */
-function isPublicOnly({ values, minor }: RuleContext): boolean {
-  const at = pathOf(
+/** The range that workloads may reach, with its exceptions. `cidr` is empty if public egress is disabled. */
+export function publicEgressOf({ values, minor }: RuleContext) {
+  const path = pathOf(
     `policies.networkPolicy.${minor >= 31 ? 'workload.publicEgress' : 'outgoingConnections.ipBlock'}`,
   )
-  const own = pathOf(`policies.networkPolicy.${minor >= 31 ? 'workload.egress' : 'extraWorkloadRules'}`)
-  const isOpen = minor < 31 || read.flag(values, [...at, 'enabled'])
+  const isOpen = minor < 31 || read.flag(values, [...path, 'enabled'])
+  return {
+    path,
+    cidr: isOpen ? read.text(values, [...path, 'cidr']) : '',
+    except: read.list(values, [...path, 'except']),
+  }
+}
+
+/** Whether workloads can reach the internet, but not private networks, as in the defaults. */
+function isPublicOnly(context: RuleContext): boolean {
+  const { cidr, except } = publicEgressOf(context)
+  const own = egressRulesPath(context.minor, 'workload')
   return (
-    isOpen &&
-    read.text(values, [...at, 'cidr']) === '0.0.0.0/0' &&
-    read.list(values, [...at, 'except']).some(isPrivate) &&
-    read.list(values, own).length === 0
+    cidr === '0.0.0.0/0' && except.some(isPrivate) && (!own || read.list(context.values, own).length === 0)
   )
 }
 
@@ -207,11 +216,11 @@ export const networkPolicyRules: readonly Rule[] = [
       const { topology, values, minor } = context
       if (!isOn(context) || (topology.store !== 'external-database' && topology.store !== 'external-etcd'))
         return []
-      const port = storePort(context)
-      const egress = egressPath(minor)
+      const port = externalStorePort(context)
+      const egress = egressRulesPath(minor, 'controlPlane')
       const isOpen =
         egress === null
-          ? hostDocuments(values).some((text) => /^\s*kind:\s*["']?NetworkPolicy["']?\s*$/m.test(text))
+          ? hasOwnNetworkPolicy(values)
           : read.list(values, egress).some((rule) => admits(rule, port))
       if (isOpen) return []
       const number = port ?? 5432
