@@ -54,7 +54,7 @@ function usePermissions(edits: readonly Edit[]): string {
       isWanted = false
     }
   }, [key, off])
-  return key === null ? '' : sentence
+  return key === null || edits.length === 0 ? '' : sentence
 }
 
 export interface InUse {

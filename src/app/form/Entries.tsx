@@ -29,11 +29,12 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
     was: wasWords(state, (one) => questionWords({ entries: [entry] }, one)),
   }))
   const isSelect = cell !== null && !cell.isInline
+  // "Auto" already says that the chart decides.
   const options = answers
     .filter(({ value, isOwn }) => !isOwn || value === answer)
     .map(({ value, title }) => ({
       value,
-      label: isSelect && value === usual ? t`${title} (default)` : title,
+      label: isSelect && value === usual && value !== 'auto' ? t`${title} (default)` : title,
     }))
   const choose = (value: string): void => applyPatch({ edits: entry.write(current(), value) })
   return (

@@ -1,5 +1,5 @@
 import { use, useState } from 'react'
-import { type Edit, get, proFeatureAt, type Field, type Finding, type View } from '../../core/index.ts'
+import { type Edit, get, proFeatureAbove, type Field, type Finding, type View } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -22,27 +22,24 @@ import styles from './ValueField.module.css'
 const LongHelp = later(async () => ({ default: (await import('./LongHelp.tsx')).LongHelp }), null)
 const TemplateNote = later(async () => ({ default: (await import('./LongHelp.tsx')).TemplateNote }), null)
 
-/** Tags for licensed and deprecated settings. */
-function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element | null {
-  const minor = useWizard((state) => state.catalog.minor)
-  const feature = proFeatureAt(facts.path, minor)
-  if (!(facts.pro || feature || facts.deprecated)) return null
+/** Explains the licence mark of a setting, and tags those that the chart itself marks. */
+function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element {
+  const tier = useWizard(({ catalog }) => proFeatureAbove(facts.path, catalog.minor)?.tier)
+  const isPro = facts.pro && !tier
   return (
-    <span className={styles['tags']}>
-      {(facts.pro || feature) && (
-        <Tag
-          tone="pro"
-          title={
-            feature
-              ? messages.needs[feature.tier === 'free' ? 'free' : 'paid']()
-              : messages.needsLicensedImage()
-          }
-        >
-          {feature?.tier === 'free' ? messages.proInFreeTier() : messages.pro()}
-        </Tag>
+    <>
+      {tier && <p>{messages.needs[tier === 'free' ? 'free' : 'paid']()}.</p>}
+      {(isPro || facts.deprecated) && (
+        <span className={styles['tags']}>
+          {isPro && (
+            <Tag tone="pro" title={messages.needsLicensedImage()}>
+              {messages.pro()}
+            </Tag>
+          )}
+          {facts.deprecated && <Tag tone="deprecated">{messages.deprecated()}</Tag>}
+        </span>
       )}
-      {facts.deprecated && <Tag tone="deprecated">{messages.deprecated()}</Tag>}
-    </span>
+    </>
   )
 }
 
