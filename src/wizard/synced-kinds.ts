@@ -70,7 +70,7 @@ export function syncedEntry(kind: SyncedKind): ChoiceEntry {
     help: '',
     when: isSyncing,
     answers: ({ catalog }) =>
-      Object.entries(knows(catalog, path) ? answers : ({} as typeof answers))
+      (knows(catalog, path) ? Object.entries(answers) : [])
         .filter(([value]) => value !== 'auto' || takesAuto(catalog, kind))
         .map(([value, { title }]) => ({ value, title: title() })),
     read: ({ view }) => {

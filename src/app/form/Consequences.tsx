@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
-import { permissionsIn } from '../../core/cluster/needs/added-permissions.ts'
-import { diff, type Edit, isPackageId, type View } from '../../core/index.ts'
+import { diff, type Edit, isPackageId, permissionsIn, type View } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { loadAnyChart } from '../base/chart-version.ts'
 import { afterFrame } from '../base/first-paint.tsx'

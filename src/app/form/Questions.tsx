@@ -22,9 +22,9 @@ function InlineFields({ title, entries }: FieldSet): React.JSX.Element {
   const frame = useMemo(() => ({ cell: { row, below, isInline: true as const }, note: null }), [row, below])
   return (
     <FormFrame value={frame}>
-      <div role="group" aria-label={row} className={styles['inline']}>
+      <fieldset aria-label={row} className={styles['inline']}>
         <Entries entries={entries} />
-      </div>
+      </fieldset>
       <div ref={setBelow} className={styles['below']} />
     </FormFrame>
   )

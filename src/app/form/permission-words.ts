@@ -1,5 +1,4 @@
-import type { Permission } from '../../core/cluster/needs/added-permissions.ts'
-import type { Catalog } from '../../core/index.ts'
+import type { Catalog, Permission } from '../../core/index.ts'
 import { languageId, t } from '../../i18n/index.ts'
 import { kindTitle, syncedKinds } from '../../wizard/synced-kinds.ts'
 

@@ -1,6 +1,11 @@
-import { renderedOf } from '../../core/chart/render-config.ts'
-import { addedPermissions } from '../../core/cluster/needs/added-permissions.ts'
-import { apply, type Config, type Edit, type LoadedChart } from '../../core/index.ts'
+import {
+  addedPermissions,
+  apply,
+  type Config,
+  type Edit,
+  type LoadedChart,
+  renderedOf,
+} from '../../core/index.ts'
 import { permissionWords } from './permission-words.ts'
 
 /** What a setting adds to the roles, as a sentence. Empty if it adds nothing, or if the chart rejects the values with or without it. */

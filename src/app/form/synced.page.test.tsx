@@ -8,6 +8,7 @@ import { permissionsOf } from './permissions-of.ts'
 
 vi.mock('./permissions-of.ts', { spy: true })
 
+const pause = (): Promise<void> => act(() => new Promise<void>((done) => setTimeout(done, 500)))
 const fold = (): HTMLElement => screen.getByRole('button', { name: /^Everything that is synced/ })
 const row = (kind: string): HTMLElement => document.querySelector(`[data-part="${kind}"]`) as HTMLElement
 
@@ -23,7 +24,6 @@ test('opens the table at a kind, switches it, and says what that allows', async 
   await within(row('TLSRoutes')).findByText(/^Lets vCluster write TLSRoutes/, {}, { timeout: 10_000 })
   within(row('DeviceClasses')).getByText('Free licence')
 
-  const pause = (): Promise<void> => act(() => new Promise((done) => setTimeout(done, 500)))
   await pause()
   expect(permissionsOf).toHaveBeenCalled()
   vi.mocked(permissionsOf).mockClear()

@@ -3,6 +3,14 @@ import type { Path } from '../../text/json.ts'
 /** Tiers of vCluster Platform in August 2026, lowest first: `free` needs a connected platform, the others are paid. */
 export type Tier = 'free' | 'dev' | 'prod' | 'scale'
 
+/** As the vendor writes them. */
+export const tierNames: Readonly<Record<Tier, string>> = {
+  free: 'Free',
+  dev: 'Dev',
+  prod: 'Prod',
+  scale: 'Scale',
+}
+
 export interface ProFeature {
   /** The name used in messages. */
   readonly name: string
