@@ -1,1 +1,41 @@
-export const Untrusted = (): null => null
+import { useId } from 'react'
+import { t } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { LabelledRow } from '../../ui/Group.tsx'
+import { Panel } from '../../ui/Panel.tsx'
+import { distrust, isDistrusting } from '../../wizard/isolation.ts'
+import { applyPatch, current, useWizard, whenReady } from '../base/store.ts'
+
+const messages = {
+  title: () => t`Users you do not trust`,
+  help: () => t`Switches on the quota, default limits, Baseline and network isolation.`,
+  apply: () => t`Apply`,
+  applied: () => t`Applied`,
+}
+
+/** The size of the quota depends on the rendered pods. */
+async function applyAll(): Promise<void> {
+  await whenReady()
+  const { config, view } = current()
+  if (!isDistrusting(config, view)) applyPatch({ edits: distrust(config, view) })
+}
+
+/** Switches on all limits at once, as one step of the history. */
+export function Untrusted(): React.JSX.Element {
+  const id = useId()
+  const isApplied = useWizard(({ config, view }) => isDistrusting(config, view))
+  return (
+    <Panel>
+      <LabelledRow title={messages.title()} titleId={id} note={messages.help()} noteId={`${id}-help`}>
+        {/* A disabled button would lose the focus. */}
+        <Button
+          aria-describedby={`${id} ${id}-help`}
+          aria-disabled={isApplied}
+          onClick={() => void applyAll()}
+        >
+          {isApplied ? messages.applied() : messages.apply()}
+        </Button>
+      </LabelledRow>
+    </Panel>
+  )
+}

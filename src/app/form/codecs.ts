@@ -52,7 +52,10 @@ export const switchCodec = (fallback: Json | undefined): ControlCodec<boolean> =
   read: (value) => ({ ok: true, value }),
 })
 
-type Facts = Pick<Field, 'type' | 'pattern' | 'minLength'>
+interface Facts extends Pick<Field, 'type' | 'pattern' | 'minLength'> {
+  /** Of a lens whose text has no format: why a text is invalid, or null. */
+  readonly refusal?: (text: string) => string | null
+}
 
 /** Schema that converts text to the field's type or returns an error message. */
 function schemaOf(facts: Facts, format: FormatName | undefined): z.ZodMiniType<Json, string> {
@@ -78,7 +81,7 @@ function refusal(text: string, facts: Facts, format: FormatName | undefined): st
     return t`This must have at least ${facts.minLength} characters.`
   if (facts.pattern !== undefined && !fitsPattern(facts.pattern, text))
     return t`This must match ${facts.pattern}.`
-  return null
+  return facts.refusal?.(text) ?? null
 }
 
 /** If the schema allows any type and no format is checked, whole numbers become numbers, as in YAML (`maxUnavailable: 1`). */

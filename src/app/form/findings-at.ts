@@ -1,5 +1,6 @@
-import { aboutNodes, type Finding } from '../../core/index.ts'
-import { type FieldPlace, fieldPlacesOf } from '../../wizard/pages.ts'
+import { aboutNodes, type Finding, type Path } from '../../core/index.ts'
+import { namespacesPart } from '../../wizard/isolation-network.ts'
+import { type FieldPlace, fieldPlacesOf, partFields } from '../../wizard/pages.ts'
 import { useFieldInUse } from '../base/field-in-use.ts'
 import type { WizardState } from '../base/store.ts'
 import { isEntryShown } from './shown.ts'
@@ -18,6 +19,14 @@ export const ruleAndPath = ({ rule, paths }: Finding): string => `${rule} ${path
 const isShown = ({ entry, when }: FieldPlace, state: WizardState): boolean =>
   when.every((one) => one?.(state.config, state.view) !== false) && (!entry || isEntryShown(entry, state))
 
+/** The field for one key of a map, or for the namespaces in a list of rules, comes before that for the whole value. */
+function placesOf(path: Path): readonly FieldPlace[] {
+  const parts = [`${path.slice(0, -1).join('.')}/${path.at(-1)}`, `${path.join('.')}/${namespacesPart}`]
+  return [...parts.filter((anchor) => partFields.has(anchor)).map((anchor) => [anchor]), path].flatMap(
+    fieldPlacesOf,
+  )
+}
+
 /**
  * Gives each error and warning of a step one place. A finding about several fields appears at the one in use, where the choice was made,
  * and stays there; otherwise at the first of them, which is the most relevant.
@@ -34,7 +43,7 @@ export function placeFindings(
     if (finding.severity === 'info' || finding.isOpen) return []
     // Missing nodes have their own row.
     if (step === 'high-availability' && finding.rule === aboutNodes && shortage?.needed != null) return []
-    const places = finding.paths.flatMap(fieldPlacesOf)
+    const places = finding.paths.flatMap(placesOf)
     const anchors = places.filter((one) => one.step === step && isShown(one, state)).map((one) => one.anchor)
     const wanted = before.find((one) => ruleAndPath(one.finding) === ruleAndPath(finding))?.anchor ?? inUse
     const anchor = anchors.find((one) => one === wanted) ?? anchors[0]

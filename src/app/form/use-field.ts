@@ -2,6 +2,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useController, useFormContext } from 'react-hook-form'
 import { type Edit, equals, type Field, get, type Json, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import { keepWorking } from '../../wizard/isolation.ts'
 import type { FieldEntry, Lens } from '../../wizard/step.ts'
 import { openField } from '../base/open-field.ts'
 import { applyPatch, current, subscribe, type WizardState } from '../base/store.ts'
@@ -144,10 +145,12 @@ function bind({ path, default: fallback }: Field, mirrors: FieldEntry['mirrors']
           ? { op: 'unset', path: at }
           : { op: 'set', path: at, value }
       const others = (mirrors?.(config, view) ?? []).map((other) => other.split('.'))
+      const edits = [
+        edit(path, fallback),
+        ...others.map((other) => edit(other, get(catalog.defaults, other))),
+      ]
       applyPatch(
-        {
-          edits: [edit(path, fallback), ...others.map((other) => edit(other, get(catalog.defaults, other)))],
-        },
+        { edits: [...edits, ...keepWorking(config, view, edits)] },
         { burst: path.join('\0'), inField: true },
       )
     },
@@ -155,11 +158,14 @@ function bind({ path, default: fallback }: Field, mirrors: FieldEntry['mirrors']
 }
 
 /** Binds a field to a part of a value and keeps the rest. */
-function bindPart(path: Path, lens: Lens): Binding {
+function bindPart({ path, type }: Field, lens: Lens): Binding {
+  // Helm merges a map with its default, but replaces a list.
+  const wholeIn = ({ config, view }: WizardState) =>
+    get(type === 'object' ? config.overrides : view.effective, path)
   return {
-    select: (state) => lens.read(get(state.view.effective, path)),
+    select: (state) => lens.read(wholeIn(state)),
     commit: (part) => {
-      const value = lens.write(get(current().view.effective, path), part)
+      const value = lens.write(wholeIn(current()), part)
       const edit: Edit = value === undefined ? { op: 'unset', path } : { op: 'set', path, value }
       applyPatch({ edits: [edit] }, { burst: [...path, lens.name].join('\0'), inField: true })
     },
@@ -172,10 +178,7 @@ export function useValueField<Content>(
   codec: ControlCodec<Content>,
   { lens, mirrors, title }: FieldEntry,
 ): BoundField<Content> {
-  const binding = useMemo(
-    () => (lens ? bindPart(facts.path, lens) : bind(facts, mirrors)),
-    [facts, lens, mirrors],
-  )
+  const binding = useMemo(() => (lens ? bindPart(facts, lens) : bind(facts, mirrors)), [facts, lens, mirrors])
   const { path } = facts
   return useBoundField(fieldName(lens ? [...path, lens.name] : path), codec, binding, { path, title })
 }

@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import checkStyles from '../../ui/CheckList.module.css'
 import { boxes } from '../../wizard/presets/cards.ts'
@@ -11,10 +12,13 @@ import OwnRegistry from './OwnRegistry.tsx'
 export default function Restrictions(): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const asked = useQuestion(config)?.box
+  // The step Isolation replaces this box. Links and drafts that have it can still clear it.
+  const [hadUntrusted] = useState(config.start.boxes.includes('untrusted'))
+  const offered = boxes.filter(({ id }) => id !== 'untrusted' || hadUntrusted)
   return (
     <>
       <div className={styles['options']}>
-        {boxes.map(({ id, title }) => (
+        {offered.map(({ id, title }) => (
           <label key={id}>
             <input
               type="checkbox"

@@ -1,0 +1,187 @@
+import {
+  equals,
+  formats,
+  get,
+  isAtLeast,
+  type Json,
+  type JsonObject,
+  type Platform,
+  set,
+} from '../core/index.ts'
+import { t } from '../i18n/index.ts'
+import { valueAt } from './choices.ts'
+import type { Lens } from './step.ts'
+
+export const networkPolicy = 'policies.networkPolicy'
+
+/** Dotted paths of the lists of a chart. Before 0.31 incoming traffic is not limited, and before 0.25 there are no further rules. */
+export function networkLists(chart: string) {
+  const at = (since31: string, since25?: string): string | null => {
+    const key = isAtLeast(chart, '0.31') ? since31 : isAtLeast(chart, '0.25') ? since25 : undefined
+    return key === undefined ? null : `${networkPolicy}.${key}`
+  }
+  return {
+    controlPlaneFrom: at('controlPlane.ingress'),
+    controlPlaneTo: at('controlPlane.egress', 'extraControlPlaneRules'),
+    workloadTo: at('workload.egress', 'extraWorkloadRules'),
+    except: at('workload.publicEgress.except') ?? `${networkPolicy}.outgoingConnections.ipBlock.except`,
+  }
+}
+
+const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [])
+export const listAt = (values: JsonObject, path: string): readonly Json[] => listOf(valueAt(values, path))
+
+const nameLabel = 'kubernetes.io/metadata.name'
+const peerOf = (name: string): Json => ({ namespaceSelector: { matchLabels: { [nameLabel]: name } } })
+
+type Side = 'from' | 'to'
+
+/** The namespaces of a rule that admits whole namespaces and says nothing else; empty for any other rule. */
+function namespacesOf(rule: Json, side: Side): readonly string[] {
+  const names = listOf(get(rule, [side]))
+    .map((peer) => get(peer, ['namespaceSelector', 'matchLabels', nameLabel]))
+    .filter((name) => typeof name === 'string')
+  return equals(rule, { [side]: names.map(peerOf) }) ? names : []
+}
+
+export const namespacesIn = (rules: readonly Json[], side: Side): readonly string[] => [
+  ...new Set(rules.flatMap((rule) => namespacesOf(rule, side))),
+]
+
+/** Makes the rules admit exactly these whole namespaces. Rules with ports, pods or addresses stay as they are. */
+export function withNamespaces(
+  rules: readonly Json[],
+  side: Side,
+  names: readonly string[],
+): readonly Json[] {
+  const kept = rules.flatMap((rule) => {
+    const own = namespacesOf(rule, side)
+    if (own.length === 0) return [rule]
+    const peers = own.filter((name) => names.includes(name)).map(peerOf)
+    // A rule without peers would admit everyone.
+    return peers.length > 0 ? [{ [side]: peers }] : []
+  })
+  const known = namespacesIn(kept, side)
+  const added = [...new Set(names)].filter((name) => !known.includes(name))
+  return [...kept, ...added.map((name) => ({ [side]: [peerOf(name)] }))]
+}
+
+const namesIn = (text: Json | undefined): readonly string[] =>
+  typeof text === 'string' ? text.split(/[\s,]+/).filter((name) => name !== '') : []
+
+/** The name of the lens below. */
+export const namespacesPart = 'namespaces'
+
+/** The namespaces that a list of rules admits, separated by commas. */
+export const namespaces = (side: Side): Lens & { readonly refusal: (text: string) => string | null } => ({
+  name: namespacesPart,
+  type: 'string',
+  read: (rules) => namespacesIn(listOf(rules), side).join(', ') || undefined,
+  write: (rules, text) => {
+    const list = withNamespaces(listOf(rules), side, namesIn(text))
+    return list.length > 0 ? list : undefined
+  },
+  refusal: (text) => {
+    const wrong = namesIn(text).find((name) => !formats['dns-label'](name).ok)
+    return wrong === undefined ? null : t`"${wrong}" is not the name of a namespace.`
+  },
+})
+
+/** Namespaces of the host cluster whose Services are replicated. A name without a namespace is in that of the release. */
+export const serviceNamespaces = (values: JsonObject, own: string): readonly string[] =>
+  listAt(values, 'networking.replicateServices.fromHost')
+    .map((one) => get(one, ['from']))
+    .filter((from) => typeof from === 'string' && from !== '')
+    .map((from) => /^(.*)\//.exec(from as string)?.[1] ?? own)
+    .filter((name) => formats['dns-label'](name).ok)
+
+/** The namespace of the metrics server, if the control plane calls it. */
+export function metricsNamespaces(values: JsonObject): readonly string[] {
+  if (valueAt(values, 'integrations.metricsServer.enabled') !== true) return []
+  const name = valueAt(values, 'integrations.metricsServer.apiService.service.namespace')
+  return [typeof name === 'string' && name !== '' ? name : 'kube-system']
+}
+
+/** The default of `except` in all charts. Helm replaces lists, so a longer one must repeat it. */
+export const privateRanges = ['100.64.0.0/10', '127.0.0.0/8', '10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
+
+/** Contains the metadata services of the clouds, and the agents that give pods a cloud identity. */
+export const linkLocal = '169.254.0.0/16'
+
+export const hasCloudIdentity = (values: JsonObject): boolean =>
+  valueAt(values, 'sync.toHost.serviceAccounts.enabled') === true ||
+  Object.keys(valueAt(values, 'controlPlane.advanced.workloadServiceAccount.annotations') ?? {}).length > 0
+
+/** Whether the rule for public addresses includes a metadata service that no pod needs. */
+export function shouldCloseMetadata({ chart, platform }: NetworkGround, values: JsonObject): boolean {
+  const block = networkLists(chart).except.replace(/\.except$/, '')
+  const isOpen =
+    valueAt(values, `${block}.enabled`) !== false &&
+    (valueAt(values, `${block}.cidr`) ?? '0.0.0.0/0') === '0.0.0.0/0'
+  return isOpen && ['eks', 'gke', 'aks'].includes(platform ?? '') && !hasCloudIdentity(values)
+}
+
+const tcp = (port: number) => ({ port, protocol: 'TCP' })
+
+/** OpenShift DNS uses port 5353, which the chart's network policies do not allow. */
+const openshiftDns = {
+  ports: [{ port: 53, protocol: 'UDP' }, { port: 5353, protocol: 'UDP' }, tcp(53), tcp(5353)],
+}
+
+/** The port of an external store, or null if there is none. An address that is still missing will usually have the standard port. */
+function storePort(values: JsonObject): number | null {
+  const at = (path: string) => valueAt(values, `controlPlane.backingStore.${path}`)
+  const isEtcd = at('etcd.external.enabled') === true
+  if (!isEtcd && at('database.external.enabled') !== true) return null
+  const given = at(isEtcd ? 'etcd.external.endpoint' : 'database.external.dataSource')
+  const address = typeof given === 'string' ? given : ''
+  const port = /:(\d{1,5})\)?(?:[/?]|$)/.exec(address)?.[1]
+  return Number(port ?? (isEtcd ? 2379 : address.startsWith('mysql') ? 3306 : 5432))
+}
+
+/** The network policies of 0.31 to 0.33.1 block external access to the API (networkpolicy.yaml of vcluster 0.31.0 to 0.33.2). */
+const blocksApi = (chart: string): boolean => isAtLeast(chart, '0.31') && !isAtLeast(chart, '0.34')
+
+export interface NetworkGround {
+  readonly chart: string
+  readonly platform: Platform | null
+  /** Of the release. */
+  readonly namespace: string
+}
+
+/** What the lists must contain so that everything in the values works under network isolation, by dotted path. */
+export function networkNeeds(
+  ground: NetworkGround,
+  values: JsonObject,
+): ReadonlyMap<string, readonly Json[]> {
+  const { chart, platform, namespace } = ground
+  const lists = networkLists(chart)
+  const port = storePort(values)
+  const dns = platform === 'openshift' ? [openshiftDns] : []
+  const store = port === null ? [] : [{ ports: [tcp(port)] }]
+  const needs: readonly (readonly [string | null, readonly Json[]])[] = [
+    [lists.controlPlaneFrom, blocksApi(chart) ? [{ ports: [tcp(8443)] }] : []],
+    [lists.controlPlaneTo, withNamespaces([...dns, ...store], 'to', metricsNamespaces(values))],
+    [lists.workloadTo, withNamespaces(dns, 'to', serviceNamespaces(values, namespace))],
+    [lists.except, shouldCloseMetadata(ground, values) ? [linkLocal] : []],
+  ]
+  return new Map(needs.flatMap(([path, items]) => (path !== null && items.length > 0 ? [[path, items]] : [])))
+}
+
+/** The values that switch on network isolation. Their lists continue those of `values`. */
+export function isolatedNetwork(ground: NetworkGround, values: JsonObject): JsonObject {
+  const { except } = networkLists(ground.chart)
+  return [...networkNeeds(ground, values)].reduce<JsonObject>(
+    (all, [path, items]) => {
+      const given = listOf(valueAt(values, path) ?? (path === except ? privateRanges : []))
+      const admitted = namespacesIn(given, 'to')
+      const missing = items.filter(
+        (item) =>
+          !given.some((one) => equals(one, item)) &&
+          !namespacesOf(item, 'to').some((name) => admitted.includes(name)),
+      )
+      return set(all, path.split('.'), [...given, ...missing])
+    },
+    { policies: { networkPolicy: { enabled: true } } },
+  )
+}

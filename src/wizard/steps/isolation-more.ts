@@ -1,0 +1,63 @@
+import { before, since } from '../choices.ts'
+import { field } from '../field.ts'
+import { networkPolicy } from '../isolation-network.ts'
+import { quotaAmounts } from '../isolation-quota.ts'
+import { hasLimits, hasNetworkIsolation, hasQuota, limitRange } from '../isolation.ts'
+import type { FieldEntry, FieldSet } from '../step.ts'
+
+const ephemeral = (key: string, title: string): FieldEntry => ({
+  ...field(`${limitRange}.${key}.ephemeral-storage`, title, '', undefined, hasLimits),
+  format: 'quantity',
+})
+
+const peers = (side: string): string =>
+  `- ${side}:\n    - ipBlock:\n        cidr: 10.1.0.0/16\n  ports:\n    - port: 5432`
+
+const rules = (key: string, title: string, help: string, side: string): FieldEntry =>
+  field(`${networkPolicy}.${key}`, title, help, peers(side))
+
+const closed = (key: string, title: string): FieldEntry =>
+  field(`${networkPolicy}.${key}.except`, title, 'Workloads cannot reach these addresses.', '- 10.0.0.0/8')
+
+const includesFrom = 'Includes the namespaces of "Allow from".'
+const includesTo = 'Includes the namespaces of "Allow to".'
+
+/** The folds of the step Isolation. */
+export const morePolicies: readonly FieldSet[] = [
+  {
+    title: 'All quotas and limits',
+    when: (config, view) => hasQuota(config, view) || hasLimits(config, view),
+    entries: [
+      field(quotaAmounts, 'Quota amounts', 'Remove a row to lift its limit.', 'count/secrets: 200', hasQuota),
+      ephemeral('defaultRequest', 'Default ephemeral storage request'),
+      ephemeral('default', 'Default ephemeral storage limit'),
+      field(
+        `${limitRange}.min`,
+        'Minimum per container',
+        'Also for the control plane.',
+        'cpu: 10m',
+        hasLimits,
+      ),
+      field(`${limitRange}.max`, 'Maximum per container', 'Also for the control plane.', 'cpu: 8', hasLimits),
+    ],
+  },
+  {
+    title: 'All network rules',
+    when: hasNetworkIsolation,
+    entries: [
+      rules('workload.ingress', 'Ingress rules of workloads', includesFrom, 'from'),
+      rules('workload.egress', 'Egress rules of workloads', includesTo, 'to'),
+      rules('extraWorkloadRules', 'Extra rules of workloads', includesTo, 'to'),
+      rules('controlPlane.ingress', 'Ingress rules of the control plane', '', 'from'),
+      rules('controlPlane.egress', 'Egress rules of the control plane', '', 'to'),
+      rules('extraControlPlaneRules', 'Extra rules of the control plane', '', 'to'),
+      field(
+        `${networkPolicy}.workload.publicEgress.enabled`,
+        'Internet access',
+        'Workloads can reach public addresses.',
+      ),
+      { ...closed('workload.publicEgress', 'Closed address ranges'), when: since('0.31') },
+      { ...closed('outgoingConnections.ipBlock', 'Closed address ranges'), when: before('0.31') },
+    ],
+  },
+]
