@@ -46,7 +46,8 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
     const row = frame.current?.querySelectorAll('li')[Math.max(0, index)]
     ;(row ?? frame.current)?.querySelector<HTMLElement>('input, button')?.focus()
   }
-  const rowOf = (text: string): InputRow => ({ cells: columns.map((_, index) => (index === 0 ? text : '')) })
+  const firstText = columns.findIndex(({ options }) => !options)
+  const rowOf = (text: string): InputRow => ({ cells: columns.map((_, index) => (index === firstText ? text : '')) })
   const add = (index: number): void => changeAndFocus(rows.toSpliced(index, 0, rowOf('')), index)
   const remove = (index: number): void => changeAndFocus(rows.toSpliced(index, 1), index - 1)
 

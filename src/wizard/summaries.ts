@@ -14,6 +14,7 @@ import { fieldsOf, pages } from './pages.ts'
 import { apartWords, replicasOf, claimsDisks } from './parts.ts'
 import { allCards } from './presets/cards.ts'
 import { isolationSummary } from './steps/isolation.ts'
+import { workloadsSummary } from './steps/workloads.ts'
 import { stores } from './stores.ts'
 import { quantityWords, textWords } from './words.ts'
 
@@ -104,6 +105,7 @@ const lines: Readonly<Record<string, Say<string>>> = {
   },
   scheduling: placement,
   persistence: disks,
+  workloads: workloadsSummary,
   isolation: isolationSummary,
   'pods-and-image': ({ minimal }) => {
     const count = countSet('pods-and-image', minimal)

@@ -11,11 +11,13 @@ import { ValueField } from './ValueField.tsx'
 /** A list of strings shows the first item of its example (`- --v=3`) as the placeholder. */
 function columnsOf({ columns }: RowShape, example: string | undefined) {
   const first = columns.length === 1 ? example?.match(/^- (?:name: )?(.+)$/m)?.[1] : undefined
-  return columns.map(({ title, sign, options, none }) => ({
+  return columns.map(({ title, sign, word, options, names, none, example: shown = first }) => ({
     title: title(),
-    placeholder: first ? messages.example(first) : title(),
-    sign,
-    options: options && ['', ...options].map((value) => ({ value, label: value || (none?.() ?? '') })),
+    placeholder: shown ? messages.example(shown) : title(),
+    sign: sign ?? word?.(),
+    options:
+      options &&
+      ['', ...options].map((value) => ({ value, label: (value ? names?.[value] : none)?.() ?? value })),
   }))
 }
 

@@ -26,6 +26,11 @@ function fitsItem({ columns, implied }: RowShape, item: Json): boolean {
 
 /** Whether rows can show all of a value. In a map, null removes an entry of the default. */
 export function fitsRows(shape: RowShape, value: Json, fallback: Json | undefined): boolean {
+  const { section, ...plain } = shape
+  if (section) {
+    const rows = isObject(value) ? section.read(value) : undefined
+    return rows !== undefined && fitsRows(plain, rows, undefined)
+  }
   if (shape.type === 'array')
     return Array.isArray(value) && listOf(value).every((item) => fitsItem(shape, item))
   const fits = ([key, part]: [string, Json]): boolean =>
@@ -55,15 +60,16 @@ const isBlank = (row: Row): boolean => !isKept(row) && row.cells.every((cell) =>
 /** The text of a cell. Spaces count only in values without a format. */
 function textOf({ columns }: RowShape, row: Row, index: number): string {
   const text = row.cells[index] ?? ''
-  const isName = index === 0 && columns.length > 1
+  const isName = (index === 0 && columns.length > 1) || columns[index]?.isRequired
   return !isUntouched(row, index) && (isName || columns[index]?.format) ? text.trim() : text
 }
 
 /** Why the text of a cell is invalid; null if it is valid. Findings judge what came with the file. */
-function refusal(shape: RowShape, row: Row, index: number, { title, format }: RowColumn): string | null {
+function refusal(shape: RowShape, row: Row, index: number, column: RowColumn): string | null {
+  const { title, format, options, isRequired } = column
   if (isUntouched(row, index)) return null
   const text = textOf(shape, row, index)
-  if (text === '') return index === 0 ? t`The ${title()} is missing.` : null
+  if (text === '') return isRequired || (index === 0 && !options) ? t`The ${title()} is missing.` : null
   const parsed = format && formats[format](text)
   return parsed && !parsed.ok ? parsed.reason : null
 }
@@ -128,6 +134,19 @@ function mapRows(own: JsonObject, fallback: JsonObject): readonly Row[] {
 
 /** Converts between a map or list and its rows. Blank rows are ignored. */
 export function rowsCodec(shape: RowShape, fallback: Json | undefined): ControlCodec<readonly Row[]> {
+  const { section, ...plain } = shape
+  if (section) {
+    const { read, write } = rowsCodec(plain, undefined)
+    return {
+      write: (value) => write(section.read(mapOf(value))),
+      read: (typed) => {
+        const reading = read(typed)
+        return reading.ok && reading.value !== undefined
+          ? { ok: true, value: section.write(reading.value) }
+          : reading
+      },
+    }
+  }
   const isMap = shape.type === 'object'
   const partsOf = (item: Json) =>
     shape.columns.map(({ property }) => (property ? mapOf(item)[property] : item))
