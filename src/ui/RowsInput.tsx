@@ -47,7 +47,9 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
     ;(row ?? frame.current)?.querySelector<HTMLElement>('input, button')?.focus()
   }
   const firstText = columns.findIndex(({ options }) => !options)
-  const rowOf = (text: string): InputRow => ({ cells: columns.map((_, index) => (index === firstText ? text : '')) })
+  const rowOf = (text: string): InputRow => ({
+    cells: columns.map((_, index) => (index === firstText ? text : '')),
+  })
   const add = (index: number): void => changeAndFocus(rows.toSpliced(index, 0, rowOf('')), index)
   const remove = (index: number): void => changeAndFocus(rows.toSpliced(index, 1), index - 1)
 

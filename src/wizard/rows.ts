@@ -1,4 +1,12 @@
-import { equals, type Field, type FormatName, get, isObject, type Json, type JsonObject } from '../core/index.ts'
+import {
+  equals,
+  type Field,
+  type FormatName,
+  get,
+  isObject,
+  type Json,
+  type JsonObject,
+} from '../core/index.ts'
 import { t } from '../i18n/index.ts'
 
 /** A column of rows: a text input, or a select if it has options. The first one must be filled in, unless it is a select. */
@@ -121,7 +129,9 @@ const customResources: RowShape = {
   columns: [{ title: () => t`name`, example: 'servicemonitors.monitoring.coreos.com', isRequired: true }],
   section: {
     read: (section) =>
-      Object.values(section).every((one) => equals(one, { enabled: true })) ? Object.keys(section) : undefined,
+      Object.values(section).every((one) => equals(one, { enabled: true }))
+        ? Object.keys(section)
+        : undefined,
     write: (names) =>
       Object.fromEntries((Array.isArray(names) ? names : []).map((one) => [String(one), { enabled: true }])),
   },
@@ -188,5 +198,7 @@ const shapes: readonly RowShape[] = [
 /** The rows of a setting; undefined if it is not a map or list, or too deep for rows. */
 export const shapeOf = (facts: Pick<Field, 'path' | 'type' | 'of'>): RowShape | undefined =>
   shapes.find(
-    ({ type, path, of, section }) => (section ? 'object' : type) === facts.type && (path ? path.test(facts.path.join('.')) : of === facts.of),
+    ({ type, path, of, section }) =>
+      (section ? 'object' : type) === facts.type &&
+      (path ? path.test(facts.path.join('.')) : of === facts.of),
   )

@@ -2,6 +2,7 @@ import { t, translate } from '../../i18n/index.ts'
 import { allOf, before, isOn, not, since, valueAt } from '../choices.ts'
 import { field } from '../field.ts'
 import type { ConfigTest, FieldEntry, FieldSet } from '../step.ts'
+import { isSyncing } from '../synced-kinds.ts'
 import {
   certManagerSwitch,
   deviceSwitch,
@@ -15,7 +16,7 @@ import {
   volumeSwitch,
 } from './workloads-features.ts'
 import { sleepFold } from './workloads-sleep.ts'
-import { isInFile, sharesNodes } from './workloads-switch.ts'
+import { isInFile } from './workloads-switch.ts'
 
 const only = (when: ConfigTest, ...entries: readonly FieldEntry[]): readonly FieldEntry[] =>
   entries.map((entry) => ({ ...entry, when }))
@@ -45,7 +46,7 @@ const install: FieldSet = {
     field(`${inside}.manifests`, 'Manifests', 'Applied before the charts.', namespaceExample),
     field(`${inside}.manifestsTemplate`, 'Manifest template', 'A Go template, without Helm’s functions.'),
     ...only(
-      sharesNodes,
+      isSyncing,
       field(`${onHost}.manifests`, 'Manifests on the host', 'Applied in the host cluster.'),
       field(`${onHost}.manifestsTemplate`, 'Manifest template on the host', 'Helm evaluates it.'),
     ),
@@ -76,7 +77,7 @@ const importsGateways = isOn('sync.fromHost.gateways.enabled')
 
 const operators: FieldSet = {
   title: 'cert-manager and other operators of the host',
-  when: sharesNodes,
+  when: isSyncing,
   entries: [
     certManagerSwitch,
     field(
@@ -145,7 +146,7 @@ const metricsService = 'integrations.metricsServer.apiService.service'
 
 const storage: FieldSet = {
   title: 'Volumes, devices and classes',
-  when: sharesNodes,
+  when: isSyncing,
   entries: [
     volumeSwitch,
     snapshotSwitch,
@@ -161,16 +162,25 @@ const storage: FieldSet = {
 
 const syncOptions: FieldSet = {
   title: 'Sync options',
-  when: sharesNodes,
+  when: isSyncing,
   entries: [
     field('sync.toHost.secrets.all', 'All Secrets to the host', 'Also those that no synced object uses.'),
-    field('sync.toHost.configMaps.all', 'All ConfigMaps to the host', 'Also those that no synced object uses.'),
+    field(
+      'sync.toHost.configMaps.all',
+      'All ConfigMaps to the host',
+      'Also those that no synced object uses.',
+    ),
     {
       ...field(`${pods}.runtimeClassName`, 'Runtime class of all pods', 'Must exist on the host.', 'gvisor'),
       format: 'dns-subdomain',
     },
     {
-      ...field(`${pods}.priorityClassName`, 'Priority class of all pods', 'Must exist on the host.', 'tenants'),
+      ...field(
+        `${pods}.priorityClassName`,
+        'Priority class of all pods',
+        'Must exist on the host.',
+        'tenants',
+      ),
       format: 'dns-subdomain',
     },
     field(
@@ -184,7 +194,11 @@ const syncOptions: FieldSet = {
       'Tokens in Secrets',
       'Keeps service account tokens out of pod annotations.',
     ),
-    field(`${pods}.rewriteHosts.enabled`, 'Rewrite /etc/hosts', 'Gives StatefulSet pods their full host name.'),
+    field(
+      `${pods}.rewriteHosts.enabled`,
+      'Rewrite /etc/hosts',
+      'Gives StatefulSet pods their full host name.',
+    ),
     ...only(
       nodeSwitch.isActive,
       field('sync.fromHost.nodes.clearImageStatus', 'Hide images of nodes', 'They reveal what others run.'),
@@ -211,7 +225,7 @@ const network: FieldSet = {
       format: 'dns-subdomain',
     },
     ...only(
-      sharesNodes,
+      isSyncing,
       field(
         'networking.advanced.fallbackHostCluster',
         'Fall back to the host’s DNS',
@@ -235,11 +249,18 @@ const network: FieldSet = {
       ),
     ),
     ...only(
-      not(sharesNodes),
+      not(isSyncing),
       field('networking.podCIDR', 'Pod CIDR', 'Must not overlap the network of the nodes.'),
       field('networking.serviceCIDR', 'Service CIDR', 'Must not overlap the pod CIDR.', '10.96.0.0/12'),
     ),
   ],
 }
 
-export const workloadFolds: readonly FieldSet[] = [install, operators, sleepFold, storage, syncOptions, network]
+export const workloadFolds: readonly FieldSet[] = [
+  install,
+  operators,
+  sleepFold,
+  storage,
+  syncOptions,
+  network,
+]

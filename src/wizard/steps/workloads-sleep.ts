@@ -2,8 +2,9 @@ import { t } from '../../i18n/index.ts'
 import { allOf, before, isOn, since, valueAt } from '../choices.ts'
 import { field } from '../field.ts'
 import type { ConfigTest, FieldSet, StepEntry } from '../step.ts'
+import { isSyncing } from '../synced-kinds.ts'
 import { textWords } from '../words.ts'
-import { featureSwitch, isInFile, sharesNodes } from './workloads-switch.ts'
+import { featureSwitch, isInFile } from './workloads-switch.ts'
 
 /** Dotted paths of the sleep settings in some chart versions. */
 interface Layout {
@@ -64,7 +65,13 @@ function entriesOf(layout: Layout): readonly StepEntry[] {
       format: 'go-duration',
     },
     field(`${auto}.schedule`, 'Sleep schedule', 'When to sleep, as a cron expression.', '0 20 * * *', when),
-    field(`${wakeup}.schedule`, 'Wake-up schedule', 'When to wake, as a cron expression.', '0 7 * * 1-5', when),
+    field(
+      `${wakeup}.schedule`,
+      'Wake-up schedule',
+      'When to wake, as a cron expression.',
+      '0 7 * * 1-5',
+      when,
+    ),
     field(zone, 'Time zone', 'Applies to both schedules.', 'Europe/Berlin', when),
     field(
       `${auto}.exclude.selector.labels`,
@@ -81,7 +88,7 @@ export const sleepsWhenIdle: ConfigTest = (config, view) =>
 
 export const sleepFold: FieldSet = {
   title: 'Sleep when idle',
-  when: sharesNodes,
+  when: isSyncing,
   entries: layouts.flatMap(entriesOf),
   says: (config, view) => {
     const layout = layouts.find((one) => one.when(config, view) && sleeps(one)(config, view))

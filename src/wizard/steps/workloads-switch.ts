@@ -1,11 +1,7 @@
-import { type Config, describe, type Edit, type Json, type View, wayOf } from '../../core/index.ts'
+import { type Config, describe, type Edit, type Json, type View } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { isOn, valueAt } from '../choices.ts'
 import type { ChoiceEntry, ChoiceInput, ConfigTest } from '../step.ts'
-
-/** Holds if pods run on the nodes of a host cluster. Otherwise nothing is synced. */
-export const sharesNodes: ConfigTest = (config, view) =>
-  wayOf(config) === null && valueAt(view.effective, 'privateNodes.enabled') !== true
 
 /** Values by dotted path; undefined removes one. */
 type Values = Readonly<Record<string, Json | undefined>>

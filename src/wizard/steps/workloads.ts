@@ -3,6 +3,7 @@ import { t } from '../../i18n/index.ts'
 import { isOn, not, valueAt } from '../choices.ts'
 import { field } from '../field.ts'
 import type { ConfigTest, Decision, FieldEntry, Step, StepEntry } from '../step.ts'
+import { isSyncing } from '../synced-kinds.ts'
 import {
   identitySwitch,
   ingressSwitch,
@@ -13,7 +14,7 @@ import {
 } from './workloads-features.ts'
 import { workloadFolds } from './workloads-folds.ts'
 import { sleepsWhenIdle } from './workloads-sleep.ts'
-import { isInFile, sharesNodes } from './workloads-switch.ts'
+import { isInFile } from './workloads-switch.ts'
 
 const row = (entry: StepEntry): Decision => ({ title: entry.title, entries: [entry] })
 
@@ -30,7 +31,7 @@ export const workloadsStep: Step = {
   groups: [
     {
       title: 'Use the host cluster for',
-      when: sharesNodes,
+      when: isSyncing,
       decisions: [
         row(ingressSwitch),
         row(storageClassSwitch),
@@ -41,7 +42,7 @@ export const workloadsStep: Step = {
     },
     {
       title: 'Shared with the host cluster',
-      when: sharesNodes,
+      when: isSyncing,
       decisions: [
         row(
           field(
@@ -63,7 +64,7 @@ export const workloadsStep: Step = {
     },
     {
       title: 'Install on its own nodes',
-      when: not(sharesNodes),
+      when: not(isSyncing),
       decisions: [
         field('deploy.metricsServer.enabled', 'Metrics server', 'Makes kubectl top and autoscalers work.'),
         field('deploy.localPathProvisioner.enabled', 'Local volumes', 'A storage class on the nodes’ disks.'),
@@ -101,7 +102,7 @@ function countOthers(config: Config, view: View): number {
 
 /** Two features by name, and how many others are in use: `Ingresses, nodes, 2 more`. */
 export function workloadsSummary(view: View, config: Config): string {
-  if (!sharesNodes(config, view)) return t`Nothing is synced`
+  if (!isSyncing(config, view)) return t`Nothing is synced`
   const names = named.flatMap(([, holds, name]) => (holds(config, view) ? [name()] : []))
   const text = names.slice(0, 2).join(', ') || t`Pods and Services`
   const first = text.charAt(0).toUpperCase() + text.slice(1)
