@@ -1,3 +1,4 @@
+import { wayOf } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { allOf, before, isOn, not, since, valueAt } from '../choices.ts'
 import { field } from '../field.ts'
@@ -22,8 +23,7 @@ const only = (when: ConfigTest, ...entries: readonly FieldEntry[]): readonly Fie
   entries.map((entry) => ({ ...entry, when }))
 
 const inside = 'experimental.deploy.vcluster'
-const onHost = 'experimental.deploy.host'
-const texts = [inside, onHost].flatMap((side) => [`${side}.manifests`, `${side}.manifestsTemplate`])
+const texts = [`${inside}.manifests`, `${inside}.manifestsTemplate`, 'experimental.deploy.host.manifests']
 
 const chartExample = `- chart:
     name: podinfo
@@ -45,10 +45,12 @@ const install: FieldSet = {
     },
     field(`${inside}.manifests`, 'Manifests', 'Applied before the charts.', namespaceExample),
     field(`${inside}.manifestsTemplate`, 'Manifest template', 'A Go template, without Helm’s functions.'),
-    ...only(
-      isSyncing,
-      field(`${onHost}.manifests`, 'Manifests on the host', 'Applied in the host cluster.'),
-      field(`${onHost}.manifestsTemplate`, 'Manifest template on the host', 'Helm evaluates it.'),
+    field(
+      'experimental.deploy.host.manifests',
+      'Manifests on the host',
+      'Applied in the host cluster.',
+      undefined,
+      (config) => wayOf(config) === null,
     ),
   ],
   says: (config, view) => {

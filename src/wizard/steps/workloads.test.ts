@@ -4,7 +4,13 @@ import { derive } from '../../core/derive.ts'
 import { apply, defaultConfig, isAtLeast, type JsonObject, minors } from '../../core/index.ts'
 import { valueAt } from '../choices.ts'
 import type { ChoiceEntry, ChoiceInput } from '../step.ts'
-import { nodeSwitch, storageClassSwitch, visibleNodes, volumeSwitch } from './workloads-features.ts'
+import {
+  metricsSwitch,
+  nodeSwitch,
+  storageClassSwitch,
+  visibleNodes,
+  volumeSwitch,
+} from './workloads-features.ts'
 import { workloadsStep, workloadsSummary } from './workloads.ts'
 
 const switches = workloadsStep.groups
@@ -121,6 +127,15 @@ test('real nodes keep a node pool, and do not offer to overrule it', async () =>
 })
 
 const on = { enabled: true }
+
+test.each(['0.25', '0.38'])('metrics open the network policy of %s, and close it again', async (minor) => {
+  const isolated = { policies: { networkPolicy: on } }
+  const { start, choose } = await open(minor, isolated)
+  const withMetrics = choose(start, metricsSwitch, 'on')
+  expect(withMetrics.config.overrides['policies']).not.toEqual(isolated.policies)
+  expect(faultsOf(withMetrics)).toEqual(faultsOf(start))
+  expect(choose(withMetrics, metricsSwitch, 'off').config.overrides).toEqual(isolated)
+})
 
 test.each<[JsonObject, string]>([
   [{}, 'Pods and Services'],

@@ -57,8 +57,6 @@ export const workloads: Translations = {
   'A Go template, without Helm’s functions.': 'Ein Go-Template, ohne die Funktionen von Helm.',
   'Manifests on the host': 'Manifeste im Host',
   'Applied in the host cluster.': 'Werden im Host-Cluster angewendet.',
-  'Manifest template on the host': 'Manifest-Template im Host',
-  'Helm evaluates it.': 'Helm wertet es aus.',
   'cert-manager and other operators of the host': 'cert-manager und andere Operatoren des Hosts',
   'The host’s cert-manager issues tenants’ certificates.':
     'Der cert-manager des Hosts stellt die Zertifikate der Nutzer aus.',
