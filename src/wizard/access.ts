@@ -21,6 +21,8 @@ const nodePort = 'controlPlane.service.httpsNodePort'
 const certificateNames = 'controlPlane.proxy.extraSANs'
 const server = 'exportKubeConfig.server'
 const ranges = 'controlPlane.service.spec.loadBalancerSourceRanges'
+const kubeletPort = 'controlPlane.service.kubeletNodePort'
+const fixedIp = 'controlPlane.service.spec.loadBalancerIP'
 const loadBalancerPorts = 'controlPlane.service.spec.allocateLoadBalancerNodePorts'
 const quota = 'policies.resourceQuota.enabled'
 
@@ -48,7 +50,7 @@ export const accessWays: readonly AccessWay[] = [
     help: () => t`Gets an address of its own`,
     sign: [serviceType, 'LoadBalancer'],
     addressHelp: () => t`Enter a DNS name for the load balancer, or leave it empty.`,
-    others: [ranges, loadBalancerPorts],
+    others: [ranges, loadBalancerPorts, fixedIp, nodePort],
   },
   {
     id: 'ingress',
@@ -74,7 +76,7 @@ export const accessWays: readonly AccessWay[] = [
     help: () => t`Opens a port on every node`,
     sign: [serviceType, 'NodePort'],
     addressHelp: () => t`The name or IP address of a node; with a fixed port, such as node-1:31443.`,
-    others: [nodePort],
+    others: [nodePort, kubeletPort],
   },
 ]
 
@@ -135,7 +137,8 @@ function writeAddress(
   const isReachable = way?.sign[1] !== 'NodePort' || next?.port != null
   if (isOurs && (exported !== '' || next))
     set(server, way && next && isReachable ? serverOf(next) : undefined)
-  if (way?.sign[1] === 'NodePort') set(nodePort, next?.port ?? undefined)
+  // A node port that was never part of the address has its own field.
+  if (way?.sign[1] === 'NodePort' && (next?.port ?? old?.port) != null) set(nodePort, next?.port ?? undefined)
   return edits
 }
 
@@ -222,6 +225,20 @@ function isNetwork(text: string): boolean {
     rest.length === 0 &&
     (bits === undefined || (/^\d{1,3}$/.test(bits) && Number(bits) <= most))
   )
+}
+
+/** The IP address that the load balancer asks for; empty if it takes any. */
+export const fixedIpIn = (values: JsonObject): string => textAt(values, fixedIp)
+
+/** Edits for another IP address, as `parseIp` returns it. */
+export const changeFixedIp = (_: unknown, ip: string): readonly Edit[] => [put(fixedIp, ip || undefined)]
+
+/** Reads one IP address, or none. */
+export function parseIp(text: string): Parsed<string> {
+  const value = text.trim()
+  return value === '' || isIp(value)
+    ? { ok: true, value }
+    : { ok: false, reason: t`This must be an IP address, such as 192.0.2.10.` }
 }
 
 const parents = 'controlPlane.tlsRoute.parentRefs'

@@ -32,6 +32,8 @@ test('steps are in order', () => {
     'persistence',
     'pods-and-image',
     'access',
+    'workloads',
+    'isolation',
     'install',
   ])
 })

@@ -10,12 +10,15 @@ import {
   addressIn,
   apiAccess,
   changeAddress,
+  changeFixedIp,
   changeGateway,
   changeNetworks,
   changeWay,
+  fixedIpIn,
   gatewayIn,
   networksIn,
   parseGateway,
+  parseIp,
   parseNetworks,
   type AccessWay,
 } from '../../wizard/access.ts'
@@ -27,6 +30,7 @@ import { useDraft } from '../base/use-draft.ts'
 import styles from './AccessWays.module.css'
 import { Entries } from './Entries.tsx'
 import { FieldFindings } from './FieldFindings.tsx'
+import { FieldFrame } from './FieldFrame.tsx'
 import { LoadBalancerScheme } from './LoadBalancerScheme.tsx'
 import { formMessages } from './messages.ts'
 import { RadioRows } from './RadioRows.tsx'
@@ -41,6 +45,8 @@ const messages = {
   gatewayHelp: () => t`Enter the namespace and name of the Gateway, such as infra/public.`,
   networks: () => t`Source ranges`,
   networksHelp: () => t`Allowed networks, such as 10.0.0.0/8. Empty allows all.`,
+  fixedIp: () => t`Fixed IP address`,
+  fixedIpHelp: () => t`Some load balancers need an annotation instead.`,
   passthrough: () => t`Your Ingress controller must pass TLS through. That cannot be read from the cluster.`,
   showHow: () => t`Show how`,
   how: () =>
@@ -50,9 +56,16 @@ const messages = {
 const server = 'exportKubeConfig.server'
 const parents = 'controlPlane.tlsRoute.parentRefs'
 const networks = 'controlPlane.service.spec.loadBalancerSourceRanges'
+const fixedIp = 'controlPlane.service.spec.loadBalancerIP'
 
 /** Settings with a field of their own here. */
-const ownFields = new Set([server, parents, networks, ...accessWays.map(({ host = server }) => host)])
+const ownFields = new Set([
+  server,
+  parents,
+  networks,
+  fixedIp,
+  ...accessWays.map(({ host = server }) => host),
+])
 
 /** The ways to reach the API, each with its fields. The address is one field, although several settings need it. */
 export function AccessWays({ group }: { readonly group: FieldGroup }): React.JSX.Element {
@@ -106,20 +119,19 @@ function WayFields({ way, group }: WayFieldsProps): React.JSX.Element {
   )
   return (
     <>
-      {way.id === 'load-balancer' && <LoadBalancerScheme />}
       <FieldFindings anchors={[apiAccess.choice]} />
-      <AskedField
-        path={hostPath}
-        title={messages.address()}
-        help={(value) => (value === '' ? way.addressHelp() : messages.used())}
-        select={addressIn}
-        parse={(text) => parseAddress(text, way.host !== undefined)}
-        change={changeAddress}
-      />
-      <FieldFindings anchors={[hostPath]} />
-      {way.id === 'ingress' && <PassthroughNote />}
-      {way.id === 'gateway' && (
-        <>
+      <div className={styles['rows']}>
+        {way.id === 'load-balancer' && <LoadBalancerScheme />}
+        <AskedField
+          path={hostPath}
+          title={messages.address()}
+          help={(value) => (value === '' ? way.addressHelp() : messages.used())}
+          below={way.id === 'ingress' && <PassthroughNote />}
+          select={addressIn}
+          parse={(text) => parseAddress(text, way.host !== undefined)}
+          change={changeAddress}
+        />
+        {way.id === 'gateway' && (
           <AskedField
             path={parents}
             title={messages.gateway()}
@@ -128,23 +140,27 @@ function WayFields({ way, group }: WayFieldsProps): React.JSX.Element {
             parse={parseGateway}
             change={changeGateway}
           />
-          <FieldFindings anchors={[parents]} />
-        </>
-      )}
-      {way.id === 'load-balancer' && (
-        <>
-          <AskedField
-            path={networks}
-            title={messages.networks()}
-            help={messages.networksHelp}
-            select={networksIn}
-            parse={parseNetworks}
-            change={changeNetworks}
-          />
-          <FieldFindings anchors={[networks]} />
-        </>
-      )}
-      <div className={styles['more']}>
+        )}
+        {way.id === 'load-balancer' && (
+          <>
+            <AskedField
+              path={networks}
+              title={messages.networks()}
+              help={messages.networksHelp}
+              select={networksIn}
+              parse={parseNetworks}
+              change={changeNetworks}
+            />
+            <AskedField
+              path={fixedIp}
+              title={messages.fixedIp()}
+              help={messages.fixedIpHelp}
+              select={fixedIpIn}
+              parse={parseIp}
+              change={changeFixedIp}
+            />
+          </>
+        )}
         <Entries entries={others} />
       </div>
     </>
@@ -157,13 +173,14 @@ interface AskedFieldProps {
   readonly path: string
   readonly title: string
   readonly help: (value: string) => string
+  readonly below?: React.ReactNode
   readonly select: (effective: Effective) => string
   readonly parse: (text: string) => Parsed<string>
   readonly change: (view: { readonly effective: Effective }, value: string) => readonly Edit[]
 }
 
 /** A value that only the user knows, and that several settings may need. */
-function AskedField({ path, title, help, select, parse, change }: AskedFieldProps): React.JSX.Element {
+function AskedField({ path, title, help, below, select, parse, change }: AskedFieldProps): React.JSX.Element {
   const id = useId()
   const ids = fieldIds(id)
   const value = useWizard(({ view }) => select(view.effective))
@@ -177,8 +194,25 @@ function AskedField({ path, title, help, select, parse, change }: AskedFieldProp
   const tag = `${id}-open`
   const isAsked = isOpen && text === ''
   return (
-    <div className={styles['field']} data-path={path}>
-      <label htmlFor={id}>{title}</label>
+    <FieldFrame
+      {...{ id, title }}
+      anchors={[path]}
+      path={path.split('.')}
+      help={help(value)}
+      was={null}
+      inUse={null}
+      below={
+        <>
+          {error !== null && (
+            <p id={ids.error} role="alert" className={styles['error']}>
+              <Icon name="error" size={14} />
+              <span>{error}</span>
+            </p>
+          )}
+          {below}
+        </>
+      }
+    >
       <ToFillIn id={tag} label={isAsked ? formMessages.toFillIn() : null}>
         <TextInput
           id={id}
@@ -186,20 +220,11 @@ function AskedField({ path, title, help, select, parse, change }: AskedFieldProp
           mono
           invalid={error !== null}
           aria-describedby={[ids.describedBy(error !== null), ...(isAsked ? [tag] : [])].join(' ')}
-          onFocus={() => markInUse(path.split('.'), path)}
           onChange={(event) => onChange(event.target.value)}
           onBlur={onBlur}
         />
       </ToFillIn>
-      {error !== null && (
-        <span id={ids.error} role="alert" className={styles['error']}>
-          {error}
-        </span>
-      )}
-      <span id={ids.help} className={styles['help']}>
-        {help(value)}
-      </span>
-    </div>
+    </FieldFrame>
   )
 }
 

@@ -54,7 +54,10 @@ export const FieldRow = memo(function FieldRow({
   facts: given,
 }: FieldRowProps): React.JSX.Element | null {
   const catalog = useWizard((state) => state.catalog)
-  const facts = given ?? factsOf(catalog, entry.path)
+  const known = given ?? factsOf(catalog, entry.path)
+  // Inside a free-form map, the schema has no types, so only the example tells a list from text.
+  const isList = known?.type === 'any' && entry.example?.startsWith('- ')
+  const facts = useMemo((): Field | null => (isList ? { ...known, type: 'array' } : known), [isList, known])
   return facts && <Row key={anchorOf(entry)} entry={entry} facts={facts} />
 })
 

@@ -3,6 +3,7 @@ import type { Platform } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
+import { LabelledRow } from '../../ui/Group.tsx'
 import { platforms } from '../../wizard/choices.ts'
 import {
   changeScheme,
@@ -46,11 +47,27 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
   const platform = useWizard(({ config }) => config.cluster.platform)
   const scheme = useWizard(({ view }) => schemeIn(view.effective, platform))
   const other = useWizard(({ view }) => internalElsewhere(view.effective, platform))
-  if (platform === null) return other ? null : <span className={styles['help']}>{messages.noPlatform()}</span>
+  if (platform === null)
+    return other ? null : (
+      <LabelledRow title={messages.title()} note={messages.noPlatform()}>
+        {null}
+      </LabelledRow>
+    )
   if (!hasSchemes(platform)) return null
   return (
-    <div className={styles['field']}>
-      <span id={ids.title}>{messages.title()}</span>
+    <LabelledRow
+      title={messages.title()}
+      titleId={ids.title}
+      note={other ? undefined : messages[scheme ?? 'undecided']()}
+      noteId={ids.help}
+      below={
+        other && (
+          <p id={ids.help} className={styles['error']}>
+            {messages.foreign(titleOf(other), titleOf(platform))}
+          </p>
+        )
+      }
+    >
       <Segments
         name={id}
         labelledBy={ids.title}
@@ -59,9 +76,6 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
         value={scheme}
         onChange={choose}
       />
-      <span id={ids.help} className={styles[other ? 'error' : 'help']}>
-        {other ? messages.foreign(titleOf(other), titleOf(platform)) : messages[scheme ?? 'undecided']()}
-      </span>
-    </div>
+    </LabelledRow>
   )
 }

@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, type JsonObject, type Platform } from '../../core/index.ts'
+import { defaultConfig, get, type JsonObject, type Platform } from '../../core/index.ts'
 import { current } from '../base/store.ts'
 import { openPage } from '../page.fixture.tsx'
 
@@ -65,4 +65,43 @@ test('reads an older annotation, and replaces that of another cloud', async () =
   await user.click(radio('Internal'))
   expect(values()).toContain('azure-load-balancer-internal')
   expect(values()).not.toContain('google')
+})
+
+const service = () => get(current().view.minimal, ['controlPlane', 'service'])
+
+test('a fixed IP address is checked, and is removed with the load balancer', async () => {
+  const { user } = await openBalancer('gke')
+  const field = screen.getByRole('textbox', { name: 'Fixed IP address' })
+  await user.type(field, '192.0.2')
+  await user.tab()
+  screen.getByText(/must be an IP address/)
+  await user.type(field, '.10')
+  await waitFor(() => expect(service()).toMatchObject({ spec: { loadBalancerIP: '192.0.2.10' } }))
+  await user.click(radio(/^Internal only/))
+  expect(service()).toEqual({ annotations: { team: 'a' } })
+})
+
+test('a node port stays when an address without a port is entered', async () => {
+  const { user, values } = await openPage({ at: 'access' })
+  await user.click(radio(/^Node port/))
+  await user.click(screen.getByRole('button', { name: /^Service annotations and ports/ }))
+  await user.type(await screen.findByRole('textbox', { name: 'Node port of the API' }), '31443')
+  await user.type(screen.getByRole('textbox', { name: 'Address of the API' }), 'node-1')
+  await waitFor(() => expect(values()).toContain('- node-1'))
+  expect(service()).toMatchObject({ httpsNodePort: 31443 })
+})
+
+test('the TLS fields write one entry, and remove it when both are empty', async () => {
+  const { user } = await openPage({ at: 'access' })
+  const tls = () => get(current().view.minimal, ['controlPlane', 'ingress', 'spec', 'tls'])
+  await user.click(radio(/^Ingress/))
+  await user.click(screen.getByRole('button', { name: /^Ingress annotations and TLS/ }))
+  const secret = await screen.findByRole('textbox', { name: 'TLS Secret' })
+  const host = screen.getByRole('textbox', { name: 'TLS host' })
+  await user.type(secret, 'api')
+  await user.type(host, 'a.eu')
+  await waitFor(() => expect(tls()).toEqual([{ secretName: 'api', hosts: ['a.eu'] }]))
+  await user.clear(secret)
+  await user.clear(host)
+  await waitFor(() => expect(tls()).toBeUndefined())
 })

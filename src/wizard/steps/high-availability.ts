@@ -270,6 +270,17 @@ export const highAvailabilityStep: Step = {
           ],
         },
         {
+          title: 'CoreDNS configuration',
+          when: isOn(`${coredns}.enabled`),
+          entries: [
+            {
+              path: `${coredns}.overwriteConfig`,
+              title: 'Custom Corefile',
+              help: 'Replaces the generated Corefile. Keep port 1053.',
+            },
+          ],
+        },
+        {
           title: 'Limits of the disruption budget',
           when: isOn(`${budget}.enabled`),
           says: (_, { effective }) => {

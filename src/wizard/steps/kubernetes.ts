@@ -10,6 +10,7 @@ import type { ChoiceEntry, Decision, FieldEntry, FieldSet, Step } from '../step.
 import { suggestKubernetesTags } from '../suggest.ts'
 import { textWords } from '../words.ts'
 import { yamlExamples } from '../yaml-examples.ts'
+import { ownNodeFolds } from './kubernetes-nodes.ts'
 
 const k8s = 'controlPlane.distro.k8s'
 const endpoint = 'controlPlane.endpoint'
@@ -165,6 +166,35 @@ const limits: readonly FieldEntry[] = [
   ),
 ]
 
+const monitor = 'controlPlane.serviceMonitor'
+
+const monitoring: FieldSet = {
+  title: 'Telemetry, logs and metrics',
+  entries: [
+    field('telemetry.enabled', 'Send usage data', 'To the makers of vCluster.'),
+    {
+      path: 'logging.encoding',
+      title: 'Log format',
+      help: 'Log collectors usually need json.',
+      options: ['console', 'json'],
+    },
+    field(
+      `${monitor}.enabled`,
+      'Create a ServiceMonitor',
+      'The host cluster needs the Prometheus Operator.',
+      undefined,
+      (config) => wayOf(config) === null,
+    ),
+    field(
+      `${monitor}.labels`,
+      'ServiceMonitor labels',
+      'Those that your Prometheus selects.',
+      'release: prometheus',
+      isOn(`${monitor}.enabled`),
+    ),
+  ],
+}
+
 export const kubernetesStep: Step = {
   id: 'distro',
   groups: [
@@ -195,6 +225,8 @@ export const kubernetesStep: Step = {
       title: 'Rarely needed',
       isPlain: true,
       folds: [
+        monitoring,
+        ...ownNodeFolds,
         {
           title: 'API server rate limits',
           when: usesK8s,

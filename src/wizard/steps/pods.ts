@@ -4,6 +4,7 @@ import { vclusterImageFields, imageRegistry, otherImages } from '../images.ts'
 import { field } from '../field.ts'
 import type { ComponentRow, ComponentTable, FieldEntry, FieldSet, Step } from '../step.ts'
 import { yamlExamples } from '../yaml-examples.ts'
+import { runsDnsPods } from './high-availability.ts'
 
 const statefulSet = 'controlPlane.statefulSet'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
@@ -88,6 +89,12 @@ const command: FieldSet = {
 const metadata: FieldSet = {
   title: 'Labels and annotations',
   entries: [
+    field(
+      'controlPlane.advanced.globalMetadata.annotations',
+      'Annotations of all objects',
+      'On nearly every object that the chart creates.',
+      yamlExamples.annotations,
+    ),
     field(
       `${statefulSet}.pods.labels`,
       'Control-plane pod labels',
@@ -282,6 +289,13 @@ export const podsAndImageStep: Step = {
               example: 'registry.internal.example',
               format: 'image-registry',
             },
+            field(
+              'controlPlane.coredns.deployment.image',
+              'CoreDNS image',
+              'Empty: vCluster chooses it.',
+              'coredns/coredns:1.12.1',
+              runsDnsPods,
+            ),
             field(
               'controlPlane.advanced.serviceAccount.imagePullSecrets',
               'Image pull secrets',
