@@ -30,6 +30,7 @@ import { hostNodes } from './host-nodes.ts'
 import { hostStorage } from './host-storage.ts'
 import { hosts } from './hosts.ts'
 import { airGapped, imageRules } from './images.ts'
+import { initChartRules } from './init-charts.ts'
 import { initManifestRules } from './init-manifests.ts'
 import { kubernetesValues } from './kubernetes-values.ts'
 import { kubernetesTagRules } from './kubernetes-tag.ts'
@@ -49,6 +50,7 @@ import {
   privateNodesLimits,
   privateNodeRules,
 } from './private-nodes.ts'
+import { quotaKeyRules } from './quota-keys.ts'
 import { quotaTooSmall } from './quota-use.ts'
 import { tenantQuota } from './quota.ts'
 import { rejectedObjects } from './rejected-objects.ts'
@@ -67,6 +69,7 @@ import { storageClass } from './storage-class.ts'
 import { distroRules, storeChoice } from './store-choice.ts'
 import { syncGatewaysRule, syncMappings } from './sync-mappings.ts'
 import { syncOptionRules } from './sync-options.ts'
+import { optionsWithoutSwitch } from './unused-options.ts'
 import { syncCustomResources, syncDirection } from './sync.ts'
 import {
   filledLater,
@@ -132,6 +135,7 @@ export const rules: readonly Rule[] = [
   ...hostStorage,
   ...hosts,
   ...imageRules,
+  ...initChartRules,
   ...initManifestRules,
   kubernetesValues,
   ...kubernetesTagRules,
@@ -143,6 +147,7 @@ export const rules: readonly Rule[] = [
   migrateFlagAlone,
   ...networkIsolationRules,
   ...networkPolicyRules,
+  optionsWithoutSwitch,
   ...ownPods,
   ...ownRouting,
   ...permissions,
@@ -153,6 +158,7 @@ export const rules: readonly Rule[] = [
   ...privateNodesLimits,
   ...privateNodeRules,
   ...hostlessRules,
+  ...quotaKeyRules,
   quotaTooSmall,
   ...rejectedObjects,
   ...releaseName,

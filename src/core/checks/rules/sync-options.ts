@@ -1,4 +1,207 @@
-import type { Rule } from './rule.ts'
+import { t } from '../../../i18n/index.ts'
+import { parseDnsLabel, parseDnsSubdomain, parseLabelKey } from '../../text/formats/names.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
+import { formatPath, get, pathOf, read } from '../../text/values/tree.ts'
+import { isToleration } from '../starts/index.ts'
+import { comesFromHost, isFeatureOn } from './host-sync.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
+import { editFix, editList, fix } from './safety.ts'
+import { unlessPrivateNodes } from './synced-only.ts'
+import { shown } from './wording.ts'
 
-/** Sync options that cannot work, or have no effect. */
-export const syncOptionRules: readonly Rule[] = []
+const on = { enabled: true }
+const off = { enabled: false }
+const toHost = (kinds: JsonObject, rest: JsonObject = {}): Example => ({
+  overrides: { sync: { toHost: kinds }, ...rest },
+})
+const enable = (path: Path) =>
+  fix.confirm(t`Enable ${formatPath(path.slice(0, -1))}`, editFix.set(path, true))
+
+const tolerations = pathOf('sync.toHost.pods.enforceTolerations')
+const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
+const tolerating = (...enforceTolerations: string[]): Example => toHost({ pods: { enforceTolerations } })
+
+function tolerationProblems(context: RuleContext, text: string, path: Path): readonly Problem[] {
+  // The control plane itself rejects other forms.
+  if (text === '*' || !isToleration(text)) return []
+  const [taint = '', effect] = text.split(':')
+  const [key = ''] = taint.split('=')
+  const isAnyKey = taint === '' && effect !== undefined
+  if (!isAnyKey && !parseLabelKey(key).ok)
+    return [{ paths: [path], message: t`"${shown(key)}" is not a valid key of a taint.` }]
+  if (!effect || effects.includes(effect)) return []
+  const meant = effects.find((name) => name.toLowerCase() === effect.toLowerCase().replace(/[\s_-]/g, ''))
+  return [
+    {
+      paths: [path],
+      message: t`"${shown(effect)}" is not an effect: use NoSchedule, PreferNoSchedule or NoExecute.`,
+      ...(meant && { fix: fix.safe(t`Use ${meant}`, editList.replace(context, path, `${taint}:${meant}`)) }),
+    },
+  ]
+}
+
+const tolerationNoPod: Rule = {
+  id: 'toleration-no-pod',
+  severity: 'error',
+  versions: {},
+  title: 'Invalid enforced toleration',
+  why: 'vCluster adds it to every synced pod without checking its key and effect. The host cluster then rejects all of them, including CoreDNS.',
+  docs: ['loft-sh/vcluster pkg/util/toleration/toleration.go@v0.36.1'],
+  check: (context) =>
+    (isFeatureOn(context.values, 'sync.toHost.pods') ? read.list(context.values, tolerations) : []).flatMap(
+      (text, index) =>
+        typeof text === 'string' ? tolerationProblems(context, text, [...tolerations, String(index)]) : [],
+    ),
+  examples: {
+    bad: [tolerating('pool=a:noschedule'), tolerating('pool:a'), tolerating('*:NoSchedule')],
+    good: [tolerating('pool=a:NoSchedule', 'nvidia.com/gpu:', 'spot=true', ':NoExecute', '*', '${TAINT}')],
+  },
+}
+
+const basicSyncOff: Rule = {
+  id: 'basic-sync-off',
+  severity: 'warning',
+  versions: {},
+  title: 'Pods need a sync that is disabled',
+  why: 'Synced pods use the DNS Service and mount the ConfigMap kube-root-ca.crt, so both must exist in the host cluster.',
+  docs: ['loft-sh/vcluster pkg/controllers/resources/pods/translate.go@v0.36.1'],
+  check: ({ values }) =>
+    ['services', 'configMaps'].flatMap((kind) => {
+      const path = pathOf(`sync.toHost.${kind}.enabled`)
+      if (!isFeatureOn(values, 'sync.toHost.pods') || get(values, path) !== false) return []
+      const message =
+        kind === 'services'
+          ? t`Services are not synced, so pods wait for the DNS Service and do not start.`
+          : t`ConfigMaps are not synced, so pods wait for kube-root-ca.crt and do not start.`
+      return [{ paths: [path, pathOf('sync.toHost.pods.enabled')], message, fix: enable(path) }]
+    }),
+  examples: {
+    bad: [toHost({ services: off }), toHost({ configMaps: off })],
+    good: [toHost({ pods: off, services: off, configMaps: off }), {}],
+  },
+}
+
+const account = pathOf('controlPlane.advanced.workloadServiceAccount')
+const withAccount = (workloadServiceAccount: JsonObject): JsonObject => ({
+  controlPlane: { advanced: { workloadServiceAccount } },
+})
+const pullSecrets = withAccount({ imagePullSecrets: [{ name: 'registry-login' }] })
+
+const workloadAccountUnused: Rule = {
+  id: 'workload-account-unused',
+  severity: 'warning',
+  versions: {},
+  title: 'Pods do not use the workload service account',
+  why: 'With synced service accounts, each pod runs as its own account in the host cluster instead of the shared one.',
+  docs: ['loft-sh/vcluster pkg/controllers/resources/serviceaccounts/syncer.go@v0.36.1'],
+  check: ({ values }) =>
+    ['imagePullSecrets', 'annotations'].flatMap((key) => {
+      const path = [...account, key]
+      const isSet = read.list(values, path).length + Object.keys(read.map(values, path)).length > 0
+      if (!isSet || !isFeatureOn(values, 'sync.toHost.serviceAccounts')) return []
+      const message = t`These ${key} do not reach pods while service accounts are synced. Set them on the accounts in the virtual cluster.`
+      return [{ paths: [path, pathOf('sync.toHost.serviceAccounts.enabled')], message }]
+    }),
+  examples: {
+    bad: [
+      toHost({ serviceAccounts: on }, pullSecrets),
+      toHost({ serviceAccounts: on }, withAccount({ annotations: { 'example.com/role': 'reader' } })),
+    ],
+    good: [toHost({ serviceAccounts: on }), { overrides: pullSecrets }],
+  },
+}
+
+const gatewayApi = 'sync.toHost.gatewayApi'
+
+const routesWithoutGateway: Rule = {
+  id: 'routes-without-gateway',
+  severity: 'warning',
+  versions: { from: '0.35' },
+  title: 'Gateway API sync is incomplete',
+  why: 'A route is synced only if its Gateway is imported or synced, and a Gateway only if its class is imported.',
+  docs: [
+    'loft-sh/vcluster pkg/util/gatewayapi/enabled.go@v0.36.1',
+    'loft-sh/vcluster pkg/controllers/resources/gateways/syncer.go@v0.36.1',
+  ],
+  check({ values }) {
+    const all = pathOf(`${gatewayApi}.enabled`)
+    const imported = pathOf('sync.fromHost.gateways.enabled')
+    const classes = pathOf('sync.fromHost.gatewayClasses.enabled')
+    const kind = ['gateways', 'httpRoutes', 'tlsRoutes'].find((one) =>
+      isFeatureOn(values, `${gatewayApi}.${one}`),
+    )
+    if (kind === undefined || read.flag(values, all) || read.flag(values, imported)) return []
+    const paths = [pathOf(`${gatewayApi}.${kind}.enabled`), all, imported]
+    if (kind !== 'gateways') {
+      const message = t`Routes have no Gateway to attach to, so they are not synced. Import one with sync.fromHost.gateways, or sync Gateways too.`
+      return [{ paths, message, fix: enable(all) }]
+    }
+    if (comesFromHost(values, 'gatewayClasses')) return []
+    const message = t`No GatewayClass is imported, so Gateways are not synced.`
+    return [{ paths: [...paths, classes], message, fix: enable(classes) }]
+  },
+  examples: {
+    bad: [toHost({ gatewayApi: { httpRoutes: on } }), toHost({ gatewayApi: { gateways: on } })],
+    good: [
+      toHost({ gatewayApi: { ...on, tlsRoutes: on } }),
+      { overrides: { sync: { toHost: { gatewayApi: { gateways: on } }, fromHost: { gatewayClasses: on } } } },
+    ],
+  },
+}
+
+/** `plural.group`. From 0.27, the chart also understands a `/version` after it. */
+function isResourceKey(key: string, minor: number): boolean {
+  const [name = '', version, more] = key.split('/')
+  const isVersionValid = version === undefined || (minor >= 27 && parseDnsLabel(version).ok)
+  return name.includes('.') && parseDnsSubdomain(name).ok && isVersionValid && more === undefined
+}
+
+const syncing = (key: string): Example => toHost({ customResources: { [key]: on } })
+
+const customResourceKey: Rule = {
+  id: 'custom-resource-key',
+  severity: 'error',
+  versions: { from: '0.21' },
+  title: 'Invalid name of a custom resource',
+  why: 'The chart splits the key at its first dot into resource and API group. With any other form, it grants the wrong permissions and nothing is synced.',
+  docs: ['loft-sh/vcluster chart/templates/_rbac.tpl@v0.36.1'],
+  check: ({ values, minor }) =>
+    ['toHost', 'fromHost'].flatMap((direction) => {
+      const map = ['sync', direction, 'customResources']
+      return Object.entries(read.map(values, map)).flatMap(([key, resource]): Problem[] => {
+        if (!read.flag(resource, ['enabled']) || isResourceKey(key, minor)) return []
+        const path = [...map, key]
+        const [name = ''] = key.split('/')
+        if (minor >= 27 || !isResourceKey(name, minor)) {
+          const message = t`"${shown(key)}" is not a resource name. Use plural.group in lower case, as kubectl get crd shows it.`
+          return [{ paths: [path], message }]
+        }
+        const message = t`Charts before 0.27 take the version in "${shown(key)}" as part of the API group.`
+        if (get(values, [...map, name]) !== undefined) return [{ paths: [path], message }]
+        const edits = [editFix.unset(path), editFix.set([...map, name], resource)]
+        return [{ paths: [path], message, fix: fix.confirm(t`Use ${name}`, ...edits) }]
+      })
+    }),
+  examples: {
+    bad: [
+      syncing('ServiceMonitor.monitoring.coreos.com'),
+      syncing('servicemonitors'),
+      syncing('monitoring.coreos.com/v1/servicemonitors'),
+      { chart: '0.26', ...syncing('servicemonitors.monitoring.coreos.com/v1') },
+    ],
+    good: [
+      syncing('servicemonitors.monitoring.coreos.com'),
+      { chart: '0.27', ...syncing('servicemonitors.monitoring.coreos.com/v1') },
+      toHost({ customResources: { ServiceMonitor: off } }),
+    ],
+  },
+}
+
+/** Sync options that cannot work. */
+export const syncOptionRules: readonly Rule[] = [
+  tolerationNoPod,
+  basicSyncOff,
+  workloadAccountUnused,
+  routesWithoutGateway,
+  customResourceKey,
+].map(unlessPrivateNodes)

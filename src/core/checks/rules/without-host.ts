@@ -223,7 +223,9 @@ const others: ReadonlySet<string> = new Set<RuleId>([
   'airgap-telemetry',
   'apiserver-off',
   'central-admission',
+  'chart-cannot-install',
   'chart-refuses',
+  'chart-repo-repeats-name',
   'controllermanager-off',
   'custom-command',
   'db-datasource-required',
@@ -235,6 +237,7 @@ const others: ReadonlySet<string> = new Set<RuleId>([
   'docker-worker-name',
   'domain-changed',
   'ha-sqlite-replicas',
+  'helm-functions-in-template',
   'image-pro-no-licence',
   'k8s-tag-format',
   'k8s-version-and-tag',
@@ -242,6 +245,8 @@ const others: ReadonlySet<string> = new Set<RuleId>([
   'k8s-version-unsupported',
   'kube-ovn-setup',
   'legacy-values-format',
+  'manifests-before-charts',
+  'manifests-unreadable',
   'other-place',
   'private-nodes-autonodes',
   'private-nodes-cidr',
@@ -259,6 +264,7 @@ const others: ReadonlySet<string> = new Set<RuleId>([
   'store-change-empty',
   'store-default-sqlite',
   'store-multiple',
+  'template-in-manifests',
 ])
 
 /** Whether a rule has something to say without a host cluster. A team knows best what its rules are for. */

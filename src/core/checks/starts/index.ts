@@ -16,7 +16,7 @@ import { webhookChecks } from './webhooks.ts'
 export { customResourceChecks } from './custom-resources.ts'
 export { gateways } from './gateways.ts'
 export { objectMappings } from './mappings.ts'
-export { isHostPort } from './grammars.ts'
+export { isHostPort, isToleration } from './grammars.ts'
 export { namespaces } from './namespaces.ts'
 export type { StartupRefusal } from './refusal.ts'
 
