@@ -13,11 +13,13 @@ import {
   namespacedObject,
 } from '../cluster/needs/check.ts'
 import { kindChecks, syncedKindChecks } from '../cluster/needs/custom-resources.ts'
-import { matchingNode, nodeChecks, selectorNeeds } from '../cluster/needs/nodes.ts'
+import { chartChecks, freeNameChecks, sourceObjectChecks } from '../cluster/needs/named-objects.ts'
+import { nodeChecks } from '../cluster/needs/nodes.ts'
 import { permissionChecks } from '../cluster/needs/permissions.ts'
 import { loginChecks, podChecks } from '../cluster/needs/references.ts'
 import { registriesOf, registryCheck } from '../cluster/needs/registries.ts'
 import { storageChecks } from '../cluster/needs/storage.ts'
+import { workloadChecks } from '../cluster/needs/workloads.ts'
 import { command } from '../text/shell/command.ts'
 import { read } from '../text/values/tree.ts'
 
@@ -55,33 +57,37 @@ export function checksOf(
     ...workloads.flatMap((workload) => podChecks(workload, ground)),
     ...objects.flatMap((object) => loginChecks(object, ground)),
   ].filter(isMissing)
+  const isOwn = ({ needs }: HostCheck): boolean => needs.namespace === release.namespace
+  const sources = sourceObjectChecks(effective, release).filter((check) => !isOwn(check) || isMissing(check))
   const dns = corednsIn(effective)
   const all = [
     ...storageChecks(objects, { cluster, host }).filter(isMissing),
     ...registries.map((registry) => registryCheck(registry, copying)),
-    ...(release.isUpgrade || !inPods.some(({ needs }) => needs.namespace === release.namespace)
-      ? []
-      : [namespaceCheck(release)]),
+    ...(release.isUpgrade || ![...inPods, ...sources].some(isOwn) ? [] : [namespaceCheck(release)]),
     ...inPods,
     ...permissionChecks(installed, release),
     ...[...workloads, ...(dns ? [dns] : [])].flatMap(({ pod }) => nodeChecks(pod, cluster.platform)),
-    ...syncedNodeChecks(effective),
     ...objects
       .flatMap((object) => ingressChecks(object, host?.ingressClasses ? null : cluster.platform))
       .filter(isMissing),
     ...objects.flatMap(kindChecks),
     ...syncedKindChecks(effective),
+    ...workloadChecks(effective).filter((check) => check.needs.namespace !== null || isMissing(check)),
+    ...sources,
+    ...freeNameChecks(effective, release),
+    ...chartChecks(effective),
   ]
   const unique = new Map(all.map((check) => [check.id, check])).values()
-  return [...unique].map((check) => ({ ...check, isMet: answerNeed(host, check.needs) }))
+  return [...unique].map((check) => ({ ...check, isMet: answerNeed(host, check.needs, release.namespace) }))
 }
 
 /** Missing objects that the user creates or changes outside the values. For all others, a rule has an error. */
-const createdByUser = ['Namespace', 'Node']
+const isCreatedByUser = ({ kind, namespace }: HostNeed): boolean =>
+  kind === 'Namespace' || kind === 'Node' || kind.endsWith('List') || namespace !== null
 
 /** Whether a check is left to the user. A missing object with a manifest stays, because the error of its rule has none. */
 export const isOpenCheck = ({ isMet, needs, help }: AnsweredCheck): boolean =>
-  isMet === null || (!isMet && (createdByUser.includes(needs.kind) || help?.kind === 'manifest'))
+  isMet === null || (!isMet && (isCreatedByUser(needs) || help?.kind === 'manifest'))
 
 /** The checks that others do not already cover. */
 export const newChecks = (checks: readonly HostCheck[], known: readonly HostCheck[]): readonly HostCheck[] =>
@@ -130,13 +136,6 @@ const namespaceCheck = ({ namespace }: Release): HostCheck => ({
     text: command('kubectl create namespace', namespace),
   },
 })
-
-/** The nodes that tenants may use, if the user selects them by labels. */
-function syncedNodeChecks(effective: JsonObject): readonly HostCheck[] {
-  const nodes = read.map(effective, ['sync', 'fromHost', 'nodes'])
-  const labels = selectorNeeds(read.map(nodes, ['selector', 'labels']))
-  return read.word(nodes, ['enabled']) === 'true' && labels.length > 0 ? [matchingNode([labels])] : []
-}
 
 function ingressChecks(object: JsonObject, platform: Platform | null): readonly HostCheck[] {
   const name = object['kind'] === 'Ingress' ? read.text(object, ['spec', 'ingressClassName']) : ''

@@ -47,7 +47,7 @@ const withIngress = (ingressClassName: string, host: Partial<HostFacts>): Exampl
   host,
 })
 const withRuntime = (runtimeClassName: string, host: Partial<HostFacts>): Example => ({
-  overrides: { controlPlane: { statefulSet: { runtimeClassName } } },
+  overrides: { sync: { toHost: { pods: { runtimeClassName } } } },
   host,
 })
 
@@ -88,7 +88,7 @@ export const hostClasses: readonly Rule[] = [
   {
     id: 'runtimeclass-missing',
     severity: 'error',
-    versions: { from: '0.34' },
+    versions: { from: '0.23' },
     facts: ['runtimeClasses'],
     title: 'The runtime class does not exist',
     why: 'Kubernetes creates no pod with an unknown runtime class.',

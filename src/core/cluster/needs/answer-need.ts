@@ -12,15 +12,37 @@ const namesOf: Readonly<Record<string, (host: HostFacts) => readonly string[] | 
   StorageClass: ({ storageClasses }) => storageClasses?.map(({ name }) => name),
 }
 
-/** Whether the host cluster meets a requirement; null if its facts do not tell. */
-export function answerNeed(host: HostFacts | null, need: HostNeed): boolean | null {
-  const { kind, name } = need
+const namesIn = (host: HostFacts, kind: string): readonly string[] | undefined | null =>
+  Object.hasOwn(namesOf, kind) ? namesOf[kind]?.(host) : null
+
+/**
+ * Whether the host cluster meets a requirement; null if its facts do not tell.
+ * @param ownNamespace the namespace of the release, which the installation creates
+ */
+export function answerNeed(host: HostFacts | null, need: HostNeed, ownNamespace: string): boolean | null {
+  const { kind, name, namespace } = need
   if (!host) return null
+  // The facts list no objects in namespaces, but an object cannot exist without its namespace.
+  if (namespace !== null)
+    return namespace !== ownNamespace && namesIn(host, 'Namespace')?.includes(namespace) === false
+      ? false
+      : null
+  if (kind.endsWith('List')) return answerAny(host, need)
   if (kind === 'Node') return answerLabels(host, need)
   if (kind === 'StorageClass' && name === '')
     return host.storageClasses?.some(({ isDefault }) => isDefault) ?? null
-  const names = Object.hasOwn(namesOf, kind) ? namesOf[kind]?.(host) : null
-  return names?.includes(name) ?? null
+  return namesIn(host, kind)?.includes(name) ?? null
+}
+
+/** Whether any object of a kind exists. The facts do not contain the labels of classes. */
+function answerAny(host: HostFacts, { kind, labels }: HostNeed): boolean | null {
+  const names = namesIn(host, kind.replace(/List$/, ''))?.filter(
+    (name) => kind !== 'PriorityClassList' || !name.startsWith('system-'),
+  )
+  if (!names) return null
+  if (names.length > 0) return labels ? null : true
+  // The Ingress controller of GKE has no class.
+  return kind === 'IngressClassList' && host.platform === 'gke' && !labels ? null : false
 }
 
 /** Topology keys must be on all nodes; for everything else, one matching node is enough. */

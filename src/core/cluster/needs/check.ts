@@ -10,7 +10,7 @@ export interface LabelNeed {
 
 /** What a check asks for, so that the contents of the cluster can answer it. */
 export interface HostNeed {
-  /** The kind of the object: `StorageClass`, `Secret`, `Node`. `Registry` is outside the cluster. */
+  /** The kind of the object: `StorageClass`, `Secret`, `Node`. `StorageClassList` asks for any class. `Registry` and `Chart` are outside the cluster. */
   readonly kind: string
   /** Null for objects without a namespace. */
   readonly namespace: string | null
@@ -20,7 +20,7 @@ export interface HostNeed {
   readonly keys?: readonly string[]
   /** The service account that a RoleBinding must name. */
   readonly subject?: string
-  /** The labels of a node. One of these lists must match as a whole. */
+  /** The labels of a node, or of an item of a list. One of these lists must match as a whole. */
   readonly labels?: readonly (readonly LabelNeed[])[]
   /** Whether all nodes must have the labels, not only one. */
   readonly isForAll?: boolean

@@ -27,7 +27,7 @@ export function kindChecks(object: JsonObject): readonly HostCheck[] {
   if (!custom) return []
   const { group, kind } = custom
   const name = Object.hasOwn(definitions, kind) ? definitions[kind] : undefined
-  if (name?.endsWith(`.${group}`)) return [{ ...definition(name), id: `kind/${kind}` }]
+  if (name?.endsWith(`.${group}`)) return [{ ...definitionCheck(name), id: `kind/${kind}` }]
   return [
     {
       id: `kind/${kind}`,
@@ -38,7 +38,8 @@ export function kindChecks(object: JsonObject): readonly HostCheck[] {
   ]
 }
 
-const definition = (name: string): HostCheck => ({
+/** Asks for a CustomResourceDefinition. */
+export const definitionCheck = (name: string): HostCheck => ({
   id: `customresourcedefinition/${name}`,
   needs: { kind: 'CustomResourceDefinition', namespace: null, name },
   title: t`The CustomResourceDefinition ${name} exists`,
@@ -62,5 +63,5 @@ export function syncedKindChecks(values: JsonObject): readonly HostCheck[] {
   })
   // The part before the slash is the name of the definition, as in `certificates.cert-manager.io/v1`.
   const names = [...integrated.map(({ name }) => name), ...own.map((key) => key.split('/', 1)[0] ?? '')]
-  return [...new Set(names)].filter((name) => name !== '').map(definition)
+  return [...new Set(names)].filter((name) => name !== '').map(definitionCheck)
 }

@@ -45,6 +45,15 @@ export function nodeNeedsOf(pod: JsonObject): readonly (readonly LabelNeed[])[] 
 export const selectorNeeds = (labels: JsonObject): readonly LabelNeed[] =>
   Object.keys(labels).map((key) => ({ key, operator: 'In', values: [read.scalar(labels, [key])] }))
 
+/** The requirements of a selector with `matchLabels` and `matchExpressions`. */
+export const labelSelectorNeeds = (selector: JsonObject): readonly LabelNeed[] => [
+  ...selectorNeeds(read.map(selector, ['matchLabels'])),
+  ...termNeeds(selector),
+]
+
+/** Requirements as the option `--selector` takes them. */
+export const labelSelectorText = (needs: readonly LabelNeed[]): string => needs.map(selectorText).join(',')
+
 const operators: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']
 
 const isOperator = (text: string): text is LabelNeed['operator'] => operators.includes(text)
@@ -73,7 +82,7 @@ function selectorText({ key, operator, values }: LabelNeed): string {
 
 /** Asks for a node with these labels. For alternatives, the command shows the labels of all nodes: a selector has no "or". */
 export function matchingNode(labels: readonly (readonly LabelNeed[])[]): HostCheck {
-  const selectors = labels.map((all) => all.map(selectorText).join(','))
+  const selectors = labels.map(labelSelectorText)
   const [selector = ''] = selectors
   const keys = new Set(labels.flat().map(({ key }) => key))
   const shared = { id: `node/${selectors.join('|')}`, needs: { ...anyNode, labels } }

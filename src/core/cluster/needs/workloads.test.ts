@@ -1,0 +1,126 @@
+import { expect, test } from 'vitest'
+import { apply } from '../../apply.ts'
+import { minors } from '../../chart/catalog/catalog.ts'
+import { loadVersion } from '../../chart/load-version.ts'
+import { defaultConfig } from '../../config.ts'
+import { derive } from '../../derive.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { nestedValues } from '../changes/side.fixture.ts'
+import type { HostFacts } from '../host/host-facts.ts'
+
+const unread: HostFacts = {
+  platform: null,
+  isVirtual: false,
+  kubernetes: null,
+  nodes: null,
+  storageClasses: null,
+  csiDrivers: null,
+  priorityClasses: null,
+  ingressClasses: null,
+  runtimeClasses: null,
+  namespaces: null,
+  quotas: null,
+  limitRanges: null,
+  virtualClusters: null,
+}
+
+async function viewOf(places: JsonObject, facts: Partial<HostFacts> = {}, chart = '0.36') {
+  const version = await loadVersion(chart)
+  if (!version) throw new Error(`no chart ${chart}`)
+  const release = { name: 'team', namespace: 'tenants', isUpgrade: false }
+  const config = apply(defaultConfig, {
+    chart,
+    cluster: { platform: 'gke' },
+    release,
+    overrides: nestedValues(places),
+  })
+  return derive({ ...config, host: { ...unread, ...facts } }, version)
+}
+
+const on = (section: string): JsonObject => ({ [`${section}.enabled`]: true })
+const mapped = (kind: string, source: string): JsonObject => ({
+  [`sync.fromHost.${kind}`]: { enabled: true, mappings: { byName: { [source]: 'a/b' } } },
+})
+const chart = (repo: string): JsonObject => ({
+  'experimental.deploy.vcluster.helm': [{ chart: { name: 'db', repo, version: '1.0.0' } }],
+})
+const ingresses = on('sync.toHost.ingresses')
+const service = { 'networking.replicateServices.fromHost': [{ from: 'shared/db', to: 'default/db' }] }
+const selected = { 'sync.fromHost.ingressClasses': { enabled: true, selector: { matchLabels: { a: 'b' } } } }
+
+test.each(minors)('the defaults of chart %s need nothing', async (minor) => {
+  expect((await viewOf({}, {}, minor)).checks).toEqual([])
+})
+
+test.each<[JsonObject, string]>([
+  [ingresses, 'kubectl get ingressclasses'],
+  [selected, 'kubectl get ingressclasses --selector=a=b'],
+  [{ 'sync.fromHost.nodes.selector.labels': { pool: 'a' } }, 'kubectl get nodes --selector=pool=a'],
+  [service, 'kubectl get service/db --namespace=shared'],
+  [mapped('secrets', 'shared/tls'), 'kubectl get secret/tls --namespace=shared'],
+  [mapped('secrets', '/tls'), 'kubectl get namespace/tenants'],
+  [mapped('configMaps', 'shared/*'), 'kubectl get namespace/shared'],
+  [mapped('gateways', 'edge/web'), 'kubectl get gateways.gateway.networking.k8s.io/web --namespace=edge'],
+  [on('integrations.metricsServer'), 'kubectl get apiservice/v1beta1.metrics.k8s.io'],
+  [
+    on('integrations.externalSecrets'),
+    'kubectl get customresourcedefinition/externalsecrets.external-secrets.io',
+  ],
+  [on('policies.networkPolicy'), 'kubectl get daemonsets --all-namespaces'],
+  [on('sync.toHost.serviceAccounts'), 'kubectl get --raw=/.well-known/openid-configuration'],
+  [on('sync.toHost.gatewayApi.httpRoutes'), 'kubectl get gatewayclasses'],
+  [
+    { 'networking.replicateServices.toHost': [{ from: 'a/b', to: 'b' }] },
+    'kubectl get services --namespace=tenants',
+  ],
+  [
+    { 'sleep.auto.afterInactivity': '1h' },
+    'kubectl get secret/vcluster-platform-api-key --namespace=tenants',
+  ],
+  [chart('oci://example.com/charts/'), 'helm show chart oci://example.com/charts/db --version=1.0.0'],
+  [
+    chart('https://me:secret@example.com?token=secret'),
+    'helm show chart db --repo=https://example.com --version=1.0.0',
+  ],
+])('%j is checked with %s', async (places, command) => {
+  const { checks } = await viewOf(places)
+  expect(checks.map((check) => check.command.replaceAll(/ \\\n +/g, ' '))).toContain(command)
+})
+
+test('with private nodes, only charts are checked', async () => {
+  const { checks } = await viewOf({
+    ...on('privateNodes'),
+    ...on('policies.networkPolicy'),
+    ...chart('oci://a.io'),
+  })
+  expect(checks.map(({ needs }) => needs.kind)).toEqual(['Chart'])
+})
+
+test.each<[string, JsonObject, Partial<HostFacts>, boolean | null]>([
+  ['classes that were not read', ingresses, {}, null],
+  ['an Ingress class', ingresses, { ingressClasses: ['nginx'] }, true],
+  ['no Ingress class', ingresses, { ingressClasses: [] }, false],
+  ['no Ingress class on GKE', ingresses, { ingressClasses: [], platform: 'gke' }, null],
+  ['a class whose labels are not known', selected, { ingressClasses: ['nginx'] }, null],
+  [
+    'only system priorities',
+    on('sync.fromHost.priorityClasses'),
+    { priorityClasses: ['system-node-critical'] },
+    false,
+  ],
+  ['the namespace of a Service', service, { namespaces: [{ name: 'shared' }] }, null],
+  ['a Service without its namespace', service, { namespaces: [{ name: 'default' }] }, false],
+])('answers %s', async (_, places, facts, isMet) => {
+  const { answers, checks } = await viewOf(places, facts)
+  expect(answers.map((answer) => answer.isMet)).toEqual([isMet])
+  expect(checks).toHaveLength(isMet ? 0 : 1)
+})
+
+test('reports a missing runtime class of the workloads', async () => {
+  const { findings } = await viewOf(
+    { 'sync.toHost.pods.runtimeClassName': 'gvisor' },
+    { runtimeClasses: [] },
+    '0.28',
+  )
+  expect(findings.map(({ rule }) => rule)).toContain('runtimeclass-missing')
+})
