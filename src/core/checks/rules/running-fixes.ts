@@ -109,9 +109,14 @@ interface Trouble {
 /** Effects that are only warnings for a change that the user makes, but that no fix may have without asking. */
 const lasting: ReadonlySet<EffectName> = new Set([
   'address-lost',
+  'charts-uninstalled',
+  'classes-deleted',
   'distro-converted',
   'distro-converted-late',
   'files-of-another-user',
+  'manifests-deleted',
+  'nodes-deleted',
+  'services-deleted',
   'store-copied',
 ])
 

@@ -46,8 +46,8 @@ export function permanentLosses(from: Side, to: Side): readonly Loss[] {
     ...loss(
       Boolean(sideValueAt(from, podSecurity)) && !sideValueAt(to, podSecurity),
       podSecurity,
-      t`Privileged pods are no longer rejected`,
-      t`The virtual cluster no longer enforces a Pod Security Standard.`,
+      t`New namespaces accept privileged pods`,
+      t`Existing namespaces keep their Pod Security labels, which still reject pods until a tenant removes them.`,
     ),
     ...loss(
       isGone('ResourceQuota'),

@@ -81,6 +81,17 @@ const kindsByGroup = {
       () => t`Workers that leave the file are deleted, with their volumes.`,
       'snapshot',
     ),
+    'nodes-deleted': warning(
+      () => t`Nodes without these labels leave the virtual cluster, and the pods on them are deleted.`,
+    ),
+    'charts-uninstalled': warning(
+      () => t`A chart that leaves the list, or gets another release name or namespace, is uninstalled.`,
+      'snapshot',
+    ),
+    'manifests-deleted': warning(
+      () => t`Objects that leave the manifests, or get another name or API version, are deleted.`,
+      'snapshot',
+    ),
   },
   refused: {
     'chart-refuses': error(() => t`Helm rejects the new values.`, 'fix-values'),
@@ -152,6 +163,13 @@ const kindsByGroup = {
       'choose-the-time',
     ),
     'tenant-pods-recreated': warning(() => t`All workload pods are recreated.`),
+    'classes-deleted': warning(
+      () =>
+        t`Classes of this kind in the virtual cluster are deleted, unless they are synced from the host cluster.`,
+    ),
+    'services-deleted': warning(
+      () => t`Services that are no longer replicated are deleted in the virtual cluster.`,
+    ),
     'distro-converted': warning(
       () => t`k3s is converted to k8s. This cannot be undone.`,
       'snapshot',
@@ -190,6 +208,20 @@ const kindsByGroup = {
       () => t`The new user usually cannot read or write the existing files.`,
       'set-fsgroup',
     ),
+    'policies-enforced': warning(() => t`Network policies take effect at once, for running pods too.`),
+    'pods-not-synced': warning(
+      () => t`Running pods that break the standard keep running, but their status is no longer synced.`,
+    ),
+    'claims-pending': warning(
+      () => t`New claims that name a storage class of the host cluster stay Pending.`,
+    ),
+    'metrics-removed': warning(
+      () => t`The metrics API is removed: kubectl top and autoscaling on CPU or memory stop.`,
+    ),
+    'not-documented': warning(
+      () => t`The effect on existing objects is unknown: vCluster does not document it.`,
+    ),
+    'new-pods-only': info(() => t`Running pods stay as they are. Only new pods are affected.`),
     paused: warning(() => t`With 0 replicas, the API is unavailable. Workloads keep running.`),
     resumed: info(() => t`The control plane starts again.`),
     'members-join': info(() => t`The new etcd members join automatically.`),

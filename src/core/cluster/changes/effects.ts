@@ -3,6 +3,7 @@ import { bySeverity } from '../topology/severity.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type JsonObject, type Path, isObject } from '../../text/json.ts'
 import { equals, get, isPrefix, pathOf, read } from '../../text/values/tree.ts'
+import { deployedEffects } from './deployed.ts'
 import { type ChangeEffect, effect, type Headline } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import { refusedEffects } from './fixed-fields.ts'
@@ -18,6 +19,7 @@ import {
   sideValueAt,
 } from './side.ts'
 import { storeOf, memberEffects, distroEffects, storeEffects } from './stores.ts'
+import { tenantEffects } from './tenants.ts'
 import { dnsEffects, versionEffects } from './versions.ts'
 import { effectsWithoutHost, wayEffects } from './without-host.ts'
 
@@ -157,7 +159,8 @@ function settingEffects(from: Side, to: Side): readonly ChangeEffect[] {
     // Source: vcluster-docs high-availability.mdx, only at the first deployment.
     ...(hasNodes(from) === hasNodes(to) ? [] : [effect('node-mode-fixed', [pathOf('privateNodes.enabled')])]),
     ...networkEffects(from, to),
-    ...(hasNodes(to) ? [] : syncEffects(from, to)),
+    ...deployedEffects(from, to),
+    ...(hasNodes(to) ? [] : [...syncEffects(from, to), ...tenantEffects(from, to)]),
   ]
 }
 
@@ -179,6 +182,18 @@ function networkEffects(from: Side, to: Side): readonly ChangeEffect[] {
 
 const isOn = (value: unknown): boolean => value === true || value === 'true' || value === 'auto'
 
+const gatewayApi = pathOf('sync.toHost.gatewayApi')
+
+/** The switch of the Gateway API stands for two of its kinds. Source: pkg/util/gatewayapi/enabled.go of loft-sh/vcluster. */
+const gatewayKinds = (effective: JsonObject): readonly Path[] =>
+  ['gateways', 'httpRoutes', 'tlsRoutes', 'backendTLSPolicies']
+    .filter(
+      (kind, index) =>
+        read.flag(effective, [...gatewayApi, kind, 'enabled']) ||
+        (index < 2 && read.flag(effective, [...gatewayApi, 'enabled'])),
+    )
+    .map((kind) => [...gatewayApi, kind])
+
 /** Paths of the synced resource types: `sync.toHost.ingresses`, and one for each custom resource. */
 function synced({ effective }: Side, direction: 'toHost' | 'fromHost'): readonly Path[] {
   const below = (path: Path): readonly Path[] => {
@@ -186,9 +201,10 @@ function synced({ effective }: Side, direction: 'toHost' | 'fromHost'): readonly
     return isObject(section) ? Object.keys(section).map((key) => [...path, key]) : []
   }
   const base: Path = ['sync', direction]
-  return [...below(base), ...below([...base, 'customResources'])].filter((path) =>
-    isOn(get(effective, [...path, 'enabled'])),
+  const kinds = [...below(base), ...below([...base, 'customResources'])].filter(
+    (path) => !isPrefix(gatewayApi, path) && isOn(get(effective, [...path, 'enabled'])),
   )
+  return direction === 'toHost' ? [...kinds, ...gatewayKinds(effective)] : kinds
 }
 
 const switches = (paths: readonly Path[]): readonly Path[] => paths.map((path) => [...path, 'enabled'])
@@ -203,9 +219,12 @@ function syncEffects(from: Side, to: Side): readonly ChangeEffect[] {
     // A resource type that the new version does not have was not disabled by the user.
     return synced(from, direction).filter((path) => !now.has(path.join('\n')) && knows(to.catalog, path))
   }
-  const [copies, imports] = [left('toHost'), left('fromHost')]
+  const copies = left('toHost')
+  // The definition of a custom resource is synced from the host cluster.
+  const imports = [...left('fromHost'), ...copies.filter((path) => path[2] === 'customResources')]
+  const section = copies.some((path) => isPrefix(gatewayApi, path)) ? { within: gatewayApi } : {}
   return [
-    ...(copies.length > 0 ? [effect('copies-left-on-host', switches(copies))] : []),
+    ...(copies.length > 0 ? [effect('copies-left-on-host', switches(copies), section)] : []),
     ...(imports.length > 0 ? [effect('imports-left-in-tenant', switches(imports))] : []),
   ]
 }

@@ -93,9 +93,9 @@ export function keepOf(from: Side, to: Side, effect: ChangeEffect): Keep | null 
   return { title: isStore ? t`Keep ${storeName[was]}` : keepTitle(get(from.effective, first.path)), edits }
 }
 
-/** The value of a section or a switch would mean nothing on a button. */
+/** The value of a section, a switch or a manifest would mean nothing on a button. */
 const keepTitle = (value: Json | undefined): string =>
-  typeof value === 'number' || (typeof value === 'string' && value !== '')
+  typeof value === 'number' || (typeof value === 'string' && /^[^\n{]+$/.test(value))
     ? t`Keep ${value}`
     : t`Keep the current setting`
 

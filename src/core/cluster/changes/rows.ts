@@ -212,6 +212,9 @@ const breaks: readonly (readonly [effects: readonly EffectName[], says: () => st
   ],
   [['kubernetes-back'], () => t`One change would break Kubernetes`],
   [['workers-deleted'], () => t`Workers are deleted, with their volumes`],
+  [['nodes-deleted'], () => t`Pods on nodes without these labels are deleted`],
+  [['charts-uninstalled'], () => t`Charts are uninstalled from the virtual cluster`],
+  [['manifests-deleted'], () => t`Objects are deleted from the virtual cluster`],
 ]
 
 /** The number of upgrades, because only those by one minor version are tested. */
@@ -250,6 +253,8 @@ const lasting: readonly (readonly [effects: readonly EffectName[], says: () => s
   [['tenant-pods-recreated'], () => t`All workload pods are recreated`],
   [['distro-converted', 'distro-converted-late'], () => t`k3s is converted to k8s, which cannot be undone`],
   [['address-lost'], () => t`The load balancer and its address are deleted`],
+  [['services-deleted'], () => t`Replicated Services are deleted`],
+  [['classes-deleted'], () => t`Classes that exist only in the virtual cluster are deleted`],
 ]
 
 function lastingText(rows: readonly ChangedValueRow[], effects: readonly ChangeEffect[]): string | null {

@@ -22,6 +22,8 @@ const everywhere: ReadonlySet<EffectName> = new Set([
   'kubernetes-minor',
   'minors-skipped',
   'downgrade',
+  'manifests-deleted',
+  'charts-uninstalled',
   'service-range-changed',
   'domain-changed',
   'vpn-fixed',

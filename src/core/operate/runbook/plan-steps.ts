@@ -60,13 +60,14 @@ const areSpread = (situation: RunbookFacts): boolean =>
  */
 function copiesOf({ before, effects }: Journey, verb: string): readonly string[] {
   const { name, namespace } = before.config.release
-  const paths = effects.filter(({ effect }) => effect === 'copies-left-on-host').flatMap((one) => one.paths)
+  const paths = effects.filter(({ steps }) => steps.includes('delete-copies')).flatMap((one) => one.paths)
   return paths.map((path) => {
     const kind = path.at(-2) ?? ''
     const scope = read.scalar(before.view.effective, [...path.slice(0, -1), 'scope'])
     const isClusterWide = clusterWide.test(kind) || scope === 'Cluster'
     const owner = isClusterWide ? safeName(namespace, 'x', name) : name
-    const type = kind.replace(/\/.*$/, '').toLowerCase()
+    const group = path[2] === 'gatewayApi' ? '.gateway.networking.k8s.io' : ''
+    const type = kind.replace(/\/.*$/, '').toLowerCase() + group
     const own = ['--selector', `vcluster.loft.sh/managed-by=${owner}`] as const
     if (isClusterWide) return command(`kubectl ${verb}`, type, own)
     return areSpread(before)
