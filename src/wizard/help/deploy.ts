@@ -296,13 +296,19 @@ const chart: Help = {
 }
 
 const helm: Help = {
-  '': { title: 'Helm charts', help: 'Charts that are installed in the virtual cluster.' },
+  '': {
+    title: 'Helm charts',
+    help: 'Charts that the control plane installs after the manifests. It must be able to reach their repositories. Removing an entry uninstalls its release.',
+  },
   '[]': { title: 'Helm chart', help: 'One chart that is installed in the virtual cluster.' },
   ...under('[].chart', chart),
   '[].release': { title: 'Release', help: 'Name and namespace of the release in the virtual cluster.' },
   '[].release.name': { title: 'Name', help: 'Name of the release.' },
   '[].release.namespace': { title: 'Namespace', help: 'Namespace of the release in the virtual cluster.' },
-  '[].values': { title: 'Values', help: 'Values of the release, as YAML text.' },
+  '[].values': {
+    title: 'Values',
+    help: 'Values of the release, as YAML text. They can be read in the configuration Secret in the host cluster.',
+  },
   '[].timeout': { title: 'Timeout', help: 'How long Helm waits for the release.' },
   '[].bundle': { title: 'Bundle', help: 'A packaged chart as base64 text, used instead of a repository.' },
 }
@@ -321,11 +327,11 @@ export const experimentalDeploy: Help = under('experimental.deploy', {
   vcluster: { title: 'Virtual cluster', help: 'Manifests and charts for the virtual cluster.' },
   'vcluster.manifests': {
     title: 'Manifests',
-    help: 'YAML documents that the control plane applies to the virtual cluster as they are.',
+    help: 'YAML documents that the control plane applies to the virtual cluster as an administrator. Removing a document deletes its object. Manual changes are not repaired.',
   },
   'vcluster.manifestsTemplate': {
     title: 'Manifest template',
-    help: 'YAML documents with template actions that the control plane applies to the virtual cluster.',
+    help: 'Like the manifests, but filled in as a Go template first. Functions of Helm, such as quote, are not available.',
   },
   ...under('vcluster.helm', helm),
 })

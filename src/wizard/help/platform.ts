@@ -25,7 +25,7 @@ const metricsServer: Help = {
   '': { title: 'Metrics server', help: 'Metrics from the metrics server of the host cluster.' },
   enabled: {
     title: 'Reuse the metrics server',
-    help: 'Forwards metrics requests from the virtual cluster to the metrics server of the host cluster.',
+    help: 'Makes kubectl top and autoscaling on CPU or memory work. Needs a metrics server in the host cluster. Tenants see the load of the nodes that they can see.',
   },
   nodes: {
     title: 'Node metrics',
@@ -39,7 +39,7 @@ const certManager: Help = {
   '': { title: 'cert-manager', help: 'Certificates from the cert-manager of the host cluster.' },
   enabled: {
     title: 'Reuse cert-manager',
-    help: 'Makes cert-manager resources available in the virtual cluster. The cert-manager of the host cluster processes them.',
+    help: 'Makes cert-manager resources available in the virtual cluster. The cert-manager of the host cluster processes them. Tenants can use every ClusterIssuer, unless you select some by their labels.',
   },
   sync: { title: 'Sync', help: 'Which cert-manager objects are synced.' },
   'sync.toHost': {
@@ -67,7 +67,7 @@ const istio: Help = {
   '': { title: 'Istio', help: 'Routing through Istio in the host cluster.' },
   enabled: {
     title: 'Reuse Istio',
-    help: 'Syncs Istio objects to the host cluster. Adds a wake-up port to the Service of the API server.',
+    help: 'Syncs Istio objects to the host cluster, where Istio must run in ambient mode without DNS capture. Adds a wake-up port to the Service of the API server.',
   },
   sync: { title: 'Sync', help: 'Which Istio objects are synced.' },
   'sync.toHost': {
@@ -83,7 +83,7 @@ const kubeVirt: Help = {
   '': { title: 'KubeVirt', help: 'Virtual machines that run on KubeVirt in the host cluster.' },
   enabled: {
     title: 'Reuse KubeVirt',
-    help: 'Makes KubeVirt resources available in the virtual cluster. The KubeVirt of the host cluster processes them.',
+    help: 'Makes KubeVirt resources available in the virtual cluster. The KubeVirt of the host cluster processes them. The Pod Security Standard does not check these virtual machines.',
   },
   ...under('apiService', apiService('KubeVirt API', 'virt-api in kubevirt')),
   ...under(
@@ -121,7 +121,7 @@ const externalSecrets: Help = {
   '': { title: 'External Secrets', help: 'Secrets from the External Secrets Operator in the host cluster.' },
   enabled: {
     title: 'Reuse the operator',
-    help: 'Makes External Secrets resources available in the virtual cluster. The operator in the host cluster processes them.',
+    help: 'Makes External Secrets resources available in the virtual cluster. The operator in the host cluster processes them. Tenants get whatever a cluster store can read.',
   },
   version: {
     title: 'API version',
@@ -240,7 +240,7 @@ const sleep: Help = {
   auto: { title: 'Automatic sleep', help: 'When workloads are put to sleep and woken.' },
   'auto.afterInactivity': {
     title: 'After inactivity',
-    help: 'Idle time after which workloads sleep, such as 3h.',
+    help: 'Idle time after which workloads are scaled down, such as 3h. The largest unit is h. Needs vCluster Platform.',
   },
   'auto.schedule': { title: 'Schedule', help: 'When workloads are put to sleep, as a cron expression.' },
   'auto.timezone': {
@@ -268,7 +268,7 @@ const sleepMode: Help = {
   autoSleep: { title: 'Automatic sleep', help: 'When workloads are put to sleep.' },
   'autoSleep.afterInactivity': {
     title: 'After inactivity',
-    help: 'Idle time after which workloads sleep, such as 3h.',
+    help: 'Idle time after which workloads are scaled down, such as 3h. The largest unit is h. Needs vCluster Platform.',
   },
   'autoSleep.schedule': { title: 'Schedule', help: 'When workloads are put to sleep, as a cron expression.' },
   ...under('autoSleep.exclude', exclusion),
@@ -362,7 +362,7 @@ const replicateServices: Help = {
   },
   toHost: {
     title: 'To the host',
-    help: 'Services that are replicated from the virtual cluster to the host cluster.',
+    help: 'Services of the virtual cluster that the host cluster can reach. Each needs a free name there, and its copy stays if you remove the entry.',
   },
   'toHost[]': { title: 'Service', help: 'One Service of the virtual cluster and the name of its copy.' },
   'toHost[].from': { title: 'From', help: 'Service in the virtual cluster, as namespace/name.' },
@@ -372,7 +372,7 @@ const replicateServices: Help = {
   },
   fromHost: {
     title: 'From the host',
-    help: 'Services that are replicated from the host cluster to the virtual cluster. Needs permissions in the whole host cluster.',
+    help: 'Services of the host cluster that tenants can reach. The control plane can then read all Services and endpoints there. From 0.25, removing an entry deletes its copy.',
   },
   'fromHost[]': { title: 'Service', help: 'One Service in the host cluster and where it is copied to.' },
   'fromHost[].from': {
@@ -494,11 +494,11 @@ const resourceQuota: Help = {
   '': { title: 'Resource quota', help: 'How much the whole host namespace can use.' },
   enabled: {
     title: 'Create a ResourceQuota',
-    help: 'Limits what the control plane and workloads use together. With auto, it is created if the limit range is on.',
+    help: 'Limits what the control plane and workloads use together. Tenants cannot see the quota, and learn of a rejection from an event. With auto, it is created if the limit range is on.',
   },
   quota: {
     title: 'Quota',
-    help: 'Limits by resource or kind of object. Keys that you omit keep their defaults.',
+    help: 'Limits by resource or kind of object. Keys that you omit keep their defaults, such as 20 pods, 1 load balancer and no node ports.',
   },
   scopes: {
     title: 'Scopes',
@@ -516,7 +516,7 @@ export const limitsHelp: Help = {
   policies: { title: 'Policies', help: 'Limits on what the virtual cluster can use, reach and run.' },
   'policies.podSecurityStandard': {
     title: 'Pod security standard',
-    help: 'Pod Security Standard that pods in the virtual cluster must meet: privileged, baseline or restricted. Empty enforces none.',
+    help: 'Pod Security Standard for every namespace of the virtual cluster: privileged, baseline or restricted. Tenants cannot lower it. Without one, privileged pods run on the real nodes, unless the host cluster rejects them.',
   },
   ...under('policies.limitRange', limitRange),
   ...under('policies.resourceQuota', resourceQuota),
@@ -568,7 +568,7 @@ export const networkPolicyHelp: Help = under('policies.networkPolicy', {
   },
   enabled: {
     title: 'Isolate the network',
-    help: 'Creates NetworkPolicies for the control plane and workloads. Needs a network plugin that enforces them.',
+    help: 'Creates NetworkPolicies that block private address ranges and, from 0.31, incoming traffic. The internet stays open. Needs a network plugin that enforces them.',
   },
   fallbackDns: {
     title: 'Fallback DNS server',

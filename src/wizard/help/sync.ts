@@ -29,16 +29,19 @@ const nodes: Help = {
     objects: 'nodes',
     direction: 'from',
     enabled:
-      'Syncs the real nodes of the host cluster. If off, the virtual cluster shows pseudo nodes without their real properties.',
+      'Syncs the real nodes of the host cluster instead of pseudo nodes. Tenants see their labels, capacity and image names. The control plane can then read all pods of the host cluster.',
   }),
   selector: {
     title: 'Selector',
     help: 'Which nodes are synced. Empty means nodes that run pods of the virtual cluster, or all nodes if it has its own scheduler.',
   },
-  'selector.all': { title: 'All nodes', help: 'Syncs every node of the host cluster, whether used or not.' },
+  'selector.all': {
+    title: 'All nodes',
+    help: 'Syncs every node of the host cluster, whether used or not. DaemonSets need this to run on all nodes. It overrides the labels for what tenants see.',
+  },
   'selector.labels': {
     title: 'Labels',
-    help: 'Syncs only nodes with these labels, and runs pods of the virtual cluster only on them.',
+    help: 'Runs new pods only on host nodes with these labels, even if nodes are not synced. A pod that names its node is not restricted. If nodes are synced, all others leave the virtual cluster, and their pods are deleted.',
   },
   syncBackChanges: {
     title: 'Sync changes back',
@@ -58,7 +61,7 @@ const customResources: Help = {
   },
   '*.enabled': {
     title: 'Sync this resource',
-    help: 'Syncs these objects and their definition to the virtual cluster.',
+    help: 'Syncs these objects and their definition to the virtual cluster. The control plane does not start if the host cluster lacks the definition.',
   },
   '*.scope': { title: 'Scope', help: 'Cluster, or Namespaced, which needs mappings.' },
   ...under('*', patchesHelp('these objects')),
@@ -79,27 +82,31 @@ export const syncFromHost: Help = under('sync.fromHost', {
     'Events',
     'Shows host cluster events on the objects in the virtual cluster that they refer to.',
   ),
-  ...chosen('ingressClasses', 'IngressClasses', 'Syncs Ingress classes, so that tenants can use them.'),
+  ...chosen(
+    'ingressClasses',
+    'IngressClasses',
+    'Lists the Ingress classes of the host cluster in the virtual cluster, and deletes all others there. Ingresses can use a class without this.',
+  ),
   ...chosen('gatewayClasses', 'GatewayClasses', 'Syncs Gateway classes, so that tenants can use them.'),
   ...chosen(
     'runtimeClasses',
     'RuntimeClasses',
-    'Syncs runtime classes, so that pods in the virtual cluster can use them.',
+    'Syncs the runtime classes of the host cluster, so that pods can use them. Classes that exist only in the virtual cluster are deleted.',
   ),
   ...chosen(
     'priorityClasses',
     'PriorityClasses',
-    'Syncs priority classes, so that pods in the virtual cluster can use them. Cannot be combined with syncing them to the host.',
+    'Syncs the priority classes of the host cluster, so that pods can use them. Classes that exist only in the virtual cluster are deleted. Cannot be combined with syncing them to the host.',
   ),
   ...chosen(
     'storageClasses',
     'StorageClasses',
-    `Syncs storage classes. Cannot be combined with syncing them to the host. ${auto}`,
+    'Shows the storage classes of the host cluster with their parameters, so that volumes can be expanded. Deletes all other classes. Cannot be combined with syncing them to the host. With auto, it is on if the virtual cluster has its own scheduler.',
   ),
   ...chosen(
     'deviceClasses',
     'DeviceClasses',
-    'Syncs device classes, so that device claims in the virtual cluster can use them.',
+    'Syncs device classes, so that device claims can use them. The control plane does not start if the host cluster lacks the API resource.k8s.io/v1.',
   ),
   ...kind('csiNodes', 'CSINodes', `Syncs the list of storage drivers on each node. ${auto}`),
   ...kind('csiDrivers', 'CSIDrivers', `Syncs the storage drivers of the host cluster. ${auto}`),
@@ -113,9 +120,17 @@ export const syncFromHost: Help = under('sync.fromHost', {
     'VolumeSnapshotClasses',
     'Syncs volume snapshot classes to the virtual cluster. Chart 0.36 rejects it.',
   ),
-  ...kind('configMaps', 'ConfigMaps', 'Syncs the mapped ConfigMaps to the virtual cluster. Needs mappings.'),
+  ...kind(
+    'configMaps',
+    'ConfigMaps',
+    'Syncs the mapped ConfigMaps to the virtual cluster, and overwrites changes there. Tenants see only these, but the control plane can list all ConfigMaps of the host cluster.',
+  ),
   ...under('configMaps', nameMappings('ConfigMaps')),
-  ...kind('secrets', 'Secrets', 'Syncs the mapped Secrets to the virtual cluster. Needs mappings.'),
+  ...kind(
+    'secrets',
+    'Secrets',
+    'Syncs the mapped Secrets to the virtual cluster, and overwrites changes there. Tenants see only these, but the control plane can read all Secrets of the host cluster.',
+  ),
   ...under('secrets', nameMappings('Secrets')),
   ...under('customResources', customResources),
 })
@@ -130,13 +145,13 @@ export const syncGatewayApi: Help = under('sync.toHost.gatewayApi', {
     objects: 'Gateway API objects',
     direction: 'to',
     enabled:
-      'Syncs Gateways and HTTPRoutes to the host cluster, and GatewayClasses from it. Other routes have their own switches.',
+      'Syncs Gateways and HTTPRoutes to the host cluster, and GatewayClasses from it. Needs Gateway API 1.5 or later and a controller there. TLSRoutes have their own switch; other routes are never synced.',
   }),
   ...gatewayApiKind('gateways', 'Gateways', 'Syncs Gateways to the host cluster, which serves them.'),
   ...gatewayApiKind(
     'httpRoutes',
     'HTTPRoutes',
-    'Syncs HTTP routes, so that Gateways in the host cluster use them.',
+    'Syncs HTTP routes, so that Gateways in the host cluster use them. Needs Gateway API 1.5 or later there. Tenants can use any host name, unless the allowed routes restrict it.',
   ),
   ...gatewayApiKind(
     'tlsRoutes',
@@ -322,7 +337,7 @@ const toHostCustomResources: Help = {
   '*': { title: 'Custom resource', help: 'How one kind of custom resource is synced to the host cluster.' },
   '*.enabled': {
     title: 'Sync this resource',
-    help: 'Syncs these objects to the host cluster, and their definition from there to the virtual cluster.',
+    help: 'Syncs these objects to the host cluster, which must have their definition. Tenants can use whatever its operator does, and the Pod Security Standard does not check that.',
   },
   '*.scope': { title: 'Scope', help: 'Scope of the resource. Only Namespaced is possible here.' },
   ...under('*', patchesHelp('these objects')),
@@ -356,12 +371,12 @@ export const syncToHost: Help = {
     ...toHostKind(
       'ingresses',
       'Ingresses',
-      'Syncs Ingresses, so that an Ingress controller in the host cluster serves them.',
+      'Syncs Ingresses, so that an Ingress controller in the host cluster serves them. If off, they are accepted but have no effect. Tenants can use any host name and class, including those of others.',
     ),
     ...toHostKind(
       'networkPolicies',
       'NetworkPolicies',
-      'Syncs network policies, so that the host cluster enforces them.',
+      'Syncs network policies, which otherwise have no effect. Needs a network plugin that enforces them. Policies add up, so tenants can open what network isolation closes.',
     ),
     ...toHostKind(
       'persistentVolumeClaims',
@@ -371,27 +386,27 @@ export const syncToHost: Help = {
     ...toHostKind(
       'persistentVolumes',
       'PersistentVolumes',
-      'Syncs persistent volumes that tenants create. Needs permissions in the whole host cluster.',
+      'Syncs persistent volumes that tenants create. They can then mount any path of a node. Volume claims work without this. Needs permissions in the whole host cluster.',
     ),
     ...toHostKind(
       'storageClasses',
       'StorageClasses',
-      'Syncs storage classes that tenants create. Cannot be combined with syncing those of the host cluster.',
+      'Syncs storage classes that tenants create. New claims that name a class of the host cluster then stay Pending. Cannot be combined with syncing those classes.',
     ),
     ...toHostKind(
       'serviceAccounts',
       'ServiceAccounts',
-      'Syncs service accounts, so that synced pods run under their own.',
+      'Syncs service accounts, so that new pods run under their own, as cloud identities require. The cloud must trust the name in the host cluster. Tenants can assume any cloud role that trusts such a name.',
     ),
     ...toHostKind(
       'podDisruptionBudgets',
       'PodDisruptionBudgets',
-      'Syncs disruption budgets, so that drains of host nodes respect them.',
+      'Syncs disruption budgets, so that drains of host nodes respect them. A budget of a tenant can then block a drain.',
     ),
     ...toHostKind(
       'priorityClasses',
       'PriorityClasses',
-      'Syncs priority classes that tenants create. Cannot be combined with syncing those of the host cluster.',
+      'Syncs priority classes that tenants create. Their pods can then evict those of others. Cannot be combined with syncing the classes of the host cluster.',
     ),
     ...toHostKind(
       'resourceClaims',
