@@ -303,11 +303,16 @@ const layers: readonly {
   },
   {
     folder: 'cli',
-    may: ['core', 'cli/lsp', 'cli/mcp'],
+    may: ['core', 'wizard', 'cli/lsp', 'cli/mcp'],
     packages: ['node:'],
-    why: 'the command line is the core in bare Node',
+    why: 'the command line is the core in bare Node, and explains settings as the page does',
   },
-  { folder: 'wizard', may: ['core'], packages: [], why: 'steps and presets are data' },
+  {
+    folder: 'wizard',
+    may: ['core'],
+    packages: ['minisearch'],
+    why: 'steps and presets are data, which the page and the command line search',
+  },
   {
     folder: 'editor',
     may: [],
@@ -326,7 +331,7 @@ const layers: readonly {
   {
     folder: 'app',
     may: ['core', 'wizard', 'editor', 'ui', 'i18n'],
-    packages: ['react', 'react-dom', 'react-hook-form', 'zod', 'zustand', 'diff', 'fflate', 'minisearch'],
+    packages: ['react', 'react-dom', 'react-hook-form', 'zod', 'zustand', 'diff', 'fflate'],
     why: 'the page puts everything together; nothing imports it',
   },
 ]

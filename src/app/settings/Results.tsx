@@ -3,23 +3,25 @@ import { formatPath, get, isObject, type Json, type JsonObject } from '../../cor
 import { classNames } from '../../ui/Button.tsx'
 import { EmptyState, Kbd } from '../../ui/Text.tsx'
 import { choiceFor, isFieldHidden, partFields } from '../../wizard/pages.ts'
+import { versionsText } from '../../wizard/setting-words.ts'
+import { type SettingDoc } from '../../wizard/search/setting-docs.ts'
+import { queryWords } from '../../wizard/search/query.ts'
+import {
+  type FoundSetting,
+  indexOf,
+  ownIndex,
+  type SearchIndex,
+  searchSettings,
+} from '../../wizard/search/search.ts'
 import { openField } from '../base/open-field.ts'
 import { endSearch, openSetting, useQuery } from '../base/setting-address.ts'
 import { current, useWizard, type WizardState } from '../base/store.ts'
 import { SettingMarks } from './Entries.tsx'
+import { guides } from './guides.ts'
 import { highlight } from './highlight.ts'
 import { resultMessages as messages } from './messages.ts'
 import styles from './Results.module.css'
-import {
-  indexOf,
-  ownIndex,
-  queryWords,
-  type SearchIndex,
-  searchSettings,
-  type SettingDoc,
-  useLifetimes,
-} from './search.ts'
-import { versionsText } from './setting-words.ts'
+import { useLifetimes } from './use-lifetimes.ts'
 import type { FilterName } from './tree.ts'
 
 interface HighlightedProps {
@@ -72,7 +74,7 @@ const atMost = 100
 function useIndexes(): readonly SearchIndex[] {
   const catalog = useWizard((state) => state.catalog)
   const minimal = useWizard((state) => state.view.minimal)
-  const known = indexOf(catalog, useLifetimes().all)
+  const known = indexOf(catalog, useLifetimes().all, guides)
   return useMemo(() => [known, ownIndex(catalog, minimal, known)], [catalog, minimal, known])
 }
 
@@ -81,12 +83,17 @@ function passes({ path, pro, deprecated }: SettingDoc, filter: FilterName, minim
   return filter === 'all' || (filter === 'pro' ? pro : deprecated)
 }
 
+/** A result is in the first group that it fits. */
 const groups = [
+  { id: 'answers', has: ({ isAnswer }: FoundSetting) => isAnswer === true },
   { id: 'steps', has: ({ step, guide }: SettingDoc) => step !== null && !guide },
   { id: 'guides', has: ({ guide }: SettingDoc) => guide !== undefined },
   { id: 'others', has: ({ step, elsewhere }: SettingDoc) => step === null && !elsewhere },
   { id: 'elsewhere', has: ({ elsewhere }: SettingDoc) => elsewhere !== null },
 ] as const
+
+const inGroup = (docs: readonly FoundSetting[], id: string): readonly FoundSetting[] =>
+  docs.filter((doc) => groups.find(({ has }) => has(doc))?.id === id)
 
 interface ResultsProps {
   readonly filter: FilterName
@@ -94,7 +101,7 @@ interface ResultsProps {
   readonly children: React.ReactNode
 }
 
-/** Search results in place of the form: settings of the steps first, each with its current value. */
+/** Search results in place of the form: answers first, then settings of the steps, each with its current value. */
 export function Results({ filter, children }: ResultsProps): React.JSX.Element {
   const { text, at } = useQuery()
   const minimal = useWizard((state) => state.view.minimal)
@@ -104,16 +111,15 @@ export function Results({ filter, children }: ResultsProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const view = useWizard((state) => state.view)
   // Fields that this configuration does not use are only under "All settings".
-  const all = useMemo(
+  const found = useMemo(
     () =>
-      searchSettings(indexes, text).map((doc) =>
-        doc.step !== null && isFieldHidden(doc.text, config, view) ? { ...doc, step: null } : doc,
+      searchSettings(indexes, text, (doc) => passes(doc, filter, minimal)).map((doc) =>
+        doc.step !== null && isFieldHidden(doc.field.join('.'), config, view) ? { ...doc, step: null } : doc,
       ),
-    [indexes, text, config, view],
+    [indexes, text, filter, minimal, config, view],
   )
-  const found = all.filter((doc) => passes(doc, filter, minimal))
   const shown = found.slice(0, isLong ? atMost : atFirst)
-  const ordered = groups.flatMap(({ has }) => shown.filter(has))
+  const ordered = groups.flatMap(({ id }) => inGroup(shown, id))
   const words = queryWords(text).filter((word) => word.length > 1)
   return (
     <div className={styles['results']}>
@@ -121,8 +127,8 @@ export function Results({ filter, children }: ResultsProps): React.JSX.Element {
       {children}
       {found.length === 0 && <EmptyState icon="search" title={messages.none()} />}
       <div id="search-results" role="listbox" aria-label={messages.list()} className={styles['list']}>
-        {groups.map(({ id, has }) => {
-          const own = ordered.filter(has)
+        {groups.map(({ id }) => {
+          const own = inGroup(ordered, id)
           return (
             own.length > 0 && (
               <div key={id} role="group" aria-label={messages[id]()}>
@@ -175,14 +181,14 @@ interface ResultProps {
 }
 
 function Result({ doc, words, index, isChosen }: ResultProps): React.JSX.Element {
-  const { path, text, title, step, pro, deprecated, elsewhere, guide } = doc
-  const value = useWizard((state) => answerAt(text, state) ?? valueOf(doc, state))
+  const { path, field, text, title, step, pro, deprecated, elsewhere, guide } = doc
+  const value = useWizard((state) => answerAt(field.join('.'), state) ?? valueOf(doc, state))
   const isOwn = useWizard(({ view }) => get(view.minimal, path) !== undefined)
   const open = (): void => {
     if (guide) return guide.open()
     endSearch()
-    if (isFieldHidden(text, current().config, current().view)) openSetting(path, 'control')
-    else openField(path)
+    if (isFieldHidden(field.join('.'), current().config, current().view)) openSetting(path, 'control')
+    else openField(step === null ? path : field)
     return undefined
   }
   return (
@@ -223,9 +229,9 @@ function answerAt(path: string, state: WizardState): string | undefined {
   return choice?.answers(state).find(({ value }) => value === answer)?.title
 }
 
-function valueOf({ path, text }: SettingDoc, { view }: WizardState): Json | undefined {
+function valueOf({ field, text }: SettingDoc, { view }: WizardState): Json | undefined {
   const part = partFields.get(text)?.entry
-  if (!part?.lens) return get(view.effective, path)
+  if (!part?.lens) return get(view.effective, field)
   return part.lens.read(get(view.effective, part.path.split('.'))) ?? part.lens.usual
 }
 

@@ -8,8 +8,18 @@ import { helpAt } from '../../wizard/help/index.ts'
 import { titleAt } from '../../wizard/help/title-at.ts'
 import { steps } from '../../wizard/index.ts'
 import { fieldPlaceOf } from '../../wizard/pages.ts'
+import { pathText } from '../../wizard/path-text.ts'
+import { catalogTree } from '../../wizard/catalog-tree.ts'
+import {
+  allowedText,
+  defaultText,
+  plainEntry,
+  typeText,
+  versionsText,
+  wizardEntry,
+} from '../../wizard/setting-words.ts'
 import { FindingCard, findingKey } from '../base/FindingCard.tsx'
-import { pathText, settingsAddress } from '../base/setting-address.ts'
+import { settingsAddress } from '../base/setting-address.ts'
 import { factsAt } from '../base/setting-facts.ts'
 import { applyPatch, useJson, useWizard } from '../base/store.ts'
 import { FieldFindings } from '../form/FieldFindings.tsx'
@@ -17,10 +27,9 @@ import { FieldForm } from '../form/FieldRow.tsx'
 import { SettingEntries, SectionChildren, SettingMarks, SettingRow } from './Entries.tsx'
 import { absentMessages as messages, factMessages, messages as settingsMessages } from './messages.ts'
 import { missingStep } from './edit-entries.ts'
-import { useLifetimes } from './search.ts'
-import { allowedText, defaultText, plainEntry, typeText, versionsText, wizardEntry } from './setting-words.ts'
+import { useLifetimes } from './use-lifetimes.ts'
 import styles from './SettingDetail.module.css'
-import { catalogTree, treeNodeAt, patternOf } from './tree.ts'
+import { treeNodeAt, patternOf } from './tree.ts'
 
 const linkTo = (path: Path) => ({
   link: (words: string) => <a href={`#${settingsAddress(path)}`}>{words}</a>,

@@ -3,16 +3,17 @@ import { get, type Path } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Count, VisuallyHidden } from '../../ui/Text.tsx'
+import { pathText } from '../../wizard/path-text.ts'
+import { catalogTree } from '../../wizard/catalog-tree.ts'
 import { countFindings } from '../base/FindingCard.tsx'
 import { go } from '../base/route.ts'
 import { useWizard } from '../base/store.ts'
-import { openSetting, pathText, settingsAddress } from '../base/setting-address.ts'
+import { openSetting, settingsAddress } from '../base/setting-address.ts'
 import { SettingMarks } from './Entries.tsx'
 import { factsAt } from '../base/setting-facts.ts'
 import { treeMessages as messages } from './messages.ts'
 import styles from './SettingsTree.module.css'
 import {
-  catalogTree,
   findingsBelow,
   rowWords,
   treeFilter,

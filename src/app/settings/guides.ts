@@ -1,19 +1,8 @@
 import { t } from '../../i18n/index.ts'
+import type { Guide } from '../../wizard/search/setting-docs.ts'
 import { openChapter } from '../base/output-view.ts'
 import { go } from '../base/route.ts'
 import { endSearch } from '../base/setting-address.ts'
-
-/** An answer to a search that is not a setting: a chapter of the runbook or a view. */
-export interface Guide {
-  /** Unique, and readable as the text of a search. */
-  readonly id: string
-  readonly title: string
-  readonly place: string
-  readonly help: string
-  /** Words that people use for it, in English and German. */
-  readonly words: string
-  readonly open: () => void
-}
 
 function showChapter(id: string): void {
   endSearch()

@@ -75,6 +75,7 @@ export const resultMessages = {
     count === 1 ? t`1 result for “${query}”` : t`${count} results for “${query}”`,
   none: () => t`No setting matches all of these words`,
   list: () => t`Settings found`,
+  answers: () => t`Best matches`,
   steps: () => t`In the steps`,
   guides: () => t`Help`,
   others: () => t`Only in All settings`,

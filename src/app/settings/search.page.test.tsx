@@ -52,6 +52,15 @@ test('offers the fields that the configuration uses first, and chapters of the r
   await waitFor(() => expect(document.activeElement).toBe(chapter))
 })
 
+test('lists the answer to a question first, and opens its switch in the step', async () => {
+  const { user } = await openPage()
+  await user.keyboard('/my Ingress never gets an address')
+  await waitFor(() => expect(options()[0]?.textContent).toMatch(/Workloads.*sync\.toHost\.ingresses/))
+  await user.keyboard('{Enter}')
+  await waitFor(() => expect(location.hash).toBe('#workloads'))
+  await waitFor(() => expect(document.activeElement?.closest('[data-path*="ingresses"]')).toBeTruthy())
+})
+
 test('shows default entries of maps with their real keys', async () => {
   const { user } = await openPage()
   await user.keyboard('/controlPlane.statefulSet.resources.limits.memory')

@@ -1,6 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { type Catalog, listLifetimes, loadCatalog, minors } from '../../core/index.ts'
-import { indexOf, type LoadedLifetimes, ownIndex, searchSettings } from './search.ts'
+import { type LoadedLifetimes } from '../../wizard/search/setting-docs.ts'
+import { indexOf, ownIndex, searchSettings } from '../../wizard/search/search.ts'
+import { guides } from './guides.ts'
 
 let catalog: Catalog
 let lifetimes: LoadedLifetimes
@@ -11,7 +13,7 @@ beforeAll(async () => {
   catalog = loaded
 })
 const texts = (query: string): string[] =>
-  searchSettings([indexOf(catalog, lifetimes)], query).map(({ text }) => text)
+  searchSettings([indexOf(catalog, lifetimes, guides)], query).map(({ text }) => text)
 
 describe('the best result', () => {
   test.each([
@@ -100,14 +102,14 @@ test.each([
 ])('answers %j with %s', (question, path) => expect(texts(question)[0]).toBe(path))
 
 test('ranks removed and deprecated settings last', () => {
-  const found = searchSettings([indexOf(catalog, lifetimes)], 'k3s')
+  const found = searchSettings([indexOf(catalog, lifetimes, guides)], 'k3s')
   const gone = found.findIndex(({ elsewhere }) => elsewhere !== null)
   expect(found.slice(gone).every(({ elsewhere }) => elsewhere !== null)).toBe(true)
 })
 
 test('searches titles and help texts, and falls back to partial matches', () => {
-  expect(texts('usage data')).toContain('telemetry.enabled')
-  expect(texts('usage data zebra')).toContain('telemetry.enabled')
+  expect(texts('usage data')).toContain('telemetry')
+  expect(texts('usage data zebra')).toContain('telemetry')
 })
 
 test('treats singular and plural as the same word', () => {
@@ -125,14 +127,14 @@ test.each(['', '   ', 'zebra', 'constructor', '(?:', '.+', '\\'])('finds nothing
 })
 
 test('shows which versions have a setting that this one lacks', () => {
-  const [hit] = searchSettings([indexOf(catalog, lifetimes)], 'controlPlane.distro.k0s.enabled')
+  const [hit] = searchSettings([indexOf(catalog, lifetimes, guides)], 'controlPlane.distro.k0s.enabled')
   expect(hit?.elsewhere).toEqual({ first: '0.20', last: '0.25' })
 })
 
 test.each(minors)('finds every path by its own text in chart %s', async (minor) => {
   const facts = await loadCatalog(minor)
   if (!facts) throw new Error(`No facts of ${minor}`)
-  const index = indexOf(facts, lifetimes)
+  const index = indexOf(facts, lifetimes, guides)
   expect(lifetimes.filter(([text]) => !index.docs.has(text))).toEqual([])
   for (const text of [...index.docs.keys()].filter((_, at) => at % 197 === 0))
     expect(searchSettings([index], text)[0]?.text).toBe(text)
@@ -143,7 +145,7 @@ test('finds keys and items of the user, including keys with dots', () => {
     controlPlane: { statefulSet: { labels: { 'team.example/owner': 'me' } } },
     sync: { toHost: { pods: { patches: [{ path: 'x' }] } } },
   }
-  const own = ownIndex(catalog, values, indexOf(catalog, lifetimes))
+  const own = ownIndex(catalog, values, indexOf(catalog, lifetimes, guides))
   expect([...own.docs.keys()]).toEqual([
     'controlPlane.statefulSet.labels["team.example/owner"]',
     'sync.toHost.pods.patches[0]',
@@ -153,7 +155,7 @@ test('finds keys and items of the user, including keys with dots', () => {
 })
 
 test('partial matches among the own values do not outrank a complete match', () => {
-  const known = indexOf(catalog, lifetimes)
+  const known = indexOf(catalog, lifetimes, guides)
   const own = ownIndex(
     catalog,
     { controlPlane: { backingStore: { etcd: { deploy: { statefulSet: { labels: { a: 'b' } } } } } } },

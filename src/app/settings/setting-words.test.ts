@@ -11,9 +11,16 @@ import {
   type Path,
   readPath,
 } from '../../core/index.ts'
+import {
+  allowedText,
+  defaultText,
+  plainEntry,
+  typeText,
+  versionsText,
+  wizardEntry,
+} from '../../wizard/setting-words.ts'
 import type { WizardState } from '../base/store.ts'
 import { controlKind } from '../form/control-kind.ts'
-import { allowedText, defaultText, plainEntry, typeText, versionsText, wizardEntry } from './setting-words.ts'
 
 async function factsOf(minor: string): Promise<Catalog> {
   const catalog = await loadCatalog(minor)

@@ -1,9 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { listFields, loadCatalog, minors, type Catalog, type JsonObject } from '../../core/index.ts'
-import { pathText } from '../base/setting-address.ts'
+import { pathText } from '../../wizard/path-text.ts'
+import { catalogTree, type TreeNode } from '../../wizard/catalog-tree.ts'
 import {
-  catalogTree,
-  type TreeNode,
   treeNodeAt,
   patternOf,
   rowWords,
@@ -193,4 +192,12 @@ test.each([
   ['text', '"text"'],
 ])('summarises the list item %j as %s', (value, title) => {
   expect(rowWords({ path: ['list', '0'], value })).toEqual({ name: '[0]', title })
+})
+
+test('shows a title only if it says more than the key', () => {
+  expect(rowWords({ path: ['sync', 'toHost', 'pods'] })).toEqual({ name: 'pods', title: '' })
+  expect(rowWords({ path: ['controlPlane'] }).title).toBe('')
+  expect(rowWords({ path: ['controlPlane', 'statefulSet', 'highAvailability', 'replicas'] }).title).toBe(
+    'Control-plane replicas',
+  )
 })

@@ -2,8 +2,6 @@ import { useCallback, useState } from 'react'
 import {
   isObject,
   type Json,
-  describe,
-  listFields,
   type Catalog,
   type Path,
   type Finding,
@@ -11,9 +9,9 @@ import {
   type JsonObject,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import type { TreeNode } from '../../wizard/catalog-tree.ts'
 import { titleAt } from '../../wizard/help/title-at.ts'
-import { fieldsOf, pages } from '../../wizard/pages.ts'
-import { pathText } from '../base/setting-address.ts'
+import { pathText } from '../../wizard/path-text.ts'
 import { treeMessages as messages } from './messages.ts'
 
 const maxLength = 60
@@ -31,55 +29,6 @@ const isWord = (part: Json): part is string | number | boolean =>
   part !== '' && part !== null && typeof part !== 'object'
 
 const cut = (text: string): string => (text.length > maxLength ? `${text.slice(0, maxLength)}…` : text)
-
-/** A setting or section with its children by key. Items are `[]`, free-form keys `*`. */
-export interface TreeNode {
-  readonly path: Path
-  /** Whether it accepts a value itself and is not only a section. */
-  readonly isField: boolean
-  readonly below: ReadonlyMap<string, TreeNode>
-}
-
-interface Growing extends TreeNode {
-  isField: boolean
-  readonly below: Map<string, Growing>
-}
-
-const cache = new WeakMap<Catalog, TreeNode>()
-
-/** Adds a setting. `isFree`: new parents are in a free-form map, so they accept values as well. */
-function add(root: Growing, path: Path, isFree: boolean): void {
-  let node = root
-  for (const [index, key] of path.entries()) {
-    let next = node.below.get(key)
-    if (!next) {
-      next = { path: path.slice(0, index + 1), isField: isFree, below: new Map() }
-      node.below.set(key, next)
-    }
-    node = next
-  }
-  node.isField = true
-}
-
-/** The wizard's fields inside free-form maps (`resources.limits.memory`), if the chart version has them. */
-function* wizardPaths(catalog: Catalog): Generator<Path> {
-  for (const step of pages)
-    for (const { path } of fieldsOf(step)) {
-      const keys = path.split('.')
-      if (describe(catalog, keys)) yield keys
-    }
-}
-
-/** All settings of a chart version as a tree in schema order. Cached per catalog. */
-export function catalogTree(catalog: Catalog): TreeNode {
-  const known = cache.get(catalog)
-  if (known) return known
-  const root: Growing = { path: [], isField: false, below: new Map() }
-  for (const { path } of listFields(catalog)) add(root, path, false)
-  for (const path of wizardPaths(catalog)) add(root, path, true)
-  cache.set(catalog, root)
-  return root
-}
 
 /** Whether a path segment stands for any list item or free-form key. */
 export const isUnnamed = (key: string): boolean => key === '[]' || key === '*'
@@ -159,14 +108,18 @@ interface RowWords {
 
 const isIndex = (key: string): boolean => /^\d+$/.test(key)
 
-/** Label of a row: its key and title; for entries, their index or key and a summary. */
+/** Label of a row: its key, and its title if that says more; for entries, their index or key and a summary. */
 export function rowWords({ path, value }: Pick<Branch, 'path'> & { value?: Json | undefined }): RowWords {
   const key = path.at(-1) ?? ''
   if (key === '[]') return { name: '[]', title: messages.eachItem() }
   if (key === '*') return { name: '*', title: messages.anyName() }
   if (isIndex(key)) return { name: `[${key}]`, title: summaryOf(value) }
-  return { name: key, title: titleAt(path) ?? '' }
+  const title = titleAt(path) ?? ''
+  return { name: key, title: lettersOf(title) === lettersOf(key) ? '' : title }
 }
+
+/** `Storage classes` only repeats `storageClasses`. */
+const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[\s-]/g, '')
 
 export type FilterName = 'all' | 'changed' | 'pro' | 'deprecated'
 

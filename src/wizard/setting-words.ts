@@ -7,14 +7,13 @@ import {
   type FieldType,
   minors,
   type Lifetime,
-} from '../../core/index.ts'
-import { t } from '../../i18n/index.ts'
-import { helpAt } from '../../wizard/help/index.ts'
-import { titleAt } from '../../wizard/help/title-at.ts'
-import { fieldsOf, pages } from '../../wizard/pages.ts'
-import type { FieldEntry, FieldFormat } from '../../wizard/step.ts'
-import type { WizardState } from '../base/store.ts'
-import { pathText } from '../base/setting-address.ts'
+} from '../core/index.ts'
+import { t } from '../i18n/index.ts'
+import { helpAt } from './help/index.ts'
+import { titleAt } from './help/title-at.ts'
+import { fieldsOf, pages } from './pages.ts'
+import type { ChoiceInput, FieldEntry, FieldFormat } from './step.ts'
+import { pathText } from './path-text.ts'
 
 const formats: Readonly<Record<FieldFormat, () => string>> = {
   quantity: () => t`a Kubernetes quantity: 500m, 2Gi`,
@@ -151,7 +150,7 @@ for (const step of pages)
     if (!entry.lens) byPath.set(entry.path, [...(byPath.get(entry.path) ?? []), entry])
 
 /** The wizard's field for a path; if there are two, the one that matches the config. Null if no step has it. */
-export function wizardEntry(path: Path, { config, view }: WizardState): FieldEntry | null {
+export function wizardEntry(path: Path, { config, view }: ChoiceInput): FieldEntry | null {
   // The wizard has no keys with dots.
   const entries = path.some((key) => key.includes('.')) ? [] : (byPath.get(path.join('.')) ?? [])
   return entries.find(({ when }) => when?.(config, view) !== false) ?? entries.at(-1) ?? null

@@ -1,0 +1,100 @@
+const host = 'host|fromhost'
+const sync = 'sync|synced|syncing|synchronize|synchronisieren'
+const copy = `${sync}|copy|share|import|mirror|replicate|kopieren`
+const see = 'see|list|show|visible|missing|empty|sehen|anzeigen'
+const tenant = 'tenant|team|user|workload|mandant'
+const service = 'service|svc'
+const claim = 'pvc|volume|persistentvolumeclaim'
+const controlPlane = 'controlplane|syncer|apiserver'
+
+/**
+ * What people want, in their words, by the setting that does it. Further paths are its names in other chart versions.
+ *
+ * Commas separate phrases. A query has a phrase if it has all of its words in any order; `|` separates alternatives for a word. Compounds
+ * are written as one word, and also match their parts in a row. Of two needs that explain as many words, the earlier one wins.
+ */
+export const needPhrases: Readonly<Record<string, string>> = {
+  // What workloads may use of the host cluster.
+  'sync.toHost.ingresses': `ingress, ingress ${sync}|tohost|${host}|controller|address|nginx|traefik|ignored|adresse,
+    expose|publish|reach app|application|website`,
+  'sync.fromHost.ingressClasses': `ingressclass, ingressclass ${copy}|${host}|${see}`,
+  'sync.fromHost.nodes': `node|knoten real|fake|pseudo|echte|${sync}|${host}|${see}|capacity|allocatable, daemonset, daemonset node`,
+  'sync.fromHost.storageClasses': `storageclass|speicherklassen ${copy}|${host}|${see}, ${claim} resize|expand|expansion|enlarge|grow|vergrößern`,
+  'networking.replicateServices.fromHost': `${service}|database|headless ${host},
+    ${service}|headless ${host} reach|access|connect|call|map|mapping|erreichen|${copy}, ${service} map|mapping`,
+  'networking.replicateServices.toHost': `${service} tohost, ${service} tohost expose|publish|map|mapping|replicate, ${service} map|mapping`,
+  'integrations.metricsServer': `kubectl|k top, top pod|node, hpa, horizontalpodautoscaler, metricsserver, metricsapi,
+    pod autoscaling|autoscale, hpa metric|scale|unknown`,
+  'sync.fromHost.secrets': `secret ${host}, secret ${host} ${copy}|read|mount, secret share|import`,
+  'sync.fromHost.configMaps': `configmap ${host}, configmap ${host} ${copy}|read|mount, configmap share|import`,
+  'sync.toHost.secrets': `secret tohost|${sync}, secret ${sync} all|unused`,
+  'sync.toHost.configMaps': `configmap tohost|${sync}, configmap ${sync} all|unused`,
+  'sync.toHost.networkPolicies': `networkpolicy ${sync}|tohost|ignored|effect|enforced|not`,
+  'sync.toHost.podDisruptionBudgets': `pdb|poddisruptionbudget|disruptionbudget ${sync}|tohost|${tenant}|ignored|effect|not`,
+  'sync.fromHost.priorityClasses': `priorityclass ${host}|${see}|${sync}|rejected|found`,
+  'sync.toHost.priorityClasses': `priorityclass tohost|${sync}|${tenant}|own|ignored|effect|not`,
+  'integrations.certManager': 'certmanager, clusterissuer, letsencrypt, certificate issuer|ingress|app',
+  'sync.toHost.serviceAccounts': `irsa, workloadidentity, podidentity, cloudidentity, iam, iam role|aws|serviceaccount,
+    serviceaccount ${sync}|tohost|aws|gcp|gke|eks|azure|cloud`,
+  'sync.toHost.customResources': `crd|customresource, crd|customresource|operator ${sync}|tohost|host, servicemonitor ${sync}|${tenant}|unknown`,
+  'sync.fromHost.customResources': `crd|customresource, crd|customresource fromhost|${see}, crd|customresource fromhost ${copy}`,
+  'experimental.deploy.vcluster.manifests': `manifest|yaml init|initial|start|startup|bootstrap|apply|creation|deploy,
+    namespace|resource|object startup|bootstrap|precreate|preinstall`,
+  'experimental.deploy.vcluster.helm':
+    'chart|helmchart init|start|startup|bootstrap|creation|preinstall|automatically',
+  'sync.toHost.persistentVolumes': `pv|persistentvolume ${sync}|tohost|own|create|static|deleted|disappears|nfs`,
+  'sync.toHost.storageClasses': `storageclass tohost|own|create|custom, storageclass tohost ${sync}`,
+  'sync.toHost.volumeSnapshots': `volumesnapshot, snapshot pvc|csi`,
+  'sync.toHost.gatewayApi': 'gatewayapi, httproute, gateway route|envoy',
+  'sync.fromHost.gateways': `gateway ${host}|${copy}`,
+  'integrations.externalSecrets': 'externalsecret, eso, secretstore, vault',
+  'integrations.istio': 'istio, servicemesh, virtualservice',
+  'integrations.kubeVirt': 'kubevirt, virtualmachine',
+  'sync.fromHost.runtimeClasses': `gpu|nvidia, runtimeclass, runtimeclass ${copy}|${host}|${see}|found|rejected`,
+  'sync.toHost.resourceClaims': 'resourceclaim, dra, dynamicresourceallocation, device claim',
+  'sleep sleepMode experimental.sleepMode': `sleep|idle|hibernate|inactivity|inactive|schlafen|leerlauf,
+    night|weekend|nachts off|down|stop|pause, save cost|money`,
+  'controlPlane.distro.k8s.scheduler.enabled controlPlane.advanced.virtualScheduler':
+    'scheduler own|virtual|inside',
+  'sync.toHost.pods.hybridScheduling': 'schedulername, scheduler custom|host|volcano|kai',
+  'sync.toHost.namespaces experimental.multiNamespaceMode': `namespace ${sync}|tohost|multi|multiple, name original|rewritten|translated`,
+  'networking.advanced.fallbackHostCluster': `dns|nameserver|resolve ${host}`,
+  'controlPlane.hostPathMapper': 'log|logging collect|collector|loki|promtail|fluentd|fluentbit|filebeat',
+
+  // What tenants must not do.
+  'sync.fromHost.nodes.selector.labels': `nodepool, node|knoten certain|specific|dedicated|bestimmten|subset,
+    node|nodeselector ${tenant}|enforce|restrict|pin`,
+  'sync.toHost.pods.enforceTolerations': `toleration|taint|tainted ${tenant}|enforce|pod|${sync}`,
+  'policies.resourceQuota': `quota|kontingent, resourcequota, limit|restrict|cap|begrenzen ${tenant},
+    limit|restrict|cap|begrenzen ${tenant} resource|cpu|memory|ressourcen, limit|restrict|maximum|max number pod|service|loadbalancer,
+    nodeport|loadbalancer forbid|block|refused|prevent`,
+  'networking.advanced.proxyKubelets': 'node|kubelet proxy',
+  'policies.limitRange':
+    'limitrange, default limit|request, default limit|request container|pod|resource|cpu|memory',
+  'policies.podSecurityStandard': `podsecuritystandard, podsecurityadmission, harden|hardening|härten,
+    privileged|privilegierte|hostpath|hostnetwork|root block|forbid|prevent|deny|disallow|restrict|stop|verbieten|${tenant}, privileged pod`,
+  'policies.networkPolicy': `networkpolicy, isolate|isolation|isolieren, isolate|isolation|isolieren network|netzwerk|${tenant},
+    netzwerkisolation, block|deny|restrict traffic|internet|egress`,
+
+  // The control plane.
+  'controlPlane.backingStore.etcd.external': 'etcd existing|own|predefined|shared|vorhandenes',
+  'controlPlane.ingress': `ingress, ingress api|${controlPlane}|expose|kubectl|kubeconfig|passthrough|connect`,
+  'controlPlane.service.spec.type': `expose|exposing api|vcluster|${controlPlane}`,
+  'controlPlane.proxy.extraSANs':
+    'san, x509|certificate valid name|ip|hostname|not, tls|x509|certificate kubeconfig|kubectl',
+  'exportKubeConfig.server': 'kubeconfig server|localhost|url|address|endpoint',
+  'controlPlane.statefulSet.highAvailability.replicas': `highly available, hochverfügbar, multiple|several|three replica`,
+  'controlPlane.backingStore.database.external.dataSource':
+    'postgres|postgresql|mysql|mariadb|rds, postgres|postgresql|mysql|mariadb|rds database',
+  'controlPlane.statefulSet.resources': 'oom|oomkilled, outofmemory',
+  'controlPlane.statefulSet.persistence.volumeClaim.size': 'disk full, disk|volume bigger|larger',
+  'controlPlane.statefulSet.persistence.dataVolume': `existing ${claim}|claim`,
+  'controlPlane.statefulSet.security.containerSecurityContext': 'nonroot|rootless, without|ohne root',
+  'controlPlane.advanced.defaultImageRegistry':
+    'airgap|airgapped|offline, registry private|own|mirror|internal|eigene',
+  'controlPlane.advanced.serviceAccount.imagePullSecrets':
+    'imagepullsecret|pullsecret, registry credential|login|authentication',
+  'controlPlane.distro.k8s.apiServer.extraArgs':
+    'oidc|sso, featuregate, audit log|logging|policy, apiserver flag|arg|argument',
+  'controlPlane.serviceMonitor': `prometheus, prometheus metric|scrape, monitor|monitoring ${controlPlane}|vcluster`,
+}

@@ -1,0 +1,78 @@
+/** Splits a text into lowercase words: `highAvailability` into high and availability, `etcd-io/v3` into etcd, io and v3. */
+export const splitWords = (text: string): readonly string[] =>
+  text
+    .replaceAll(/([a-z\d])([A-Z])/g, '$1 $2')
+    .replaceAll(/([A-Z])([A-Z](?!s\b)[a-z])/g, '$1 $2')
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu) ?? []
+
+/** Plural and singular endings. The first match applies. */
+const endings: readonly (readonly [many: RegExp, one: string])[] = [
+  [/(?<=^[cg]pu)s$/, ''],
+  [/(?:[su]s|is)$/, '$&'],
+  [/ies$/, 'y'],
+  [/(?<=ss|x|ch)es$/, ''],
+  [/s$/, ''],
+]
+
+/** Normalises a word to the singular: `policies` to `policy`. */
+export function singular(word: string): string {
+  const ending = word.length > 3 && endings.find(([many]) => many.test(word))
+  return ending ? word.replace(...ending) : word
+}
+
+/** Queries are typed; longer text was probably pasted by mistake. */
+export const maxQuery = 200
+
+/** The lowercase words of a query, used to mark matches. */
+export const queryWords = (query: string): readonly string[] =>
+  query.slice(0, maxQuery).toLowerCase().split(/\s+/).filter(Boolean)
+
+const wordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
+
+/** Words of questions that say nothing about the setting, in English and German. */
+const fillers = wordSet(
+  `a an the my our this that its it i we you me is are be do does did can could should will would want need how what where which when why
+  if and or of for in on at to by with from as into set change make use get have enable configure more less increase reduce please not
+  cannot work works there has was
+  ein eine einen einem einer der die das den dem des mein meine meinen unser unsere ich wir sie es ist sind kann soll will möchte wie was wo
+  welche wann warum wieso und oder von vom für im in am an auf zu zum zur mit aus mehr weniger ändern einstellen erhöhen nicht funktioniert
+  geht man vcluster vclusters`,
+)
+
+/** Words that are part of names, such as `addVolumes`, but only fill a sentence. */
+const sentenceFillers = wordSet(
+  `add allow support provide option ability able unable possible way using working specify define configuration feature request question
+  issue problem bug error seems gives failed failing no any all some only also still even but so than between inside within via through after
+  they them their your own new kein keine keinen möglich`,
+)
+const shortestSentence = 5
+
+/** The words of a query, with one spelling for the directions of the sync: `from the host cluster` is `fromhost`. */
+export const spokenWords = (query: string): readonly string[] =>
+  query
+    .replaceAll(/\b(?:can|won)['’]?t\b|n['’]t\b|(?<=\bdoes|\bdo|\bis)nt\b/gi, ' not')
+    .replaceAll(/['’]s\b/g, '')
+    .replaceAll(/\bv-?cluster/gi, 'vcluster')
+    .replaceAll(/\b(?:host|physical|parent|underlying)[ -]?cluster\b/gi, 'host')
+    .replaceAll(/\b(?:from|vom|aus) (?:(?:the|my|our|dem) )?host\b/gi, 'fromhost')
+    .replaceAll(/\b(?:(?:in|on)?to|zum) (?:(?:the|my|our) )?host\b/gi, 'tohost')
+    // Every setting is about a cluster, but names such as "cluster domain" have the word as well.
+    .replaceAll(/\b(?:the|my|our|a) (?:virtual )?cluster$/gi, 'vcluster')
+    .match(/[\p{L}\p{N}_-]+/gu) ?? []
+
+/** Whether a word says nothing about the setting, in a query of these words. */
+export const isFiller = (word: string, words: readonly string[]): boolean =>
+  fillers.has(word.toLowerCase()) ||
+  (words.length >= shortestSentence && sentenceFillers.has(word.toLowerCase()))
+
+/** Whether a query is written as a path with several keys. */
+export const isPathQuery = (query: string): boolean => /^[\w-]+(?:[.[]\S+)+$/.test(query)
+
+/** A query without the fillers, unless it has no other words. Paths stay as they are. */
+export function essence(query: string): string {
+  if (isPathQuery(query)) return query
+  const words = spokenWords(query)
+  const essential = words.filter((word) => !isFiller(word, words))
+  return (essential.length > 0 ? essential : words).join(' ')
+}
