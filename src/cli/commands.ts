@@ -55,8 +55,8 @@ const mainCommands: readonly ListedCommand[] = [
   },
   {
     name: 'explain',
-    summary: 'explain a rule, with examples',
-    load: async () => (await import('./rules.ts')).explain,
+    summary: 'explain a rule or a setting, or find settings by words',
+    load: async () => (await import('./explain.ts')).explain,
   },
   {
     name: 'link',

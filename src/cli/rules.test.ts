@@ -63,10 +63,10 @@ describe('explain', { timeout: 60_000 }, () => {
   })
 
   test.each([
-    [[], 'no rule given'],
-    [['a', 'b'], 'one rule at a time'],
+    [[], 'no rule, setting or words given'],
+    [['pdb-both', 'pdb-missing'], 'one rule at a time'],
     [['ha-sqlite-replica'], 'ha-sqlite-replicas'],
-    [['pdb'], 'pdb-both'],
+    [['pdb-'], 'pdb-both'],
     [['constructor-of-all-things'], '"constructor-of-all-things"\n'],
     [['--all'], 'Unknown option'],
   ])('rejects %j', async (args, message) => {

@@ -1,7 +1,6 @@
 import { parseArgs } from 'node:util'
-import { currentRule, nearestKey } from '../core/index.ts'
 import type { CliCommand } from './command.ts'
-import { type DocumentedRule, documentedRules } from './documented-rules.ts'
+import { documentedRules } from './documented-rules.ts'
 import { columns } from './print.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
 import { UsageError } from './usage-error.ts'
@@ -49,55 +48,3 @@ const table = (list: readonly RuleSummary[]): string =>
       title,
     ]),
   )
-
-async function explanation(rule: DocumentedRule): Promise<string> {
-  const { severities, versions, fixes, examples } = await summariseRule(rule)
-  const sources = rule.docs.map((source) => `  ${source}\n`).join('')
-  return `${rule.title} (${rule.id})
-
-${rule.why}
-
-Severity: ${severities.join(' or ')}
-Versions: ${versions}
-Fix:      ${fixes.join(' or ') || 'manual'}
-Sources:
-${sources}${examples}`
-}
-
-const most = 5
-
-/** Suggests the closest rule ID, or some that contain the text; empty if nothing is similar. */
-function suggestion(id: string): string {
-  const ids = documentedRules.map((rule) => rule.id)
-  const nearest = nearestKey(id, ids)
-  if (nearest !== null) return `; did you mean "${nearest}"?`
-  const wanted = id.toLowerCase()
-  const begins = ids.filter((one) => one.startsWith(wanted))
-  const alike = [...begins, ...ids.filter((one) => one.includes(wanted, 1))].slice(0, id === '' ? 0 : most)
-  return alike.length > 0 ? `; similar: ${alike.join(', ')}` : ''
-}
-
-const explainHelp = `Explains what a rule checks and why, with values that violate and satisfy it.
-
-Usage: vcluster-wizard explain RULE
-
-The command "rules" lists the IDs.
-
-Exit codes: 0 success, 2 usage error or unknown rule.
-`
-
-/** `vcluster-wizard explain`. */
-export const explain: CliCommand = {
-  help: explainHelp,
-  run: async (args, io) => {
-    const { positionals } = parseArgs({ args: [...args], allowPositionals: true, strict: true })
-    const [id, ...others] = positionals
-    if (id === undefined) throw new UsageError('no rule given')
-    if (others.length > 0) throw new UsageError('one rule at a time')
-    const current = currentRule(id)
-    const rule = documentedRules.find((one) => one.id === current)
-    if (!rule) throw new UsageError(`unknown rule ${JSON.stringify(id)}${suggestion(id)}`)
-    await io.out(await explanation(rule))
-    return 0
-  },
-}

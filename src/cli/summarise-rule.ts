@@ -25,6 +25,8 @@ export interface RuleSummary {
   readonly title: string
   /** Kinds of its fixes; empty if there are none. */
   readonly fixes: readonly Fix['kind'][]
+  /** The settings that its findings name, as dotted paths. */
+  readonly settings: readonly string[]
   /** Values that the rule reports, and others that it does not. */
   readonly examples: string
 }
@@ -53,6 +55,7 @@ export async function summariseRule(rule: DocumentedRule): Promise<RuleSummary> 
     versions: describeRuleVersions(rule.versions),
     title: rule.title,
     fixes: kinds.filter((kind) => fixes.some((fix) => fix.kind === kind)),
+    settings: [...new Set(found.flatMap(({ paths }) => paths.map((path) => path.join('.'))))],
     examples: (await shown(rule, 'bad')) + (await shown(rule, 'good')),
   }
 }

@@ -43,6 +43,7 @@ test.each<[string, Record<string, unknown>, RegExp]>([
   ['whatif', { values: '', nodes: 3, nodeOff: ['1'] }, /API/],
   ['diagnose', { text: 'Error: cannot re-use a name that is still in use' }, /name/],
   ['explain', { rule: 'etcd-replicas-even' }, /etcd/],
+  ['explain', { query: 'sleep when idle', chart: '0.30' }, /^sleepMode /m],
 ])('answers %s %j', async (name, args, expected) => {
   const answer = await call(name, args)
   expect(answer.text).toMatch(expected)

@@ -5,11 +5,11 @@ import * as z from 'zod'
 import { version } from '../../../package.json'
 import type { Io } from '../command.ts'
 import { diagnoseCommand } from '../diagnose.ts'
+import { explain } from '../explain.ts'
 import { optionValues } from '../given.ts'
 import { lintCommand } from '../lint/lint.ts'
 import { planCommand } from '../plan/plan.ts'
 import { renderCommand } from '../render.ts'
-import { explain } from '../rules.ts'
 import { whatifCommand } from '../whatif.ts'
 import { answerText, type TextAnswer } from './answer-text.ts'
 
@@ -154,12 +154,23 @@ function createServer(): McpServer {
   server.registerTool(
     'explain',
     {
-      title: 'Explain a rule',
-      description: 'Explains a finding of lint by the ID of its rule: why it matters, and examples.',
-      inputSchema: { rule: z.string().describe('etcd-replicas-even') },
+      title: 'Explain a rule or a setting',
+      description:
+        'Explains a finding of lint by the ID of its rule, or a setting by its path: type, default, versions and licence. For a question, lists the settings that answer it.',
+      inputSchema: {
+        rule: z.string().optional().describe('etcd-replicas-even'),
+        query: z
+          .string()
+          .optional()
+          .describe('In place of a rule: a path such as sync.toHost.ingresses, or a question'),
+        chart: z.string().optional().describe('vCluster chart version of the settings, such as 0.38'),
+      },
       annotations: readOnly,
     },
-    async ({ rule }) => said(await answerText(explain, [rule])),
+    async ({ rule, query, chart }) => {
+      const asked = [rule, query].filter((text) => text !== undefined)
+      return said(await answerText(explain, [...(chart ? [`--chart=${chart}`] : []), '--', ...asked]))
+    },
   )
   return server
 }
