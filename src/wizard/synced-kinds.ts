@@ -1,5 +1,16 @@
-import { type Catalog, describe, equals, get, keysAt, knows, type Path, wayOf } from '../core/index.ts'
+import {
+  type Catalog,
+  describe,
+  type Edit,
+  equals,
+  get,
+  keysAt,
+  knows,
+  type Path,
+  wayOf,
+} from '../core/index.ts'
 import { t } from '../i18n/index.ts'
+import { keepWorking } from './isolation.ts'
 import type { ChoiceEntry, ComponentRow, ComponentTable, ConfigTest } from './step.ts'
 
 const directions = { toHost: 'To the host', fromHost: 'From the host' } as const
@@ -77,13 +88,12 @@ export function syncedEntry(kind: SyncedKind): ChoiceEntry {
       const text = JSON.stringify(get(view.effective, path) ?? false).replaceAll('"', '')
       return Object.entries(answers).find(([, { value }]) => String(value) === text)?.[0] ?? null
     },
-    write: ({ catalog }, answer) => {
+    write: ({ config, view, catalog }, answer) => {
       const value = answer === 'auto' ? answer : answer === 'on'
-      return [
-        equals(value, get(catalog.defaults, path) ?? false)
-          ? { op: 'unset', path }
-          : { op: 'set', path, value },
-      ]
+      const edit: Edit = equals(value, get(catalog.defaults, path) ?? false)
+        ? { op: 'unset', path }
+        : { op: 'set', path, value }
+      return [edit, ...keepWorking(config, view, [edit])]
     },
   }
 }

@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
-import { openField } from '../base/open-field.ts'
+import { openField, useOpened } from '../base/open-field.ts'
 import { applyPatch } from '../base/store.ts'
 import { openPage } from '../page.fixture.tsx'
 import { permissionsOf } from './permissions-of.ts'
@@ -44,4 +44,11 @@ test('has no table with private nodes', async () => {
     config: { ...defaultConfig, overrides: { privateNodes: { enabled: true } } },
   })
   expect(screen.queryByText('Everything that is synced')).toBeNull()
+})
+
+test('opens the table for a finding, and shows it at its kind', async () => {
+  act(() => useOpened.setState({ folds: new Set() }))
+  const overrides = { sync: { toHost: { services: { enabled: false } } } }
+  await openPage({ at: 'workloads', config: { ...defaultConfig, overrides } })
+  await waitFor(() => expect(row('Services').querySelector('[data-finding=warning]')).not.toBeNull())
 })
