@@ -87,13 +87,12 @@ export const namespaces = (side: Side): Lens & { readonly refusal: (text: string
   },
 })
 
-/** Namespaces of the host cluster whose Services are replicated. A name without a namespace is in that of the release. */
+/** Namespaces of the host cluster whose Services are replicated. That of the release stays closed, because it contains the store. */
 export const serviceNamespaces = (values: JsonObject, own: string): readonly string[] =>
   listAt(values, 'networking.replicateServices.fromHost')
     .map((one) => get(one, ['from']))
-    .filter((from) => typeof from === 'string' && from !== '')
-    .map((from) => /^(.*)\//.exec(from as string)?.[1] ?? own)
-    .filter((name) => formats['dns-label'](name).ok)
+    .map((from) => (typeof from === 'string' ? /^(.*)\//.exec(from)?.[1] : undefined) ?? own)
+    .filter((name) => name !== own && formats['dns-label'](name).ok)
 
 /** The namespace of the metrics server, if the control plane calls it. */
 export function metricsNamespaces(values: JsonObject): readonly string[] {
@@ -105,20 +104,22 @@ export function metricsNamespaces(values: JsonObject): readonly string[] {
 /** The default of `except` in all charts. Helm replaces lists, so a longer one must repeat it. */
 export const privateRanges = ['100.64.0.0/10', '127.0.0.0/8', '10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
 
-/** Contains the metadata services of the clouds, and the agents that give pods a cloud identity. */
-export const linkLocal = '169.254.0.0/16'
-
-export const hasCloudIdentity = (values: JsonObject): boolean =>
+const hasCloudIdentity = (values: JsonObject): boolean =>
   valueAt(values, 'sync.toHost.serviceAccounts.enabled') === true ||
   Object.keys(valueAt(values, 'controlPlane.advanced.workloadServiceAccount.annotations') ?? {}).length > 0
 
-/** Whether the rule for public addresses includes a metadata service that no pod needs. */
-export function shouldCloseMetadata({ chart, platform }: NetworkGround, values: JsonObject): boolean {
+/**
+ * What to close so that pods cannot get the credentials of their node from the metadata service of a cloud. EKS Pod Identity needs
+ * another address of the link-local range, and Workload Identity on GKE needs that of the service itself.
+ */
+export function metadataRanges({ chart, platform }: NetworkGround, values: JsonObject): readonly string[] {
   const block = networkLists(chart).except.replace(/\.except$/, '')
   const isOpen =
     valueAt(values, `${block}.enabled`) !== false &&
     (valueAt(values, `${block}.cidr`) ?? '0.0.0.0/0') === '0.0.0.0/0'
-  return isOpen && ['eks', 'gke', 'aks'].includes(platform ?? '') && !hasCloudIdentity(values)
+  if (!isOpen || !['eks', 'gke', 'aks'].includes(platform ?? '')) return []
+  if (!hasCloudIdentity(values)) return ['169.254.0.0/16']
+  return platform === 'gke' ? [] : ['169.254.169.254/32']
 }
 
 const tcp = (port: number) => ({ port, protocol: 'TCP' })
@@ -163,7 +164,7 @@ export function networkNeeds(
     [lists.controlPlaneFrom, blocksApi(chart) ? [{ ports: [tcp(8443)] }] : []],
     [lists.controlPlaneTo, withNamespaces([...dns, ...store], 'to', metricsNamespaces(values))],
     [lists.workloadTo, withNamespaces(dns, 'to', serviceNamespaces(values, namespace))],
-    [lists.except, shouldCloseMetadata(ground, values) ? [linkLocal] : []],
+    [lists.except, metadataRanges(ground, values)],
   ]
   return new Map(needs.flatMap(([path, items]) => (path !== null && items.length > 0 ? [[path, items]] : [])))
 }

@@ -14,10 +14,9 @@ import {
 } from '../core/index.ts'
 import { valueAt } from './choices.ts'
 import {
-  hasCloudIdentity,
   isolatedNetwork,
-  linkLocal,
   listAt,
+  metadataRanges,
   metricsNamespaces,
   namespacesIn,
   type NetworkGround,
@@ -26,7 +25,6 @@ import {
   networkPolicy,
   privateRanges,
   serviceNamespaces,
-  shouldCloseMetadata,
   withNamespaces,
 } from './isolation-network.ts'
 import { limitedByQuota, nodeShare, ownLimits, ownShare, roomFor } from './isolation-quota.ts'
@@ -65,6 +63,8 @@ const groundOf = ({ chart, cluster, release }: Config): NetworkGround => ({
   namespace: release.namespace,
 })
 
+const nodeCount = ({ host, cluster }: Config): number | null => host?.nodes?.length ?? cluster.nodes
+
 const put = (dotted: string, value: Json | undefined): Edit =>
   value === undefined
     ? { op: 'unset', path: dotted.split('.') }
@@ -91,9 +91,9 @@ const switchOff = (overrides: JsonObject, policy: string, isNeeded = false): Edi
 
 /** The default limits come with the quota, and go with it unless the user changed them. */
 export function switchQuota(config: Config, view: View, isOn: boolean): readonly Edit[] {
-  const { overrides, cluster } = config
+  const { overrides } = config
   if (isOn) {
-    const share = new Map([...ownShare(view), ...nodeShare(view.effective, cluster.nodes)])
+    const share = new Map([...ownShare(view), ...nodeShare(view.effective, nodeCount(config))])
     return adding(config, mergeAll([limitedByQuota(view.effective), roomFor(share, overrides)]))
   }
   const keepsLimits = hasLimits(config, view) && hasOptions(overrides, limitRange)
@@ -149,13 +149,14 @@ function followNetwork(ground: NetworkGround, before: JsonObject, after: JsonObj
       putList(path, withNamespaces(rules, 'to', [...kept, ...is.filter((name) => !was.includes(name))])),
     ]
   }
-  const ranges = listAt(after, except).filter((range) => range !== linkLocal)
-  const hasChanged = hasCloudIdentity(before) !== hasCloudIdentity(after)
+  const [closed, toClose] = [metadataRanges(ground, before), metadataRanges(ground, after)]
+  const ranges = listAt(after, except).filter(
+    (one) => ![...closed, ...toClose].some((range) => range === one),
+  )
   return [
     ...follow(workloadTo, (values) => serviceNamespaces(values, ground.namespace)),
     ...follow(controlPlaneTo, metricsNamespaces),
-    ...(hasChanged && shouldCloseMetadata(ground, before) ? [putList(except, ranges)] : []),
-    ...(hasChanged && shouldCloseMetadata(ground, after) ? [putList(except, [...ranges, linkLocal])] : []),
+    ...(equals(closed, toClose) ? [] : [putList(except, [...ranges, ...toClose])]),
   ]
 }
 
@@ -166,7 +167,7 @@ export function keepWorking(config: Config, view: View, edits: readonly Edit[]):
   if (isAboutPolicies || !(isIsolated || isLimited) || !runsPodsOnHost(config, view)) return []
   const before = view.effective
   const after = apply({ ...config, overrides: before }, { edits }).overrides
-  const { nodes } = config.cluster
+  const nodes = nodeCount(config)
   const room = nodeShare(before, nodes).size === 0 ? roomFor(nodeShare(after, nodes), config.overrides) : {}
   return [
     ...(isIsolated ? followNetwork(groundOf(config), before, after) : []),

@@ -1,0 +1,219 @@
+import { describe, expect, test } from 'vitest'
+import { loadVersion } from '../core/chart/load-version.ts'
+import { derive, type LoadedChart } from '../core/derive.ts'
+import {
+  apply,
+  type Config,
+  defaultConfig,
+  type Edit,
+  isAtLeast,
+  type Json,
+  type JsonObject,
+  mergeAll,
+  minors,
+  type Platform,
+  type View,
+} from '../core/index.ts'
+import { valueAt } from './choices.ts'
+import { listAt, namespaces, namespacesIn, networkLists, privateRanges } from './isolation-network.ts'
+import { quotaAmount, quotaAmounts, usualQuota } from './isolation-quota.ts'
+import { distrust, hasQuota, keepWorking, switchLimits, switchNetwork, switchQuota } from './isolation.ts'
+import { allCards } from './presets/cards.ts'
+import { writeStartingPoint } from './presets/choose.ts'
+import { isolationSummary } from './steps/isolation.ts'
+
+const charts = new Map<string, LoadedChart | null>()
+for (const minor of minors) charts.set(minor, await loadVersion(minor))
+
+function viewOf(config: Config): View {
+  const chart = charts.get(config.chart)
+  if (!chart) throw new Error(`No chart ${config.chart}`)
+  return derive(config, chart)
+}
+
+function start(card: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
+  const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const
+  const config = apply(defaultConfig, { chart, cluster })
+  return apply(config, {
+    overrides: mergeAll([writeStartingPoint({ card, boxes: [] }, config).values, more]),
+  })
+}
+
+const edit = (config: Config, change: (config: Config, view: View) => readonly Edit[]): Config =>
+  apply(config, { edits: change(config, viewOf(config)) })
+const put = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
+const need = (config: Config, ...edits: readonly Edit[]): Config =>
+  edit(config, (_, view) => [...edits, ...keepWorking(config, view, edits)])
+
+const faults = (config: Config): readonly string[] => {
+  const { findings, refusals } = viewOf(config)
+  return [
+    ...refusals.map(({ message }) => message),
+    ...findings.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule),
+  ]
+}
+const newFaults = (before: Config, after: Config): readonly string[] => {
+  const known = faults(before)
+  return faults(after).filter((one) => !known.includes(one))
+}
+
+const replicated = (from: string): Edit =>
+  put('networking.replicateServices.fromHost', [{ from, to: 'default/db' }])
+const needs: readonly Edit[] = [
+  put('sync.toHost.ingresses.enabled', true),
+  put('sync.fromHost.storageClasses.enabled', true),
+  put('sync.fromHost.nodes.enabled', true),
+  put('sync.fromHost.nodes.selector.all', true),
+  put('integrations.metricsServer.enabled', true),
+  replicated('shared/postgres'),
+]
+
+const allowFrom = put(
+  'policies.networkPolicy.workload.ingress',
+  namespaces('from').write([], 'traefik') ?? [],
+)
+
+describe('users you do not trust', () => {
+  const platforms = [null, 'eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
+  const cases = allCards
+    .filter(({ way, id }) => way === undefined && id !== 'own-nodes')
+    .flatMap(({ id, from = '0.20' }) =>
+      ['0.25', '0.30', '0.31', defaultConfig.chart]
+        .filter((chart) => isAtLeast(chart, from))
+        .map((chart) => ({ id, chart })),
+    )
+
+  test.each(cases)('leaves only the Ingress controller to name, for $id with $chart', ({ id, chart }) => {
+    for (const platform of id === 'ha' || chart === defaultConfig.chart ? platforms : platforms.slice(1, 2)) {
+      const plain = start(id, chart, platform)
+      const before = apply(plain, { edits: needs })
+      const after = edit(before, distrust)
+      const expected = isAtLeast(chart, '0.31') ? ['isolation-blocks-ingress'] : []
+      expect([platform, ...newFaults(before, after)]).toEqual([platform, ...expected])
+      expect(need(edit(plain, distrust), ...needs).overrides).toEqual(after.overrides)
+      if (expected.length > 0) expect(newFaults(before, apply(after, { edits: [allowFrom] }))).toEqual([])
+    }
+  })
+
+  test('before 0.25, warns only about needs that the chart has no exceptions for', () => {
+    const plain = start('ha', '0.24', 'eks')
+    expect(newFaults(plain, edit(plain, distrust))).toEqual([])
+    const before = apply(plain, { edits: needs })
+    expect(newFaults(before, edit(before, distrust)).toSorted()).toEqual([
+      'isolation-blocks-host-service',
+      'isolation-blocks-metrics',
+    ])
+  })
+
+  test.each<JsonObject>([
+    { controlPlane: { service: { spec: { type: 'NodePort' } } } },
+    { controlPlane: { service: { spec: { type: 'LoadBalancer' } } } },
+    { controlPlane: { statefulSet: { resources: { requests: { cpu: '12000m' } } } } },
+    { controlPlane: { statefulSet: { persistence: { volumeClaim: { size: '200Gi' } } } } },
+    { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } },
+  ])('leaves room for %j', (values) => {
+    const before = start('try-out', defaultConfig.chart, null, values)
+    expect(newFaults(before, edit(before, distrust))).toEqual([])
+  })
+
+  test('keeps a stricter level, and is summarised', () => {
+    const before = start('ha', defaultConfig.chart, null, { policies: { podSecurityStandard: 'restricted' } })
+    const summary = (config: Config): string => isolationSummary(viewOf(config), config)
+    expect(summary(edit(before, distrust))).toBe('Quota, restricted, network')
+    expect(summary(defaultConfig)).toBe('None')
+  })
+})
+
+test.each(minors)('knows the defaults of %s', (chart) => {
+  const { effective } = viewOf(apply(defaultConfig, { chart }))
+  expect(valueAt(effective, quotaAmounts)).toMatchObject(usualQuota)
+  expect(valueAt(effective, networkLists(chart).except)).toEqual(privateRanges)
+})
+
+describe('switches', () => {
+  const before = apply(start('ha', defaultConfig.chart, 'eks'), { edits: needs })
+  const turn = (config: Config, which: typeof switchQuota, isOn: boolean): Config =>
+    edit(config, (_, view) => which(config, view, isOn))
+
+  test.each([switchQuota, switchLimits, switchNetwork])('take back what they wrote: %o', (which) => {
+    const plain = which === switchNetwork ? before : start('ha', defaultConfig.chart, 'eks')
+    const on = turn(plain, which, true)
+    expect(on.overrides).not.toEqual(plain.overrides)
+    expect(turn(on, which, false).overrides).toEqual(plain.overrides)
+  })
+
+  test('default limits do not bring a quota', () => {
+    const after = turn(before, switchLimits, true)
+    expect(hasQuota(after, viewOf(after))).toBe(false)
+  })
+
+  test('keep the numbers and namespaces of the user while they are off, without a warning', () => {
+    const on = apply(edit(before, distrust), { edits: [allowFrom] })
+    const off = turn(turn(on, switchNetwork, false), switchQuota, false)
+    expect(newFaults(before, off)).toEqual([])
+    expect(edit(off, distrust).overrides).toEqual(on.overrides)
+  })
+})
+
+describe('under network isolation', () => {
+  const isolated = (platform: Platform): Config => edit(start('ha', defaultConfig.chart, platform), distrust)
+  const { workloadTo, except } = networkLists(defaultConfig.chart)
+  const admitted = ({ overrides }: Config) => namespacesIn(listAt(overrides, workloadTo ?? ''), 'to')
+
+  test('the exception follows a replicated Service, but not into the namespace of the release', () => {
+    const renamed = need(need(isolated('kind'), replicated('d/main')), replicated('db/main'))
+    expect(admitted(renamed)).toEqual(['db'])
+    expect(admitted(need(renamed, replicated(`${renamed.release.namespace}/main`)))).toEqual([])
+  })
+
+  test.each([
+    ['eks', ['169.254.169.254/32']],
+    ['gke', []],
+  ] as const)('cloud identity gets the addresses that it needs on %s', (platform, closed) => {
+    const identity = (isOn: boolean): Edit => put('sync.toHost.serviceAccounts.enabled', isOn)
+    const on = need(isolated(platform), identity(true))
+    expect(listAt(viewOf(on).effective, except)).toEqual([...privateRanges, ...closed])
+    expect(listAt(need(on, identity(false)).overrides, except)).toEqual([...privateRanges, '169.254.0.0/16'])
+  })
+})
+
+test('the list of namespaces keeps rules that say more, and leaves no rule that admits everyone', () => {
+  const lens = namespaces('from')
+  const peer = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'a' } } }
+  const own = [{ from: [peer], ports: [{ port: 80 }] }, { from: [{ ...peer, podSelector: {} }] }, {}]
+  const rules = lens.write(own, 'b, c b')
+  expect(lens.read(rules)).toBe('b, c')
+  expect(lens.write(rules, undefined)).toEqual(own)
+  expect(lens.write([{ from: [peer] }], '')).toBeUndefined()
+  expect([lens.refusal('a, b'), lens.refusal('a, B_')]).toEqual([
+    null,
+    '"B_" is not the name of a namespace.',
+  ])
+})
+
+describe('a number of the quota', () => {
+  const cpu = quotaAmount('requests.cpu')
+
+  test('takes its limit along, in both directions', () => {
+    const raised = cpu.write(undefined, '160')
+    expect(raised).toEqual({ 'requests.cpu': 160, 'limits.cpu': 320 })
+    expect(cpu.write(raised, '4')).toEqual({ 'requests.cpu': 4 })
+    expect(cpu.write(raised, undefined)).toBeUndefined()
+    expect(quotaAmount('requests.memory').write({}, '64Gi')).toHaveProperty(['limits.memory'], '128Gi')
+  })
+
+  test('keeps a limit of the user unless the request passes it', () => {
+    expect(cpu.write({ 'limits.cpu': 50 }, '16')).toHaveProperty(['limits.cpu'], 50)
+    expect(cpu.write({ 'limits.cpu': 12 }, '16')).toHaveProperty(['limits.cpu'], 32)
+    expect(cpu.write({ 'limits.cpu': null }, '16')).toHaveProperty(['limits.cpu'], null)
+  })
+
+  test('for pods raises what each pod takes by default', () => {
+    expect(quotaAmount('count/pods').write({}, '100')).toMatchObject({
+      'limits.cpu': 100,
+      'limits.memory': '50Gi',
+      'requests.ephemeral-storage': '300Gi',
+      'limits.ephemeral-storage': '800Gi',
+    })
+  })
+})
