@@ -91,7 +91,3 @@ export function initManifestsOf(values: JsonObject): readonly InitManifest[] {
   known.set(values, manifests)
   return manifests
 }
-
-/** The API group of an object; empty for the core group. */
-export const apiGroupOf = (object: JsonObject): string =>
-  /^([a-z0-9.-]+)\//.exec(read.text(object, ['apiVersion']))?.[1] ?? ''

@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { apiGroupOf } from '../starts/index.ts'
 import {
-  apiGroupOf,
   deploying,
   type EmbeddedYaml,
   initManifestsOf,
@@ -126,6 +126,10 @@ const chartRepoRepeatsName: Rule = {
   },
 }
 
+/** The API group of an object; empty for the core group. */
+const groupOf = (manifest: JsonObject): string =>
+  /^([a-z0-9.-]+)\//.exec(read.text(manifest, ['apiVersion']))?.[1] ?? ''
+
 const builtInGroup =
   /^(?:|apps|autoscaling|batch|extensions|policy|(?:admissionregistration|apiextensions|apiregistration|authentication|(?:rbac\.)?authorization|certificates|coordination|discovery|events|(?:flowcontrol|internal)\.apiserver|networking|node|resource|scheduling|storage|storagemigration)\.k8s\.io)$/
 
@@ -154,7 +158,7 @@ function customGroupsOf(values: JsonObject): ReadonlySet<string> {
   const synced = ['sync.toHost', 'sync.fromHost', 'experimental.proxy']
     .flatMap((section) => Object.entries(read.map(values, pathOf(`${section}.customResources`))))
     .filter(([, resource]) => read.flag(resource, ['enabled']))
-    .map(([key]) => key.slice(key.indexOf('.') + 1).split('/')[0] ?? '')
+    .map(([key]) => apiGroupOf(key))
   const defined = initManifestsOf(values)
     .flatMap(({ objects }) => objects.filter(({ kind }) => kind === 'CustomResourceDefinition'))
     .map((definition) => read.text(definition, ['spec', 'group']))
@@ -181,7 +185,7 @@ const manifestsBeforeCharts: Rule = {
     if (read.list(values, initPaths.helm).length === 0) return []
     const custom = customGroupsOf(values)
     const isUnknown = (group: string): boolean => !builtInGroup.test(group) && !custom.has(group)
-    const early = initManifestsOf(values).find(({ objects }) => objects.map(apiGroupOf).some(isUnknown))
+    const early = initManifestsOf(values).find(({ objects }) => objects.map(groupOf).some(isUnknown))
     if (!early) return []
     const message = t`The manifest at line ${early.line} of this text is a custom resource whose kind does not exist yet. Move it to a chart at the end of the list.`
     return [{ paths: [early.path], message }]

@@ -1,8 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
-import { parse } from '../../text/go/template/parser.ts'
 import { read } from '../../text/values/tree.ts'
+import { manifestsTemplateFault } from '../starts/index.ts'
 import { deploying, initManifestsOf, initPaths, readInitManifests } from './embedded-manifests.ts'
 import type { Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './safety.ts'
@@ -85,7 +84,7 @@ const templateInManifests: Rule = {
       const message = t`Nothing fills in .Release here. Move these manifests to manifestsTemplate.`
       // Other braces may be meant for another program, and would break the template.
       if (text.replace(releaseActions, '').includes('{{')) return [{ paths: [path], message }]
-      const target = path.with(-1, 'manifestsTemplate')
+      const target = [...path.slice(0, -1), 'manifestsTemplate']
       const given = read.text(context.said ?? context.values, target)
       const edits = [
         editFix.unset(path),
@@ -111,31 +110,6 @@ const templateInManifests: Rule = {
   },
 }
 
-const goFunction =
-  /^(?:and|or|not|len|index|slice|print|printf|println|eq|ne|lt|le|gt|ge|call|html|js|urlquery)$/
-/** Only these are named in messages: any other word may be part of a secret. */
-const helmFunction =
-  /^function "(quote|squote|default|include|tpl|required|toYaml|toJson|n?indent|b64enc|b64dec|upper|lower|replace|trunc|trim)"/
-/** The parser searches the declared variables for each use. */
-const mostVariables = 1000
-
-function templateFault(text: string): string | null {
-  if (text.split(':=').length > mostVariables) return null
-  try {
-    parse(text.replace(/\$\{\{[^{}]*\}\}|\$\{\w[^{}]*\}/g, '0'), (name) => goFunction.test(name))
-    return null
-  } catch (error) {
-    if (!(error instanceof TemplateError)) throw error
-    const name = helmFunction.exec(error.message)?.[1]
-    if (name) return t`This is not a Helm template: the function ${name} does not exist here.`
-    if (error.message.startsWith('function '))
-      return t`The template calls a function that Go does not have. Braces for other programs belong in manifests.`
-    return error.message.startsWith('undefined variable')
-      ? t`The template uses an undeclared variable. Braces for other programs belong in manifests.`
-      : t`The text is not a valid Go template. Braces for other programs belong in manifests.`
-  }
-}
-
 const helmFunctionsInTemplate: Rule = {
   id: 'helm-functions-in-template',
   severity: 'error',
@@ -145,7 +119,8 @@ const helmFunctionsInTemplate: Rule = {
   docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'https://pkg.go.dev/text/template#hdr-Functions'],
   check(context) {
     const text = read.text(context.values, initPaths.template)
-    const message = text.includes('{{') && !hasOuterTemplate(context, text) ? templateFault(text) : null
+    const message =
+      text.includes('{{') && !hasOuterTemplate(context, text) ? manifestsTemplateFault(text) : null
     return message === null ? [] : [{ paths: [initPaths.template], message }]
   },
   examples: {

@@ -1,0 +1,29 @@
+import { t } from '../../../i18n/index.ts'
+import { TemplateError } from '../../text/go/template-error.ts'
+import { parse } from '../../text/go/template/parser.ts'
+
+const goFunction =
+  /^(?:and|or|not|len|index|slice|print|printf|println|eq|ne|lt|le|gt|ge|call|html|js|urlquery)$/
+/** Only these are named in messages: any other word may be part of a secret. */
+const helmFunction =
+  /^function "(quote|squote|default|include|tpl|required|toYaml|toJson|n?indent|b64enc|b64dec|upper|lower|replace|trunc|trim)"/
+/** The parser searches the declared variables for each use. */
+const mostVariables = 1000
+
+/** Why the control plane cannot parse the template of its manifests; null if it can. Source: pkg/k8s/k8s.go@v0.36.1. */
+export function manifestsTemplateFault(text: string): string | null {
+  if (text.split(':=').length > mostVariables) return null
+  try {
+    parse(text.replace(/\$\{\{[^{}]*\}\}|\$\{\w[^{}]*\}/g, '0'), (name) => goFunction.test(name))
+    return null
+  } catch (error) {
+    if (!(error instanceof TemplateError)) throw error
+    const name = helmFunction.exec(error.message)?.[1]
+    if (name) return t`This is not a Helm template: the function ${name} does not exist here.`
+    if (error.message.startsWith('function '))
+      return t`The template calls a function that Go does not have. Braces for other programs belong in manifests.`
+    return error.message.startsWith('undefined variable')
+      ? t`The template uses an undeclared variable. Braces for other programs belong in manifests.`
+      : t`The text is not a valid Go template. Braces for other programs belong in manifests.`
+  }
+}
