@@ -54,11 +54,11 @@ test('offers the fields that the configuration uses first, and chapters of the r
 
 test('lists the answer to a question first, and opens its switch in the step', async () => {
   const { user } = await openPage()
-  await user.keyboard('/my Ingress never gets an address')
-  await waitFor(() => expect(options()[0]?.textContent).toMatch(/Workloads.*sync\.toHost\.ingresses/))
+  await user.keyboard('/why does kubectl top not work')
+  await waitFor(() => expect(options()[0]?.textContent).toMatch(/Workloads.*integrations\.metricsServer/))
   await user.keyboard('{Enter}')
   await waitFor(() => expect(location.hash).toBe('#workloads'))
-  await waitFor(() => expect(document.activeElement?.closest('[data-path*="ingresses"]')).toBeTruthy())
+  await waitFor(() => expect(document.activeElement?.closest('[data-path="metrics"]')).toBeTruthy())
 })
 
 test('shows default entries of maps with their real keys', async () => {

@@ -79,7 +79,7 @@ export const needPhrases: Readonly<Record<string, string>> = {
   // The control plane.
   'controlPlane.backingStore.etcd.external': 'etcd existing|own|predefined|shared|vorhandenes',
   'controlPlane.ingress': `ingress, ingress api|${controlPlane}|expose|kubectl|kubeconfig|passthrough|connect`,
-  'controlPlane.service.spec.type': `expose|exposing api|vcluster|${controlPlane}`,
+  'controlPlane.service.spec.type': `loadbalancer, expose|exposing api|vcluster|${controlPlane}`,
   'controlPlane.proxy.extraSANs':
     'san, x509|certificate valid name|ip|hostname|not, tls|x509|certificate kubeconfig|kubectl',
   'exportKubeConfig.server': 'kubeconfig server|localhost|url|address|endpoint',
