@@ -82,7 +82,6 @@ const kubeOvn: Help = {
 const globalMetadata: Help = {
   '': { title: 'Global metadata', help: 'Metadata for nearly all objects of the release.' },
   annotations: {
-    title: 'Annotations of all objects',
     help: 'Annotations for all objects that the chart creates, except the disruption budget and the Role for the platform key.',
   },
 }
@@ -131,7 +130,6 @@ const labels = (object: string): Help => ({
 export const corednsHelp: Help = under('controlPlane.coredns', {
   '': { title: 'CoreDNS', help: 'DNS for the pods in the virtual cluster.' },
   overwriteConfig: {
-    title: 'Custom Corefile',
     help: 'Replaces the generated Corefile. Settings that only change the generated file then have no effect.',
   },
   overwriteManifests: {
@@ -143,7 +141,6 @@ export const corednsHelp: Help = under('controlPlane.coredns', {
     help: 'The CoreDNS pods, unless CoreDNS runs in the control plane.',
   },
   'deployment.image': {
-    title: 'Image',
     help: 'Full reference of the CoreDNS image. If empty, vCluster chooses the image.',
   },
   'deployment.pods': { title: 'Pod metadata', help: 'Labels and annotations of the CoreDNS pods.' },
@@ -235,11 +232,9 @@ const service: Help = {
     help: 'Fields of the Service, such as its type. Ports or a selector given here replace the built-in ones.',
   },
   httpsNodePort: {
-    title: 'Node port of the API',
     help: 'Fixed node port for the API, for type NodePort or LoadBalancer. With 0, Kubernetes assigns one.',
   },
   kubeletNodePort: {
-    title: 'Node port of the kubelet proxy',
     help: 'Fixed node port for kubelet requests, for type NodePort. With 0, Kubernetes assigns one.',
   },
   ...metadataHelp({ object: 'Service', wins: 'global' }),
@@ -255,7 +250,6 @@ const ingress: Help = {
     help: 'Host name that serves the API. It is added to the API certificate automatically.',
   },
   pathType: {
-    title: 'Path type',
     help: 'How the Ingress controller matches the path of the rule, which is /.',
   },
   spec: {
@@ -267,7 +261,6 @@ const ingress: Help = {
   },
   ...metadataHelp({ object: 'Ingress', wins: 'own' }),
   annotations: {
-    title: 'Annotations',
     help: 'Annotations of the Ingress. The defaults enable TLS passthrough in ingress-nginx; other controllers need their own.',
   },
 }
@@ -309,6 +302,15 @@ const proxy: Help = {
 
 /** The ways to reach the API server: Service, Ingress and TLSRoute, and the proxy behind them. */
 export const exposureHelp: Help = {
+  'controlPlane.service.spec.loadBalancerIP': {
+    help: 'Address that the load balancer should get. Many clouds ignore it, and use an annotation instead.',
+  },
+  'controlPlane.service.spec.ports': {
+    help: 'Ports of the Service of the API server, as Kubernetes defines them.',
+  },
+  'controlPlane.ingress.spec.tls': {
+    help: 'Host names of the Ingress, and the Secrets with their certificates.',
+  },
   ...under('controlPlane.service', service),
   ...under('controlPlane.ingress', ingress),
   ...under('controlPlane.tlsRoute', tlsRoute),

@@ -10,7 +10,6 @@ const pullPolicy = {
 const kubeProxy: Help = {
   '': { title: 'kube-proxy', help: 'Routes Service traffic on private nodes.' },
   enabled: {
-    title: 'Deploy kube-proxy',
     help: 'Runs kube-proxy on private nodes. If off, the network plugin must replace it.',
   },
   config: { title: 'Configuration', help: 'Merged into the default KubeProxyConfiguration.' },
@@ -20,7 +19,6 @@ const kubeProxy: Help = {
 const flannel: Help = {
   '': { title: 'Flannel', help: 'The network plugin that vCluster can deploy.' },
   enabled: {
-    title: 'Deploy Flannel',
     help: 'Connects pods on private nodes. If off, install your own network plugin.',
   },
   image: { title: 'Image', help: 'Full reference of the Flannel image.' },
@@ -31,7 +29,6 @@ const flannel: Help = {
 const localPathProvisioner: Help = {
   '': { title: 'Local path provisioner', help: 'Volumes on the local disks of private nodes.' },
   enabled: {
-    title: 'Deploy the provisioner',
     help: 'Provides volumes from directories on the node that runs the pod.',
   },
   image: { title: 'Image', help: 'Full reference of the provisioner image.' },
@@ -297,7 +294,6 @@ const chart: Help = {
 
 const helm: Help = {
   '': {
-    title: 'Helm charts',
     help: 'Charts that the control plane installs after the manifests. It must be able to reach their repositories. Removing an entry uninstalls its release.',
   },
   '[]': { title: 'Helm chart', help: 'One chart that is installed in the virtual cluster.' },
@@ -321,16 +317,13 @@ export const experimentalDeploy: Help = under('experimental.deploy', {
   },
   host: { title: 'Host cluster', help: 'Manifests that the release creates in the host cluster.' },
   'host.manifests': {
-    title: 'Manifests',
     help: 'YAML documents for the host cluster, applied as they are. Separate them with ---.',
   },
   vcluster: { title: 'Virtual cluster', help: 'Manifests and charts for the virtual cluster.' },
   'vcluster.manifests': {
-    title: 'Manifests',
     help: 'YAML documents that the control plane applies to the virtual cluster as an administrator. Removing a document deletes its object. Manual changes are not repaired.',
   },
   'vcluster.manifestsTemplate': {
-    title: 'Manifest template',
     help: 'Like the manifests, but filled in as a Go template first. Functions of Helm, such as quote, are not available.',
   },
   ...under('vcluster.helm', helm),
@@ -353,7 +346,7 @@ export const experimentalDocker: Help = under('experimental.docker', {
   },
   network: { title: 'Network', help: 'Docker network to use. Empty creates one.' },
   ...container('control-plane'),
-  nodes: { title: 'Nodes', help: 'Additional containers that join as nodes.' },
+  nodes: { help: 'Additional containers that join as nodes.' },
   'nodes[]': { title: 'Node', help: 'One container that joins as a node.' },
   'nodes[].name': { title: 'Name', help: 'Name of the node. Empty means a random one.' },
   ...under('nodes[]', container('node')),

@@ -364,7 +364,6 @@ export const privateNodesHelp: Help = under('privateNodes', {
     help: 'Nodes that belong only to the virtual cluster, instead of host cluster nodes.',
   },
   enabled: {
-    title: 'Use private nodes',
     help: 'Lets machines join the virtual cluster as nodes. Syncing is off, and several features are rejected.',
   },
   defaultProfile: {
@@ -391,12 +390,10 @@ export const privateNodesHelp: Help = under('privateNodes', {
   ...under('joinNode', joinNode('a private node')),
   vpn: { title: 'VPN', help: 'Connects nodes and the control plane across separate networks.' },
   'vpn.enabled': {
-    title: 'Connect by VPN',
     help: 'Connects nodes to the control plane over a VPN. Needs the platform. Since 0.30, this cannot be changed later.',
   },
   'vpn.nodeToNode': { title: 'Between nodes', help: 'The VPN between the nodes themselves.' },
   'vpn.nodeToNode.enabled': {
-    title: 'Connect nodes to each other',
     help: 'Also connects nodes to each other over the VPN, for nodes in different networks.',
   },
 })

@@ -232,24 +232,21 @@ const access: Help = {
 const exclusion: Help = {
   '': { title: 'Exclusions', help: 'Workloads that never sleep.' },
   selector: { title: 'Selector', help: 'Which workloads never sleep.' },
-  'selector.labels': { title: 'Labels', help: 'Labels that exclude a workload from sleep.' },
+  'selector.labels': { help: 'Labels that exclude a workload from sleep.' },
 }
 
 const sleep: Help = {
   '': { title: 'Sleep', help: 'Stops workloads while nobody uses the virtual cluster.' },
   auto: { title: 'Automatic sleep', help: 'When workloads are put to sleep and woken.' },
   'auto.afterInactivity': {
-    title: 'After inactivity',
     help: 'Idle time after which workloads are scaled down, such as 3h. The largest unit is h. Needs vCluster Platform.',
   },
-  'auto.schedule': { title: 'Schedule', help: 'When workloads are put to sleep, as a cron expression.' },
+  'auto.schedule': { help: 'When workloads are put to sleep, as a cron expression.' },
   'auto.timezone': {
-    title: 'Time zone',
     help: 'Time zone of the schedules, such as Europe/London. Empty means UTC.',
   },
   'auto.wakeup': { title: 'Wake-up', help: 'Wakes workloads on a schedule, without waiting for activity.' },
   'auto.wakeup.schedule': {
-    title: 'Wake-up schedule',
     help: 'When workloads are woken, as a cron expression.',
   },
   ...under('auto.exclude', exclusion),
@@ -262,21 +259,19 @@ const sleepMode: Help = {
     help: 'Enables sleep mode. If off, the other settings have no effect.',
   },
   timeZone: {
-    title: 'Time zone',
     help: 'Time zone of the schedules, such as Europe/London. Empty means UTC.',
   },
   autoSleep: { title: 'Automatic sleep', help: 'When workloads are put to sleep.' },
   'autoSleep.afterInactivity': {
-    title: 'After inactivity',
     help: 'Idle time after which workloads are scaled down, such as 3h. The largest unit is h. Needs vCluster Platform.',
   },
-  'autoSleep.schedule': { title: 'Schedule', help: 'When workloads are put to sleep, as a cron expression.' },
+  'autoSleep.schedule': { help: 'When workloads are put to sleep, as a cron expression.' },
   ...under('autoSleep.exclude', exclusion),
 }
 
 const wakeup: Help = {
   '': { title: 'Wake-up', help: 'Wakes workloads on a schedule, without waiting for activity.' },
-  schedule: { title: 'Wake-up schedule', help: 'When workloads are woken, as a cron expression.' },
+  schedule: { help: 'When workloads are woken, as a cron expression.' },
 }
 
 /** Platform connection, sleep and deletion. Snapshots are in `deploy.ts`. */
@@ -309,7 +304,6 @@ export const general: Help = {
   ...under('telemetry', {
     '': { title: 'Telemetry', help: 'Usage data that the control plane sends.' },
     enabled: {
-      title: 'Send usage data',
       help: 'Lets the control plane send usage data. Turn it off if there is no internet access.',
     },
     instanceCreator: {
@@ -332,7 +326,6 @@ export const general: Help = {
   ...under('logging', {
     '': { title: 'Logging', help: 'Log format of the control plane.' },
     encoding: {
-      title: 'Encoding',
       help: 'Format of the log lines: console for people, json for log collectors.',
     },
     file: { title: 'Log file', help: 'A log file that sidecars can read.' },
@@ -357,7 +350,6 @@ export const general: Help = {
 
 const replicateServices: Help = {
   '': {
-    title: 'Replicated Services',
     help: 'Services that are replicated between the host cluster and the virtual cluster.',
   },
   toHost: {
@@ -384,7 +376,6 @@ const replicateServices: Help = {
 
 const resolveDns: Help = {
   '': {
-    title: 'DNS rules',
     help: 'DNS names that resolve to something else. Needs CoreDNS inside the control plane.',
   },
   '[]': {
@@ -420,11 +411,9 @@ const resolveDns: Help = {
 const advanced: Help = {
   '': { title: 'Advanced', help: 'Cluster domain, host cluster DNS and access to kubelets.' },
   clusterDomain: {
-    title: 'Cluster domain',
     help: 'Domain suffix of Service names in the virtual cluster.',
   },
   fallbackHostCluster: {
-    title: 'Fall back to host DNS',
     help: 'Forwards unknown names to the host cluster DNS, so that host Services resolve as name.namespace.',
   },
   proxyKubelets: {
@@ -432,11 +421,9 @@ const advanced: Help = {
     help: 'How tools in the virtual cluster reach kubelets for metrics of their own pods.',
   },
   'proxyKubelets.byHostname': {
-    title: 'By host name',
     help: 'Gives nodes a host name that routes through the control plane. Some tools need an IP address instead.',
   },
   'proxyKubelets.byIP': {
-    title: 'By IP address',
     help: 'Creates a Service for each node in the host cluster. Its IP represents the node and routes through the control plane.',
   },
 }
@@ -445,11 +432,9 @@ const advanced: Help = {
 export const networking: Help = under('networking', {
   '': { title: 'Networking', help: 'Address ranges, DNS, and Services shared with the host cluster.' },
   podCIDR: {
-    title: 'Pod addresses',
     help: 'Address range of pods on private nodes. It must not overlap with other networks in use.',
   },
   serviceCIDR: {
-    title: 'Service addresses',
     help: 'Address range of Services, for private nodes or if the range of the host cluster cannot be detected.',
   },
   ...under('replicateServices', replicateServices),
@@ -471,6 +456,10 @@ export const centralAdmissionHelp: Help = under('policies.centralAdmission', {
   },
 })
 
+/** The resources that have their own fields. */
+const amounts = (key: string, help: string): Help =>
+  under(key, { cpu: { help }, memory: { help }, 'ephemeral-storage': { help } })
+
 const limitRange: Help = {
   '': {
     title: 'Limit range',
@@ -485,8 +474,10 @@ const limitRange: Help = {
     title: 'Default requests',
     help: 'Requests for containers that do not set any, by resource.',
   },
-  max: { title: 'Maximum limits', help: 'Containers with higher limits are rejected.' },
-  min: { title: 'Minimum requests', help: 'Containers with lower requests are rejected.' },
+  max: { help: 'Containers with higher limits are rejected.' },
+  min: { help: 'Containers with lower requests are rejected.' },
+  ...amounts('default', 'The limit for containers that do not set their own.'),
+  ...amounts('defaultRequest', 'The request for containers that do not set their own.'),
   ...metadataHelp({ object: 'LimitRange', wins: 'global' }),
 }
 
@@ -497,7 +488,6 @@ const resourceQuota: Help = {
     help: 'Limits what the control plane and workloads use together. Tenants cannot see the quota, and learn of a rejection from an event. With auto, it is created if the limit range is on.',
   },
   quota: {
-    title: 'Quota',
     help: 'Limits by resource or kind of object. Keys that you omit keep their defaults, such as 20 pods, 1 load balancer and no node ports.',
   },
   scopes: {
@@ -525,12 +515,10 @@ export const limitsHelp: Help = {
 const publicEgress: Help = {
   '': { title: 'Public destinations', help: 'What workloads can reach outside the host cluster.' },
   enabled: {
-    title: 'Allow public destinations',
     help: 'Allows workloads to reach public addresses. If off, only the egress rules apply.',
   },
   cidr: { title: 'CIDR', help: 'Address range that workloads can reach. The default is any address.' },
   except: {
-    title: 'Exceptions',
     help: 'Parts of the range that stay blocked. The default is private networks.',
   },
 }
@@ -543,7 +531,6 @@ const before031: Help = {
   'outgoingConnections.ipBlock': { title: 'IP range', help: 'Addresses that workloads can reach.' },
   'outgoingConnections.ipBlock.cidr': { title: 'CIDR', help: 'Address range that workloads can reach.' },
   'outgoingConnections.ipBlock.except': {
-    title: 'Exceptions',
     help: 'Parts of the range that stay blocked.',
   },
   'outgoingConnections.platform': {
@@ -551,11 +538,9 @@ const before031: Help = {
     help: 'Allows the control plane to reach platform pods in any namespace.',
   },
   extraControlPlaneRules: {
-    title: 'Rules for the control plane',
     help: 'Egress rules that allow more traffic from the control plane, for example to an external database.',
   },
   extraWorkloadRules: {
-    title: 'Rules for workloads',
     help: 'Egress rules that allow more traffic from workloads.',
   },
 }
@@ -590,7 +575,7 @@ export const networkPolicyHelp: Help = under('policies.networkPolicy', {
 })
 
 const rules = (name: string): Help => ({
-  extraRules: { title: 'Extra rules', help: `Rules added to those that the chart creates in the ${name}.` },
+  extraRules: { help: `Rules added to those that the chart creates in the ${name}.` },
   overwriteRules: {
     title: 'Custom rules',
     help: `Replaces all rules of the ${name}, including extra rules. Features then lack any permission that you do not list.`,
@@ -602,13 +587,11 @@ export const rbac: Help = under('rbac', {
   '': { title: 'RBAC', help: 'Permissions of the control plane in the host cluster.' },
   role: { title: 'Role', help: 'Permissions in the host namespace of the virtual cluster.' },
   'role.enabled': {
-    title: 'Create the Role',
     help: 'Creates the Role and its binding. If off, you must grant these permissions yourself.',
   },
   ...under('role', rules('Role')),
   clusterRole: { title: 'ClusterRole', help: 'Permissions in the whole host cluster.' },
   'clusterRole.enabled': {
-    title: 'Create the ClusterRole',
     help: 'With auto, it is created if a feature needs it. If off, such features fail unless you grant the permissions.',
   },
   ...under('clusterRole', rules('ClusterRole')),
@@ -617,7 +600,6 @@ export const rbac: Help = under('rbac', {
     help: 'Permissions that volume snapshots need.',
   },
   'enableVolumeSnapshotRules.enabled': {
-    title: 'Add snapshot rules',
     help: 'Adds permissions for volume snapshots. With auto, they are omitted for private nodes. Chart 0.36 rejects it.',
   },
 })

@@ -241,7 +241,6 @@ export const controlPlaneSections: Help = {
     help: 'Lets the Prometheus Operator collect metrics from the control plane.',
   },
   'controlPlane.serviceMonitor.enabled': {
-    title: 'Create a ServiceMonitor',
     help: 'Creates a ServiceMonitor for the control plane. The host cluster needs the ServiceMonitor CRD.',
   },
   'controlPlane.serviceMonitor.interval': {
@@ -249,7 +248,6 @@ export const controlPlaneSections: Help = {
     help: 'How often Prometheus collects the metrics, such as 60s.',
   },
   'controlPlane.serviceMonitor.labels': {
-    title: 'Labels',
     help: 'Labels added to the ServiceMonitor, for example the one that your Prometheus selects.',
   },
   'controlPlane.serviceMonitor.annotations': {

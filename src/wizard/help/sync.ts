@@ -40,19 +40,16 @@ const nodes: Help = {
     help: 'Syncs every node of the host cluster, whether used or not. DaemonSets need this to run on all nodes. It overrides the labels for what tenants see.',
   },
   'selector.labels': {
-    title: 'Labels',
     help: 'Runs new pods only on host nodes with these labels, even if nodes are not synced. A pod that names its node is not restricted. If nodes are synced, all others leave the virtual cluster, and their pods are deleted.',
   },
   syncBackChanges: {
-    title: 'Sync changes back',
     help: 'Lets tenants change labels and taints of real nodes. Needs permissions in the whole host cluster.',
   },
-  clearImageStatus: { title: 'Hide images', help: 'Hides the list of images on each node.' },
+  clearImageStatus: { help: 'Hides the list of images on each node.' },
 }
 
 const customResources: Help = {
   '': {
-    title: 'Custom resources',
     help: 'Custom resources that are synced read-only from the host cluster, by plural name and group.',
   },
   '*': {
@@ -265,23 +262,18 @@ export const syncPods: Help = under('sync.toHost.pods', {
     enabled: 'Syncs pods to the host cluster, where they run.',
   }),
   translateImage: {
-    title: 'Image replacements',
     help: 'Images in pod specs, and the images that run instead.',
   },
   enforceTolerations: {
-    title: 'Enforced tolerations',
     help: 'Tolerations added to every synced pod, each written as key=value:effect.',
   },
   useSecretsForSATokens: {
-    title: 'Tokens in Secrets',
     help: 'Passes service account tokens to pods in Secrets instead of pod annotations.',
   },
   runtimeClassName: {
-    title: 'Runtime class',
     help: 'Runtime class of every synced pod, regardless of its spec.',
   },
   priorityClassName: {
-    title: 'Priority class',
     help: 'Priority class in the host cluster for synced pods without one. If classes are not synced, this applies to all pods.',
   },
   rewriteHosts: {
@@ -289,7 +281,6 @@ export const syncPods: Help = under('sync.toHost.pods', {
     help: 'Keeps the full host names of pods with a subdomain, such as those of StatefulSets.',
   },
   'rewriteHosts.enabled': {
-    title: 'Rewrite the hosts file',
     help: 'Adds an init container to pods with a subdomain, so that they see the host name they have in the virtual cluster.',
   },
   ...under('rewriteHosts.initContainer', initContainer),
@@ -331,7 +322,6 @@ const namespaces: Help = {
 
 const toHostCustomResources: Help = {
   '': {
-    title: 'Custom resources',
     help: 'Custom resources that are synced to the host cluster, by plural name and group.',
   },
   '*': { title: 'Custom resource', help: 'How one kind of custom resource is synced to the host cluster.' },
@@ -353,12 +343,10 @@ export const syncToHost: Help = {
     },
     ...toHostKind('secrets', 'Secrets', 'Syncs Secrets that pods and other synced objects use.'),
     'secrets.all': {
-      title: 'All Secrets',
       help: 'Syncs every Secret of the virtual cluster, whether used or not.',
     },
     ...toHostKind('configMaps', 'ConfigMaps', 'Syncs ConfigMaps that pods and other synced objects use.'),
     'configMaps.all': {
-      title: 'All ConfigMaps',
       help: 'Syncs every ConfigMap of the virtual cluster, whether used or not.',
     },
     ...toHostKind(

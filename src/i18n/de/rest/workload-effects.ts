@@ -132,4 +132,13 @@ export const workloadEffects: Translations = {
     'YAML-Dokumente, die die Control Plane als Administrator im virtuellen Cluster anwendet. Wird ein Dokument entfernt, wird sein Objekt gelöscht. Manuelle Änderungen werden nicht repariert.',
   'Like the manifests, but filled in as a Go template first. Functions of Helm, such as quote, are not available.':
     'Wie die Manifeste, aber zuvor als Go-Template ausgefüllt. Funktionen von Helm wie quote gibt es hier nicht.',
+  'The limit for containers that do not set their own.': 'Das Limit für Container, die kein eigenes setzen.',
+  'The request for containers that do not set their own.':
+    'Der Request für Container, die keinen eigenen setzen.',
+  'Address that the load balancer should get. Many clouds ignore it, and use an annotation instead.':
+    'Adresse, die der Load Balancer bekommen soll. Viele Clouds ignorieren sie und nutzen stattdessen eine Annotation.',
+  'Ports of the Service of the API server, as Kubernetes defines them.':
+    'Ports des Service des API-Servers, wie Kubernetes sie definiert.',
+  'Host names of the Ingress, and the Secrets with their certificates.':
+    'Hostnamen des Ingress und die Secrets mit ihren Zertifikaten.',
 }
