@@ -16,6 +16,8 @@ interface InputColumn {
   readonly placeholder: string
   /** Shown in front of a text input. */
   readonly sign?: string | undefined
+  /** Like `sign`, but starts a new line on phones. */
+  readonly word?: string | undefined
   readonly options?: readonly { readonly value: string; readonly label: string }[] | undefined
 }
 
@@ -73,7 +75,7 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
       const from = isEmpty ? at : at + 1
       changeAndFocus(rows.toSpliced(from, isEmpty ? 1 : 0, ...lines.map(rowOf)), from + lines.length - 1)
     }
-    return columns.map(({ title, placeholder, sign, options }, index) => {
+    return columns.map(({ title, placeholder, sign, word, options }, index) => {
       const isFixed = index === 0 && row.fallback !== undefined
       const input = {
         value: row.cells[index] ?? '',
@@ -86,6 +88,11 @@ export function RowsInput(props: RowsInputProps): React.JSX.Element {
       return (
         <Fragment key={title}>
           {sign && <span aria-hidden="true">{sign}</span>}
+          {word && (
+            <span aria-hidden="true" className={styles['word']}>
+              {word}
+            </span>
+          )}
           <TextInput
             {...input}
             mono

@@ -14,7 +14,8 @@ function columnsOf({ columns }: RowShape, example: string | undefined) {
   return columns.map(({ title, sign, word, options, names, none, example: shown = first }) => ({
     title: title(),
     placeholder: shown ? messages.example(shown) : title(),
-    sign: sign ?? word?.(),
+    sign,
+    word: word?.(),
     options:
       options &&
       ['', ...options].map((value) => ({ value, label: (value ? names?.[value] : none)?.() ?? value })),

@@ -49,9 +49,19 @@ test('shows a section as YAML if rows would lose a part of it', async () => {
   expect((await screen.findByDisplayValue(/path: data/)).tagName).toBe('TEXTAREA')
 })
 
-test('offers nothing of a host cluster with private nodes', async () => {
-  await open({ privateNodes: { enabled: true } })
-  for (const text of ['Real nodes', 'Add Service', 'Sleep when idle', 'Sync options'])
+test.each<JsonObject>([
+  { privateNodes: { enabled: true } },
+  { controlPlane: { standalone: { enabled: true } } },
+  { experimental: { docker: { nodes: [{ name: 'a' }] } } },
+])('offers nothing of a host cluster with %j', async (overrides) => {
+  await open(overrides)
+  for (const text of [
+    'Real nodes',
+    'Add Service',
+    'Sleep when idle',
+    'Sync options',
+    'Everything that is synced',
+  ])
     expect(screen.queryByText(text)).toBeNull()
   expect(screen.getByText('Charts and manifests to install at the start')).toBeTruthy()
   expect(screen.getByRole('switch', { name: 'Flannel' })).toBeTruthy()

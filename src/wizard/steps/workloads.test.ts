@@ -139,6 +139,8 @@ test.each(['0.25', '0.38'])('metrics open the network policy of %s, and close it
 
 test.each<[JsonObject, string]>([
   [{}, 'Pods and Services'],
+  // High availability writes its disruption budgets there.
+  [{ experimental: { deploy: { host: { manifestsTemplate: '# none' } } } }, 'Pods and Services'],
   [{ sync: { fromHost: { nodes: on } } }, 'Nodes'],
   [{ sync: { toHost: { networkPolicies: on } } }, 'Pods and Services, 1 more'],
   [

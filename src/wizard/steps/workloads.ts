@@ -94,7 +94,7 @@ function countOthers(config: Config, view: View): number {
     })
     .filter((path) => !named.some(([known]) => known === path))
     .filter((path) => valueAt(view.minimal, `${path}.enabled`) === true || path.endsWith('.customResources'))
-  const filled = ['networking.replicateServices', 'experimental.deploy'].filter((path) =>
+  const filled = ['networking.replicateServices', 'experimental.deploy.vcluster'].filter((path) =>
     isInFile(path)(config, view),
   )
   return switched.length + filled.length + Number(sleepsWhenIdle(config, view))
