@@ -67,13 +67,16 @@ const copy: RowColumn = { title: () => t`name of the copy`, word: () => t`as`, i
 
 const itemsOf = (list: Json | undefined): readonly JsonObject[] =>
   Array.isArray(list) ? list.filter(isObject) : []
-const hasOnly = (value: Json | undefined, ...keys: readonly string[]): boolean =>
-  value === undefined || (isObject(value) && Object.keys(value).every((one) => keys.includes(one)))
+const hasOnly = (map: Json | undefined, ...keys: readonly string[]): boolean =>
+  map === undefined || (isObject(map) && Object.keys(map).every((one) => keys.includes(one)))
 
 function servicesOf(rows: Json): JsonObject {
   const lists = ['fromHost', 'toHost'].map((side) => {
     const items = itemsOf(rows).filter(({ direction = 'fromHost' }) => direction === side)
-    return [side, items.map(({ direction: _, ...item }) => item)] as const
+    return [
+      side,
+      items.map((item) => Object.fromEntries(Object.entries(item).filter(([one]) => one !== 'direction'))),
+    ] as const
   })
   return Object.fromEntries(lists.filter(([, items]) => items.length > 0))
 }

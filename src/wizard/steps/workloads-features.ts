@@ -29,8 +29,8 @@ const autoSyncsClasses: ConfigTest = (config, view) =>
   !isOn(ownClasses)(config, view)
 
 const syncsHostClasses: ConfigTest = (config, view) => {
-  const value = String(valueAt(view.effective, hostClasses))
-  return value === 'auto' ? autoSyncsClasses(config, view) : value === 'true'
+  const value = valueAt(view.effective, hostClasses)
+  return value === 'auto' ? autoSyncsClasses(config, view) : value === true || value === 'true'
 }
 
 /** Storage classes are synced in one direction only, and own volumes need one of the two. */

@@ -1,6 +1,6 @@
 import { type Config, isObject, type View } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { isOn, not, valueAt } from '../choices.ts'
+import { not, valueAt } from '../choices.ts'
 import { field } from '../field.ts'
 import type { ConfigTest, Decision, FieldEntry, Step, StepEntry } from '../step.ts'
 import { isSyncing } from '../synced-kinds.ts'
@@ -52,13 +52,7 @@ export const workloadsStep: Step = {
             'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
           ),
         ),
-        {
-          ...row(copies('secrets', 'Secrets')),
-          note: (config, view) =>
-            isOn('sync.fromHost.secrets.enabled')(config, view)
-              ? t`Lets vCluster list all Secrets of the host.`
-              : null,
-        },
+        row(copies('secrets', 'Secrets')),
         row(copies('configMaps', 'ConfigMaps')),
       ],
     },

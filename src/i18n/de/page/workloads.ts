@@ -15,7 +15,6 @@ export const workloads: Translations = {
   'custom resources': 'Custom Resources',
   '{0}, {1} more': '{0}, {1} weitere',
   'after {0}': 'nach {0}',
-  'Lets vCluster list all Secrets of the host.': 'vCluster darf dafür alle Secrets des Hosts auflisten.',
   metrics: 'Metriken',
   'cloud identity': 'Cloud-Identität',
   'Nothing is synced': 'Keine Synchronisierung',
