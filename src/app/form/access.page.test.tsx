@@ -68,6 +68,7 @@ test('reads an older annotation, and replaces that of another cloud', async () =
 })
 
 const service = () => get(current().view.minimal, ['controlPlane', 'service'])
+const tls = () => get(current().view.minimal, ['controlPlane', 'ingress', 'spec', 'tls'])
 
 test('a fixed IP address is checked, and is removed with the load balancer', async () => {
   const { user } = await openBalancer('gke')
@@ -93,7 +94,6 @@ test('a node port stays when an address without a port is entered', async () => 
 
 test('the TLS fields write one entry, and remove it when both are empty', async () => {
   const { user } = await openPage({ at: 'access' })
-  const tls = () => get(current().view.minimal, ['controlPlane', 'ingress', 'spec', 'tls'])
   await user.click(radio(/^Ingress/))
   await user.click(screen.getByRole('button', { name: /^Ingress annotations and TLS/ }))
   const secret = await screen.findByRole('textbox', { name: 'TLS Secret' })
