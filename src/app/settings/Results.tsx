@@ -2,7 +2,7 @@ import { Fragment, useMemo, useState } from 'react'
 import { formatPath, get, isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { EmptyState, Kbd } from '../../ui/Text.tsx'
-import { choiceFor, isFieldHidden, partFields } from '../../wizard/pages.ts'
+import { choiceFor, fieldPlaceOf, isFieldHidden, partFields } from '../../wizard/pages.ts'
 import { versionsText } from '../../wizard/setting-words.ts'
 import { type SettingDoc } from '../../wizard/search/setting-docs.ts'
 import { queryWords } from '../../wizard/search/query.ts'
@@ -187,8 +187,12 @@ function Result({ doc, words, index, isChosen }: ResultProps): React.JSX.Element
   const open = (): void => {
     if (guide) return guide.open()
     endSearch()
-    if (isFieldHidden(field.join('.'), current().config, current().view)) openSetting(path, 'control')
-    else openField(step === null ? path : field)
+    const { config, view } = current()
+    // A field for the whole section can do more than its switch.
+    const hasOwnField = fieldPlaceOf(path)?.anchor === text && !isFieldHidden(text, config, view)
+    const target = step === null || hasOwnField ? path : field
+    if (!hasOwnField && isFieldHidden(field.join('.'), config, view)) openSetting(path, 'control')
+    else openField(target)
     return undefined
   }
   return (

@@ -61,6 +61,14 @@ test('lists the answer to a question first, and opens its switch in the step', a
   await waitFor(() => expect(document.activeElement?.closest('[data-path="metrics"]')).toBeTruthy())
 })
 
+test('opens the field for a whole section in preference to its switch', async () => {
+  const { user } = await openPage()
+  await user.keyboard('/secrets from host{Enter}')
+  await waitFor(() =>
+    expect(document.activeElement?.closest('[data-path="sync.fromHost.secrets"]')).toBeTruthy(),
+  )
+})
+
 test('shows default entries of maps with their real keys', async () => {
   const { user } = await openPage()
   await user.keyboard('/controlPlane.statefulSet.resources.limits.memory')
