@@ -189,6 +189,19 @@ const shapes: readonly RowShape[] = [
     },
   },
   { type: 'array', path: /\.(env|extraEnv)$/, item: () => t`variable`, columns: namedValue },
+  {
+    type: 'array',
+    path: /\.service\.spec\.ports$/,
+    item: () => t`port`,
+    columns: [
+      name,
+      { title: () => t`port`, property: 'port', format: 'port', isNumeric: true, isRequired: true },
+      { title: () => t`target port`, property: 'targetPort', isNumeric: true },
+      { title: () => t`node port`, property: 'nodePort', format: 'port', isNumeric: true },
+    ],
+    // The API is served over TCP, which is the default.
+    implied: { properties: ['protocol'], add: (item) => item },
+  },
   { type: 'array', path: /\.dnsConfig\.options$/, item: () => t`option`, columns: namedValue },
   {
     type: 'array',

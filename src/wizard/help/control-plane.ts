@@ -256,6 +256,9 @@ const ingress: Help = {
     title: 'Ingress spec',
     help: 'Additional fields, such as the Ingress class. Rules here replace the one generated from the host name.',
   },
+  'spec.tls': {
+    help: 'Certificates of the Ingress, by host name. If TLS ends at the Ingress, client certificates do not reach the API server.',
+  },
   'spec.ingressClassName': {
     help: 'Ingress controller that serves the API. If empty, the default class of the host cluster applies.',
   },
