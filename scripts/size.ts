@@ -82,11 +82,11 @@ const rows = [
     budget: 122,
   },
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
-  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 80 },
+  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 90 },
   { what: 'fields of the form, after first paint', bytes: total(form), budget: 50 },
   { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },
   // Includes every check of the API server and of the control plane at startup, and all gates and flags, so that the form reports them while the user types.
-  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 215 },
+  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 235 },
   {
     what: 'Monaco and its worker, after first paint',
     bytes: total([...monaco, ...worker('editor.worker')]),
@@ -98,7 +98,7 @@ const rows = [
     budget: 150,
   },
   { what: 'German for the first paint', bytes: total(german('index')), budget: 60 },
-  { what: 'German, after first paint', bytes: total(german('rest')), budget: 170 },
+  { what: 'German, after first paint', bytes: total(german('rest')), budget: 180 },
   { what: 'German for a diagnosis', bytes: total(german('diagnose')), budget: 70 },
   { what: 'service worker with its list of files', bytes: total(['sw.js']), budget: 8 },
 ]

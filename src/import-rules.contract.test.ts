@@ -184,6 +184,7 @@ const layers: readonly {
       'core/chart/catalog',
       'core/text/formats',
       'core/cluster/secrets',
+      'core/text/go',
     ],
     packages: [],
     why: 'a change is judged by what both ends render; the caller renders them',

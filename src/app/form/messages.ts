@@ -28,7 +28,6 @@ export const formMessages = {
   templateSupport: () =>
     t`The manifest preview evaluates it as well, with .Values, .Release, .Chart, .Capabilities, conditions, ranges, variables, definitions, and the functions below. Any other function stops the preview with an error, although Helm itself may support it.`,
   pro: () => t`Pro`,
-  proInFreeTier: () => t`Pro, free tier`,
   needsLicensedImage: () => t`Needs the Pro control-plane image`,
   needs: {
     free: () => t`Needs the Pro image and a platform connection; the free tier is enough`,
