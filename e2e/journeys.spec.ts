@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parseAllDocuments } from 'yaml'
 import { expect, test } from './page.ts'
 
 /** A user who follows the visible texts, with a click counter. */
@@ -19,6 +20,11 @@ class Visitor {
     this.clicks += 1
     const named = { name: new RegExp(`^${name}`) }
     await this.page.getByRole('radio', named).or(this.page.getByRole('checkbox', named)).click()
+  }
+
+  async switchOn(name: string): Promise<void> {
+    this.clicks += 1
+    await this.page.getByRole('switch', { name, exact: true }).click()
   }
 
   /** Follows a link in the step list, whose name also contains the status. */
@@ -171,6 +177,46 @@ test.describe('on a phone', () => {
     expect(file).toContain('storageClass: gp3')
     expect(visitor.clicks).toBeLessThanOrEqual(4)
   })
+})
+
+const having = (kind: string, rest: object): unknown => expect.objectContaining({ kind, ...rest })
+
+test('gives a team what it needs behind a quota and network isolation, and its Ingresses can be reached', async ({
+  wizard,
+  page,
+}) => {
+  const visitor = new Visitor(page)
+  await wizard.open()
+  await visitor.choose('Amazon EKS')
+  await visitor.follow('Workloads')
+  await wizard.whole()
+  for (const need of ['Ingresses', 'Storage classes', 'Real nodes']) await visitor.switchOn(need)
+  await visitor.click('Isolation')
+  await visitor.switchOn('Quota')
+  await page.getByRole('textbox', { name: 'CPU', exact: true }).fill('32')
+  await visitor.switchOn('Network isolation')
+  const warnings = wizard.steps.getByRole('link', { name: /warning|error/ })
+  await expect(warnings.first()).toBeVisible()
+  const allowFrom = page.getByRole('textbox', { name: 'Allow from' })
+  await expect(allowFrom).toHaveAccessibleDescription(/cannot reach workloads/)
+  await allowFrom.pressSequentially('ingress-nginx')
+  await expect(warnings).toHaveCount(0)
+  expect(visitor.clicks).toBeLessThanOrEqual(8)
+
+  await wizard.tab(/^Manifests/)
+  const objects = parseAllDocuments(await wizard.outputText()).map((one): unknown => one.toJS())
+  const controller = {
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'ingress-nginx' } },
+  }
+  expect(objects).toContainEqual(
+    having('NetworkPolicy', {
+      metadata: expect.objectContaining({ name: 'vc-work-my-vcluster' }),
+      spec: expect.objectContaining({ ingress: expect.arrayContaining([{ from: [controller] }]) }),
+    }),
+  )
+  expect(objects).toContainEqual(
+    having('ResourceQuota', { spec: { hard: expect.objectContaining({ 'limits.cpu': '64' }) } }),
+  )
 })
 
 test('the manifests follow the form, and a list leads to each object', async ({ wizard, page }) => {

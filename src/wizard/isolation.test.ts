@@ -45,6 +45,15 @@ const put = (path: string, value: Json): Edit => ({ op: 'set', path: path.split(
 const need = (config: Config, ...edits: readonly Edit[]): Config =>
   edit(config, (_, view) => [...edits, ...keepWorking(config, view, edits)])
 
+const summary = (config: Config): string => isolationSummary(viewOf(config), config)
+
+const turn = (config: Config, which: typeof switchQuota, isOn: boolean): Config =>
+  edit(config, (_, view) => which(config, view, isOn))
+
+const isolated = (platform: Platform): Config => edit(start('ha', defaultConfig.chart, platform), distrust)
+
+const identity = (isOn: boolean): Edit => put('sync.toHost.serviceAccounts.enabled', isOn)
+
 const faults = (config: Config): readonly string[] => {
   const { findings, refusals } = viewOf(config)
   return [
@@ -91,7 +100,7 @@ describe('users you do not trust', () => {
       const expected = isAtLeast(chart, '0.31') ? ['isolation-blocks-ingress'] : []
       expect([platform, ...newFaults(before, after)]).toEqual([platform, ...expected])
       expect(need(edit(plain, distrust), ...needs).overrides).toEqual(after.overrides)
-      if (expected.length > 0) expect(newFaults(before, apply(after, { edits: [allowFrom] }))).toEqual([])
+      expect(newFaults(before, apply(after, { edits: expected.map(() => allowFrom) }))).toEqual([])
     }
   })
 
@@ -118,7 +127,6 @@ describe('users you do not trust', () => {
 
   test('keeps a stricter level, and is summarised', () => {
     const before = start('ha', defaultConfig.chart, null, { policies: { podSecurityStandard: 'restricted' } })
-    const summary = (config: Config): string => isolationSummary(viewOf(config), config)
     expect(summary(edit(before, distrust))).toBe('Quota, restricted, network')
     expect(summary(defaultConfig)).toBe('None')
   })
@@ -132,8 +140,6 @@ test.each(minors)('knows the defaults of %s', (chart) => {
 
 describe('switches', () => {
   const before = apply(start('ha', defaultConfig.chart, 'eks'), { edits: needs })
-  const turn = (config: Config, which: typeof switchQuota, isOn: boolean): Config =>
-    edit(config, (_, view) => which(config, view, isOn))
 
   test.each([switchQuota, switchLimits, switchNetwork])('take back what they wrote: %o', (which) => {
     const plain = which === switchNetwork ? before : start('ha', defaultConfig.chart, 'eks')
@@ -156,7 +162,6 @@ describe('switches', () => {
 })
 
 describe('under network isolation', () => {
-  const isolated = (platform: Platform): Config => edit(start('ha', defaultConfig.chart, platform), distrust)
   const { workloadTo, except } = networkLists(defaultConfig.chart)
   const admitted = ({ overrides }: Config) => namespacesIn(listAt(overrides, workloadTo ?? ''), 'to')
 
@@ -170,7 +175,6 @@ describe('under network isolation', () => {
     ['eks', ['169.254.169.254/32']],
     ['gke', []],
   ] as const)('cloud identity gets the addresses that it needs on %s', (platform, closed) => {
-    const identity = (isOn: boolean): Edit => put('sync.toHost.serviceAccounts.enabled', isOn)
     const on = need(isolated(platform), identity(true))
     expect(listAt(viewOf(on).effective, except)).toEqual([...privateRanges, ...closed])
     expect(listAt(need(on, identity(false)).overrides, except)).toEqual([...privateRanges, '169.254.0.0/16'])

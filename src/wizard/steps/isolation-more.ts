@@ -28,7 +28,13 @@ export const morePolicies: readonly FieldSet[] = [
     title: 'All quotas and limits',
     when: (config, view) => hasQuota(config, view) || hasLimits(config, view),
     entries: [
-      field(quotaAmounts, 'Quota amounts', 'Remove a row to lift its limit.', 'count/secrets: 200', hasQuota),
+      field(
+        quotaAmounts,
+        'Quota amounts',
+        'Merged with the default quota of the chart.',
+        'count/secrets: 200',
+        hasQuota,
+      ),
       ephemeral('defaultRequest', 'Default ephemeral storage request'),
       ephemeral('default', 'Default ephemeral storage limit'),
       field(

@@ -185,7 +185,7 @@ const network = policyRow(
 
 const networkNote = (config: Config, view: View): string =>
   since('0.31')(config, view)
-    ? t`The network plugin of the host must enforce it.`
+    ? t`The host’s CNI must enforce it.`
     : t`Before vCluster 0.31, only for outgoing traffic.`
 
 const poolLabels = 'sync.fromHost.nodes.selector.labels'
