@@ -1,3 +1,4 @@
+import { get, wayOf } from '../core/index.ts'
 import type { ConfigTest, FieldEntry } from './step.ts'
 
 /** A field that needs no format, options or suggestions. */
@@ -14,3 +15,7 @@ export const field = (
   ...(example !== undefined && { example }),
   ...(when && { when }),
 })
+
+/** Only workloads on the nodes of a host cluster are synced. */
+export const isSyncing: ConfigTest = (config, { effective }) =>
+  wayOf(config) === null && get(effective, ['privateNodes', 'enabled']) !== true

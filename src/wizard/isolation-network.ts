@@ -73,7 +73,7 @@ const namesIn = (text: Json | undefined): readonly string[] =>
 export const namespacesPart = 'namespaces'
 
 /** The namespaces that a list of rules admits, separated by commas. */
-export const namespaces = (side: Side): Lens & { readonly refusal: (text: string) => string | null } => ({
+export const namespacesLens = (side: Side): Lens => ({
   name: namespacesPart,
   type: 'string',
   read: (rules) => namespacesIn(listOf(rules), side).join(', ') || undefined,

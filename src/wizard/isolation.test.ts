@@ -15,7 +15,7 @@ import {
   type View,
 } from '../core/index.ts'
 import { valueAt } from './choices.ts'
-import { listAt, namespaces, namespacesIn, networkLists, privateRanges } from './isolation-network.ts'
+import { listAt, namespacesLens, namespacesIn, networkLists, privateRanges } from './isolation-network.ts'
 import { quotaAmount, quotaAmounts, usualQuota } from './isolation-quota.ts'
 import { distrust, hasQuota, keepWorking, switchLimits, switchNetwork, switchQuota } from './isolation.ts'
 import { allCards } from './presets/cards.ts'
@@ -79,7 +79,7 @@ const needs: readonly Edit[] = [
 
 const allowFrom = put(
   'policies.networkPolicy.workload.ingress',
-  namespaces('from').write([], 'traefik') ?? [],
+  namespacesLens('from').write([], 'traefik') ?? [],
 )
 
 describe('users you do not trust', () => {
@@ -182,7 +182,7 @@ describe('under network isolation', () => {
 })
 
 test('the list of namespaces keeps rules that say more, and leaves no rule that admits everyone', () => {
-  const lens = namespaces('from')
+  const lens = namespacesLens('from')
   const peer = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'a' } } }
   const own = [{ from: [peer], ports: [{ port: 80 }] }, { from: [{ ...peer, podSelector: {} }] }, {}]
   const rules = lens.write(own, 'b, c b')

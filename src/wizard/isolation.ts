@@ -10,8 +10,8 @@ import {
   type JsonObject,
   mergeAll,
   type View,
-  wayOf,
 } from '../core/index.ts'
+import { isSyncing } from './field.ts'
 import { valueAt } from './choices.ts'
 import {
   isolatedNetwork,
@@ -30,24 +30,20 @@ import {
 import { limitedByQuota, nodeShare, ownLimits, ownShare, roomFor } from './isolation-quota.ts'
 import type { ConfigTest } from './step.ts'
 
-export const resourceQuota = 'policies.resourceQuota'
-export const limitRange = 'policies.limitRange'
+export const quotaPolicy = 'policies.resourceQuota'
+export const limitsPolicy = 'policies.limitRange'
 export const podSecurity = 'policies.podSecurityStandard'
-
-/** Holds if the pods of tenants run on the host cluster, where the policies of the chart apply to them. */
-export const runsPodsOnHost: ConfigTest = (config, { effective }) =>
-  wayOf(config) === null && valueAt(effective, 'privateNodes.enabled') !== true
 
 /** The chart creates the quota and the LimitRange if either is enabled, unless it is disabled itself. */
 function isCreated(values: JsonObject, policy: string): boolean {
   const word = (path: string): string => JSON.stringify(valueAt(values, `${path}.enabled`) ?? null)
   return (
-    [resourceQuota, limitRange].some((one) => /^"?true"?$/.test(word(one))) && !word(policy).includes('false')
+    [quotaPolicy, limitsPolicy].some((one) => /^"?true"?$/.test(word(one))) && !word(policy).includes('false')
   )
 }
 
-export const hasQuota: ConfigTest = (_, { effective }) => isCreated(effective, resourceQuota)
-export const hasLimits: ConfigTest = (_, { effective }) => isCreated(effective, limitRange)
+export const hasQuota: ConfigTest = (_, { effective }) => isCreated(effective, quotaPolicy)
+export const hasLimits: ConfigTest = (_, { effective }) => isCreated(effective, limitsPolicy)
 export const hasNetworkIsolation: ConfigTest = (_, { effective }) =>
   valueAt(effective, `${networkPolicy}.enabled`) === true
 
@@ -96,10 +92,10 @@ export function switchQuota(config: Config, view: View, isOn: boolean): readonly
     const share = new Map([...ownShare(view), ...nodeShare(view.effective, nodeCount(config))])
     return adding(config, mergeAll([limitedByQuota(view.effective), roomFor(share, overrides)]))
   }
-  const keepsLimits = hasLimits(config, view) && hasOptions(overrides, limitRange)
+  const keepsLimits = hasLimits(config, view) && hasOptions(overrides, limitsPolicy)
   return [
-    switchOff(overrides, resourceQuota, keepsLimits),
-    keepsLimits ? put(`${limitRange}.enabled`, true) : switchOff(overrides, limitRange),
+    switchOff(overrides, quotaPolicy, keepsLimits),
+    keepsLimits ? put(`${limitsPolicy}.enabled`, true) : switchOff(overrides, limitsPolicy),
   ]
 }
 
@@ -107,12 +103,10 @@ export function switchQuota(config: Config, view: View, isOn: boolean): readonly
 export function switchLimits(config: Config, view: View, isOn: boolean): readonly Edit[] {
   const withQuota = hasQuota(config, view)
   const quota =
-    isOn || withQuota
-      ? put(`${resourceQuota}.enabled`, withQuota)
-      : switchOff(config.overrides, resourceQuota)
+    isOn || withQuota ? put(`${quotaPolicy}.enabled`, withQuota) : switchOff(config.overrides, quotaPolicy)
   return isOn
-    ? [...adding(config, ownLimits(view.effective)), put(`${limitRange}.enabled`, true), quota]
-    : [switchOff(config.overrides, limitRange, withQuota), quota]
+    ? [...adding(config, ownLimits(view.effective)), put(`${limitsPolicy}.enabled`, true), quota]
+    : [switchOff(config.overrides, limitsPolicy, withQuota), quota]
 }
 
 /** Switching off takes back the exceptions that switching on adds, and keeps all others. */
@@ -164,7 +158,7 @@ function followNetwork(ground: NetworkGround, before: JsonObject, after: JsonObj
 export function keepWorking(config: Config, view: View, edits: readonly Edit[]): readonly Edit[] {
   const [isIsolated, isLimited] = [hasNetworkIsolation(config, view), hasQuota(config, view)]
   const isAboutPolicies = edits.some(({ path }) => path[0] === 'policies')
-  if (isAboutPolicies || !(isIsolated || isLimited) || !runsPodsOnHost(config, view)) return []
+  if (isAboutPolicies || !(isIsolated || isLimited) || !isSyncing(config, view)) return []
   const before = view.effective
   const after = apply({ ...config, overrides: before }, { edits }).overrides
   const nodes = nodeCount(config)

@@ -161,7 +161,7 @@ const shapes: readonly RowShape[] = [
   },
   {
     type: 'object',
-    path: /\.resources\.(requests|limits)$/,
+    path: /\.(resources\.(requests|limits)|resourceQuota\.quota|limitRange\.(min|max))$/,
     item: () => t`resource`,
     columns: [key, { ...value, format: 'quantity', isNumeric: true }],
   },

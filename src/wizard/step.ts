@@ -39,6 +39,8 @@ export interface Lens {
   readonly read: (whole: Json | undefined) => Json | undefined
   /** The whole value with a new part, or undefined if it would be empty. */
   readonly write: (whole: Json | undefined, part: Json | undefined) => Json | undefined
+  /** Why a text is not valid for the part; null if it is. */
+  readonly refusal?: (text: string) => string | null
 }
 
 /**

@@ -1,17 +1,8 @@
-import {
-  type Catalog,
-  describe,
-  type Edit,
-  equals,
-  get,
-  keysAt,
-  knows,
-  type Path,
-  wayOf,
-} from '../core/index.ts'
+import { type Catalog, describe, type Edit, equals, get, keysAt, knows, type Path } from '../core/index.ts'
+import { isSyncing } from './field.ts'
 import { t } from '../i18n/index.ts'
 import { keepWorking } from './isolation.ts'
-import type { ChoiceEntry, ComponentRow, ComponentTable, ConfigTest } from './step.ts'
+import type { ChoiceEntry, ComponentRow, ComponentTable } from './step.ts'
 
 const directions = { toHost: 'To the host', fromHost: 'From the host' } as const
 type Direction = keyof typeof directions
@@ -57,10 +48,6 @@ export function syncedKinds(catalog: Catalog): readonly SyncedKind[] {
     .flatMap((path) => [path, ...below(path)])
     .flatMap((path) => (knows(catalog, path) ? (kindAt(path) ?? []) : []))
 }
-
-/** Only workloads on the nodes of a host cluster are synced. */
-export const isSyncing: ConfigTest = (config, { effective }) =>
-  wayOf(config) === null && get(effective, ['privateNodes', 'enabled']) !== true
 
 const answers = {
   auto: { title: () => t`Auto`, value: 'auto' },

@@ -1,8 +1,8 @@
 import { createContext } from 'react'
 import { equals, get } from '../../core/index.ts'
+import { isSyncing } from '../../wizard/field.ts'
 import { hasFields } from '../../wizard/pages.ts'
 import type { CellEntry, ChoiceEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/step.ts'
-import { isSyncing } from '../../wizard/synced-kinds.ts'
 import type { WizardState } from '../base/store.ts'
 import { factsOf } from '../base/setting-facts.ts'
 

@@ -153,12 +153,6 @@ export const kubernetesProcesses: Help = under('controlPlane', {
   'distro.k0s.config': {
     help: 'Complete k0s configuration. It replaces the generated one, so it must include network ranges and storage settings.',
   },
-  'service.spec.loadBalancerIP': {
-    help: 'Requests this address for the load balancer. Some providers ignore it and need an annotation instead.',
-  },
-  'service.spec.ports': {
-    help: 'Replaces all ports of the Service, so the settings for node ports have no effect. The Ingress needs a port named https.',
-  },
   'service.spec.loadBalancerSourceRanges': {
     help: 'CIDRs that can reach the load balancer of the API server. If empty, access is not restricted.',
   },

@@ -2,11 +2,11 @@ import { before, since } from '../choices.ts'
 import { field } from '../field.ts'
 import { networkPolicy } from '../isolation-network.ts'
 import { quotaAmounts } from '../isolation-quota.ts'
-import { hasLimits, hasNetworkIsolation, hasQuota, limitRange } from '../isolation.ts'
+import { hasLimits, hasNetworkIsolation, hasQuota, limitsPolicy } from '../isolation.ts'
 import type { FieldEntry, FieldSet } from '../step.ts'
 
 const ephemeral = (key: string, title: string): FieldEntry => ({
-  ...field(`${limitRange}.${key}.ephemeral-storage`, title, '', undefined, hasLimits),
+  ...field(`${limitsPolicy}.${key}.ephemeral-storage`, title, '', undefined, hasLimits),
   format: 'quantity',
 })
 
@@ -38,13 +38,19 @@ export const morePolicies: readonly FieldSet[] = [
       ephemeral('defaultRequest', 'Default ephemeral storage request'),
       ephemeral('default', 'Default ephemeral storage limit'),
       field(
-        `${limitRange}.min`,
+        `${limitsPolicy}.min`,
         'Minimum per container',
         'Also for the control plane.',
         'cpu: 10m',
         hasLimits,
       ),
-      field(`${limitRange}.max`, 'Maximum per container', 'Also for the control plane.', 'cpu: 8', hasLimits),
+      field(
+        `${limitsPolicy}.max`,
+        'Maximum per container',
+        'Also for the control plane.',
+        'cpu: 8',
+        hasLimits,
+      ),
     ],
   },
   {

@@ -1,17 +1,16 @@
 import { type Config, type Edit, isObject, type View, wayOf } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { allOf, before, since, valueAt } from '../choices.ts'
-import { field } from '../field.ts'
-import { namespaces, networkPolicy } from '../isolation-network.ts'
+import { field, isSyncing } from '../field.ts'
+import { namespacesLens, networkPolicy } from '../isolation-network.ts'
 import { ownShare, quotaAmount, quotaAmounts, type QuotaKey } from '../isolation-quota.ts'
 import {
   hasLimits,
   hasNetworkIsolation,
   hasQuota,
-  limitRange,
+  limitsPolicy,
   podSecurity,
-  resourceQuota,
-  runsPodsOnHost,
+  quotaPolicy,
   securityLevel,
   switchLimits,
   switchNetwork,
@@ -24,7 +23,7 @@ import { morePolicies } from './isolation-more.ts'
 const applies =
   (isOn: ConfigTest): ConfigTest =>
   (config, view) =>
-    runsPodsOnHost(config, view) || (wayOf(config) === null && isOn(config, view))
+    isSyncing(config, view) || (wayOf(config) === null && isOn(config, view))
 
 interface PolicySwitch extends Pick<ChoiceEntry, 'choice' | 'title' | 'help'> {
   readonly policy: string
@@ -77,7 +76,7 @@ const quota: Decision = {
       choice: 'quota',
       title: 'Quota',
       help: 'The sum of all requests.',
-      policy: resourceQuota,
+      policy: quotaPolicy,
       isOn: hasQuota,
       turn: switchQuota,
     },
@@ -99,7 +98,7 @@ const quota: Decision = {
 }
 
 const preset = (key: string, title: string): FieldEntry => ({
-  path: `${limitRange}.${key}`,
+  path: `${limitsPolicy}.${key}`,
   title,
   help: '',
   format: 'quantity',
@@ -110,7 +109,7 @@ const limits = policyRow(
     choice: 'default-limits',
     title: 'Default requests and limits',
     help: 'For containers that set none. A quota needs them.',
-    policy: limitRange,
+    policy: limitsPolicy,
     isOn: hasLimits,
     turn: switchLimits,
   },
@@ -157,7 +156,7 @@ const security: Decision = {
 
 const allowTo = (key: string, when: ConfigTest): FieldEntry => ({
   ...field(`${networkPolicy}.${key}`, 'Allow to', 'Host namespaces, separated by commas.', 'databases', when),
-  lens: namespaces('to'),
+  lens: namespacesLens('to'),
 })
 
 const network = policyRow(
@@ -175,11 +174,11 @@ const network = policyRow(
       title: 'Allow from',
       help: 'Host namespaces, separated by commas.',
       example: 'ingress-nginx',
-      lens: namespaces('from'),
-      when: runsPodsOnHost,
+      lens: namespacesLens('from'),
+      when: isSyncing,
     },
-    allowTo('workload.egress', allOf(runsPodsOnHost, since('0.31'))),
-    allowTo('extraWorkloadRules', allOf(runsPodsOnHost, before('0.31'))),
+    allowTo('workload.egress', allOf(isSyncing, since('0.31'))),
+    allowTo('extraWorkloadRules', allOf(isSyncing, before('0.31'))),
   ],
 )
 
@@ -195,7 +194,7 @@ const isSet = ({ minimal }: View, path: string): boolean => valueAt(minimal, pat
 
 const pool: Decision = {
   title: 'Node pool',
-  when: runsPodsOnHost,
+  when: isSyncing,
   entries: [
     field(poolLabels, 'Node pool', 'Their pods run only on nodes with these labels.', 'pool: team-a'),
   ],
@@ -212,7 +211,7 @@ const pool: Decision = {
 export const isolationStep: Step = {
   id: 'isolation',
   groups: [
-    { title: 'Users you do not trust', isPlain: true, block: 'untrusted', when: runsPodsOnHost },
+    { title: 'Users you do not trust', isPlain: true, block: 'untrusted', when: isSyncing },
     {
       title: 'Limits',
       isPlain: true,
@@ -224,7 +223,7 @@ export const isolationStep: Step = {
 
 /** What is switched on, for the step list: `Quota, baseline, network`. */
 export function isolationSummary(view: View, config: Config): string {
-  const onHost = runsPodsOnHost(config, view)
+  const onHost = isSyncing(config, view)
   const words = [
     onHost && (hasQuota(config, view) ? t`quota` : hasLimits(config, view) && t`default limits`),
     securityLevel(view),

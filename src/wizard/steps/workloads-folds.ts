@@ -1,9 +1,8 @@
 import { wayOf } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { allOf, before, isOn, not, since, valueAt } from '../choices.ts'
-import { field } from '../field.ts'
+import { field, isSyncing } from '../field.ts'
 import type { ConfigTest, FieldEntry, FieldSet } from '../step.ts'
-import { isSyncing } from '../synced-kinds.ts'
 import {
   certManagerSwitch,
   deviceSwitch,

@@ -1,8 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { allOf, before, isOn, since, valueAt } from '../choices.ts'
-import { field } from '../field.ts'
+import { field, isSyncing } from '../field.ts'
 import type { ConfigTest, FieldSet, StepEntry } from '../step.ts'
-import { isSyncing } from '../synced-kinds.ts'
 import { textWords } from '../words.ts'
 import { featureSwitch, isInFile } from './workloads-switch.ts'
 

@@ -1,9 +1,8 @@
 import { type Config, isObject, type View } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { not, valueAt } from '../choices.ts'
-import { field } from '../field.ts'
+import { field, isSyncing } from '../field.ts'
 import type { ConfigTest, Decision, FieldEntry, Step, StepEntry } from '../step.ts'
-import { isSyncing } from '../synced-kinds.ts'
 import {
   identitySwitch,
   ingressSwitch,

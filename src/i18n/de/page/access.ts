@@ -70,10 +70,6 @@ export const access: Translations = {
   'Empty: vc- and the release name.': 'Leer: vc- und der Release-Name.',
   'Service account annotations': 'Annotationen des Service-Accounts',
   'For example, a cloud role for the control plane.': 'Zum Beispiel eine Cloud-Rolle für die Control Plane.',
-  'Requests this address for the load balancer. Some providers ignore it and need an annotation instead.':
-    'Fordert diese Adresse für den Load Balancer an. Manche Anbieter ignorieren sie und brauchen stattdessen eine Annotation.',
-  'Replaces all ports of the Service, so the settings for node ports have no effect. The Ingress needs a port named https.':
-    'Ersetzt alle Ports des Service, daher wirken die Einstellungen für Node-Ports nicht. Der Ingress braucht einen Port namens https.',
   'Certificates of the Ingress, by host name. If TLS ends at the Ingress, client certificates do not reach the API server.':
     'Zertifikate des Ingress, nach Hostname. Endet TLS am Ingress, erreichen Client-Zertifikate den API-Server nicht.',
   port: 'Port',

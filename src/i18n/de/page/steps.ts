@@ -27,7 +27,6 @@ export const access: Translations = {
   'Empty: the default class of the host cluster.': 'Leer: die Standardklasse des Host-Clusters.',
   '{0} is not an address range such as 10.0.0.0/8.': '{0} ist kein Adressbereich wie 10.0.0.0/8.',
   'Kubernetes version': 'Kubernetes-Version',
-  'Certificate and kubeconfig': 'Zertifikat und Kubeconfig',
   'Kubeconfig as a Secret': 'Kubeconfig als Secret',
   'Copies of the kubeconfig, also in other namespaces.': 'Kopien der Kubeconfig, auch in anderen Namespaces.',
   'Name of an additional Secret': 'Name eines weiteren Secrets',
@@ -301,7 +300,6 @@ export const formFields: Translations = {
     'Die Manifest-Vorschau wertet es ebenfalls aus, mit .Values, .Release, .Chart, .Capabilities, Bedingungen, Schleifen, Variablen, Definitionen und den Funktionen unten. Jede andere Funktion bricht die Vorschau mit einem Fehler ab, auch wenn Helm selbst sie unterstützt.',
 
   Pro: 'Pro',
-  'Pro, free tier': 'Pro, kostenlose Stufe',
   'Needs the Pro image and a platform connection; the free tier is enough':
     'Braucht das Pro-Image und eine Verbindung zur Plattform; die kostenlose Stufe genügt',
   'Needs the Pro image and a paid licence': 'Braucht das Pro-Image und eine bezahlte Lizenz',

@@ -690,9 +690,6 @@ export const runbookFailures: Translations = {
   'The network policies are deleted': 'Die NetworkPolicies werden gelöscht',
   'The workloads can then reach other namespaces of the host cluster.':
     'Die Workloads erreichen dann andere Namespaces des Host-Clusters.',
-  'Privileged pods are no longer rejected': 'Privilegierte Pods werden nicht mehr abgelehnt',
-  'The virtual cluster no longer enforces a Pod Security Standard.':
-    'Der virtuelle Cluster setzt keinen Pod Security Standard mehr durch.',
   'The resource quota is deleted': 'Die ResourceQuota wird gelöscht',
   'The workloads can then use all resources of the host cluster.':
     'Die Workloads können dann alle Ressourcen des Host-Clusters nutzen.',

@@ -472,7 +472,6 @@ export const deploy: Translations = {
     'Komponenten, die vCluster im virtuellen Cluster bereitstellt, meist für private Nodes.',
   'kube-proxy': 'kube-proxy',
   'Routes Service traffic on private nodes.': 'Leitet Service-Verkehr auf privaten Nodes weiter.',
-  'Deploy kube-proxy': 'kube-proxy bereitstellen',
   'Runs kube-proxy on private nodes. If off, the network plugin must replace it.':
     'Führt kube-proxy auf privaten Nodes aus. Wenn ausgeschaltet, muss das Netzwerk-Plugin kube-proxy ersetzen.',
   'Merged into the default KubeProxyConfiguration.':
@@ -493,7 +492,6 @@ export const deploy: Translations = {
   'How pods on private nodes are connected.': 'Wie Pods auf privaten Nodes verbunden sind.',
   Flannel: 'Flannel',
   'The network plugin that vCluster can deploy.': 'Das Netzwerk-Plugin, das vCluster bereitstellen kann.',
-  'Deploy Flannel': 'Flannel bereitstellen',
   'Connects pods on private nodes. If off, install your own network plugin.':
     'Verbindet die Pods auf privaten Nodes. Wenn ausgeschaltet, ein eigenes Netzwerk-Plugin installieren.',
   'Full reference of the Flannel image.': 'Vollständige Referenz des Flannel-Images.',
@@ -502,7 +500,6 @@ export const deploy: Translations = {
     'Vollständige Referenz des Images für den Init-Container von Flannel.',
   'Local path provisioner': 'Local Path Provisioner',
   'Volumes on the local disks of private nodes.': 'Volumes auf lokalen Disks privater Nodes.',
-  'Deploy the provisioner': 'Provisioner bereitstellen',
   'Provides volumes from directories on the node that runs the pod.':
     'Stellt Volumes aus Verzeichnissen des Nodes bereit, auf dem der Pod läuft.',
   'Full reference of the provisioner image.': 'Vollständige Referenz des Provisioner-Images.',
@@ -572,8 +569,6 @@ export const integrations: Translations = {
     'Software im Host-Cluster, die der virtuelle Cluster statt eigener nutzt.',
   'Metrics from the metrics server of the host cluster.': 'Metriken vom Metrics Server des Host-Clusters.',
   'Reuse the metrics server': 'Metrics Server mitnutzen',
-  'Forwards metrics requests from the virtual cluster to the metrics server of the host cluster.':
-    'Leitet Metrik-Anfragen aus dem virtuellen Cluster an den Metrics Server des Host-Clusters weiter.',
   'Node metrics': 'Node-Metriken',
   'Forwards requests for node metrics. Needs permissions in the whole host cluster.':
     'Leitet Anfragen nach Node-Metriken weiter. Erfordert Rechte im ganzen Host-Cluster.',
@@ -589,8 +584,6 @@ export const integrations: Translations = {
   'Certificates from the cert-manager of the host cluster.':
     'Zertifikate vom cert-manager des Host-Clusters.',
   'Reuse cert-manager': 'cert-manager mitnutzen',
-  'Makes cert-manager resources available in the virtual cluster. The cert-manager of the host cluster processes them.':
-    'Macht cert-manager-Ressourcen im virtuellen Cluster verfügbar. Der cert-manager des Host-Clusters verarbeitet sie.',
   'Which cert-manager objects are synced.': 'Welche cert-manager-Objekte synchronisiert werden.',
   Certificates: 'Zertifikate',
   'How Certificates are synced from the virtual cluster to the host cluster.':
@@ -617,8 +610,6 @@ export const integrations: Translations = {
   Istio: 'Istio',
   'Routing through Istio in the host cluster.': 'Routing über Istio im Host-Cluster.',
   'Reuse Istio': 'Istio mitnutzen',
-  'Syncs Istio objects to the host cluster. Adds a wake-up port to the Service of the API server.':
-    'Synchronisiert Istio-Objekte in den Host-Cluster. Ergänzt den Service des API-Servers um einen Port zum Aufwecken.',
   'Which Istio objects are synced.': 'Welche Istio-Objekte synchronisiert werden.',
   DestinationRules: 'DestinationRules',
   'How DestinationRules are synced from the virtual cluster to the host cluster.':
@@ -638,8 +629,6 @@ export const integrations: Translations = {
   'Virtual machines that run on KubeVirt in the host cluster.':
     'Virtuelle Maschinen, die auf KubeVirt im Host-Cluster laufen.',
   'Reuse KubeVirt': 'KubeVirt mitnutzen',
-  'Makes KubeVirt resources available in the virtual cluster. The KubeVirt of the host cluster processes them.':
-    'Macht KubeVirt-Ressourcen im virtuellen Cluster verfügbar. Das KubeVirt des Host-Clusters verarbeitet sie.',
   'Location of the KubeVirt API in the host cluster. Empty means virt-api in kubevirt.':
     'Wo die KubeVirt-API im Host-Cluster zu finden ist. Leer bedeutet virt-api in kubevirt.',
   'Service of the KubeVirt API in the host cluster.': 'Service der KubeVirt-API im Host-Cluster.',
@@ -688,8 +677,6 @@ export const integrations: Translations = {
   'Secrets from the External Secrets Operator in the host cluster.':
     'Secrets vom External Secrets Operator des Host-Clusters.',
   'Reuse the operator': 'Operator mitnutzen',
-  'Makes External Secrets resources available in the virtual cluster. The operator in the host cluster processes them.':
-    'Macht External-Secrets-Ressourcen im virtuellen Cluster verfügbar. Der Operator im Host-Cluster verarbeitet sie.',
   'API version of the resources. Empty means the storage version of the host cluster.':
     'API-Version der Ressourcen. Leer bedeutet die Storage-Version des Host-Clusters.',
   "The operator's admission webhooks.": 'Die Admission-Webhooks des Operators.',
@@ -769,14 +756,8 @@ export const experimentalDeploy: Translations = {
   'YAML documents for the host cluster, applied as they are. Separate them with ---.':
     'YAML-Dokumente für den Host-Cluster, unverändert angewendet. Mit --- trennen.',
   'Manifests and charts for the virtual cluster.': 'Manifeste und Charts für den virtuellen Cluster.',
-  'YAML documents that the control plane applies to the virtual cluster as they are.':
-    'YAML-Dokumente, die die Control Plane unverändert im virtuellen Cluster anwendet.',
   'Manifest template': 'Manifest-Template',
-  'YAML documents with template actions that the control plane applies to the virtual cluster.':
-    'YAML-Dokumente mit Template-Aktionen, die die Control Plane im virtuellen Cluster anwendet.',
   'Helm charts': 'Helm-Charts',
-  'Charts that are installed in the virtual cluster.':
-    'Charts, die im virtuellen Cluster installiert werden.',
   'Helm chart': 'Helm-Chart',
   'One chart that is installed in the virtual cluster.':
     'Ein Chart, das im virtuellen Cluster installiert wird.',
@@ -794,7 +775,6 @@ export const experimentalDeploy: Translations = {
     'Name und Namespace des Release im virtuellen Cluster.',
   'Name of the release.': 'Name des Release.',
   'Namespace of the release in the virtual cluster.': 'Namespace des Release im virtuellen Cluster.',
-  'Values of the release, as YAML text.': 'Werte des Release als YAML-Text.',
   'How long Helm waits for the release.': 'Wie lange Helm auf das Release wartet.',
   'A packaged chart as base64 text, used instead of a repository.':
     'Ein gepacktes Chart als Base64-Text, statt eines Repositorys.',

@@ -170,7 +170,6 @@ export const general: Translations = {
     'Kennung der Plattform, wie in den Nutzungsdaten gemeldet.',
   Logging: 'Logging',
   'Log format of the control plane.': 'Log-Format der Control Plane.',
-  Encoding: 'Format',
   'Format of the log lines: console for people, json for log collectors.':
     'Format der Log-Zeilen: console für Menschen, json für Log-Collectors.',
   'Log file': 'Log-Datei',
@@ -192,25 +191,18 @@ export const networking: Translations = {
   Networking: 'Netzwerk',
   'Address ranges, DNS, and Services shared with the host cluster.':
     'Adressbereiche, DNS und mit dem Host-Cluster geteilte Services.',
-  'Pod addresses': 'Pod-Adressen',
   'Address range of pods on private nodes. It must not overlap with other networks in use.':
     'Adressbereich der Pods auf privaten Nodes. Er darf sich nicht mit anderen genutzten Netzen überschneiden.',
-  'Service addresses': 'Service-Adressen',
   'Address range of Services, for private nodes or if the range of the host cluster cannot be detected.':
     'Adressbereich der Services, für private Nodes oder wenn sich der Bereich des Host-Clusters nicht ermitteln lässt.',
-  'Replicated Services': 'Replizierte Services',
   'Services that are replicated between the host cluster and the virtual cluster.':
     'Services, die zwischen Host-Cluster und virtuellem Cluster repliziert werden.',
-  'Services that are replicated from the virtual cluster to the host cluster.':
-    'Services, die vom virtuellen Cluster in den Host-Cluster repliziert werden.',
   'One Service of the virtual cluster and the name of its copy.':
     'Ein Service des virtuellen Clusters und der Name seiner Kopie.',
   'Service in the virtual cluster, as namespace/name.': 'Service im virtuellen Cluster, als Namespace/Name.',
   To: 'Nach',
   'Name of the copy, which is created in the host namespace of the virtual cluster.':
     'Name der Kopie, die im Host-Namespace des virtuellen Clusters erstellt wird.',
-  'Services that are replicated from the host cluster to the virtual cluster. Needs permissions in the whole host cluster.':
-    'Services, die vom Host-Cluster in den virtuellen Cluster repliziert werden. Erfordert Rechte im ganzen Host-Cluster.',
   'One Service in the host cluster and where it is copied to.':
     'Ein Service des Host-Clusters und das Ziel seiner Kopie.',
   'Service in the host cluster, as namespace/name. Without a namespace, the host namespace of the virtual cluster is used.':
@@ -244,16 +236,13 @@ export const networking: Translations = {
   'Cluster domain': 'Cluster-Domain',
   'Domain suffix of Service names in the virtual cluster.':
     'Domain-Suffix der Service-Namen im virtuellen Cluster.',
-  'Fall back to host DNS': 'Host-DNS als Fallback nutzen',
   'Forwards unknown names to the host cluster DNS, so that host Services resolve as name.namespace.':
     'Leitet unbekannte Namen an das DNS des Host-Clusters weiter, sodass dessen Services als Name.Namespace auflösbar sind.',
   'Kubelet proxy': 'Kubelet-Proxy',
   'How tools in the virtual cluster reach kubelets for metrics of their own pods.':
     'Wie Tools im virtuellen Cluster die Kubelets erreichen, um Metriken ihrer eigenen Pods abzufragen.',
-  'By host name': 'Nach Hostname',
   'Gives nodes a host name that routes through the control plane. Some tools need an IP address instead.':
     'Gibt Nodes einen Hostnamen, der über die Control Plane führt. Manche Tools brauchen stattdessen eine IP-Adresse.',
-  'By IP address': 'Nach IP-Adresse',
   'Creates a Service for each node in the host cluster. Its IP represents the node and routes through the control plane.':
     'Erstellt für jeden Node einen Service im Host-Cluster. Dessen IP steht für den Node und führt über die Control Plane.',
 }
@@ -284,8 +273,6 @@ export const policiesLimits: Translations = {
   'Limits on what the virtual cluster can use, reach and run.':
     'Was der virtuelle Cluster nutzen, erreichen und ausführen darf.',
   'Pod security standard': 'Pod-Security-Standard',
-  'Pod Security Standard that pods in the virtual cluster must meet: privileged, baseline or restricted. Empty enforces none.':
-    'Pod-Security-Standard, den Pods im virtuellen Cluster erfüllen müssen: privileged, baseline oder restricted. Leer erzwingt keinen.',
   'Limit range': 'LimitRange',
   'Default requests and limits for containers in the host namespace.':
     'Standard-Requests und -Limits für Container im Host-Namespace.',
@@ -298,9 +285,7 @@ export const policiesLimits: Translations = {
   'Default requests': 'Standard-Requests',
   'Requests for containers that do not set any, by resource.':
     'Requests für Container ohne eigene Requests, je Ressource.',
-  'Maximum limits': 'Höchste Limits',
   'Containers with higher limits are rejected.': 'Container mit höheren Limits werden abgelehnt.',
-  'Minimum requests': 'Niedrigste Requests',
   'Containers with lower requests are rejected.': 'Container mit niedrigeren Requests werden abgelehnt.',
   'Labels added to the built-in ones of the LimitRange.': 'Zusätzliche Labels der LimitRange.',
   'Annotations of the LimitRange. Global annotations with the same key override them.':
@@ -308,11 +293,7 @@ export const policiesLimits: Translations = {
   'Resource quota': 'ResourceQuota',
   'How much the whole host namespace can use.': 'Wie viel der ganze Host-Namespace nutzen darf.',
   'Create a ResourceQuota': 'ResourceQuota erstellen',
-  'Limits what the control plane and workloads use together. With auto, it is created if the limit range is on.':
-    'Begrenzt, was Control Plane und Workloads zusammen nutzen. Mit auto wird sie erstellt, wenn die LimitRange eingeschaltet ist.',
   Quota: 'Quota',
-  'Limits by resource or kind of object. Keys that you omit keep their defaults.':
-    'Obergrenzen je Ressource oder Objektart. Ausgelassene Schlüssel behalten ihren Standardwert.',
   Scopes: 'Scopes',
   'Restricts the quota to pods with all of these properties, such as BestEffort.':
     'Beschränkt die Quota auf Pods mit allen diesen Eigenschaften, etwa BestEffort.',
@@ -329,8 +310,6 @@ export const policiesNetworkPolicy: Translations = {
   'Which traffic of the control plane and workloads is allowed in the host cluster.':
     'Welcher Verkehr von Control Plane und Workloads im Host-Cluster erlaubt ist.',
   'Isolate the network': 'Netzwerk isolieren',
-  'Creates NetworkPolicies for the control plane and workloads. Needs a network plugin that enforces them.':
-    'Erstellt NetworkPolicies für Control Plane und Workloads. Erfordert ein Netzwerk-Plugin, das sie durchsetzt.',
   'Fallback DNS server': 'Ersatz-DNS-Server',
   'DNS server that CoreDNS uses if the host cluster DNS does not respond.':
     'DNS-Server, den CoreDNS nutzt, wenn das DNS des Host-Clusters nicht antwortet.',
@@ -369,7 +348,6 @@ export const policiesNetworkPolicy: Translations = {
   'Public destinations': 'Öffentliche Ziele',
   'What workloads can reach outside the host cluster.':
     'Was Workloads außerhalb des Host-Clusters erreichen dürfen.',
-  'Allow public destinations': 'Öffentliche Ziele erlauben',
   'Allows workloads to reach public addresses. If off, only the egress rules apply.':
     'Erlaubt Workloads, öffentliche Adressen zu erreichen. Wenn ausgeschaltet, gelten nur die Egress-Regeln.',
   'Address range that workloads can reach. The default is any address.':
@@ -384,11 +362,9 @@ export const policiesNetworkPolicy: Translations = {
   'Reach the platform': 'Plattform erreichen',
   'Allows the control plane to reach platform pods in any namespace.':
     'Erlaubt der Control Plane, Pods der Plattform in jedem Namespace zu erreichen.',
-  'Rules for the control plane': 'Regeln für die Control Plane',
   'Control-plane affinity': 'Regeln für die Control Plane',
   'Egress rules that allow more traffic from the control plane, for example to an external database.':
     'Egress-Regeln, die der Control Plane mehr Verkehr erlauben, etwa zu einer externen Datenbank.',
-  'Rules for workloads': 'Regeln für Workloads',
   'Egress rules that allow more traffic from workloads.':
     'Egress-Regeln, die Workloads mehr ausgehenden Verkehr erlauben.',
 }
@@ -416,7 +392,6 @@ export const rbac: Translations = {
     'Ersetzt alle Regeln der ClusterRole, auch die zusätzlichen. Funktionen fehlen dann alle Rechte, die Sie nicht aufführen.',
   'Rules for volume snapshots': 'Regeln für Volume-Snapshots',
   'Permissions that volume snapshots need.': 'Rechte, die Volume-Snapshots brauchen.',
-  'Add snapshot rules': 'Snapshot-Regeln hinzufügen',
   'Adds permissions for volume snapshots. With auto, they are omitted for private nodes. Chart 0.36 rejects it.':
     'Fügt Rechte für Volume-Snapshots hinzu. Mit auto entfallen sie bei privaten Nodes. Chart 0.36 lehnt es ab.',
 }
@@ -547,8 +522,6 @@ export const platform: Translations = {
   'When workloads are put to sleep and woken.':
     'Wann Workloads in den Schlafmodus gehen und aufgeweckt werden.',
   'After inactivity': 'Nach Inaktivität',
-  'Idle time after which workloads sleep, such as 3h.':
-    'Leerlaufzeit, nach der Workloads in den Schlafmodus gehen, etwa 3h.',
   'When workloads are put to sleep, as a cron expression.':
     'Wann Workloads in den Schlafmodus gehen, als Cron-Ausdruck.',
   'Time zone of the schedules, such as Europe/London. Empty means UTC.':
@@ -768,21 +741,13 @@ export const syncFromHost: Translations = {
   'How nodes are synced from the host cluster to the virtual cluster.':
     'Wie Nodes vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
   'Sync nodes': 'Nodes synchronisieren',
-  'Syncs the real nodes of the host cluster. If off, the virtual cluster shows pseudo nodes without their real properties.':
-    'Synchronisiert die echten Nodes des Host-Clusters. Wenn ausgeschaltet, zeigt der virtuelle Cluster Pseudo-Nodes ohne deren echte Eigenschaften.',
   'Rules that change single fields of nodes during sync.':
     'Regeln, die einzelne Felder von Nodes beim Synchronisieren ändern.',
   'Which nodes are synced. Empty means nodes that run pods of the virtual cluster, or all nodes if it has its own scheduler.':
     'Welche Nodes synchronisiert werden. Leer bedeutet Nodes mit Pods des virtuellen Clusters, bei eigenem Scheduler alle.',
   'All nodes': 'Alle Nodes',
-  'Syncs every node of the host cluster, whether used or not.':
-    'Synchronisiert jeden Node des Host-Clusters, ob genutzt oder nicht.',
-  'Syncs only nodes with these labels, and runs pods of the virtual cluster only on them.':
-    'Synchronisiert nur Nodes mit diesen Labels und führt Pods des virtuellen Clusters nur auf ihnen aus.',
-  'Sync changes back': 'Änderungen zurücksynchronisieren',
   'Lets tenants change labels and taints of real nodes. Needs permissions in the whole host cluster.':
     'Nutzer können Labels und Taints echter Nodes ändern. Erfordert Rechte im ganzen Host-Cluster.',
-  'Hide images': 'Images verbergen',
   'Hides the list of images on each node.': 'Verbirgt die Liste der Images auf jedem Node.',
   Events: 'Events',
   'How Events are synced from the host cluster to the virtual cluster.':
@@ -796,8 +761,6 @@ export const syncFromHost: Translations = {
   'How IngressClasses are synced from the host cluster to the virtual cluster.':
     'Wie IngressClasses vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
   'Sync IngressClasses': 'IngressClasses synchronisieren',
-  'Syncs Ingress classes, so that tenants can use them.':
-    'Synchronisiert IngressClasses, sodass Nutzer sie verwenden können.',
   'Rules that change single fields of IngressClasses during sync.':
     'Regeln, die einzelne Felder von IngressClasses beim Synchronisieren ändern.',
   'Which IngressClasses are synced to the virtual cluster. Empty means all of them.':
@@ -826,8 +789,6 @@ export const syncFromHost: Translations = {
   'How RuntimeClasses are synced from the host cluster to the virtual cluster.':
     'Wie RuntimeClasses vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
   'Sync RuntimeClasses': 'RuntimeClasses synchronisieren',
-  'Syncs runtime classes, so that pods in the virtual cluster can use them.':
-    'Synchronisiert RuntimeClasses, sodass Pods im virtuellen Cluster sie verwenden können.',
   'Rules that change single fields of RuntimeClasses during sync.':
     'Regeln, die einzelne Felder von RuntimeClasses beim Synchronisieren ändern.',
   'Which RuntimeClasses are synced to the virtual cluster. Empty means all of them.':
@@ -839,8 +800,6 @@ export const syncFromHost: Translations = {
   'One condition on a label of RuntimeClasses.': 'Eine Bedingung für ein Label von RuntimeClasses.',
   'How PriorityClasses are synced from the host cluster to the virtual cluster.':
     'Wie PriorityClasses vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
-  'Syncs priority classes, so that pods in the virtual cluster can use them. Cannot be combined with syncing them to the host.':
-    'Synchronisiert PriorityClasses, sodass Pods im virtuellen Cluster sie verwenden können. Nicht mit der Synchronisierung in den Host-Cluster kombinierbar.',
   'Which PriorityClasses are synced to the virtual cluster. Empty means all of them.':
     'Welche PriorityClasses in den virtuellen Cluster synchronisiert werden. Leer bedeutet alle.',
   'Selects only PriorityClasses with all of these labels.':
@@ -850,8 +809,6 @@ export const syncFromHost: Translations = {
   'One condition on a label of PriorityClasses.': 'Eine Bedingung für ein Label von PriorityClasses.',
   'How StorageClasses are synced from the host cluster to the virtual cluster.':
     'Wie StorageClasses vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
-  'Syncs storage classes. Cannot be combined with syncing them to the host. With auto, it is on if the virtual cluster has its own scheduler.':
-    'Synchronisiert StorageClasses. Nicht mit der Synchronisierung in den Host-Cluster kombinierbar. Mit auto eingeschaltet, wenn der virtuelle Cluster einen eigenen Scheduler hat.',
   'Which StorageClasses are synced to the virtual cluster. Empty means all of them.':
     'Welche StorageClasses in den virtuellen Cluster synchronisiert werden. Leer bedeutet alle.',
   'Selects only StorageClasses with all of these labels.':
@@ -863,8 +820,6 @@ export const syncFromHost: Translations = {
   'How DeviceClasses are synced from the host cluster to the virtual cluster.':
     'Wie DeviceClasses vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
   'Sync DeviceClasses': 'DeviceClasses synchronisieren',
-  'Syncs device classes, so that device claims in the virtual cluster can use them.':
-    'Synchronisiert DeviceClasses, sodass ResourceClaims im virtuellen Cluster sie verwenden können.',
   'Rules that change single fields of DeviceClasses during sync.':
     'Regeln, die einzelne Felder von DeviceClasses beim Synchronisieren ändern.',
   'Which DeviceClasses are synced to the virtual cluster. Empty means all of them.':
@@ -908,22 +863,16 @@ export const syncFromHost: Translations = {
     'Regeln, die einzelne Felder von VolumeSnapshotClasses beim Synchronisieren ändern.',
   'How ConfigMaps are synced from the host cluster to the virtual cluster.':
     'Wie ConfigMaps vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
-  'Syncs the mapped ConfigMaps to the virtual cluster. Needs mappings.':
-    'Synchronisiert die zugeordneten ConfigMaps in den virtuellen Cluster. Erfordert Zuordnungen.',
   'Which ConfigMaps of the host cluster are synced, and to where in the virtual cluster.':
     'Welche ConfigMaps des Host-Clusters synchronisiert werden und wohin im virtuellen Cluster.',
   'How Secrets are synced from the host cluster to the virtual cluster.':
     'Wie Secrets vom Host-Cluster in den virtuellen Cluster synchronisiert werden.',
-  'Syncs the mapped Secrets to the virtual cluster. Needs mappings.':
-    'Synchronisiert die zugeordneten Secrets in den virtuellen Cluster. Erfordert Zuordnungen.',
   'Which Secrets of the host cluster are synced, and to where in the virtual cluster.':
     'Welche Secrets des Host-Clusters synchronisiert werden und wohin im virtuellen Cluster.',
   'Custom resources that are synced read-only from the host cluster, by plural name and group.':
     'Custom Resources, die schreibgeschützt aus dem Host-Cluster synchronisiert werden, nach Pluralname und Gruppe.',
   'How one kind of custom resource is synced to the virtual cluster.':
     'Wie eine Art von Custom Resource in den virtuellen Cluster synchronisiert wird.',
-  'Syncs these objects and their definition to the virtual cluster.':
-    'Synchronisiert diese Objekte und ihre Definition in den virtuellen Cluster.',
   'Cluster, or Namespaced, which needs mappings.':
     'Cluster oder Namespaced. Namespaced erfordert Zuordnungen.',
   'Which objects of the host cluster are synced, and to where in the virtual cluster.':
@@ -935,8 +884,6 @@ export const syncGatewayApi: Translations = {
   'How Gateway API objects are synced from the virtual cluster to the host cluster.':
     'Wie Gateway-API-Objekte vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Sync Gateway API objects': 'Gateway-API-Objekte synchronisieren',
-  'Syncs Gateways and HTTPRoutes to the host cluster, and GatewayClasses from it. Other routes have their own switches.':
-    'Synchronisiert Gateways und HTTPRoutes in den Host-Cluster und GatewayClasses von dort. Andere Routen haben eigene Schalter.',
   'Rules that change single fields of Gateway API objects during sync.':
     'Regeln, die einzelne Felder von Gateway-API-Objekten beim Synchronisieren ändern.',
   'How Gateways are synced from the virtual cluster to the host cluster.':
@@ -947,8 +894,6 @@ export const syncGatewayApi: Translations = {
   'How HTTPRoutes are synced from the virtual cluster to the host cluster.':
     'Wie HTTPRoutes vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Sync HTTPRoutes': 'HTTPRoutes synchronisieren',
-  'Syncs HTTP routes, so that Gateways in the host cluster use them.':
-    'Synchronisiert HTTPRoutes, sodass Gateways im Host-Cluster sie verwenden.',
   'Rules that change single fields of HTTPRoutes during sync.':
     'Regeln, die einzelne Felder von HTTPRoutes beim Synchronisieren ändern.',
   TLSRoutes: 'TLSRoutes',
@@ -1038,7 +983,6 @@ export const syncPods: Translations = {
     'Synchronisiert Pods in den Host-Cluster, wo sie laufen.',
   'Rules that change single fields of pods during sync.':
     'Regeln, die einzelne Felder von Pods beim Synchronisieren ändern.',
-  'Image replacements': 'Image-Ersetzungen',
   'Images in pod specs, and the images that run instead.':
     'Images in Pod-Specs und die Images, die stattdessen laufen.',
   'Enforced tolerations': 'Erzwungene Tolerations',
@@ -1055,7 +999,6 @@ export const syncPods: Translations = {
   'Hosts file': 'hosts-Datei',
   'Keeps the full host names of pods with a subdomain, such as those of StatefulSets.':
     'Erhält die vollständigen Hostnamen von Pods mit Subdomain, etwa bei StatefulSets.',
-  'Rewrite the hosts file': 'hosts-Datei umschreiben',
   'Adds an init container to pods with a subdomain, so that they see the host name they have in the virtual cluster.':
     'Fügt Pods mit Subdomain einen Init-Container hinzu, sodass sie ihren Hostnamen aus dem virtuellen Cluster sehen.',
   'Init container': 'Init-Container',
@@ -1091,14 +1034,12 @@ export const syncToHost: Translations = {
     'Wie Secrets vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Syncs Secrets that pods and other synced objects use.':
     'Synchronisiert Secrets, die Pods und andere synchronisierte Objekte verwenden.',
-  'All Secrets': 'Alle Secrets',
   'Syncs every Secret of the virtual cluster, whether used or not.':
     'Synchronisiert jedes Secret des virtuellen Clusters, ob genutzt oder nicht.',
   'How ConfigMaps are synced from the virtual cluster to the host cluster.':
     'Wie ConfigMaps vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Syncs ConfigMaps that pods and other synced objects use.':
     'Synchronisiert ConfigMaps, die Pods und andere synchronisierte Objekte verwenden.',
-  'All ConfigMaps': 'Alle ConfigMaps',
   'Syncs every ConfigMap of the virtual cluster, whether used or not.':
     'Synchronisiert jede ConfigMap des virtuellen Clusters, ob genutzt oder nicht.',
   Services: 'Services',
@@ -1126,16 +1067,12 @@ export const syncToHost: Translations = {
   'How Ingresses are synced from the virtual cluster to the host cluster.':
     'Wie Ingresses vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Sync Ingresses': 'Ingresses synchronisieren',
-  'Syncs Ingresses, so that an Ingress controller in the host cluster serves them.':
-    'Synchronisiert Ingresses, sodass ein Ingress-Controller im Host-Cluster sie bedient.',
   'Rules that change single fields of Ingresses during sync.':
     'Regeln, die einzelne Felder von Ingresses beim Synchronisieren ändern.',
   NetworkPolicies: 'NetworkPolicies',
   'How NetworkPolicies are synced from the virtual cluster to the host cluster.':
     'Wie NetworkPolicies vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Sync NetworkPolicies': 'NetworkPolicies synchronisieren',
-  'Syncs network policies, so that the host cluster enforces them.':
-    'Synchronisiert NetworkPolicies, sodass der Host-Cluster sie durchsetzt.',
   'Rules that change single fields of NetworkPolicies during sync.':
     'Regeln, die einzelne Felder von NetworkPolicies beim Synchronisieren ändern.',
   PersistentVolumeClaims: 'PersistentVolumeClaims',
@@ -1150,34 +1087,24 @@ export const syncToHost: Translations = {
   'How PersistentVolumes are synced from the virtual cluster to the host cluster.':
     'Wie PersistentVolumes vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Sync PersistentVolumes': 'PersistentVolumes synchronisieren',
-  'Syncs persistent volumes that tenants create. Needs permissions in the whole host cluster.':
-    'Synchronisiert PersistentVolumes, die Nutzer erstellen. Erfordert Rechte im ganzen Host-Cluster.',
   'Rules that change single fields of PersistentVolumes during sync.':
     'Regeln, die einzelne Felder von PersistentVolumes beim Synchronisieren ändern.',
   'How StorageClasses are synced from the virtual cluster to the host cluster.':
     'Wie StorageClasses vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
-  'Syncs storage classes that tenants create. Cannot be combined with syncing those of the host cluster.':
-    'Synchronisiert StorageClasses, die Nutzer erstellen. Nicht mit der Synchronisierung aus dem Host-Cluster kombinierbar.',
   ServiceAccounts: 'ServiceAccounts',
   'How ServiceAccounts are synced from the virtual cluster to the host cluster.':
     'Wie ServiceAccounts vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Sync ServiceAccounts': 'ServiceAccounts synchronisieren',
-  'Syncs service accounts, so that synced pods run under their own.':
-    'Synchronisiert Service-Accounts, sodass synchronisierte Pods unter ihrem eigenen laufen.',
   'Rules that change single fields of ServiceAccounts during sync.':
     'Regeln, die einzelne Felder von ServiceAccounts beim Synchronisieren ändern.',
   PodDisruptionBudgets: 'PodDisruptionBudgets',
   'How PodDisruptionBudgets are synced from the virtual cluster to the host cluster.':
     'Wie PodDisruptionBudgets vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
   'Sync PodDisruptionBudgets': 'PodDisruptionBudgets synchronisieren',
-  'Syncs disruption budgets, so that drains of host nodes respect them.':
-    'Synchronisiert PodDisruptionBudgets, sodass Drains von Host-Nodes sie beachten.',
   'Rules that change single fields of PodDisruptionBudgets during sync.':
     'Regeln, die einzelne Felder von PodDisruptionBudgets beim Synchronisieren ändern.',
   'How PriorityClasses are synced from the virtual cluster to the host cluster.':
     'Wie PriorityClasses vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
-  'Syncs priority classes that tenants create. Cannot be combined with syncing those of the host cluster.':
-    'Synchronisiert PriorityClasses, die Nutzer erstellen. Nicht mit der Synchronisierung aus dem Host-Cluster kombinierbar.',
   ResourceClaims: 'ResourceClaims',
   'How ResourceClaims are synced from the virtual cluster to the host cluster.':
     'Wie ResourceClaims vom virtuellen Cluster in den Host-Cluster synchronisiert werden.',
@@ -1229,8 +1156,6 @@ export const syncToHost: Translations = {
     'Custom Resources, die in den Host-Cluster synchronisiert werden, nach Pluralname und Gruppe.',
   'How one kind of custom resource is synced to the host cluster.':
     'Wie eine Art von Custom Resource in den Host-Cluster synchronisiert wird.',
-  'Syncs these objects to the host cluster, and their definition from there to the virtual cluster.':
-    'Synchronisiert diese Objekte in den Host-Cluster und ihre Definition von dort in den virtuellen Cluster.',
   'Scope of the resource. Only Namespaced is possible here.':
     'Scope der Ressource. Hier ist nur Namespaced möglich.',
   Protection: 'Schutz',

@@ -139,6 +139,4 @@ export const workloadEffects: Translations = {
     'Adresse, die der Load Balancer bekommen soll. Viele Clouds ignorieren sie und nutzen stattdessen eine Annotation.',
   'Ports of the Service of the API server, as Kubernetes defines them.':
     'Ports des Service des API-Servers, wie Kubernetes sie definiert.',
-  'Host names of the Ingress, and the Secrets with their certificates.':
-    'Hostnamen des Ingress und die Secrets mit ihren Zertifikaten.',
 }
