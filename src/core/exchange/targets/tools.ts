@@ -100,7 +100,7 @@ const flux: InstallerTool = {
     {
       text: t`Delete the HelmRelease, if Flux has not done so.`,
       commands: [fluxCommand(installer, 'delete')],
-      note: t`If Flux was paused, the release keeps running: remove it with ${inlineCommand('helm uninstall', release.name, ['--namespace', installer.namespace])}`,
+      note: t`If Flux was paused, the release keeps running: remove it with ${inlineCommand('helm uninstall', release.name, ['--namespace', installer.storageNamespace ?? installer.namespace])}`,
     },
   ],
 }
@@ -239,7 +239,9 @@ export const isUndone = (commands: string): boolean =>
 
 /**
  * The namespace in which Helm records a release; null if it has no record, because Argo CD only renders with Helm. Flux uses the namespace
- * of the HelmRelease (fluxcd/helm-controller docs/spec/v2, `storageNamespace`).
+ * of the HelmRelease, unless it has a `storageNamespace` (fluxcd/helm-controller docs/spec/v2).
  */
 export const recordNamespace = (installer: Installer, release: Pick<Release, 'namespace'>): string | null =>
-  installer.tool === 'argo-cd' ? null : (installer.tool === 'flux' ? installer : release).namespace
+  installer.tool === 'argo-cd'
+    ? null
+    : (installer.storageNamespace ?? (installer.tool === 'flux' ? installer : release).namespace)

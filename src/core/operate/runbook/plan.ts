@@ -21,6 +21,7 @@ import { applySettings } from '../../exchange/targets/standalone.ts'
 import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import type { Journey } from './installers.ts'
+import { withPlaceholders } from './placeholders.ts'
 import { planSteps } from './plan-steps.ts'
 import { stepsWithoutHost } from './plan-without-host.ts'
 import { runbookFactsOf } from './situation.ts'
@@ -56,6 +57,8 @@ export interface PlanInput {
   /** Renders the new chart with other overrides. */
   readonly render: (overrides: JsonObject) => Side
   readonly installer: Installer
+  /** Parts of `config.release` that are only assumed. Commands have NAME and NAMESPACE instead. */
+  readonly unknown?: readonly ('name' | 'namespace')[]
 }
 
 /** Steps after which the cluster differs from Git. */
@@ -71,7 +74,8 @@ const unlikeGit: ReadonlySet<StepName> = new Set([
  * All steps in order, each once: corrections of the values, intermediate versions, then the corrected change. After them, nothing is left
  * to do. If the chart rejects the values or no value makes the change possible, the plan ends there.
  */
-export function planOf(input: PlanInput): Plan {
+export function planOf(given: PlanInput): Plan {
+  const input = withPlaceholders(given)
   const { from, to, between, render } = input
   const way = [from, ...between, to]
   const isHostAsked = way.some((side, index) => index > 0 && hangsOnHost(way[index - 1] ?? side, side))
