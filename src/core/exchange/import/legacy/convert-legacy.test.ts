@@ -311,3 +311,25 @@ describe('defaults of the old charts are dropped', () => {
     })
   })
 })
+
+describe('types', () => {
+  it.each<[string, Json, string, Json]>([
+    ['sync.ingresses.enabled', 'true', 'sync.toHost.ingresses.enabled', true],
+    ['sync.ingresses.enabled', 'false', 'sync.toHost.ingresses.enabled', true],
+    ['embeddedEtcd.enabled', 'true', 'controlPlane.backingStore.etcd.embedded.enabled', true],
+    ['syncer.replicas', '3', 'controlPlane.statefulSet.highAvailability.replicas', 3],
+    ['ingress.host', 1, 'controlPlane.ingress.host', '1'],
+  ])('%s: %j', async (from, value, to, wanted) => {
+    const { values, notes } = await convert(set({}, from.split('.'), value), 'k3s', '0.20')
+    expect(get(values, to.split('.'))).toBe(wanted)
+    expect(notes.some(({ message }) => message.includes('in quotes'))).toBe(value === 'false')
+  })
+
+  it('leaves out and reports a value that cannot have the type', async () => {
+    const { values, notes } = await convert({ syncer: { replicas: 'many' } }, 'k3s', '0.20')
+    expect(get(values, ['controlPlane', 'statefulSet', 'highAvailability'])).toBeUndefined()
+    expect(notes).toContainEqual(
+      expect.objectContaining({ kind: 'not-converted', path: ['syncer', 'replicas'] }),
+    )
+  })
+})

@@ -13,6 +13,7 @@ import { flagRows, type FlagRow } from './flag-rows.ts'
 import { isLegacyKey, otherLegacyPaths } from './legacy-format.ts'
 import { targetKeyName, turns, type LegacyRow, type TargetKey } from './row.ts'
 import { legacyRows } from './rows.ts'
+import { asSwitch, withTypes } from './value-types.ts'
 
 interface Flag {
   readonly name: string
@@ -112,9 +113,35 @@ function convertRow(row: LegacyRow, old: JsonObject, draft: Draft): void {
   const place = chosen(row, draft)
   const turned = place === null ? null : turn(row, place, value)
   if (turned === undefined) return
-  if (place === null || turned === null)
-    draft.dropped(from, row.drop?.() ?? t`This value cannot be converted.`)
-  else draft.converted(from, draft.put(targetKeyName(place), turned, row.append), row.hint?.())
+  const typed = place === null ? null : draft.typed(targetKeyName(place), turned)
+  if (place === null || typed === null)
+    return draft.dropped(from, row.drop?.() ?? t`This value cannot be converted.`)
+  if (turned === 'false' && typed === true) draft.notes.push(quotedFalse(from))
+  draft.converted(from, draft.put(targetKeyName(place), typed, row.append), row.hint?.())
+}
+
+const quotedFalse = (path: Path): LegacyNote => ({
+  kind: 'changed',
+  path,
+  message: t`The old chart read "false" in quotes as true, so this stays on.`,
+})
+
+/** Switches that have no row of their own. */
+const otherSwitches = ['embeddedEtcd', 'proxy.metricsServer.nodes', 'proxy.metricsServer.pods']
+
+/** Reads the switches first, because the conversion of other keys depends on them. */
+function withSwitches(old: JsonObject, draft: Draft): JsonObject {
+  const named = legacyRows.flatMap(({ from, when }) => (when ? [from, when.path] : [from]))
+  const all = [
+    ...named.filter((key) => /\.enabled?$/.test(key)),
+    ...otherSwitches.map((key) => `${key}.enabled`),
+  ]
+  return all.reduce((values, key) => {
+    const path = key.split('.')
+    const value = get(values, path)
+    if (value === 'false') draft.notes.push(quotedFalse(path))
+    return value === undefined ? values : set(values, path, asSwitch(value))
+  }, old)
 }
 
 /** Null if the key is to be dropped, always or because the target has no place for it. */
@@ -143,6 +170,8 @@ interface Draft {
   has(place: string): boolean
   /** The first place that the target has, else the nearest one. */
   choose(places: readonly string[]): string
+  /** The value with the types that the target wants at a place; null if it cannot have them. */
+  typed(place: string, value: Json): Json
   /** Writes a value; maps are merged and, with `append`, lists are concatenated. */
   put(place: string | Path, value: Json, append?: boolean): Path
   converted(from: Path, to: Path, hint?: string): void
@@ -153,7 +182,8 @@ interface Draft {
 const maxNotes = 500
 
 /** An empty draft for a chart minor version. */
-function startDraft(distro: Draft['distro'], { minor, rejected }: Catalog, tree: Lifetimes): Draft {
+function startDraft(distro: Draft['distro'], catalog: Catalog, tree: Lifetimes): Draft {
+  const { minor, rejected } = catalog
   let values: JsonObject = {}
   const notes: LegacyNote[] = []
   const pathOf = (place: string): Path => place.replace('{distro}', distro).split('.')
@@ -172,6 +202,7 @@ function startDraft(distro: Draft['distro'], { minor, rejected }: Catalog, tree:
       const later = places.every((place) => compareMinors(node(place)?.value?.first ?? '0.0', minor) > 0)
       return places.find(has) ?? (later ? places.at(-1) : places[0]) ?? ''
     },
+    typed: (place, value) => withTypes(value, pathOf(place), catalog),
     put: (place, value, append = false) => {
       const path = typeof place === 'string' ? pathOf(place) : place
       values = set(values, path, joined(get(values, path), value, append))
@@ -215,7 +246,7 @@ export function convertLegacy(
   tree: Lifetimes,
 ): ConvertedValues {
   const draft = startDraft(distro === 'eks' ? 'k8s' : distro, target, tree)
-  const old = withoutDefaults(whole, draft)
+  const old = withoutDefaults(withSwitches(whole, draft), draft)
   draft.put('controlPlane.distro.{distro}.enabled', true)
   const order = draft.put('controlPlane.statefulSet.scheduling.podManagementPolicy', 'OrderedReady')
   draft.notes.push({ kind: 'changed', path: order, message: orderKept() })

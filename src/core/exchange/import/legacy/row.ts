@@ -91,7 +91,12 @@ export const turns = {
   falseIfTrue: only(true, false),
   deleteIfTrue: only(true, 'Delete'),
   baselineIfTrue: only(true, 'baseline'),
-  positive: (value) => (typeof value !== 'number' ? null : value > 0 ? value : undefined),
+  positive: (value) =>
+    typeof value === 'object' || !/^-?\d+$/.test(String(value))
+      ? null
+      : Number(value) > 0
+        ? Number(value)
+        : undefined,
   withoutSlash: text((value) => value.replace(/\/$/, '')),
   /** A map that is written as a string. */
   parsed: text((value) => {
