@@ -113,7 +113,7 @@ export const chooseBox = (box: string, isTicked: boolean): void =>
   })
 
 /** Keeps that nobody chose the starting point, which any other patch of it forgets. */
-function keepGiven({ start, ...patch }: Patch): Patch {
+export function keepGiven({ start, ...patch }: Patch): Patch {
   const { isGiven } = current().config.start
   return start && isGiven ? { ...patch, start: { ...start, isGiven } } : { ...patch, ...(start && { start }) }
 }
@@ -160,9 +160,6 @@ export const chooseName = (name: string): void =>
   withChoosing((module) =>
     applyPatch(keepGiven(module.withReleaseName(current().config, name)), { burst: 'release.name' }),
   )
-
-export const chooseChart = (chart: string): void =>
-  withChoosing((module) => applyPatch(keepGiven(module.withChart(current().config, chart))))
 
 /** A patch is merged, so it must name the answers that it removes. */
 const cleared = (part: object): object => Object.fromEntries(Object.keys(part).map((key) => [key, undefined]))

@@ -4,9 +4,9 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
+import { changeChart } from '../base/change-chart.ts'
 import { afterFirstPaint } from '../base/first-paint.tsx'
 import { messages as packageMessages, useOffered } from '../base/offered-charts.ts'
-import { chooseChart } from '../base/starting-point.ts'
 import { applyPatch, current, useWizard } from '../base/store.ts'
 import { adviceWords, chartSupportWords } from '../base/support.ts'
 
@@ -79,7 +79,7 @@ function VersionToInstall(): React.JSX.Element {
           ...minors.map((minor) => ({ value: minor, label: versionTitle(minor, loaded, config) })),
         ]}
         value={chart}
-        onChange={(event) => chooseChart(event.target.value)}
+        onChange={(event) => void changeChart(event.target.value)}
       />
     </LabelledRow>
   )

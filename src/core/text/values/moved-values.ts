@@ -12,8 +12,19 @@ interface Move {
   readonly value: Json
 }
 
+const seconds: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600 }
+
+/** What stays the same when a move converts a value: `3600` becomes `1h`, and `v1.31.2` another patch release. */
+function meaningOf(value: Json | undefined): Json | undefined {
+  if (typeof value !== 'string') return value
+  const [, count, unit = ''] = /^(\d+)([smh]?)$/.exec(value) ?? []
+  return count === undefined
+    ? (/^v1\.\d+(?=\.)/.exec(value)?.[0] ?? value)
+    : Number(count) * (seconds[unit] ?? 1)
+}
+
 const idOf = ({ path, before: old, after: value }: PathChange): string =>
-  JSON.stringify([path.at(-1), old ?? value])
+  JSON.stringify([path.at(-1)?.toLowerCase(), meaningOf(old ?? value)])
 
 /** The moves between two trees. A value with several possible destinations has none. */
 function movesBetween(before: JsonObject, after: JsonObject): readonly Move[] {

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { reviseText } from '../../revise-text.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { coalesce } from '../../text/values/coalesce.ts'
+import { readValues } from '../../text/values/yaml.ts'
+import { type Catalog, loadCatalog } from './catalog.ts'
+import { moveToChart } from './move-to-chart.ts'
+import { validateValues } from './validate.ts'
+
+async function catalogOf(minor: string): Promise<Catalog> {
+  const catalog = await loadCatalog(minor)
+  if (!catalog) throw new Error(`no chart ${minor}`)
+  return catalog
+}
+
+const [old, next] = await Promise.all([catalogOf('0.31'), catalogOf('0.37')])
+
+function revised(text: string): string {
+  const read = readValues(text)
+  if (!read.ok) throw new Error('unreadable')
+  return reviseText(text, moveToChart(read.values, old, next), next.defaults)
+}
+
+test('a renamed setting keeps its place and its comments', () => {
+  const rest = 'telemetry:\n  enabled: false\n'
+  const first = 'pro: true\n# At night\n'
+  const text = `${first}sleepMode:\n  enabled: true\n  timeZone: CET # office\n  autoSleep:\n    afterInactivity: 3h\n${rest}`
+  expect(revised(text)).toBe(
+    `${first}sleep:\n  auto:\n    afterInactivity: 3h\n    timezone: CET # office\n${rest}`,
+  )
+})
+
+test('a converted value keeps its comment', () => {
+  const text = 'external:\n  platform:\n    autoSleep:\n      afterInactivity: 3600 # lunch\n'
+  expect(revised(text)).toBe('sleep:\n  auto:\n    afterInactivity: 1h # lunch\n')
+})
+
+test.each<JsonObject>([
+  { controlPlane: { distro: { k3s: { enabled: true } } } },
+  { external: { platform: { project: 'a', other: 'b' } } },
+])('nothing is moved at a loss: %j', (values) => {
+  expect(moveToChart(values, old, next)).toEqual(values)
+})
+
+test.each<JsonObject>([
+  { external: { platform: { autoSleep: { afterInactivity: 3600 } } } },
+  { sleepMode: { enabled: false } },
+])('the way back restores the running values: %j', (running) => {
+  const moved = moveToChart(running, old, next, running)
+  expect(validateValues(next, coalesce(next.defaults, moved))).toEqual([])
+  expect(moveToChart(moved, next, old, running)).toEqual(running)
+})
+
+test('a value that was edited after its move goes back too', () => {
+  const running = { sleepMode: { enabled: true, autoSleep: { afterInactivity: '3h' } } }
+  const back = moveToChart({ sleep: { auto: { afterInactivity: '4h' } } }, next, old, running)
+  expect(back).toEqual({ sleepMode: { enabled: true, autoSleep: { afterInactivity: '4h' } } })
+})
