@@ -10,7 +10,7 @@ const views = [
   'broken',
   'findings',
   'what-if',
-  'runs-now',
+  'open',
   'settings',
   'settings/plugins.*',
   'settings/networking.resolveDNS',

@@ -28,8 +28,8 @@ test('several clusters fit the window and are accessible, with one opened by key
   wizard,
   page,
 }) => {
-  await wizard.open('runs-now')
-  await page.getByLabel('Choose a file').setInputFiles(files)
+  await wizard.open('open')
+  await page.getByLabel('Choose files').setInputFiles(files)
   await expect(page.getByRole('heading', { name: 'Upgrade 2 of 2 clusters' })).toBeFocused()
   const cluster = page.getByRole('button', { name: 'data-science' })
   await cluster.focus()

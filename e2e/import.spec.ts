@@ -49,8 +49,10 @@ test('imports files dropped anywhere, but not text of the page or drops onto a d
   await drag(wizard, 'dragover', { file })
   await drag(wizard, 'drop', { file })
   await expect(hint).toBeHidden()
-  await expect(wizard.heading).toHaveText('Open an existing virtual cluster')
-  await expect(page.getByText(/team-b-vc runs vCluster 0\.33.*, installed with Argo CD/)).toBeVisible()
+  await expect(wizard.heading).toHaveText('Changes to team-b-vc')
+
+  await drag(wizard, 'drop', { text: read('helm-get-values.txt') })
+  await expect(page.getByRole('textbox', { name: 'Running version' })).toHaveValue('')
   for (const [colorScheme, width] of looks) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     await page.setViewportSize({ width, height: 844 })

@@ -152,14 +152,14 @@ test('each mistake of the guide has a warning with its name, and a changed line'
 test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizard, page }) => {
   const visitor = new Visitor(page)
   await wizard.open()
-  await visitor.bring(helmRelease)
-  await expect(page.getByRole('main').getByText('It will not start')).toBeVisible()
+  await visitor.follow('Open existing')
+  await page.getByRole('textbox', { name: 'Running configuration' }).fill(helmRelease)
+  await expect(wizard.heading).toHaveText('Changes to team')
   await visitor.follow('Findings')
   await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toBeVisible()
   await visitor.click('Use deployed etcd with 3 members')
   await visitor.click('Apply')
-  await expect(page.getByRole('main').getByText('It will not start')).toHaveCount(0)
-  expect(await visitor.download()).toContain('replicas: 3')
+  await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toHaveCount(0)
 })
 
 test.describe('on a phone', () => {

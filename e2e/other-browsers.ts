@@ -39,7 +39,7 @@ const browsers: readonly (OtherBrowser & { readonly isInstalled: boolean })[] = 
   },
 ]
 
-const running = `{kind: HelmRelease, apiVersion: helm.toolkit.fluxcd.io/v2, metadata: {name: team}, spec: {chart: {spec: {chart: vcluster, version: 0.36.1}}}}`
+const running = `{kind: HelmRelease, apiVersion: helm.toolkit.fluxcd.io/v2, metadata: {name: team, namespace: tenants}, spec: {chart: {spec: {chart: vcluster, version: 0.36.1}}}}`
 
 const editor = '[data-testid="code-pane"]'
 const link = (words: string): string => `//a[starts-with(normalize-space(.), "${words}")]`
@@ -66,7 +66,8 @@ async function journey(session: Session, url: string): Promise<void> {
   await shows('dialog', 'Link copied')
   await open(`${url}#open`)
   await type('//main//textarea', running)
-  await click(button('Upgrade to'))
+  await click('//main//button[@type="submit"]')
+  await click('//main//label[contains(., "Target version")]//option[@value="0.37"]')
   await click(link('Steps to apply'))
   await confirms(button('Copy for the pull request'), 'Copied')
   deepEqual(await evaluate('window.errors'), [])

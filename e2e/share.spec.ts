@@ -99,8 +99,8 @@ test("the reader's first edit makes a copy, which a reload keeps", async ({ wiza
   expect(await written(page)).not.toContain(link(busy))
   await page.reload()
   await expect(replicas(wizard)).toHaveValue('7')
-  await wizard.more('Recent drafts')
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(2)
+  await page.getByRole('link', { name: 'Open existing' }).click()
+  await expect(page.getByRole('button', { name: /^Open the draft/ })).toHaveCount(2)
 })
 
 test('HTML in a link is displayed as text in the wizard and the read-only view', async ({ wizard, page }) => {

@@ -492,9 +492,11 @@ const exceptions: Readonly<Record<string, { may: readonly string[] | 'all'; why:
   output: { may: ['language', 'export'], why: 'the values pane has an editor, and manifests can be saved' },
   settings: { may: ['form'], why: 'a setting is edited with the same controls as in its step' },
   changes: {
-    may: ['import', 'compare', 'export'],
-    why: 'an upgrade starts with an imported configuration and ends with files to save',
+    may: ['compare', 'export'],
+    why: 'an upgrade is compared with what runs, and ends with files to save',
   },
+  open: { may: ['import'], why: 'it shows the text that is being imported' },
+  import: { may: ['drafts'], why: 'the current work stays as a draft' },
   clusters: {
     may: ['import', 'export', 'host'],
     why: 'clusters come from files or from the host cluster, and their changes are saved',

@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { get } from '../core/index.ts'
 import { newConfig } from './base/support.ts'
@@ -54,6 +54,23 @@ test('ignores a damaged draft', async () => {
   expect(config()).toEqual(newConfig)
 })
 
+test('the current work stays as a draft when a running cluster is opened', { timeout: 60_000 }, async () => {
+  const page = await visitPage('high-availability')
+  await typeReplicas(page, '2')
+  await isKept('"replicas\\":2')
+  await page.user.click(screen.getByRole('link', { name: 'Open existing' }))
+  await page.user.click(
+    await screen.findByRole('textbox', { name: 'Running configuration' }, { timeout: 20_000 }),
+  )
+  await page.user.paste(`apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: team, namespace: tenants}
+spec: {chart: {spec: {chart: vcluster, version: 0.36.1}}}
+`)
+  await isKept('tenants')
+  expect(kept()).toContain('"replicas\\":2')
+})
+
 test('offers the drafts of other tabs, which can be deleted', async () => {
   const page = await visitPage('high-availability')
   await typeReplicas(page, '2')
@@ -63,10 +80,11 @@ test('offers the drafts of other tabs, which can be deleted', async () => {
   store(`${draftPrefix}other`, readStored(ours) ?? '')
   removeStored(ours)
   await visitPage('high-availability')
-  await page.user.click(await screen.findByRole('button', { name: 'Recent drafts' }))
-  const dialog = await screen.findByRole('dialog', { name: 'Recent drafts' })
-  await page.user.click(within(dialog).getByRole('button', { name: 'Delete all' }))
-  within(dialog).getByText('No drafts.')
+  await page.user.click(await screen.findByRole('button', { name: 'Show' }))
+  await page.user.click(
+    await screen.findByRole('button', { name: /^Delete the draft of/ }, { timeout: 20_000 }),
+  )
+  screen.getByText(/^No drafts/)
   expect(kept()).not.toContain('replicas')
 })
 

@@ -4,10 +4,9 @@ import { loadAnyChart } from './base/chart-version.ts'
 import { nextTurn } from './base/first-paint.tsx'
 import { giveFirstStart } from './base/first-start.ts'
 import { isLink } from './base/link-fragment.ts'
-import { currentEntry } from './base/route.ts'
+import { currentEntry, go } from './base/route.ts'
 import { tellFailure } from './base/load-failure.ts'
 import { notify } from './base/notices.ts'
-import { openDialog } from './base/open-dialog.ts'
 import { openTab } from './base/output-view.ts'
 import { draftKey, draftPrefix, readStored, storedKeys } from './base/storage.ts'
 import { start, startEngine, whenReady } from './base/store.ts'
@@ -58,7 +57,7 @@ export async function startSession(): Promise<() => void> {
 /** Offers drafts of other tabs and earlier visits in a new tab. */
 function offerDrafts(): void {
   if (storedKeys(draftPrefix).length === 0) return
-  const action = { title: t`Recent drafts`, onClick: () => openDialog({ name: 'drafts' }) }
+  const action = { title: t`Show`, onClick: () => go('open') }
   notify({ tone: 'info', text: t`This browser has drafts of earlier work.`, action })
 }
 

@@ -22,7 +22,7 @@ export interface ChartDifferences {
 
 /** A dialog of the page and what it is about. */
 type Request =
-  | { readonly name: 'about' | 'drafts' | 'host' | 'running' | 'shortcuts' | 'team' }
+  | { readonly name: 'about' | 'host' | 'running' | 'shortcuts' | 'team' }
   | { readonly name: 'share'; readonly isCopied: Promise<boolean> }
   | { readonly name: 'chart'; readonly differences: ChartDifferences }
   | { readonly name: 'save'; readonly parcel: Parcel; readonly secrets?: SecretChoice | undefined }

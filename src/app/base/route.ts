@@ -12,14 +12,13 @@ const otherViews = [
   'open',
   'output',
   'runbook',
-  'runs-now',
   'settings',
   'shared',
   'what-if',
 ]
 
-/** Steps by the ID that they had in addresses and links of earlier versions. */
-const formerly: Readonly<Record<string, string>> = { review: 'install' }
+/** Steps and views by the ID that they had in addresses and links of earlier versions. */
+const formerly: Readonly<Record<string, string>> = { review: 'install', 'runs-now': 'open' }
 const present = (view: string): string => (Object.hasOwn(formerly, view) ? (formerly[view] ?? view) : view)
 
 /** What the browser keeps with an address that contains the configuration, also after a reload. */

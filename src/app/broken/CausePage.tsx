@@ -126,7 +126,7 @@ function ToDo({ answer, never, isOther }: ToDoProps): React.JSX.Element | null {
         ))}
       </ol>
       {failedNode !== null && !isFileOpen() && (
-        <Button icon="open" onClick={() => go('runs-now')}>
+        <Button icon="open" onClick={() => go('open')}>
           {messages.openFile()}
         </Button>
       )}

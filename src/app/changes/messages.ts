@@ -1,39 +1,8 @@
-import { inlineCommand, type Installer, toolNames } from '../../core/index.ts'
+import { type Installer, toolNames } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 
 /** Messages about an installed virtual cluster. */
 export const messages = {
-  runsNow: () => t`Open an existing virtual cluster`,
-  toClusters: (count: number) => (count > 1 ? t`${count} clusters` : t`List all your virtual clusters`),
-  runsNowLead: () => t`Paste values, a HelmRelease, an Application or Helm output. It stays in this browser.`,
-  file: () => t`Running configuration`,
-  choose: () => t`Choose a file`,
-  getIt: () => t`Get it from the cluster`,
-  getItCommand: () => t`command that prints the running configuration`,
-  gitIsBetter: () => t`With Flux or Argo CD, use the file from Git: it keeps your comments.`,
-  found: (name: string, version: string, tool: string) =>
-    t`${name} runs vCluster ${version}, installed with ${tool}`,
-  foundRelease: (name: string, version: string) => t`${name} runs vCluster ${version}`,
-  whichVersion: () => t`Which version is running?`,
-  orDrop: () => t`or drop it anywhere`,
-  showLine: (line: number) => t`Show line ${line}`,
-  isError: () => t`Diagnose as an error`,
-  whichOne: () => t`Which one?`,
-  whichDistro: () => t`Which distribution are these values for?`,
-  read: (title: string, settings: string) => t`${title}, ${settings}`,
-  name: () => t`Name`,
-  namespace: () => t`Namespace`,
-  installedBy: () => t`Installed with`,
-  what: () => t`What do you want to do?`,
-  upgradeTo: (version: string) => t`Upgrade to ${version}`,
-  upgradeHelp: () => t`See the changes and the steps`,
-  changeSettings: () => t`Change settings`,
-  changeHelp: (version: string) => t`Stay on ${version} for now`,
-  startAnew: () => t`Start a new cluster from it`,
-  anewHelp: () => t`Another cluster, same settings`,
-  takeHere: () => t`Apply the settings on this page`,
-  hereHelp: () => t`Change the running cluster to match them`,
-
   release: () => t`Name, purpose, tool`,
   assumed: (name: string) => t`${name}, assumed`,
   changesTo: (name: string) => t`Changes to ${name}`,
@@ -72,10 +41,6 @@ export const messages = {
   nothingToDo: () => t`Nothing to do`,
   onTheLeft: () => t`The steps below depend on it.`,
 }
-
-/** Command that prints the config Secret of a release with its version, name and all values. */
-export const configSecretCommand = (name: string, namespace: string): string =>
-  inlineCommand('kubectl get', `secret/vc-config-${name}`, ['--output', 'yaml'], ['--namespace', namespace])
 
 /** Name of the tool that installs a release. */
 export const toolName = (installer: Pick<Installer, 'tool'> | undefined): string =>

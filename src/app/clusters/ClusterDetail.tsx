@@ -15,7 +15,7 @@ import { Button, ButtonLink } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Icon, type IconName } from '../../ui/Icon.tsx'
 import { go } from '../base/route.ts'
-import { answerImport, readText } from '../import/import-session.ts'
+import { openText } from '../import/import-session.ts'
 import styles from './ClusterDetail.module.css'
 import { messages } from './messages.ts'
 
@@ -39,10 +39,7 @@ function tellsOf({ blockers, next, ahead }: SurveyedCluster): readonly Tell[] {
 
 /** Opens one of the clusters like a single file. */
 function openCluster(cluster: SurveyedCluster): void {
-  const { release } = cluster
-  readText(textOfCluster(cluster).replaceAll(/\r\n?/g, '\n'))
-  if (release !== null) answerImport({ release })
-  go('runs-now')
+  openText(textOfCluster(cluster).replaceAll(/\r\n?/g, '\n'), cluster.release)
 }
 
 /** The next step of a cluster: its effects, and the changed lines of its file. */
@@ -68,7 +65,7 @@ export function ClusterDetail({ cluster }: { readonly cluster: ComparedCluster }
               text={() => clusterMarkdown(cluster)}
             />
           )}
-          <Button variant="link" onClick={() => (hasFile ? openCluster(cluster) : go('runs-now'))}>
+          <Button variant="link" onClick={() => (hasFile ? openCluster(cluster) : go('open'))}>
             {hasFile ? messages.openOne(cluster.name) : messages.openValues()}
           </Button>
         </div>

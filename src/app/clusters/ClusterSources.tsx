@@ -37,7 +37,7 @@ export function ClusterSources(): React.JSX.Element {
             <bdi>{source}</bdi>
           </small>
         </p>
-        <ButtonLink href="#runs-now">{messages.open()}</ButtonLink>
+        <ButtonLink href="#open">{messages.open()}</ButtonLink>
       </PanelRow>
     </Panel>
   )

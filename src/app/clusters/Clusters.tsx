@@ -13,7 +13,6 @@ import { Kbd } from '../../ui/Text.tsx'
 import { useClusters } from '../base/clusters.ts'
 import { notify } from '../base/notices.ts'
 import { isSlash } from '../base/shortcut-keys.ts'
-import { useWizard } from '../base/store.ts'
 import { saveZip } from '../export/pack.ts'
 import styles from './Clusters.module.css'
 import { ClusterRow, FaultRow } from './ClusterRow.tsx'
@@ -33,16 +32,11 @@ const matches = (words: string, ...texts: readonly string[]): boolean =>
 export default function Clusters(): React.JSX.Element {
   const { files, read, fleet: inFiles } = useClusters()
   const clusters = useCompared(files.length > 0 ? inFiles.clusters : null)
-  const isHostRead = useWizard(({ config }) => Boolean(config.host?.virtualClusters))
   const { faults, others } = inFiles
   const [words, setWords] = useState('')
   const hasRows = clusters.length + faults.length > 0
   const isReading = read < files.length
-  const title = isReading
-    ? messages.reading(read, files.length)
-    : files.length > 0 || isHostRead
-      ? titleOf(clusters, faults)
-      : messages.yours()
+  const title = isReading ? messages.reading(read, files.length) : titleOf(clusters, faults)
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [])
   useEffect(() => {

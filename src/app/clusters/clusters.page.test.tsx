@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { recordedOutput } from '../recorded-outputs.fixture.tsx'
@@ -29,8 +29,8 @@ const files = {
 
 /** Selects files like a user. */
 async function choose(given: readonly File[]): Promise<TestPage> {
-  const page = await openPage({ at: 'runs-now' })
-  const input = await screen.findByLabelText('Choose a file', { selector: 'input' })
+  const page = await openPage({ at: 'open' })
+  const input = await screen.findByLabelText('Choose files', { selector: 'input' })
   await page.user.upload(input, [...given])
   return page
 }
@@ -71,8 +71,9 @@ test('lists several clusters with their next step, and saves the changes', { tim
   expect(screen.queryByRole('button', { name: 'blue' })).toBeNull()
   await user.click(row('snapshots'))
   await user.click(screen.getByRole('button', { name: 'Open snapshots' }))
-  await screen.findByText('snapshots runs vCluster 0.35.3, installed with Flux')
-  await user.click(within(screen.getByRole('main')).getByRole('link', { name: '2 clusters' }))
+  await screen.findByRole('heading', { name: 'Changes to snapshots' })
+  await user.click(screen.getByRole('link', { name: 'Open existing' }))
+  await user.click(await screen.findByRole('link', { name: '2 clusters' }))
   await screen.findByRole('heading', { name: 'Upgrade 2 of 2 clusters' })
 })
 
@@ -80,15 +81,20 @@ test('opens a zip file, and one file in it as usual', { timeout: 60_000 }, async
   await choose([zipped(['blue.yaml', 'snapshots.yaml'])])
   await screen.findByText('fleet.zip')
   await choose([zipped(['blue.yaml'])])
-  await screen.findByText('blue runs vCluster 0.34.1, installed with Flux')
+  await screen.findByRole('heading', { name: 'Changes to blue' })
   await choose([new File(['PK\u0003\u0004'], 'damaged.zip')])
   expect(await screen.findByText('The zip file is damaged.')).toBeTruthy()
+})
+
+test('one file with several clusters opens as the list', async () => {
+  await choose([new File([`${files['blue.yaml']}---\n${files['snapshots.yaml']}`], 'all.yaml')])
+  expect(await screen.findByRole('heading', { name: 'Upgrade 2 of 2 clusters' })).toBeTruthy()
 })
 
 test('the output of kubectl lists what runs, the worst first', async () => {
   useClusters.setState(useClusters.getInitialState())
   const { user } = await openPage({ at: 'clusters' })
-  await user.click(await screen.findByRole('button', { name: 'Steps to read it' }))
+  await user.click(await screen.findByRole('button', { name: 'List all your virtual clusters' }))
   await user.click(await screen.findByRole('textbox', { name: 'Paste the output' }))
   await user.paste(`${recordedOutput('nodes-down/host')}\n${recordedOutput('nodes-down/running')}`)
   await screen.findByRole('heading', { name: 'crm is down' })

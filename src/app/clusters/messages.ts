@@ -19,7 +19,6 @@ export const messages = {
   nothing: () => t`No virtual clusters found`,
   nothingHelp: () =>
     t`Open values files, HelmReleases, Applications or Terraform files that install vCluster: several files, a folder or a zip file.`,
-  yours: () => t`Your virtual clusters`,
   down: (count: number, first: string) => (count === 1 ? t`${first} is down` : t`${count} clusters are down`),
   fromCluster: () => t`From the host cluster`,
   clusterHelp: () => t`Paste the output of kubectl to see what runs, and whether it works.`,

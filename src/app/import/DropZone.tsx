@@ -5,7 +5,6 @@ import { Icon } from '../../ui/Icon.tsx'
 import { droppedReader } from '../base/dropped.ts'
 import { openDialog } from '../base/open-dialog.ts'
 import { droppedFolders, isChart, isPackage, takePackage } from '../base/take-package.ts'
-import { go } from '../base/route.ts'
 import styles from './DropZone.module.css'
 import { handlesTransfer, readImportSource, type ImportSource, messages } from './import-session.ts'
 import { areMany, importFiles, openFolders } from './many-files.ts'
@@ -23,7 +22,7 @@ const tenths = { minimumFractionDigits: 1, maximumFractionDigits: 1, useGrouping
 const refuse = (message: string): ImportSource => ({ ok: false, message })
 
 /** Reads a selected or dropped file. Returns an error message if it is too large, not text or unreadable. */
-export async function readFile(file: File): Promise<ImportSource> {
+async function readFile(file: File): Promise<ImportSource> {
   if (file.size > maxBytes) {
     const size = (file.size / maxBytes).toLocaleString(languageId(), tenths)
     return refuse(messages.fileTooLarge(file.name, size))
@@ -37,12 +36,9 @@ export async function readFile(file: File): Promise<ImportSource> {
   }
 }
 
-/** Reads dropped or pasted data: a file if there is one, otherwise text. Null if there is neither. */
-async function readData(data: DataTransfer): Promise<ImportSource | null> {
-  // Read the files before the first await: the browser empties the transfer afterwards.
-  const [file] = data.files
+/** Reads dropped or pasted text. Null if there is none. */
+function readData(data: DataTransfer): ImportSource | null {
   const text = data.getData('text/plain')
-  if (file) return readFile(file)
   if (text.trim() === '') return null
   return text.length > maxBytes
     ? { ok: false, message: messages.textTooLong() }
@@ -58,22 +54,26 @@ async function openTeamFile(file: File): Promise<void> {
   openDialog({ name: 'team' })
 }
 
+/** Opens chosen or dropped files: a chart, the rules of a team, or virtual clusters. */
+export async function takeFiles(files: readonly File[]): Promise<void> {
+  const chart = files.find(isPackage)
+  if (chart) return takePackage(chart)
+  if (areMany(files)) return importFiles(files)
+  const [file] = files
+  if (!file) return
+  return isTeamFile(file) ? openTeamFile(file) : readImportSource(await readFile(file))
+}
+
 async function take(data: DataTransfer): Promise<void> {
   const [files, folders] = [[...data.files], droppedFolders(data)]
   const [folder] = folders
   if (folder)
     return folders.length === 1 && (await isChart(folder)) ? takePackage(folder) : openFolders(folders)
-  const chart = files.find(isPackage)
-  if (chart) return takePackage(chart)
   const read = droppedReader()
-  if (read) return read(data)
-  if (areMany(files)) return importFiles(files)
-  const [file] = files
-  if (file && isTeamFile(file)) return openTeamFile(file)
-  const source = await readData(data)
-  if (!source) return
-  readImportSource(source)
-  go('runs-now')
+  if (read && !files.some(isPackage)) return read(data)
+  if (files.length > 0) return takeFiles(files)
+  const source = readData(data)
+  if (source) readImportSource(source)
 }
 
 /** An open dialog must be answered first. */

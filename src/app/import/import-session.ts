@@ -1,8 +1,11 @@
 import { create } from 'zustand'
 import type { ImportedRelease, ImportFailure, LegacyDistro } from '../../core/exchange/import/index.ts'
 import { t } from '../../i18n/index.ts'
+import { showClusters } from '../base/clusters.ts'
+import { go } from '../base/route.ts'
 import { current } from '../base/store.ts'
 import { bestMinor } from './best-minor.ts'
+import { type ListedRelease, listedReleases } from './helm-list.ts'
 
 export const messages = {
   dropHere: () => t`Drop it here`,
@@ -39,13 +42,15 @@ interface Reading extends Answers {
   readonly refusal: string | null
   readonly failure: ImportFailure | null
   readonly found: ParsedSource | null
+  /** The virtual clusters of the last `helm list` that was pasted. */
+  readonly listed: readonly ListedRelease[]
 }
 
 const unasked: Answers = { chart: null, distro: null, release: null }
 const nothing = { refusal: null, failure: null, found: null }
 
 /** The text being imported. It is kept while the user looks at other views. */
-export const useReading = create<Reading>()(() => ({ text: '', ...unasked, ...nothing }))
+export const useReading = create<Reading>()(() => ({ text: '', listed: [], ...unasked, ...nothing }))
 
 const isEditable = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
@@ -79,21 +84,54 @@ async function outcomeOf({ text, chart, distro, release }: Reading): Promise<Par
   return imported.ok ? { failure: null, found: { imported, minor } } : { failure: imported, found: null }
 }
 
-/** Parses the text again and keeps the previous result until then. Only the last call takes effect. */
-async function read(): Promise<void> {
+/** The running minor version, if the text states it. A range of versions does not. */
+export const runningMinor = ({ chart, version }: ImportedRelease): string | null =>
+  chart && version !== null ? chart.minor : null
+
+/** Whether there is nothing to ask and nothing to tell. Unknown settings become findings. */
+const isComplete = (imported: ImportedRelease): boolean =>
+  runningMinor(imported) !== null &&
+  Boolean(imported.release.name && imported.release.namespace) &&
+  imported.notes.every(({ kind }) => kind === 'unknown')
+
+/**
+ * Parses the text again and keeps the previous result until then. Only the last call takes effect.
+ * @param opens whether a text that leaves nothing to ask is opened
+ */
+async function read(opens = false): Promise<void> {
   const asked = useReading.getState()
-  // The parser is loaded over the network on first use.
-  const outcome = await outcomeOf(asked).catch(() => ({ ...nothing, refusal: messages.readerMissing() }))
+  // Both are loaded over the network on first use.
+  const loaded = await Promise.all([outcomeOf(asked), import('./open-release.ts')]).catch(() => null)
   const { text, chart, distro, release } = useReading.getState()
   const isLast =
     text === asked.text && chart === asked.chart && distro === asked.distro && release === asked.release
-  if (isLast) useReading.setState(outcome)
+  if (!isLast) return
+  if (!loaded) return useReading.setState({ ...nothing, refusal: messages.readerMissing() })
+  const [outcome, { openRunning }] = loaded
+  const { found, failure } = outcome
+  if (opens && found && isComplete(found.imported)) {
+    readText('')
+    openRunning(found.imported, found.minor)
+  } else if (opens && failure?.reason === 'several' && /^kind: (?:HelmRelease|Application)$/m.test(text)) {
+    readText('')
+    await showClusters('', [{ name: 'clusters.yaml', text, encoding: 'utf-8' }])
+  } else useReading.setState(outcome)
 }
 
 /** Replaces the text and parses it immediately. */
 export function readText(text: string): void {
   useReading.setState({ text, ...unasked, ...nothing })
   if (text.trim() !== '') void read()
+}
+
+/** Opens a whole text, or shows what must be asked first. `release` selects one of several in it. */
+export function openText(text: string, release: string | null = null): void {
+  const listed = listedReleases(text)
+  useReading.setState({ text, ...unasked, ...nothing, release })
+  go('open')
+  // The box is left empty for the output of the next commands.
+  if (listed.length > 0) useReading.setState({ text: '', listed })
+  else if (text.trim() !== '') void read(true)
 }
 
 export function answerImport(answers: Partial<Answers>): void {
@@ -108,6 +146,7 @@ export type ImportSource =
 
 /** Reads a file, drop or paste. On error, the current text is kept. */
 export function readImportSource(source: ImportSource): void {
-  if (source.ok) readText(source.text)
-  else useReading.setState({ refusal: source.message })
+  if (source.ok) return openText(source.text)
+  useReading.setState({ refusal: source.message })
+  go('open')
 }

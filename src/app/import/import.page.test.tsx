@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
+import { readText } from './import-session.ts'
 import { caseText } from './imported.fixture.ts'
 
 const withReplicas: Config = {
@@ -11,12 +12,14 @@ const withReplicas: Config = {
 
 const field = (): HTMLElement => screen.getByRole('textbox', { name: 'Running configuration' })
 const main = (): ReturnType<typeof within> => within(screen.getByRole('main'))
+const version = (): HTMLElement => screen.getByRole('textbox', { name: 'Running version' })
 const says = (words: string | RegExp): Promise<void> =>
   waitFor(() => expect(screen.getByRole('main').textContent).toMatch(words))
 const press = async ({ user }: TestPage, name: RegExp): Promise<void> =>
   user.click(await main().findByRole('button', { name }))
 
 async function openReader(config = defaultConfig): Promise<TestPage> {
+  readText('')
   const page = await openPage({ config })
   await page.user.click(screen.getByRole('link', { name: 'Open existing' }))
   await screen.findByRole('textbox', { name: 'Running configuration' })
@@ -33,10 +36,11 @@ async function paste({ user }: TestPage, file: string): Promise<void> {
 test('keeps comments, names and version of the import; undo restores the previous work', async () => {
   const page = await openReader(withReplicas)
   await paste(page, 'flux-v2.yaml')
-  await says(/team-a runs vCluster 0\.30.*, installed with Flux/)
   await says('Secret vcluster-platform, key platform.yaml')
   expect(page.config()).toEqual(withReplicas)
-  await press(page, /^Change settings/)
+  // The text has a range of versions.
+  await page.user.type(version(), '0.30.2')
+  await press(page, /^Open$/)
   await waitFor(() => expect(page.config().chart).toBe('0.30'))
   expect(page.config().release).toMatchObject({ name: 'team-a', namespace: 'vcluster-team-a' })
   expect(page.values()).toContain('# Two control planes are enough here.')
@@ -44,28 +48,57 @@ test('keeps comments, names and version of the import; undo restores the previou
   await waitFor(() => expect(page.config()).toEqual(withReplicas))
 })
 
-test('keeps the running configuration for comparison and lists the changes in the first step', async () => {
+const release = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: team, namespace: tenants}
+spec: {chart: {spec: {chart: vcluster, version: 0.36.1}}}
+`
+
+test('a pasted cluster opens at once, on its own version', async () => {
   const page = await openReader(withReplicas)
-  await paste(page, 'helm-get-all.txt')
-  await press(page, /^Apply the settings on this page/)
-  await screen.findByRole('heading', { level: 1, name: /^Changes to / })
-  await waitFor(() =>
-    expect(page.config()).toMatchObject({
-      chart: '0.38',
-      overrides: withReplicas.overrides,
-      release: { isUpgrade: true },
-      cluster: { previous: { chart: '0.27', installer: { tool: 'helm' } } },
-    }),
-  )
+  await page.user.click(field())
+  await page.user.paste(release)
+  await screen.findByRole('heading', { level: 1, name: 'Changes to team' })
+  await waitFor(() => expect(page.config().chart).toBe('0.36'))
+  expect(page.config().cluster).toMatchObject({
+    previous: { chart: '0.36', version: '0.36.1' },
+    confirmed: ['name', 'installer', 'chart'],
+  })
 })
 
-test('checks values against the selected chart version', async () => {
+test('asks for the running version, and leaves an unknown name unconfirmed', async () => {
+  const page = await openReader()
+  await paste(page, 'helm-get-values.txt')
+  await press(page, /^Open$/)
+  await says('Enter the running version')
+  expect(version()).toHaveProperty('value', '')
+  expect(page.config()).toEqual(defaultConfig)
+  await page.user.type(version(), 'vcluster-0.36.0')
+  await press(page, /^Open$/)
+  await waitFor(() => expect(page.config().chart).toBe('0.36'))
+  expect(page.config().cluster).toMatchObject({ previous: { version: '0.36.0' }, confirmed: ['chart'] })
+})
+
+test('the output of helm list fills the names into the next commands', async () => {
+  const { user } = await openReader()
+  await user.click(field())
+  await user.paste(`NAME \tNAMESPACE\tREVISION\tUPDATED\tSTATUS\tCHART\tAPP VERSION
+blue \tsky\t4\t2026-03-03 10:00:00 +0000 UTC\tdeployed\tvcluster-0.36.1\t0.36.1
+loft \tloft\t1\t2026-03-03 10:00:00 +0000 UTC\tdeployed\tvcluster-platform-4.4.0\t4.4.0
+green\tfield\t1\t2026-03-03 10:00:00 +0000 UTC\tdeployed\tvcluster-0.35.3\t0.35.3
+`)
+  await says(/Helm lists 2 virtual clusters.*helm get metadata NAME/)
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Which one?' }), 'field/green')
+  await says('helm get values green --namespace=field')
+  expect(field()).toHaveProperty('value', '')
+})
+
+test('checks values against the version that is entered', async () => {
   const page = await openReader()
   await paste(page, 'values-newer-keys.yaml')
-  const version = await main().findByRole('combobox', { name: 'Which version is running?' })
-  expect(version).toHaveProperty('value', '0.38')
+  await says('Running version')
   expect(screen.queryByText(/^Unknown to chart/)).toBeNull()
-  await page.user.selectOptions(version, '0.30')
+  await page.user.type(version(), '0.30')
   await says(/Unknown to chart 0\.30 2/)
   await says('0.32 is the first')
 })
@@ -87,7 +120,7 @@ test('asks for the distribution of ambiguous old values', async () => {
   await press(page, /^k0s$/)
   await says('Values file of the k0s chart before 0.20')
   await says('sync.ingresses.enabled')
-  expect(main().getByRole('combobox', { name: 'Which version is running?' })).toHaveProperty('value', '0.25')
+  expect(main().queryByRole('button', { name: 'Open' })).toBeNull()
   await press(page, /^Start a new cluster from it/)
   await waitFor(() => expect(page.config().chart).toBe('0.25'))
   expect(page.values()).toContain('k0s:')
@@ -119,7 +152,7 @@ test('keeps text that cannot be parsed and links to the line', async () => {
 test('reads files in Windows encodings and rejects large files and images', async () => {
   const page = await openReader()
   const take = (content: BlobPart, name: string): Promise<void> =>
-    page.user.upload(main().getByLabelText('Choose a file', { selector: 'input' }), new File([content], name))
+    page.user.upload(main().getByLabelText('Choose files', { selector: 'input' }), new File([content], name))
   await take('# filler\n'.repeat(122_223), 'huge.yaml')
   await says('huge.yaml is 1.0 MiB')
   await take(Uint8Array.of(0x89, 0x50, 0, 1), 'logo.png')

@@ -4,8 +4,7 @@ import { showClusters } from '../base/clusters.ts'
 import { tellFailure } from '../base/load-failure.ts'
 import { notify } from '../base/notices.ts'
 import { folderEntries } from '../base/take-package.ts'
-import { go } from '../base/route.ts'
-import { messages, readText } from './import-session.ts'
+import { messages, openText } from './import-session.ts'
 
 /** A file with its path below the opened folder. */
 type FoundFile = readonly [path: string, file: File]
@@ -60,8 +59,7 @@ async function open(source: string, found: Parameters<typeof readAll>[0]): Promi
     const files = await readAll(found)
     const [only, ...others] = files
     if (!only || others.length > 0) return await showClusters(source, files)
-    readText(only.text.replaceAll(/\r\n?/g, '\n'))
-    go('runs-now')
+    openText(only.text.replaceAll(/\r\n?/g, '\n'))
   } catch (error) {
     if (error instanceof Refusal) notify({ tone: 'error', text: error.message })
     else tellFailure(error)
@@ -74,6 +72,18 @@ export const importFiles = (files: readonly File[]): Promise<void> =>
     files.length === 1 ? (files[0]?.name ?? '') : '',
     files.map((file) => [file.webkitRelativePath || file.name, file] as const),
   )
+
+/** The files of a chosen folder that may install vCluster, with their paths below it. */
+async function* filesOfFolder(files: readonly File[]): AsyncGenerator<FoundFile> {
+  const { mayInstall } = await import('../../core/operate/upgrades/unzip.ts')
+  for (const file of files) {
+    const path = file.webkitRelativePath.replace(/^[^/]*\//, '')
+    if (mayInstall(path)) yield [path, file]
+  }
+}
+
+export const importFolder = (files: readonly File[]): Promise<void> =>
+  open(files[0]?.webkitRelativePath.split('/')[0] ?? '', filesOfFolder(files))
 
 async function* filesInAll(folders: readonly FileSystemDirectoryEntry[]): AsyncGenerator<FoundFile> {
   for (const folder of folders) yield* filesBelow(folder, folders.length > 1 ? `${folder.name}/` : '')

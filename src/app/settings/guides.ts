@@ -82,7 +82,7 @@ export const guides = (): readonly Guide[] => [
     place: t`Views`,
     help: t`Shows every step of an upgrade or change`,
     words: 'upgrade update migrate running cluster aktualisieren',
-    open: () => showView('runs-now'),
+    open: () => showView('open'),
   },
   {
     id: 'what-if',

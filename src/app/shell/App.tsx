@@ -78,7 +78,7 @@ const ReviewView = later(() => import('../share/review/ReviewView.tsx'))
 const SettingsView = later(() => import('../settings/SettingsView.tsx'))
 const Changes = later(() => import('../changes/Changes.tsx'))
 const RunbookPage = later(() => import('../runbook/RunbookPage.tsx'))
-const RunsNow = later(() => import('../changes/RunsNow.tsx'))
+const OpenExisting = later(() => import('../open/OpenExisting.tsx'))
 const SharedSummary = later(() => import('../share/summary/SharedSummary.tsx'))
 const WhatIf = later(() => import('../picture/WhatIf.tsx'))
 
@@ -96,7 +96,7 @@ const views = {
   install: Install,
   runbook: RunbookPage,
   settings: SettingsView,
-  open: RunsNow,
+  open: OpenExisting,
   shared: SharedSummary,
   'what-if': WhatIf,
 } as const
@@ -118,7 +118,6 @@ interface AppProps {
 /** The task of each view that is not part of Configure. */
 const tasks: Readonly<Record<string, Task>> = {
   open: 'open',
-  'runs-now': 'open',
   clusters: 'open',
   broken: 'troubleshoot',
 }
@@ -150,7 +149,7 @@ export function App({ onShown }: AppProps): React.JSX.Element {
         <Configure asked={view} step={step} />
       ) : (
         <main className={styles['form']} id="main" tabIndex={-1}>
-          <LazyPart key={review ?? view} fallback={busy}>
+          <LazyPart key={review ?? task} fallback={busy}>
             <Page>{review === null ? <TaskView view={view} /> : <ReviewView fragment={review} />}</Page>
           </LazyPart>
         </main>
@@ -162,11 +161,12 @@ export function App({ onShown }: AppProps): React.JSX.Element {
   )
 }
 
-/** A view without steps and output. Open existing is the list while several clusters are open. */
+/** A view without steps and output. The address of the list leads to Open existing until there is one. */
 function TaskView({ view }: { readonly view: string }): React.JSX.Element {
-  const hasList = useClusters(({ files }) => files.length > 0)
+  const hasFiles = useClusters(({ files }) => files.length > 0)
+  const isHostRead = useWizard(({ config }) => Boolean(config.host?.virtualClusters))
   if (view === 'broken') return <Broken />
-  return view === 'clusters' || (view === 'open' && hasList) ? <Clusters /> : <RunsNow />
+  return view === 'clusters' && (hasFiles || isHostRead) ? <Clusters /> : <OpenExisting />
 }
 
 interface ConfigureProps {

@@ -4,10 +4,6 @@ import { LazyPart } from '../base/LazyPart.tsx'
 
 const AboutDialog = later(async () => ({ default: (await import('./HelpDialogs.tsx')).AboutDialog }), null)
 const ChartDialog = later(() => import('../packages/ChartDialog.tsx'), null)
-const DraftsDialog = later(
-  async () => ({ default: (await import('../drafts/DraftsDialog.tsx')).DraftsDialog }),
-  null,
-)
 const HostDialog = later(() => import('../host/HostDialog.tsx'), null)
 const SaveDialog = later(() => import('../export/SaveDialog.tsx'), null)
 const ShareNote = later(() => import('../share/ShareNote.tsx'), null)
@@ -26,7 +22,6 @@ export function Dialogs(): React.JSX.Element {
     <LazyPart quiet>
       {open?.name === 'about' && <AboutDialog onClose={close} />}
       {open?.name === 'chart' && <ChartDialog differences={open.differences} onClose={close} />}
-      {open?.name === 'drafts' && <DraftsDialog onClose={close} />}
       {open?.name === 'host' && <HostDialog onClose={close} />}
       {open?.name === 'running' && <HostDialog onClose={close} isForClusters />}
       {open?.name === 'save' && <SaveDialog parcel={open.parcel} secrets={open.secrets} onClose={close} />}

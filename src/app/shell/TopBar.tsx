@@ -205,7 +205,6 @@ function MoreMenu(props: TopBarProps): React.JSX.Element {
     ...(isNarrow() ? phoneGroups(props) : []),
     [
       { title: moreMessages.startOver(), icon: 'restart', onSelect: restart },
-      { title: moreMessages.drafts(), icon: 'file', onSelect: () => openDialog({ name: 'drafts' }) },
       { title: moreMessages.team(), icon: 'shield', onSelect: () => openDialog({ name: 'team' }) },
     ],
     (['system', 'light', 'dark'] as const).map((id) => ({

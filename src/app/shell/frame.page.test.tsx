@@ -12,7 +12,7 @@ test.each([
   ['runbook', 'Configure', /^Runbook/],
   ['open', 'Open existing', 'Open an existing virtual cluster'],
   ['runs-now', 'Open existing', 'Open an existing virtual cluster'],
-  ['clusters', 'Open existing', 'Your virtual clusters'],
+  ['clusters', 'Open existing', 'Open an existing virtual cluster'],
   ['broken', 'Troubleshoot', 'What is broken?'],
 ])('#%s belongs to %s; only Configure has steps, output and Share', async (at, task, name) => {
   await openPage({ at })

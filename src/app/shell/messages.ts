@@ -56,7 +56,6 @@ export const moreMessages = {
   languageBlocked: () =>
     t`Your browser does not let the page save a language, so the page uses the browser’s language.`,
   startOver: () => t`Start over`,
-  drafts: () => t`Recent drafts`,
   themes: { system: () => t`System theme`, light: () => t`Light`, dark: () => t`Dark` },
   team: () => t`Rules of your team`,
   shortcuts: () => t`Keyboard shortcuts`,

@@ -1,48 +1,56 @@
-import { useRef, useState } from 'react'
+import { useRef } from 'react'
 import type { ImportFailure } from '../../core/exchange/import/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
 import { useClusters } from '../base/clusters.ts'
 import { diagnoseText } from '../base/dropped.ts'
 import { useStepTitle } from '../base/step-title.ts'
-import { current } from '../base/store.ts'
-import { readFile } from '../import/DropZone.tsx'
-import { areMany, importFiles } from '../import/many-files.ts'
-import { answerImport, readImportSource, readText, useReading } from '../import/import-session.ts'
-import { RunningSummary } from './RunningSummary.tsx'
-import { configSecretCommand, messages } from './messages.ts'
-import { Notes } from './Notes.tsx'
-import styles from './RunsNow.module.css'
+import { takeFiles } from '../import/DropZone.tsx'
+import { answerImport, openText, readText, useReading } from '../import/import-session.ts'
+import { importFolder } from '../import/many-files.ts'
+import { Drafts } from './Drafts.tsx'
+import { FromCluster } from './FromCluster.tsx'
+import { messages } from './messages.ts'
+import styles from './OpenExisting.module.css'
+import { Questions } from './Questions.tsx'
 
-/** Reads pasted or exported configuration immediately and offers to change the cluster or create a new one from it. */
-export default function RunsNow(): React.JSX.Element {
-  const heading = useStepTitle('start', messages.runsNow())
+/** The one place to open what exists: pasted text, files, folders, the output of Helm, and drafts. */
+export default function OpenExisting(): React.JSX.Element {
+  const heading = useStepTitle('start', messages.title())
   const { text, refusal, failure, found } = useReading()
   const count = useClusters(({ fleet }) => fleet.clusters.length)
   const area = useRef<HTMLTextAreaElement>(null)
+  // Text that is being typed is not complete, so it does not open by itself.
+  const isTyping = useRef(false)
   return (
     <div className={styles['page']}>
       <h1 ref={heading} tabIndex={-1}>
-        {messages.runsNow()}
+        {messages.title()}
       </h1>
       <p className={styles['lead']}>
-        {messages.runsNowLead()} <a href="#clusters">{messages.toClusters(count)}</a>
+        {messages.lead()} {count > 0 && <a href="#clusters">{messages.toList(count)}</a>}
       </p>
       <Panel className={styles['source']}>
         <textarea
           ref={area}
-          aria-label={messages.file()}
+          aria-label={messages.text()}
           aria-invalid={failure ? true : undefined}
+          placeholder={messages.paste()}
           autoComplete="off"
           autoCapitalize="off"
           spellCheck={false}
-          rows={found ? 10 : 16}
-          wrap="off"
+          rows={9}
           value={text}
-          onChange={(event) => readText(event.target.value)}
+          onKeyDown={() => (isTyping.current = true)}
+          onKeyUp={() => (isTyping.current = false)}
+          onPaste={() => (isTyping.current = false)}
+          onChange={({ target }) => (isTyping.current ? readText : openText)(target.value)}
         />
-        <FromCluster />
+        <div className={styles['foot']}>
+          <Chooser title={messages.chooseFiles()} onChoose={takeFiles} />
+          <Chooser title={messages.chooseFolder()} onChoose={importFolder} isFolder />
+          <span>{messages.orDrop()}</span>
+        </div>
       </Panel>
       <div role="alert">
         {(refusal ?? failure) && (
@@ -52,11 +60,8 @@ export default function RunsNow(): React.JSX.Element {
           </Panel>
         )}
       </div>
-      {found && (
-        <RunningSummary key={found.imported.title} found={found}>
-          <Notes found={found} />
-        </RunningSummary>
-      )}
+      {found ? <Questions found={found} /> : <FromCluster />}
+      <Drafts />
     </div>
   )
 }
@@ -112,38 +117,27 @@ function WayOut({ failure, onShow }: WayOutProps): React.JSX.Element {
   )
 }
 
-function takeFile({ target }: React.ChangeEvent<HTMLInputElement>): void {
-  const files = [...(target.files ?? [])]
-  const [file] = files
-  if (areMany(files)) void importFiles(files)
-  else if (file) void readFile(file).then(readImportSource)
-  // Allows the same file to be selected again after it was edited.
-  target.value = ''
+interface ChooserProps {
+  readonly title: string
+  readonly onChoose: (files: readonly File[]) => Promise<void>
+  readonly isFolder?: true
 }
 
-/** Opens a local file, or shows the command that prints the running configuration. */
-function FromCluster(): React.JSX.Element {
+function Chooser({ title, onChoose, isFolder }: ChooserProps): React.JSX.Element {
   const input = useRef<HTMLInputElement>(null)
-  const [isShown, setShown] = useState(false)
-  const { name, namespace } = current().config.release
-  const command = configSecretCommand(name, namespace)
+  const take = ({ target }: React.ChangeEvent<HTMLInputElement>): void => {
+    const files = [...(target.files ?? [])]
+    if (files.length > 0) void onChoose(files)
+    // Allows the same file to be selected again after it was edited.
+    target.value = ''
+  }
+  const folder = isFolder && { webkitdirectory: '' }
   return (
-    <div className={styles['foot']}>
-      <input ref={input} type="file" multiple hidden aria-label={messages.choose()} onChange={takeFile} />
-      <Button size="small" icon="open" onClick={() => input.current?.click()}>
-        {messages.choose()}
+    <>
+      <input ref={input} type="file" multiple hidden aria-label={title} onChange={take} {...folder} />
+      <Button size="small" onClick={() => input.current?.click()}>
+        {title}
       </Button>
-      <span className={styles['hint']}>{messages.orDrop()}</span>
-      <Button variant="link" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
-        {messages.getIt()}
-      </Button>
-      {isShown && (
-        <div className={styles['command']}>
-          <pre>{command}</pre>
-          <CopyButton text={() => command} what={messages.getItCommand()} size="small" look="picture" />
-          <p>{messages.gitIsBetter()}</p>
-        </div>
-      )}
-    </div>
+    </>
   )
 }

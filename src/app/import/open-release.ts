@@ -1,0 +1,80 @@
+import { previousOf } from '../../core/cluster/changes/index.ts'
+import type { ImportedRelease } from '../../core/exchange/import/index.ts'
+import {
+  defaultConfig,
+  type FactId,
+  type Installer,
+  nameBy,
+  noStart,
+  type Patch,
+  type Release,
+  renameRelease,
+} from '../../core/index.ts'
+import { openTab } from '../base/output-view.ts'
+import { setReceivedLink } from '../base/received-link.ts'
+import { go } from '../base/route.ts'
+import { applyPatch } from '../base/store.ts'
+import { beginDraft } from '../drafts/keep-drafts.ts'
+
+/** What the user says about a release, where its text does not. */
+export interface Told {
+  readonly name?: string | undefined
+  readonly namespace?: string | undefined
+  /** With its patch number: `0.36.1`. */
+  readonly version?: string | undefined
+  readonly tool?: Installer['tool'] | undefined
+}
+
+/** Shows other work in Configure. The current work stays as a draft. */
+export function openWork(patch: Patch): void {
+  beginDraft()
+  applyPatch(patch)
+  setReceivedLink(null)
+  openTab('values')
+  go('start')
+}
+
+/** Opens a running release on its own minor version. Only what the text or the user said is confirmed. */
+export function openRunning(imported: ImportedRelease, minor: string, told: Told = {}): void {
+  const { name = told.name, namespace = told.namespace } = imported.release
+  const release = { ...releaseOf(imported, name, namespace), isUpgrade: true }
+  const version = told.version ?? imported.version
+  const confirmed: readonly FactId[] = [
+    ...(name && namespace ? (['name'] as const) : []),
+    ...(imported.installer || told.tool ? (['installer'] as const) : []),
+    'chart',
+  ]
+  const previous = previousOf({ ...imported, version }, minor, release, told.tool)
+  openWork({ ...valuesOf(imported, minor), release, cluster: { previous, intent, confirmed } })
+}
+
+/** Opens the values for a second cluster, which needs another name than the one in the text. */
+export function openAsNew(imported: ImportedRelease, minor: string, told: Told): void {
+  const { installer } = imported
+  const release =
+    imported.release.name === undefined
+      ? releaseOf(imported, told.name, told.namespace)
+      : defaultConfig.release
+  const tool = installer?.tool ?? told.tool
+  openWork({
+    ...valuesOf(imported, minor),
+    release,
+    cluster: { previous: null, intent, tool, confirmed: tool ? ['installer'] : [] },
+  })
+}
+
+const { intent } = defaultConfig.cluster
+
+const valuesOf = ({ values, text }: ImportedRelease, chart: string): Patch => ({
+  chart,
+  overrides: values,
+  text: text ?? '',
+  unread: null,
+  start: noStart,
+})
+
+/** Manifests need a name even if nobody gave one: that in the selectors of the values, or the default. */
+function releaseOf({ values }: ImportedRelease, name?: string, namespace?: string): Release {
+  const usual = nameBy(values, defaultConfig.release)
+  return { ...usual, ...(name && renameRelease(usual, name)), ...(namespace && { namespace }) }
+}

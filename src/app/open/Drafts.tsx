@@ -1,0 +1,83 @@
+import { useRef, useState } from 'react'
+import { languageId } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Panel } from '../../ui/Panel.tsx'
+import { describeConfig, isSameConfig } from '../base/describe-config.ts'
+import { type Draft, mostDrafts, recentDrafts, removeDraft } from '../base/drafts.ts'
+import { go } from '../base/route.ts'
+import { current } from '../base/store.ts'
+import { openWork } from '../import/open-release.ts'
+import { messages } from './messages.ts'
+import styles from './OpenExisting.module.css'
+
+function openDraft({ config }: Draft): void {
+  if (isSameConfig(config, current().config)) go('start')
+  // What was confirmed for the current work does not apply to the draft.
+  else openWork({ ...config, cluster: { confirmed: [], ...config.cluster } })
+}
+
+/** Formats times for the page language and the user's region. */
+function clock(): Intl.DateTimeFormat {
+  const language = languageId()
+  const regional = navigator.languages.filter((one) => one.startsWith(language))
+  return new Intl.DateTimeFormat([...regional, language], { dateStyle: 'medium', timeStyle: 'short' })
+}
+
+/** Lists earlier work saved in this browser. Opening a draft copies it into this tab and keeps the draft. */
+export function Drafts(): React.JSX.Element {
+  const [drafts, setDrafts] = useState(recentDrafts)
+  const heading = useRef<HTMLHeadingElement>(null)
+  const when = clock()
+  const remove = (gone: readonly Draft[]): void => {
+    for (const { id } of gone) removeDraft(id)
+    setDrafts(recentDrafts())
+    heading.current?.focus()
+  }
+  return (
+    <section className={styles['part']}>
+      <h2 ref={heading} tabIndex={-1}>
+        {messages.drafts()}
+      </h2>
+      {drafts.length > 0 && (
+        <Panel>
+          <ul className={styles['drafts']}>
+            {drafts.map((draft) => (
+              <li key={draft.id}>
+                <div>
+                  <b>{draft.config.release.name}</b>
+                  <span>
+                    {describeConfig(draft.config)},{' '}
+                    <time dateTime={new Date(draft.saved).toISOString()}>{when.format(draft.saved)}</time>
+                  </span>
+                </div>
+                <Button
+                  size="small"
+                  variant="quiet"
+                  aria-label={messages.removeDraft(draft.config.release.name)}
+                  onClick={() => remove([draft])}
+                >
+                  {messages.remove()}
+                </Button>
+                <Button
+                  size="small"
+                  aria-label={messages.openDraft(draft.config.release.name)}
+                  onClick={() => openDraft(draft)}
+                >
+                  {messages.open()}
+                </Button>
+              </li>
+            ))}
+          </ul>
+        </Panel>
+      )}
+      <p>
+        {drafts.length === 0 && messages.noDrafts()} {messages.draftsLead(mostDrafts)}{' '}
+        {drafts.length > 1 && (
+          <Button variant="link" size="small" onClick={() => remove(drafts)}>
+            {messages.removeAll()}
+          </Button>
+        )}
+      </p>
+    </section>
+  )
+}

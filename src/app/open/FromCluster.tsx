@@ -1,0 +1,53 @@
+import { useState } from 'react'
+import { Button } from '../../ui/Button.tsx'
+import { CommandBlock } from '../../ui/CopyButton.tsx'
+import { SelectInput } from '../../ui/Field.tsx'
+import { openDialog } from '../base/open-dialog.ts'
+import { go } from '../base/route.ts'
+import { useReading } from '../import/import-session.ts'
+import { messages } from './messages.ts'
+import styles from './OpenExisting.module.css'
+
+export const listCommand = 'helm list --all-namespaces'
+
+/** The address shows the list as soon as the dialog has read one. */
+function listAll(): void {
+  go('clusters')
+  openDialog({ name: 'running' })
+}
+
+/** The commands that print what runs, with the names from a pasted `helm list`. */
+export function FromCluster(): React.JSX.Element {
+  const listed = useReading((reading) => reading.listed)
+  const [chosen, setChosen] = useState('')
+  const ids = listed.map((one) => `${one.namespace}/${one.name}`)
+  const { name = 'NAME', namespace = 'NAMESPACE' } = listed[ids.length === 1 ? 0 : ids.indexOf(chosen)] ?? {}
+  const commands = ['metadata', 'values'].map((what) => `helm get ${what} ${name} --namespace=${namespace}`)
+  return (
+    <section className={styles['part']}>
+      <h2>{messages.getIt()}</h2>
+      <CommandBlock text={listCommand} look="word" />
+      <p aria-live="polite" data-listed={ids.length > 0}>
+        {ids.length > 0 ? messages.listed(ids.length) : messages.firstCommand()}
+      </p>
+      {ids.length > 1 && (
+        <SelectInput
+          aria-label={messages.whichOne()}
+          value={chosen}
+          options={[
+            { value: '', label: messages.whichOne() },
+            ...[...new Set(ids)].map((value) => ({ value, label: value })),
+          ]}
+          onChange={({ target }) => setChosen(target.value)}
+        />
+      )}
+      <CommandBlock text={commands.join('\n')} look="word" />
+      <p>
+        {messages.gitIsBetter()}{' '}
+        <Button variant="link" size="small" aria-haspopup="dialog" onClick={listAll}>
+          {messages.listAll()}
+        </Button>
+      </p>
+    </section>
+  )
+}

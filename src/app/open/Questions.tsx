@@ -1,0 +1,150 @@
+import { useId, useState } from 'react'
+import { installerToolIds, minors, parseDnsLabel, toolNames } from '../../core/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { CommandBlock } from '../../ui/CopyButton.tsx'
+import { SelectInput, TextInput } from '../../ui/Field.tsx'
+import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { countSettings } from '../base/describe-config.ts'
+import { answerImport, type ParsedSource, readText, runningMinor } from '../import/import-session.ts'
+import { openAsNew, openRunning, type Told } from '../import/open-release.ts'
+import { listCommand } from './FromCluster.tsx'
+import { messages } from './messages.ts'
+import { Notes } from './Notes.tsx'
+import styles from './OpenExisting.module.css'
+
+/** Reads `0.36`, `v0.36.1` or `vcluster-0.36.1`. Null unless the minor version is a known one. */
+function parseVersion(text: string): { readonly minor: string; readonly exact: string | undefined } | null {
+  const [, minor = '', patch] =
+    /^(?:vcluster-|v)?(\d+\.\d+)(\.\d{1,4}(?:-[\w.]{1,40})?)?$/.exec(text.trim()) ?? []
+  return minors.includes(minor) ? { minor, exact: patch && minor + patch } : null
+}
+
+function nameError(text: string): string | null {
+  const parsed = parseDnsLabel(text.trim())
+  return text.trim() === '' || parsed.ok ? null : parsed.reason
+}
+
+/** Asks for what a text does not say about the running release, and shows what reading it left out. */
+export function Questions({ found }: { readonly found: ParsedSource }): React.JSX.Element {
+  const { imported, minor } = found
+  const [typed, setTyped] = useState({ version: '', name: '', namespace: '' })
+  const [tool, setTool] = useState<Told['tool']>()
+  const [isTried, setTried] = useState(false)
+  const toolId = useId()
+  const stated = runningMinor(imported)
+  const entered = parseVersion(typed.version)
+  const isTooOld = imported.converted !== null && !imported.chart
+  const { name, namespace } = imported.release
+  const told = { name: typed.name.trim(), namespace: typed.namespace.trim(), version: entered?.exact, tool }
+  const errors = {
+    version: stated || entered ? null : messages.badVersion(minors.at(-1) ?? '', minors[0] ?? ''),
+    name: nameError(typed.name),
+    namespace: nameError(typed.namespace),
+  }
+  const question = (of: keyof typeof typed): React.JSX.Element => (
+    <Question
+      title={messages[of]()}
+      value={typed[of]}
+      error={isTried || of !== 'version' ? errors[of] : null}
+      onChange={(text) => {
+        setTyped({ ...typed, [of]: text })
+        if (of === 'version') answerImport({ chart: parseVersion(text)?.minor ?? null })
+      }}
+    />
+  )
+  // The text is read again for the version that is entered.
+  const isReady = !errors.name && !errors.namespace && (!entered || entered.minor === minor)
+  const open = (event: React.SyntheticEvent): void => {
+    event.preventDefault()
+    setTried(true)
+    if (!isReady || errors.version) return
+    openRunning(imported, minor, told)
+    readText('')
+  }
+  const startAnew = (): void => {
+    if (!isReady) return
+    openAsNew(imported, minor, told)
+    readText('')
+  }
+  return (
+    <form onSubmit={open}>
+      <Panel className={styles['found']}>
+        <VerdictLine tone="ok">
+          {name && stated
+            ? messages.found(name, imported.version ?? stated)
+            : messages.read(imported.title, countSettings(imported.values))}
+        </VerdictLine>
+        {isTooOld ? (
+          <p>{messages.tooOld()}</p>
+        ) : (
+          <>
+            <div className={styles['told']}>
+              {!stated && question('version')}
+              {name === undefined && question('name')}
+              {namespace === undefined && question('namespace')}
+              {!imported.installer && (
+                <div>
+                  <label htmlFor={toolId}>{messages.installedBy()}</label>
+                  <SelectInput
+                    id={toolId}
+                    value={tool ?? ''}
+                    options={[
+                      { value: '', label: '' },
+                      ...installerToolIds.map((value) => ({ value, label: toolNames[value] })),
+                    ]}
+                    onChange={({ target }) => setTool(installerToolIds.find((one) => one === target.value))}
+                  />
+                </div>
+              )}
+            </div>
+            {!(name && namespace) && <p>{messages.withoutNames()}</p>}
+            {!stated && (
+              <div>
+                <p>{messages.versionHelp()}</p>
+                <CommandBlock text={listCommand} look="word" />
+              </div>
+            )}
+          </>
+        )}
+        <Notes found={found} />
+        <div className={styles['actions']}>
+          {!isTooOld && (
+            <Button type="submit" variant="primary">
+              {messages.open()}
+            </Button>
+          )}
+          <Button onClick={startAnew}>{messages.startAnew()}</Button>
+        </div>
+      </Panel>
+    </form>
+  )
+}
+
+interface QuestionProps {
+  readonly title: string
+  readonly value: string
+  readonly error: string | null
+  readonly onChange: (text: string) => void
+}
+
+function Question({ title, value, error, onChange }: QuestionProps): React.JSX.Element {
+  const id = useId()
+  return (
+    <div>
+      <label htmlFor={id}>{title}</label>
+      <TextInput
+        id={id}
+        mono
+        value={value}
+        invalid={error !== null}
+        aria-describedby={error === null ? undefined : `${id}-error`}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      {error !== null && (
+        <small id={`${id}-error`} role="alert">
+          {error}
+        </small>
+      )}
+    </div>
+  )
+}
