@@ -39,4 +39,6 @@ export async function showClusters(source: string, files: readonly NamedFile[]):
       return true
     },
   })
+  // The progress is an estimate, which may end below the total.
+  if (useClusters.getState().files === files) useClusters.setState({ read: files.length })
 }

@@ -79,6 +79,18 @@ test('asks for the running version, and leaves an unknown name unconfirmed', asy
   expect(page.config().cluster).toMatchObject({ previous: { version: '0.36.0' }, confirmed: ['chart'] })
 })
 
+test('the metadata of a release does not open without its values', async () => {
+  const page = await openReader()
+  const metadata =
+    'NAME: blue\nCHART: vcluster\nVERSION: 0.35.3\nAPP_VERSION: 0.35.3\nNAMESPACE: sky\nREVISION: 1\nSTATUS: deployed\n'
+  await page.user.click(field())
+  await page.user.paste(metadata)
+  await says('"helm get values"')
+  expect(page.config()).toEqual(defaultConfig)
+  await page.user.paste(caseText('helm-get-values.txt'))
+  await screen.findByRole('heading', { level: 1, name: 'Changes to blue' })
+})
+
 test('the output of helm list fills the names into the next commands', async () => {
   const { user } = await openReader()
   await user.click(field())

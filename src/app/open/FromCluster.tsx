@@ -42,8 +42,8 @@ export function FromCluster(): React.JSX.Element {
         />
       )}
       <CommandBlock text={commands.join('\n')} look="word" />
+      <p>{messages.gitIsBetter()}</p>
       <p>
-        {messages.gitIsBetter()}{' '}
         <Button variant="link" size="small" aria-haspopup="dialog" onClick={listAll}>
           {messages.listAll()}
         </Button>
