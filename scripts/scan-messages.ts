@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseSync } from 'vite'
 import { symptomChoices } from '../src/core/operate/diagnose/choices.ts'
+import { defects } from '../src/core/chart/facts/defects.ts'
 import { proFeatures } from '../src/core/chart/facts/pro-features.ts'
 import { symptoms } from '../src/core/chart/facts/symptoms/index.ts'
 import { rules } from '../src/core/checks/rules/index.ts'
@@ -132,6 +133,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
     keys: ['means', 'title', 'expected', 'never', 'text'],
   },
   { file: 'src/core/operate/diagnose/choices', data: symptomChoices, keys: ['title'] },
+  { file: 'src/core/chart/facts/defects', data: defects, keys: ['title', 'workaround'] },
   { file: 'src/core/chart/facts', data: proFeatures, keys: ['name', 'instead'] },
   { file: 'src/wizard/help', data: tables, keys: ['title', 'help'] },
   {

@@ -12,6 +12,7 @@ import { dataVolume, retention } from './data-volume.ts'
 import { databaseSecurity, databaseTls } from './database.ts'
 import { etcdDeployment, etcdImage, etcdNoPdb } from './etcd-deployment.ts'
 import { embeddedEtcd, etcdReplicas } from './etcd-replicas.ts'
+import { versionDefect } from './defects.ts'
 import { disabledFields } from './disabled-fields.ts'
 import { dnsForwarding } from './dns-forwarding.ts'
 import { existingObjects } from './existing-objects.ts'
@@ -189,6 +190,7 @@ export const rules: readonly Rule[] = [
   ...unknownInVersion,
   valueKeyRemoved,
   valueToFillIn,
+  versionDefect,
   ...support,
   patchTooOld,
   ...volumeMountRules,

@@ -3,8 +3,9 @@ import type { Previous } from '../../config.ts'
 import { distroOf } from '../../cluster/topology/distro.ts'
 import { tenantVersionOf, versionPath } from '../../cluster/topology/kubernetes-version.ts'
 import { paths } from '../../cluster/topology/paths.ts'
+import { defects, fixesAfter, hasDefect } from '../../chart/facts/defects.ts'
 import { adviseVersion, isTestedWith, supportAsOf, testedKubernetes } from '../../chart/facts/support.ts'
-import { minorOf, patchOf } from '../../text/formats/minor.ts'
+import { minorOf } from '../../text/formats/minor.ts'
 import { get } from '../../text/values/tree.ts'
 import { imageTag, k8s, kubernetesTags, template, version } from './kubernetes-images.ts'
 import type { Fix, Problem, Rule, RuleContext } from './rule.ts'
@@ -74,9 +75,6 @@ const previous = (chartVersion: string, values: Previous['values'] = {}): Previo
   values,
   version: chartVersion,
 })
-
-/** The patch release of each chart in which pods of older Kubernetes versions become ready on new hosts. */
-const readyFixedIn: Readonly<Record<number, number>> = { 35: 3, 36: 1 }
 
 /** Kubernetes version of the virtual cluster, and its compatibility with the host cluster. */
 export const kubernetesVersionRules: readonly Rule[] = [
@@ -159,11 +157,11 @@ export const kubernetesVersionRules: readonly Rule[] = [
       const tenant = tenantVersionOf(context)
       if (!isK8s(context) || host === null || host < 34 || tenant.minor === null || tenant.minor >= 34)
         return []
-      if ((patchOf(context.catalog.chartVersion) ?? 0) >= (readyFixedIn[context.minor] ?? Infinity)) return []
+      const { chartVersion } = context.catalog
+      if (!hasDefect(chartVersion, 'pods-never-ready')) return []
       const message = withFixedIn(
         t`Pods of Kubernetes 1.${tenant.minor} may never become ready on a 1.${host} host cluster.`,
-        ...(context.minor < 36 ? ['0.35.3'] : []),
-        '0.36.1',
+        ...fixesAfter(chartVersion, defects['pods-never-ready']),
       )
       const better = adviseVersion({ today: context.today ?? supportAsOf }).minor
       const upgrade: Fix = { kind: 'confirm', title: t`Use vCluster ${better}`, patch: { chart: better } }

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { defects, hasDefect } from '../../chart/facts/defects.ts'
 import { dataSourceOf } from '../../cluster/topology/data-source.ts'
 import { hostDocuments } from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
@@ -119,24 +120,33 @@ export const networkPolicyRules: readonly Rule[] = [
   {
     id: 'netpol-api-blocked',
     severity: 'warning',
-    versions: { from: '0.31', to: '0.32' },
+    versions: { from: '0.31', to: '0.33' },
     title: 'Network policy blocks the API from outside',
     why: 'The policies of this version omit port 8443 for clients outside: kubectl, Ingress, load balancers and joined nodes. Fixed in 0.33.2.',
     docs: ['loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.31.3'],
     check(context) {
+      if (!hasDefect(context.catalog.chartVersion, 'netpol-api-blocked')) return []
       if (!isOn(context) || read.list(context.values, ingress).some((rule) => admits(rule, 8443))) return []
       const open = editList.append(context, ingress, { ports: [{ port: 8443, protocol: 'TCP' }] })
       return [
         {
           paths: [enabled, ingress],
-          message: withFixedIn(t`The network policy blocks port 8443 from outside.`, '0.33.2'),
+          message: withFixedIn(
+            t`The network policy blocks port 8443 from outside.`,
+            ...defects['netpol-api-blocked'].fixedIn,
+          ),
           fix: fix.confirm(t`Allow ingress to port 8443`, open),
         },
       ]
     },
     examples: {
-      bad: [plain],
+      bad: [
+        { ...plain, chart: '0.31' },
+        { ...plain, chart: '0.32' },
+        { ...plain, chart: '0.33', cluster: { previous: { chart: '0.33', version: '0.33.1', values: {} } } },
+      ],
       good: [
+        { ...plain, chart: '0.33' },
         {},
         {
           overrides: {

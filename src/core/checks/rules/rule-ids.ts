@@ -377,6 +377,7 @@ export const ruleIds = [
   'value-to-fill-in',
   'vct-no-data',
   'vct-overrides-claim',
+  'version-defect',
   'version-eol',
   'version-skip-minor',
   'version-support-ends',

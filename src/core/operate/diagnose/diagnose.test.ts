@@ -264,3 +264,41 @@ test('answers in German', async () => {
   expect(answerTo(sizeChanged).means).toMatch(/^Kubernetes kann diesen Teil/)
   setLanguage({ id: 'en', translations: {} })
 })
+
+describe('a defect of a version', () => {
+  const forbidden =
+    'runtimeclasses.node.k8s.io is forbidden: User "system:serviceaccount:team-a:vc-a" cannot list resource "runtimeclasses" in API group "node.k8s.io" at the cluster scope'
+  const range =
+    'failed to allocate IP 10.43.0.9: the provided IP (10.43.0.9) is not in the valid range. The range of valid IPs is 10.96.0.0/12'
+  const family =
+    'The Service "edge" is invalid: spec.ipFamilies[1]: Invalid value: "IPv6": not configured on this cluster'
+  const key =
+    'secrets "vcluster-platform-api-key" is forbidden: User "system:serviceaccount:team-a:vc-a" cannot get resource "secrets" in API group "" in the namespace "keys"'
+
+  test.each([
+    ['0.22.6', '0.24.0', forbidden, 'Fixed in 0.24.0.'],
+    ['0.25.0', '0.24.2', range, 'Fixed in 0.24.2, 0.25.1.'],
+    ['0.25.1', '0.25', family, 'Fixed in 0.25.2.'],
+    ['0.24.1', '0.23.3', key, 'Fixed in 0.23.3, 0.24.2.'],
+  ])('is the answer in %s, and no cause in %s', (affected, fixed, text, note) => {
+    const release = { name: 'a', namespace: 'team-a' }
+    expect(answerTo(text, { release, chartVersion: affected }).notes).toContain(note)
+    const { answers } = answerTo(text, { release, chartVersion: fixed })
+    expect(answers.flatMap(({ notes }) => notes)).not.toContain(note)
+  })
+
+  test('does not ask for an annotation that the version lacks', () => {
+    expect(JSON.stringify(ask(range, { chartVersion: '0.22.6' }))).not.toContain('service-cidr')
+  })
+})
+
+test('Helm looks for the release where Flux stores it', () => {
+  const answer = answerTo(
+    'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress',
+    {
+      release: { name: 'a', namespace: 'team-a' },
+      installer: { tool: 'flux', name: 'a', namespace: 'flux-system', storageNamespace: 'records' },
+    },
+  )
+  expect(answer.check.command).toBe('helm history a --namespace=records')
+})

@@ -50,7 +50,8 @@ export function findingFor(
   const { subject, symptom, line } = problem
   const situation = diagnosedClusterOf(circumstances, scene, question)
   const one: Case = { ...inquiry, circumstances, situation }
-  const likely = findLikelyCauses(circumstances, question.values)
+  const version = situation.isConflict ? undefined : question.chartVersion
+  const likely = findLikelyCauses(circumstances, question.values, version)
   const [likeliest = unknownCause(problem), ...rest] = causesFor(scene.way, likely, problem)
   const first = answerFor(likeliest, one)
   const { command } = first.check

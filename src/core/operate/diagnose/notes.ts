@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { defects } from '../../chart/facts/defects.ts'
 import type { Cause } from '../../chart/facts/symptoms/symptom.ts'
 import { inlineCommand } from '../../text/shell/command.ts'
 import type { Case, Proof } from './case.ts'
@@ -21,6 +22,7 @@ export function notesOn(cause: Cause, proof: Proof, names: CommandNames, one: Ca
   const isUnclear =
     !way && cluster === null && !isOther && subject.name !== undefined && subject.kind !== 'node'
   const isHeldBack = proof.isWithheld && !isConflict && !isUnclear && !isOther && !proof.isAssumed
+  const fixedIn = cause.defect ? defects[cause.defect].fixedIn : cause.fixedIn
   const all: readonly (string | false | null | undefined)[] = [
     because,
     isOther && subject.name !== undefined && t`${subject.name} does not belong to vCluster.`,
@@ -35,7 +37,7 @@ export function notesOn(cause: Cause, proof: Proof, names: CommandNames, one: Ca
     isHeldBack && t`The next steps follow when the text proves this cause: add the output of the check.`,
     otherVersions !== null && setting && t`${setting.join('.')} exists ${otherVersions}.`,
     way && cause.check !== 'log' && t`The log of the control plane: ${logCommand(way, names.VC)}`,
-    cause.fixedIn && t`Fixed in ${cause.fixedIn.join(', ')}.`,
+    fixedIn && t`Fixed in ${fixedIn.join(', ')}.`,
   ]
   return all.filter((note) => typeof note === 'string')
 }

@@ -98,6 +98,7 @@ function installerOf(
     tool,
     name: installer?.name ?? own?.name ?? release.name,
     namespace: installer?.namespace ?? own?.namespace ?? namespace,
+    ...(installer?.storageNamespace !== undefined && { storageNamespace: installer.storageNamespace }),
   }
 }
 

@@ -728,7 +728,7 @@ export const accessSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A bug in vCluster before 0.28',
-        fixedIn: ['0.28.0'],
+        defect: 'service-type-change',
         check: 'helm list --namespace=$NS',
         expected: 'CHART is older than vcluster-0.28.0.',
         steps: [{ text: 'Upgrade vCluster to 0.28.0 or later.', edits: true }],

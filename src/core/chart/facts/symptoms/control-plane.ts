@@ -1,4 +1,26 @@
-import type { Symptom } from './symptom.ts'
+import { defects } from '../defects.ts'
+import type { Cause, Symptom } from './symptom.ts'
+
+/** A cause with the title and the workaround from the table of defects. */
+function defectCause(
+  defect: 'runtime-classes-group' | 'platform-key-binding' | 'service-range-fallback',
+): Omit<Cause, 'check'> {
+  const { title, workaround } = defects[defect].warning
+  return { defect, title, steps: [{ text: workaround, edits: true }] }
+}
+
+const roleChanged: Cause = {
+  title: 'The Role is older than the control plane, or was changed',
+  settings: ['rbac.role'],
+  check: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
+  expected: 'The resource and verb of the message are missing.',
+  steps: [
+    {
+      text: 'Upgrade the release with the chart of the running version. Add a right that is still missing to rbac.role.extraRules.',
+      edits: true,
+    },
+  ],
+}
 
 /**
  * What the log of the control plane shows. Source: the sources, issues and manual of vCluster.
@@ -1222,7 +1244,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A bug in vCluster before 0.35',
-        fixedIn: ['0.35.0'],
+        defect: 'snapshot-tagging',
         check: 'helm list --namespace=$NS',
         expected: 'CHART is older than vcluster-0.35.0.',
         steps: [{ text: 'Upgrade to 0.35.0 or later, or use a storage that supports object tags.' }],
@@ -1513,6 +1535,8 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The Service range of the host cluster has changed',
+        // Those versions do not store the range.
+        withoutDefect: 'service-range-fallback',
         proof: 'service-cidr',
         check: 'kubectl get service/$VC --output=yaml --namespace=$NS',
         expected: 'The annotation vcluster.loft.sh/service-cidr lacks the address in the message.',
@@ -1533,6 +1557,49 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         check: 'helm get values $VC --namespace=$NS',
         expected: 'sync.toHost.services.enabled is false.',
         steps: [{ text: 'Set sync.toHost.services.enabled to true.', edits: true }],
+      },
+      {
+        ...defectCause('service-range-fallback'),
+        proof: 'failed to detect service CIDR',
+        check: 'kubectl logs $VC-0 --container=syncer --namespace=$NS',
+        expected: 'The log contains "failed to detect service CIDR".',
+      },
+    ],
+  },
+  // Source: Kubernetes, pkg/registry/core/service/storage.
+  {
+    id: 'ip-family-missing',
+    depth: 7,
+    often: 1,
+    isGeneral: true,
+    isFromApiServer: true,
+    seen: [
+      /spec\.ipFamilies\[\d\]: Invalid value: "IPv[46]": not configured on this cluster/,
+      /this cluster is not configured for dual-stack services/,
+    ],
+    means: 'The Service asks for an IP family for which the cluster has no Service range.',
+    causes: [
+      {
+        title: 'The cluster has only one IP family',
+        check: 'kubectl get servicecidrs',
+        expected: 'Only one range is listed. The command needs Kubernetes 1.33 or later.',
+        steps: [
+          { text: 'Remove ipFamilies from the Service, and set its ipFamilyPolicy to PreferDualStack.' },
+        ],
+      },
+      {
+        title: 'This version of vCluster detects only one IP family of a dual-stack host cluster',
+        defect: 'single-ip-family',
+        proof: 'service-cidr',
+        check: 'kubectl get service/$VC --output=yaml --namespace=$NS',
+        expected:
+          'The annotation vcluster.loft.sh/service-cidr has one range, although the host cluster has two.',
+        steps: [
+          {
+            text: 'Set serviceCIDR to both ranges, separated by a comma, the stored one first. An upgrade alone keeps the stored range.',
+            edits: true,
+          },
+        ],
       },
     ],
   },
@@ -1567,11 +1634,12 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A bug in charts before 0.35 with embedded etcd and one replica',
-        fixedIn: ['0.35.0'],
+        defect: 'etcd-leases',
         check: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
         expected: 'leases are missing.',
         steps: [{ text: 'Upgrade to 0.35.0 or later, or add leases to rbac.role.extraRules.', edits: true }],
       },
+      roleChanged,
     ],
   },
   // Source: kine.
@@ -1619,18 +1687,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     seen: [/is forbidden: User "system:serviceaccount:[^:"]+:vc-[^"]+" cannot (\w+) resource "([^"]+)"/],
     means: 'The control plane lacks a right on the host cluster, so it cannot sync this kind of object.',
     causes: [
-      {
-        title: 'The Role is older than the control plane, or was changed',
-        settings: ['rbac.role'],
-        check: 'kubectl get role/vc-$VC --output=yaml --namespace=$NS',
-        expected: 'The resource and verb of the message are missing.',
-        steps: [
-          {
-            text: 'Upgrade the release with the chart of the running version. Add a right that is still missing to rbac.role.extraRules.',
-            edits: true,
-          },
-        ],
-      },
+      roleChanged,
       {
         title: 'The ClusterRole is disabled',
         also: [/at the cluster scope/],
@@ -1667,6 +1724,20 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
             edits: true,
           },
         ],
+      },
+      {
+        ...defectCause('runtime-classes-group'),
+        also: [/resource "runtimeclasses"/],
+        rule: 'version-defect',
+        check: 'kubectl auth can-i list runtimeclasses.node.k8s.io --as=system:serviceaccount:$NS:vc-$VC',
+        expected: 'The answer is "no".',
+      },
+      {
+        ...defectCause('platform-key-binding'),
+        also: [/platform-api-key" is forbidden/],
+        settings: ['external.platform.apiKey.namespace'],
+        check: 'helm get values $VC --namespace=$NS',
+        expected: 'external.platform.apiKey.namespace is not $NS.',
       },
     ],
   },
@@ -1744,7 +1815,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The host cluster has a newer Kubernetes than this vCluster supports',
-        fixedIn: ['0.35.3', '0.36.1'],
+        defect: 'pods-never-ready',
         settings: ['controlPlane.distro.k8s.version', 'controlPlane.distro.k8s.image.tag'],
         rule: 'k8s-skew-ready-false',
         check: 'kubectl version',

@@ -790,7 +790,7 @@ export const helmSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A bug in charts before 0.33',
-        fixedIn: ['0.33.0'],
+        defect: 'numeric-name',
         check: 'helm list --namespace=$NS',
         expected: 'NAME is a number.',
         steps: [{ text: 'Upgrade to 0.33.0 or later, or choose a name with a letter.' }],

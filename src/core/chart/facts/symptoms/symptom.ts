@@ -1,5 +1,6 @@
 import type { HostlessWay } from '../../../cluster/topology/without-host.ts'
 import type { Json } from '../../../text/json.ts'
+import type { DefectId } from '../defects.ts'
 
 /** Who wrote a line; `unknown` if nothing in the text tells. */
 export type Speaker =
@@ -90,7 +91,11 @@ export interface Cause {
   readonly isVersionMismatch?: true
   /** A pattern with names such as `$PVC`. Commands that change something are shown only if the text matches it. */
   readonly proof?: string
-  /** The first releases without this fault. */
+  /** It is possible only in versions with this defect, and only if `also` matches. */
+  readonly defect?: DefectId
+  /** It is not possible in versions with this defect. */
+  readonly withoutDefect?: DefectId
+  /** The first releases without a fault that is not in the table of defects, such as one of another program. */
   readonly fixedIn?: readonly string[]
   /** Further settings behind it; those that the values contain count. */
   readonly settings?: readonly string[]

@@ -1,3 +1,4 @@
+import { hasDefect } from '../../../chart/facts/defects.ts'
 import type { Cause } from '../../../chart/facts/symptoms/symptom.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { fitsValues } from './conditions.ts'
@@ -30,7 +31,23 @@ function isPossible({ of, asker }: Cause, { problem, lookup }: Circumstances): b
   return role !== 'other'
 }
 
-function pointsOf(cause: Cause, circumstances: Circumstances, values: JsonObject | null): Points {
+/** Whether this version can have the cause. An unknown version can have any defect. */
+function fitsVersion(
+  { defect, withoutDefect, also }: Cause,
+  text: string,
+  version: string | undefined,
+): boolean {
+  if (defect && also && !also.some((pattern) => pattern.test(text))) return false
+  if (version === undefined) return true
+  return (!defect || hasDefect(version, defect)) && !(withoutDefect && hasDefect(version, withoutDefect))
+}
+
+function pointsOf(
+  cause: Cause,
+  circumstances: Circumstances,
+  values: JsonObject | null,
+  version: string | undefined,
+): Points {
   const { problem, text, isOurs, otherVersions } = circumstances
   const { role } = problem.subject
   // Any cluster writes this message, and nothing in the text tells whose object it is.
@@ -54,6 +71,7 @@ function pointsOf(cause: Cause, circumstances: Circumstances, values: JsonObject
       : 0,
     when && values ? half(3, fitsValues(when, values), -3) : 0,
     of && role !== 'unknown' ? 1 : 0,
+    cause.defect && version !== undefined ? 2 : 0,
     isVersionMismatch ? half(6, otherVersions !== null, -50) : 0,
     members === undefined ? 0 : half(5, problem.members >= members, -5),
   ]
@@ -66,11 +84,16 @@ function pointsOf(cause: Cause, circumstances: Circumstances, values: JsonObject
 export function findLikelyCauses(
   circumstances: Circumstances,
   values: JsonObject | null,
+  chartVersion: string | undefined,
 ): readonly LikelyCause[] {
+  // A file may have a range or a variable instead of a version.
+  const version = /^v?0\.\d+(?:\.\d+)?(?:-|$)/.test(chartVersion ?? '') ? chartVersion : undefined
   return (circumstances.problem.symptom.causes ?? [])
     .map((cause, index) => ({ cause, index }))
-    .filter(({ cause }) => isPossible(cause, circumstances))
-    .map((one) => ({ ...one, ...pointsOf(one.cause, circumstances, values) }))
+    .filter(
+      ({ cause }) => isPossible(cause, circumstances) && fitsVersion(cause, circumstances.text, version),
+    )
+    .map((one) => ({ ...one, ...pointsOf(one.cause, circumstances, values, version) }))
     .filter(({ total }) => total > -40)
     .toSorted((one, other) => other.total - one.total)
     .map(({ cause, index, evidence }) => ({

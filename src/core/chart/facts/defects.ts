@@ -1,0 +1,137 @@
+import { minorOf, patchOf } from '../../text/formats/minor.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
+
+/** What is known besides the values. */
+export interface DefectContext {
+  /** The Kubernetes version of the host cluster. */
+  readonly kubeVersion?: string | null
+  /** The namespace of the release. */
+  readonly namespace?: string
+}
+
+/** How a defect shows in the values. Texts are English and translated where they are shown. */
+export interface DefectWarning {
+  readonly title: string
+  readonly workaround: string
+  /** The setting to show it at; without one, it is shown at the version. */
+  readonly path?: string
+  /** The workaround as an item to add to a list. */
+  readonly add?: { readonly list: string; readonly item: JsonObject }
+  readonly applies: (setting: (path: string) => Json | undefined, context: DefectContext) => boolean
+}
+
+/** A fault of some releases of vCluster. Symptoms, and rules that need more than the values, refer to it by its key. */
+export interface Defect {
+  /** The first release with it; missing if all earlier ones may have it. */
+  readonly since?: string
+  /** The first fixed release of each minor version that got the fix, in order. Minor versions after the last one are fixed as well. */
+  readonly fixedIn: readonly string[]
+  /** Releases in between that do not have it. */
+  readonly except?: readonly string[]
+  /** In loft-sh/vcluster. */
+  readonly source: string
+  /** Missing if the values do not show it, or it has its own rule. */
+  readonly warning?: DefectWarning
+}
+
+const isEmpty = (list: Json | undefined): boolean => !Array.isArray(list) || list.length === 0
+
+/**
+ * Source: the history of loft-sh/vcluster, compared at each tag up to 0.36.1.
+ * @checked 2026-12-26
+ */
+export const defects = {
+  'runtime-classes-group': {
+    since: '0.21.0',
+    fixedIn: ['0.24.0'],
+    source: 'chart/templates/clusterrole.yaml@v0.23.3',
+    warning: {
+      title: 'This chart names the wrong API group, so vCluster may not read RuntimeClasses',
+      workaround:
+        'Allow get, list and watch for runtimeclasses of node.k8s.io in rbac.clusterRole.extraRules.',
+      path: 'sync.fromHost.runtimeClasses.enabled',
+      add: {
+        list: 'rbac.clusterRole.extraRules',
+        item: { apiGroups: ['node.k8s.io'], resources: ['runtimeclasses'], verbs: ['get', 'list', 'watch'] },
+      },
+      applies: (setting) =>
+        setting('sync.fromHost.runtimeClasses.enabled') === true &&
+        setting('rbac.clusterRole.enabled') !== false &&
+        setting('rbac.clusterRole.enabled') !== 'false' &&
+        isEmpty(setting('rbac.clusterRole.overwriteRules')) &&
+        !/"node\.k8s\.io"|"apiGroups":\["\*"/.test(
+          JSON.stringify(setting('rbac.clusterRole.extraRules') ?? []),
+        ),
+    },
+  },
+  'platform-key-binding': {
+    fixedIn: ['0.23.3', '0.24.2'],
+    source: 'pull request 2766',
+    warning: {
+      title: 'This chart gives the right to read the platform API key to an account in the wrong namespace',
+      workaround: 'Keep the Secret with the key in the namespace of the release.',
+      path: 'external.platform.apiKey.namespace',
+      applies: (setting, { namespace }) =>
+        Boolean(setting('external.platform.apiKey.namespace')) &&
+        setting('external.platform.apiKey.namespace') !== namespace &&
+        setting('external.platform.apiKey.createRBAC') !== false,
+    },
+  },
+  // These releases read the range from an error of the host cluster, which omits it from Kubernetes 1.33 on.
+  'service-range-fallback': {
+    fixedIn: ['0.24.2', '0.25.1'],
+    source: 'pull request 2834',
+    warning: {
+      title:
+        'This version assumes the Service range 10.96.0.0/12 if it cannot detect it, as on Kubernetes 1.33 and later',
+      workaround: 'Set serviceCIDR to the Service range of the host cluster.',
+      applies: (setting, { kubeVersion }) => (minorOf(kubeVersion) ?? 0) >= 33 && !setting('serviceCIDR'),
+    },
+  },
+  'single-ip-family': {
+    since: '0.24.2',
+    except: ['0.25.0'],
+    fixedIn: ['0.25.2'],
+    source: 'pull request 2945',
+  },
+  'service-type-change': { fixedIn: ['0.28.0'], source: 'commit 7d2bcf18d' },
+  'netpol-api-blocked': { since: '0.31.0', fixedIn: ['0.33.2'], source: 'pull request 3765' },
+  'numeric-name': { fixedIn: ['0.33.0'], source: 'pull request 3592' },
+  'etcd-leases': { fixedIn: ['0.35.0'], source: 'pull request 3965' },
+  'snapshot-tagging': { fixedIn: ['0.35.0'], source: 'pull request 3947' },
+  'pods-never-ready': { fixedIn: ['0.35.3', '0.36.1'], source: 'issue 3578' },
+} as const satisfies Readonly<Record<string, Defect>>
+
+export type DefectId = keyof typeof defects
+
+/** A number that sorts releases. A minor version alone (`0.33`) stands for its last patch release. */
+const rank = (version: string): number => (minorOf(version) ?? 0) * 1000 + (patchOf(version) ?? 999)
+
+function affects({ since = '0.0.0', fixedIn, except = [] }: Defect, version: string): boolean {
+  const fix = fixedIn.find((one) => minorOf(one) === minorOf(version)) ?? fixedIn.at(-1) ?? since
+  const at = rank(version)
+  return at >= rank(since) && at < rank(fix) && !except.some((one) => rank(one) === at)
+}
+
+/** Whether a release (`0.33.1`), or the last one of a minor version (`0.33`), has a defect. */
+export const hasDefect = (version: string, id: DefectId): boolean => affects(defects[id], version)
+
+/** The releases that fix a defect, without those that are older than this version. */
+export const fixesAfter = (version: string, { fixedIn }: Defect): readonly string[] =>
+  fixedIn.filter((fix) => rank(fix) > rank(version))
+
+/** The defects of a version that these values run into. */
+export function defectsOf(
+  version: string,
+  values: JsonObject,
+  context: DefectContext = {},
+): readonly (Defect & { readonly warning: DefectWarning })[] {
+  const setting = (path: string): Json | undefined =>
+    path.split('.').reduce<Json | undefined>((value, key) => (isMap(value) ? value[key] : undefined), values)
+  return Object.values<Defect>(defects).flatMap(({ warning, ...defect }) =>
+    warning && affects(defect, version) && warning.applies(setting, context) ? [{ ...defect, warning }] : [],
+  )
+}
+
+const isMap = (value: Json | undefined): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
