@@ -24,7 +24,9 @@ export const fluxReader: ReleaseReader = (placed, all) => {
   if (!api || object['kind'] !== 'HelmRelease') return null
   const name = textAt(object, ['metadata', 'name'])
   const target = textAt(object, ['spec', 'targetNamespace'])
+  const namespace = textAt(object, ['metadata', 'namespace'])
   const isV1 = api[1] === 'v1'
+  const storageNamespace = releaseOf(null, textAt(object, ['spec', 'storageNamespace'])).namespace
   const source = sourceOf(object, all)
   const { values: below, sets, notes, used } = valuesFrom(object, all)
   return buildRelease(placed, {
@@ -34,9 +36,13 @@ export const fluxReader: ReleaseReader = (placed, all) => {
     chart: chartOf(object, { source, isV1, all }),
     release: releaseOf(
       textAt(object, ['spec', 'releaseName']) ?? defaultName(name, target),
-      target ?? textAt(object, ['metadata', 'namespace']),
+      target ?? namespace,
     ),
-    installer: { tool: 'flux', ...releaseOf(name, textAt(object, ['metadata', 'namespace'])) },
+    installer: {
+      tool: 'flux',
+      ...releaseOf(name, namespace),
+      ...(storageNamespace !== undefined && { storageNamespace }),
+    },
     used: [...(source ? [source] : []), ...used],
     notes: [
       ...notes,

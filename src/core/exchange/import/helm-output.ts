@@ -1,174 +1,156 @@
 import { t } from '../../../i18n/index.ts'
+import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { isObject } from '../../text/json.ts'
-import { startsWithPrompt } from '../../text/paste/terminal.ts'
-import type { SourceDocument } from '../../text/values/documents.ts'
+import { cleanOutput } from '../../text/paste/clean-output.ts'
+import { get } from '../../text/values/tree.ts'
 import { readFragment, reasonOf } from '../../text/values/yaml.ts'
-import { readOptions } from './command.ts'
 import { ownText } from './embedded-text.ts'
 import { type FoundRelease, releaseOf } from './found-release.ts'
-import { fail, type ImportFailure } from './result.ts'
+import { noteStatus, type ReleaseFacts, valuesMissing } from './helm-facts.ts'
+import { type Printed, type PrintedValues, readPrinted } from './helm-printed.ts'
+import { chooseRelease, isVclusterChart } from './releases.ts'
+import { fail, type ImportFailure, type ImportNote, type ImportOptions } from './result.ts'
 
-/** The parsed output of `helm get values` or `helm get all`. */
-interface HelmOutput {
-  /** The lines before the first section: NAME, NAMESPACE, CHART, VERSION and so on. */
-  readonly facts: ReadonlyMap<string, string>
-  readonly parts: ReadonlyMap<HelmPart, { readonly text: string; readonly line: number }>
-}
-type HelmPart = 'USER-SUPPLIED VALUES' | 'COMPUTED VALUES' | 'HOOKS' | 'MANIFEST' | 'NOTES'
+/** Each output of Helm and each command has one of these. */
+const trace = /helm|NAME|VALUES:|deployedAt|app_version|first_deployed|\d \+\d{4} /
 
-const heading = /^(USER-SUPPLIED VALUES|COMPUTED VALUES|HOOKS|MANIFEST|NOTES):[ \t]*\r?$/gm
-
-/**
- * Each output of `helm get` in a text, as when several were copied one after the other. Empty for any other text.
- */
-export function helmOutputs(text: string): readonly HelmOutput[] {
-  const outputs: HelmOutput[] = []
-  const seen = new Set<string>()
-  let start = 0
-  let last = 0
-  const add = (end: number): void => {
-    const output = helmOutput(text.slice(start, end), text.slice(0, start).split('\n').length - 1)
-    if (output) outputs.push(output)
-  }
-  for (const { index, 0: own, 1: name = '' } of text.matchAll(heading)) {
-    if (seen.has(name)) {
-      const between = text.slice(last, index)
-      const head = [...between.matchAll(/^(?:NAME: |.*\bhelm get )/gm)].at(-1)?.index ?? between.length
-      add(last + head)
-      start = last + head
-      seen.clear()
-    }
-    seen.add(name)
-    last = index + own.length
-  }
-  add(text.length)
-  return outputs
-}
+/** More than anybody pastes; each is compared with every release. */
+const most = 200
 
 /**
- * Splits the output of `helm get values` (with its first line) or `helm get all` into sections; null for any other text. A values file
- * cannot be mistaken for it, because `NAME: a` alone has no heading after it. Lines count from 0.
- */
-export function helmOutput(text: string, line = 0): HelmOutput | null {
-  const headings = [...text.matchAll(heading)]
-  const first = headings[0]
-  if (!first) return null
-  const facts = readFacts(text.slice(0, first.index))
-  if (!facts) return null
-  const parts = new Map<HelmPart, { text: string; line: number }>()
-  for (const [index, { index: start, 0: own, 1: name }] of headings.entries()) {
-    if (parts.has(name as HelmPart)) continue
-    const from = start + own.length
-    const part = text.slice(from, headings[index + 1]?.index ?? text.length)
-    parts.set(name as HelmPart, { text: part, line: line + text.slice(0, from).split('\n').length - 1 })
-  }
-  return { facts, parts }
-}
-
-/** The name and namespace in a command `helm get`, and the version in the log of `--debug`. */
-function commandFacts(line: string): readonly (readonly [string, string])[] {
-  const version = /CHART PATH: .*\/vcluster-(\d[\w.+-]*)\.tgz/.exec(line.slice(0, 500))?.[1]
-  if (version !== undefined) return [['VERSION', version]]
-  const words = /\bhelm[ \t]([^|>]*)/.exec(line)?.[1] ?? ''
-  const { positional, all } = readOptions(words.trim().split(/\s+/))
-  const [verb, , name = ''] = positional
-  return verb === 'get'
-    ? [
-        ['NAME', name],
-        ['NAMESPACE', all('namespace', 'n').at(-1) ?? ''],
-      ]
-    : []
-}
-
-/**
- * Values that were copied from a terminal, with the name in the command above them, and the chart version in a table of `helm list`.
- * @param copied the text before the commands were removed from it
- */
-export function withCommand(found: FoundRelease, copied: string): FoundRelease {
-  if (found.kind !== 'helm-output' && found.kind !== 'values') return found
-  const lines = copied.includes('helm') ? copied.split('\n').filter((line) => line.length < 500) : []
-  const commands = lines
-    .filter((line) => startsWithPrompt(line) || line.startsWith('helm '))
-    .map(commandFacts)
-    .filter((one) => one.length > 0)
-  const facts = new Map(commands.length === 1 ? commands[0] : [])
-  const release = {
-    ...releaseOf(facts.get('NAME') || null, facts.get('NAMESPACE') || null),
-    ...found.release,
-  }
-  const row = lines
-    .map((line) => line.trim().split(/\s+/))
-    .find(([name, namespace]) => name === release.name && namespace === (release.namespace ?? namespace))
-  const listed = row
-    ?.map((cell) => /^vcluster-(\d[\w.+-]*)$/.exec(cell)?.[1])
-    .findLast((one) => one !== undefined)
-  const chart =
-    found.chart.version === null && listed !== undefined
-      ? { ...found.chart, version: listed, why: t`the chart of the release` }
-      : found.chart
-  return { ...found, release, chart }
-}
-
-/** Null if there are other lines before the first section. */
-function readFacts(head: string): ReadonlyMap<string, string> | null {
-  const facts = new Map<string, string>()
-  for (const line of head.split(/\r?\n/)) {
-    if (line.trim() === '') continue
-    // Commands, their warnings, the table of `helm list`, and the log of `--debug`.
-    if (
-      /\bhelm[ \t]|\t|^[$%❯] |\[debug\]|^level=|^(?:Release "|Pulled: |Digest: )/.test(line) ||
-      /^NAME +NAMESPACE|\S-v?\d+\.\d+\.\d+\S* +\S+ *$/.test(line)
-    ) {
-      for (const [name, value] of commandFacts(line)) facts.set(name, value)
-      continue
-    }
-    const [, name, value] = /^([A-Z][A-Z_ ]*): ?(.*)$/.exec(line) ?? []
-    if (name === undefined || value === undefined) return null
-    facts.set(name, value.trim())
-  }
-  return facts
-}
-
-/**
- * The release in an output of `helm get`, with the user's values, else the computed ones. Null if there are only manifests, which may contain
- * them.
+ * The release in what Helm printed: `helm get values`, `get metadata`, `get all`, `list` and `status`, alone or one after the other, with
+ * or without their commands. Null for any other text.
+ * @param copied the text as it was given
+ * @param cleaned the same lines without what copying added
  */
 export function readHelmOutput(
-  { facts, parts }: HelmOutput,
-  source: SourceDocument,
+  { copied, cleaned }: { readonly copied: string; readonly cleaned: string },
+  tree: Lifetimes,
+  options: ImportOptions,
 ): FoundRelease | ImportFailure | null {
-  const given = parts.get('USER-SUPPLIED VALUES')
-  const part = given ?? parts.get('COMPUTED VALUES')
-  const manifest = parts.get('MANIFEST')
-  if (!part)
-    return manifest
-      ? null
-      : fail('unrecognised', t`This Helm output contains no values. "helm get values" prints them.`)
-  const read = readFragment(part.text)
-  if (!read.ok) return fail('unreadable', reasonOf(read), part.line + read.line, read.column)
-  const labelled = /\bchart: *"?vcluster-(\d+\.\d+\.\d+[^"\s]*)/.exec(manifest?.text ?? '')?.[1]
-  const fact = (name: string): string | null => facts.get(name) || null
-  const values = read.value ?? {}
-  if (!isObject(values))
-    return fail('unrecognised', t`These values are not a map of settings.`, part.line + 1)
+  if (!trace.test(copied)) return null
+  const lines = cleanOutput(copied)
+  const printed = readPrinted(lines, cleaned.replace(/^\ufeff/, '').split(/\r\n?|\n/), tree)
+  if (!isOutput(printed, lines)) return null
+  const releases = merged([...printed.listed, ...printed.described])
+  const values = withoutRepeats(printed.values.slice(0, most))
+  if (values.length === 0) return withoutValues(releases)
+  const logged = /CHART PATH: \S{0,300}\/vcluster-(\d[\w.+-]*)\.tgz/.exec(copied)?.[1]
+  const found = values.flatMap((one, index): readonly (FoundRelease | ImportFailure)[] => {
+    const own = releasesOf(one, { index, count: values.length, printed, releases })
+    const read = readValuesIn(one)
+    if (!read.ok) return [read]
+    if (own.length > 0) return own.map((facts) => withFacts(read, { ...one.facts, ...facts }, logged))
+    return [{ ...withFacts(read, one.facts, logged), ...noteOthers(one.facts, releases) }]
+  })
+  const readable = found.filter((one) => one.ok)
+  const [first = null] = found
+  const isOpen = readable.length === 1 && readable[0]?.chart.name === null
+  return found.find((one) => !one.ok) ?? (isOpen ? first : chooseRelease(readable, tree, options))
+}
+
+/** Whether the text is Helm's output, and not a script, a file or a list that other readers make more of. */
+function isOutput({ values, described, listed, sections }: Printed, lines: readonly string[]): boolean {
+  const has = (...kinds: readonly string[]): boolean => sections.some(({ kind }) => kinds.includes(kind))
+  if (has('supplied', 'computed')) return true
+  const installs = /\bhelm[ \t].*\b(?:install|upgrade|template)\b|\bvcluster[ \t]+create\b|^apiVersion:/
+  if (has('manifest') || lines.some((line) => installs.test(line.slice(0, 500)))) return false
+  if (values.length === 0 && listed.length > 0 && sections.every(({ kind }) => /record|other/.test(kind)))
+    return false
+  if (listed.length > 0 || described.some((one) => (one.status ?? one.chart) !== undefined)) return true
+  // `# helm get values` in a values file is a comment.
+  const isAsked = sections.some(({ kind, start }) => kind === 'command' && !lines[start]?.startsWith('#'))
+  return isAsked && values.some(({ facts, hasDefaults }) => facts.name !== undefined || hasDefaults)
+}
+
+/** One entry for each release. Of several revisions, the latest counts. */
+function merged(all: readonly ReleaseFacts[]): readonly ReleaseFacts[] {
+  const releases = new Map<string, ReleaseFacts>()
+  for (const facts of all) {
+    const id = `${facts.namespace ?? ''}/${facts.name ?? ''}`
+    const known = releases.get(id) ?? {}
+    const newer = Number(facts.revision) - Number(known.revision)
+    if (!(newer < 0)) releases.set(id, newer > 0 ? facts : { ...known, ...facts })
+  }
+  return [...releases.values()]
+}
+
+const agree = (one: ReleaseFacts, other: ReleaseFacts): boolean =>
+  (['name', 'namespace', 'revision'] as const).every(
+    (field) => one[field] === undefined || other[field] === undefined || one[field] === other[field],
+  )
+
+const mayBeOurs = ({ chart }: ReleaseFacts): boolean => chart === undefined || isVclusterChart(chart)
+
+/** The user's values say more than the computed ones of the same release. */
+const withoutRepeats = (all: readonly PrintedValues[]): readonly PrintedValues[] =>
+  all.filter((one) => !one.hasDefaults || !all.some((own) => !own.hasDefaults && agree(own.facts, one.facts)))
+
+interface Around {
+  /** Which of the values in the text these are. */
+  readonly index: number
+  readonly count: number
+  readonly printed: Printed
+  readonly releases: readonly ReleaseFacts[]
+}
+
+/** The releases to which values may belong. If there are several, the user chooses. */
+function releasesOf({ facts }: PrintedValues, { index, count, printed, releases }: Around) {
+  const fitting = releases.filter((one) => agree(one, facts)).slice(0, 10 * most)
+  if (facts.name !== undefined) return fitting
+  // Somebody who asked about one release probably asked for its values, too.
+  const asked = merged(printed.described.slice(0, most)).flatMap((one) =>
+    fitting.filter(({ name, namespace }) => name === one.name && namespace === one.namespace),
+  )
+  if (count > 1) return asked.length === count ? asked.slice(index, index + 1) : []
+  return (asked.length > 0 ? asked : fitting).filter(mayBeOurs)
+}
+
+/** Says why the text has a version that is not used. */
+function noteOthers(facts: ReleaseFacts, releases: readonly ReleaseFacts[]): { notes?: ImportNote[] } {
+  if (releases.length === 0 || facts.version !== undefined) return {}
+  const names = releases
+    .slice(0, 5)
+    .map(({ name, namespace, chart }) => [namespace, name ?? chart].filter(Boolean).join('/'))
+  const message = t`The output about ${names.join(', ')} is not used: it may describe another release or revision than the values.`
+  return { notes: [{ kind: 'not-included', path: [], message }] }
+}
+
+function withoutValues(releases: readonly ReleaseFacts[]): ImportFailure {
+  const ours = releases.filter(mayBeOurs)
+  if (ours.length > 0) return fail('unrecognised', valuesMissing(ours.length === 1 ? (ours[0] ?? {}) : {}))
+  const charts = [...new Set(releases.map(({ chart }) => chart))].slice(0, 5).join(', ')
+  return fail('unrecognised', t`This output of Helm has no release of the vCluster chart, only of ${charts}.`)
+}
+
+function readValuesIn({ text, line, at, hasDefaults }: PrintedValues): FoundRelease | ImportFailure {
+  const read = readFragment(text)
+  if (!read.ok) return fail('unreadable', reasonOf(read), line + read.line, read.column)
+  // Helm prints `null` for no values, so an empty text was cut off.
+  if (text.trim() === '') return fail('unrecognised', valuesMissing({}), line + 1)
+  const values = get(read.value, at) ?? {}
+  if (!isObject(values)) return fail('unrecognised', t`These values are not a map of settings.`, line + 1)
   return {
     ok: true,
     kind: 'helm-output',
-    title: given
-      ? t`Values printed by "helm get"`
-      : t`All values printed by "helm get", including the defaults`,
+    title: hasDefaults
+      ? t`All values printed by "helm get", including the defaults`
+      : t`Values printed by "helm get"`,
     values,
-    text: given ? ownText(part.text) : null,
-    ...(!given && { hasDefaults: true }),
-    chart: {
-      name: fact('CHART'),
-      version: fact('VERSION') ?? labelled ?? null,
-      why: t`the chart of the release`,
-    },
-    release: releaseOf(fact('NAME'), fact('NAMESPACE')),
-    ...(fact('REVISION') !== null && { revision: Number(fact('REVISION')) }),
-    origin: { text: part.text, at: [], line: part.line, column: 0 },
+    text: hasDefaults || at.length > 0 ? null : ownText(text),
+    ...(hasDefaults && { hasDefaults }),
+    chart: { name: null, version: null, why: t`the chart of the release` },
+    release: {},
+    origin: { text, at, line, column: 0 },
     notes: [],
-    source,
+    source: { text, line },
   }
 }
+
+const withFacts = (found: FoundRelease, facts: ReleaseFacts, logged: string | undefined): FoundRelease => ({
+  ...found,
+  chart: { ...found.chart, name: facts.chart ?? null, version: facts.version ?? logged ?? null },
+  release: releaseOf(facts.name ?? null, facts.namespace ?? null),
+  ...(facts.revision !== undefined && { revision: Number(facts.revision) }),
+  notes: noteStatus(facts),
+})

@@ -13,7 +13,7 @@ import { currentValues } from './current-values.ts'
 import { blockText } from './embedded-text.ts'
 import type { FoundRelease } from './found-release.ts'
 import { fileForHelm, mendForHelm } from './helm-damage.ts'
-import { withCommand } from './helm-output.ts'
+import { readHelmOutput } from './helm-output.ts'
 import { locateValues, writtenBelow } from './locate-values.ts'
 import { chartMinor, fittingMinors } from './minors.ts'
 import { noteSource, noteUnknownKeys } from './notes.ts'
@@ -39,13 +39,16 @@ export const clean = async (text: string): Promise<Cleaned> => cleanPaste(text, 
 export async function importText(given: string, options: ImportOptions = {}): Promise<ImportResult> {
   if (given.length > limits.length) return fail('unreadable', beyond.length(given))
   const tree = await lifetimeTree()
-  const { text: cleaned, file, damage: copied, question } = cleanPaste(given, tree)
+  const { text: cleaned, file, damage: removed, question } = cleanPaste(given, tree)
   if (question) return fail('unreadable', question.message, question.line)
-  const { text, damage: rejected } = mendForHelm(cleaned)
+  const printed = readHelmOutput({ copied: given, cleaned }, tree, options)
+  // Helm never reads its own output, and the commands in it are no damage.
+  const { text, damage: rejected } = printed ? { text: cleaned, damage: [] } : mendForHelm(cleaned)
+  const copied = printed?.ok ? removed.filter(({ line }) => isWithin(printed, line)) : removed
   const damage = [...copied, ...rejected]
-  const read = recogniseRelease(text, tree, options)
+  const read = printed ?? recogniseRelease(text, tree, options)
   if (!read.ok) return read
-  const recognised = withDefaultVersion(withCommand(read, given))
+  const recognised = withDefaultVersion(read)
   const actions = recognised.isFile ? [] : noteActions(recognised.origin)
   const wrapped = unwrapSubchart(recognised.values, tree)
   const found = wrapped ? unwrapped(recognised, wrapped) : recognised
@@ -99,6 +102,10 @@ export async function importText(given: string, options: ImportOptions = {}): Pr
     hasSecret: (found.used ?? []).some(({ kind }) => kind === 'Secret'),
   }
 }
+
+/** Whether a line, from 1, is part of the values. */
+const isWithin = ({ origin }: FoundRelease, line: number): boolean =>
+  origin !== null && line > origin.line && line <= origin.line + origin.text.split('\n').length
 
 const noteText = (message: string): ImportNote => ({ kind: 'changed', path: [], message })
 

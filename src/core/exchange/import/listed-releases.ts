@@ -3,6 +3,7 @@ import { isObject } from '../../text/json.ts'
 import { get } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { releaseOf, textAt } from './found-release.ts'
+import { factsInRecord, labelledVersion, noteStatus, valuesMissing } from './helm-facts.ts'
 import { contentOf } from './references.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
 
@@ -37,7 +38,7 @@ export const listedRelease: ReleaseReader = (placed) => {
   )
   const [, name, version = null] = /^(.*?)-v?(\d[\w.+-]*)$/.exec(listed ?? '') ?? []
   if (!called || !status || !revision || name === undefined || !name.startsWith('vcluster')) return null
-  const message = t`"helm list" prints no values. Use the output of "helm get values" to check them.`
+  const facts = factsInRecord(placed.object) ?? {}
   return buildRelease(placed, {
     layers: { own: { computed: {} } },
     kind: 'helm-output',
@@ -45,7 +46,10 @@ export const listedRelease: ReleaseReader = (placed) => {
     chart: { name, version, why: t`the chart of the release` },
     release: releaseOf(called, textAt(placed.object, ['namespace'])),
     installer: { tool: 'helm' },
-    notes: [{ kind: 'not-included', path: [], message, isOpen: true }],
+    notes: [
+      { kind: 'not-included', path: [], message: valuesMissing(facts), isOpen: true },
+      ...noteStatus(facts),
+    ],
   })
 }
 
@@ -54,17 +58,17 @@ export const printedRelease: ReleaseReader = (placed) => {
   const { object } = placed
   if (textAt(object, ['info', 'status']) === null || !isObject(get(object, ['config']))) return null
   const [name, chart] = [textAt(object, ['name']), textAt(object, ['chart', 'metadata', 'name'])]
-  const labelled = /\bchart: *"?vcluster-(\d+\.\d+\.\d+[^"\s]*)/.exec(textAt(object, ['manifest']) ?? '')?.[1]
+  const labelled = labelledVersion(textAt(object, ['manifest']) ?? '')
   return buildRelease(placed, {
     layers: { own: ['config'] },
     kind: 'helm-output',
     title: t`Helm release ${name ?? ''}`,
     chart: {
       name: chart,
-      version: textAt(object, ['chart', 'metadata', 'version']) ?? labelled ?? null,
+      version: textAt(object, ['chart', 'metadata', 'version']) ?? labelled,
       why: t`the chart of the release`,
     },
     release: releaseOf(name, textAt(object, ['namespace'])),
-    notes: [],
+    notes: noteStatus(factsInRecord(object) ?? {}),
   })
 }

@@ -66,8 +66,15 @@ test.each([
   ['# Guide\n\nUse these values\nnow.\n\n```yaml\ncontrolPlane:\n  a: b: c\n```\n\nDone: a', 'Line 8'],
   ['tenant:\n  sync: {toHost: {}}', 'are in tenant'],
   ['Name: a\nAPI Version:  helm.toolkit.fluxcd.io/v2\nKind: HelmRelease', 'kubectl describe'],
-  ['NAME  NAMESPACE  REVISION  CHART\na  b  1  vcluster-0.33.1', 'helm list'],
+  ['NAME  NAMESPACE  REVISION  CHART\na  b  1  vcluster-0.33.1', 'helm get values a --namespace b'],
 ])('names what it cannot read in %j', async (text, message) => {
   const read = await importText(text)
   expect(read.ok ? read.notes.map((note) => note.message).join() : read.message).toContain(message)
+})
+
+it('finds the namespace in which Flux keeps the release', async () => {
+  expect(await importText(flux('storageNamespace: b'))).toMatchObject({
+    installer: { storageNamespace: 'b' },
+  })
+  expect(await importText(flux(''))).not.toHaveProperty('installer.storageNamespace')
 })

@@ -6,7 +6,6 @@ import { type SourceDocument, splitDocuments } from '../../text/values/documents
 import { beyond, limits } from '../../text/values/limits.ts'
 import { readFragment } from '../../text/values/yaml.ts'
 import { type FoundRelease, textAt } from './found-release.ts'
-import { helmOutputs, readHelmOutput } from './helm-output.ts'
 import { explainCut, releaseInExcerpt } from './excerpt.ts'
 import { releasesInObjects } from './object-releases.ts'
 import { explainGuide, explainLanguage } from './other-language.ts'
@@ -28,21 +27,15 @@ export function recogniseRelease(text: string, tree: Lifetimes, options: ImportO
   if (options.acceptsEmpty && splitDocuments(source, 1).length === 0)
     return { ...wholeFile(source, {}), isFile: true }
   if (source.trim() === '') return fail('unrecognised', t`The text is empty.`)
-  const outputs = helmOutputs(source)
-  const printed = outputs
-    .map((output) => readHelmOutput(output, { text: source, line: 0 }))
-    .filter((one) => one !== null)
-  const readable = printed.filter((one) => one.ok)
-  const [first] = printed
-  if (readable.length > 1) return chooseRelease(readable, tree, options)
-  if (first) return first
   const terraform = readTerraform(withLineFeeds(source), options)
   if (!terraform.ok) return terraform
   if (terraform.releases.length > 0) return chooseRelease(terraform.releases, tree, options)
-  return (
-    encodedConfig(source) ?? fromDocuments(outputs[0]?.parts.get('MANIFEST')?.text ?? source, tree, options)
-  )
+  return encodedConfig(source) ?? fromDocuments(manifestsIn(source), tree, options)
 }
+
+/** The manifests in the output of `helm install --dry-run`; any other text is returned unchanged. */
+const manifestsIn = (text: string): string =>
+  text.split(/^MANIFEST:[ \t]*\r?$/m)[1]?.split(/^NOTES:/m)[0] ?? text
 
 /** The same text with the line ends of other programs than YAML parsers. Old editors write only a carriage return. */
 const withLineFeeds = (text: string): string => (text.includes('\n') ? text : text.replaceAll('\r', '\n'))

@@ -26,6 +26,8 @@ export interface ReleaseName {
 /** The tool that installs the chart, with the name and namespace of its HelmRelease or Application. */
 export interface InstalledBy extends ReleaseName {
   readonly tool: Installer['tool']
+  /** Where Flux keeps the Helm release, if the HelmRelease says so. */
+  readonly storageNamespace?: string | undefined
 }
 
 /** The kind of object that contains the values. */
