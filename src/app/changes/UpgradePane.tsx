@@ -11,6 +11,7 @@ import {
   type LoadedChart,
 } from '../../core/index.ts'
 import { type Plan, type PlanInput, planOf, type PlanStep } from '../../core/operate/runbook/plan.ts'
+import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
 import { CommandSteps, type CommandStep, CopyButton } from '../../ui/CopyButton.tsx'
@@ -42,6 +43,7 @@ function Way({ changes, config }: WayProps): React.JSX.Element {
   const between = useBetween(changes, config)
   const plan = useMemo(() => planFor(changes, config, between), [changes, config, between])
   const isOpen = changes.effects.some(({ effect }) => effect === 'store-perhaps-unchecked')
+  const optional = plan.steps.filter(({ isOptional }) => isOptional)
   return (
     <>
       {isOpen && <Created config={config} />}
@@ -59,7 +61,13 @@ function Way({ changes, config }: WayProps): React.JSX.Element {
               text={() => requestText(changes, plan)}
             />
           </p>
-          <CommandSteps steps={plan.steps.map(shown)} />
+          <CommandSteps steps={plan.steps.filter(({ isOptional }) => !isOptional).map(shown)} />
+          {optional.length > 0 && (
+            <details className={styles['optional']}>
+              <summary>{t`Optional, afterwards`}</summary>
+              <CommandSteps steps={optional.map(shown)} />
+            </details>
+          )}
         </>
       )}
     </>
@@ -93,20 +101,26 @@ const installerOf = ({ cluster, release }: Config): Installer =>
   cluster.previous?.installer ?? { tool: 'helm', name: release.name, namespace: release.namespace }
 
 const planFor = ({ from, to, render }: Changes, config: Config, way: Between): Plan =>
-  planOf({ config, from, to, ...way, render, installer: installerOf(config) })
+  planOf({
+    config,
+    from,
+    to,
+    ...way,
+    render,
+    installer: installerOf(config),
+    unknown: config.cluster.confirmed?.includes('name') ? [] : ['name', 'namespace'],
+  })
 
 /** Converts a plan step for display. Corrections that edit settings get a button. */
-function shown({ id, title, blocks, edits }: PlanStep): CommandStep {
+function shown({ title, blocks, edits }: PlanStep): CommandStep {
   const parts = blocks.flatMap((block): CommandStep['parts'] => {
     if (block.kind === 'text' || block.kind === 'warning') return [block.text]
     if (block.kind === 'command') return [block]
     return block.kind === 'list' && !edits ? block.items : []
   })
-  const count = blocks.filter(({ kind }) => kind === 'command').length
   const [first] = edits ?? []
   return {
     title: first ? `${title}: ${settingName(first.path)}` : title,
-    fold: count > 2 && id.startsWith('to-') ? messages.plainSteps(count) : undefined,
     parts: edits ? [...parts, messages.onTheLeft()] : parts,
   }
 }
@@ -120,7 +134,7 @@ interface StopsProps {
 function Stops({ changes, plan }: StopsProps): React.JSX.Element {
   const { from, to } = changes
   const matter = plan.stops.filter(({ effects }) => effects.length > 0)
-  const line = [from, ...matter.map(({ side }) => side), to].map(({ catalog }) => catalog.minor)
+  const line = [from, ...plan.stops.map(({ side }) => side), to].map(({ catalog }) => catalog.minor)
   return (
     <section className={styles['stops']} aria-label={messages.stops()}>
       <div>

@@ -51,10 +51,10 @@ describe('plan', () => {
   })
 
   // Kubernetes 1.34.3, Helm 4.2.0, chart 0.36.1: the old pod is deleted, and the API server refuses the new one.
-  it('begins with what only the new values need on the host cluster', async () => {
+  it('checks what only the new values need on the host cluster', async () => {
     const args = ['plan', '--from', 'a', '--to', 'b', '--chart', '0.36']
     const { out } = await tryRun(args, { a: '', b: priority('high') })
-    expect(out).toContain('1. Check the host cluster\n')
+    expect(out).toContain('2. Check the host cluster\n')
     expect(out).toContain('kubectl get priorityclass/high\n')
     const same = await tryRun(args, {
       a: priority('high'),
@@ -198,7 +198,9 @@ describe('plan', () => {
   it('starts at 0.20 for older releases', async () => {
     const files = { a: helmRelease('0.19.5', 'sync: {ingresses: {enabled: true}}'), b: '' }
     const args = ['plan', '--from', 'a', '--to', 'b', '--chart', '0.22']
-    expect((await tryRun(args, files)).out).toContain('1. Upgrade to 0.20\n')
+    expect((await tryRun(args, files)).out).toMatch(
+      /Check what runs\n[^]*Back up the data[^]*\d\. Upgrade to 0\.20\n/,
+    )
     expect((await tryRun([...args, '--values', '0.20'], files)).out).toContain('toHost:\n    ingresses:')
   })
 

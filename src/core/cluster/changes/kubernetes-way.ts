@@ -2,7 +2,7 @@ import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { pathOf, read, unset } from '../../text/values/tree.ts'
+import { get, pathOf, read, unset } from '../../text/values/tree.ts'
 import { minorNumberOf, type Side, sideValueAt } from './side.ts'
 import { distroOfSide } from './stores.ts'
 import { hangsOnHost, kubernetesTagOf } from './versions.ts'
@@ -17,6 +17,11 @@ export function kubernetesEdit(side: Side, tag: string): Edit {
   const key = isOld ? 'version' : 'image.tag'
   return { op: 'set', path: pathOf(`controlPlane.distro.${distro}.${key}`), value: tag }
 }
+
+const pinOf = (side: Side): unknown => get(side.overrides, kubernetesEdit(side, '').path)
+
+/** Whether the new values set, change or remove the Kubernetes version. Otherwise, only the default of the chart changes. */
+export const isKubernetesAsked = (from: Side, to: Side): boolean => pinOf(from) !== pinOf(to)
 
 /** An upgrade of Kubernetes by one minor version, without a change of the chart. */
 export interface KubernetesStage {

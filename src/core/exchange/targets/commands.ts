@@ -66,14 +66,7 @@ export const helmCommand = (release: Release, chart: InstalledChart, ...files: r
  */
 export const helmWith = (release: Release, chart: InstalledChart, values: readonly Option[]): string =>
   release.isUpgrade
-    ? command(
-        'helm upgrade --install',
-        release.name,
-        ...chartParts(chart),
-        ...values,
-        ['--reset-values'],
-        ['--namespace', release.namespace],
-      )
+    ? command('helm upgrade --install', ...upgradeParts(release, chart, values))
     : command(
         'helm install',
         release.name,
@@ -82,6 +75,22 @@ export const helmWith = (release: Release, chart: InstalledChart, values: readon
         ['--create-namespace'],
         ...values,
       )
+
+const upgradeParts = (
+  release: Release,
+  chart: InstalledChart,
+  values: readonly Option[],
+): readonly CommandPart[] => [
+  release.name,
+  ...chartParts(chart),
+  ...values,
+  ['--reset-values'],
+  ['--namespace', release.namespace],
+]
+
+/** Changes a release that must exist: with `--install`, a wrong name would create an empty virtual cluster. */
+export const helmUpgrade = (release: Release, chart: InstalledChart, file: string): string =>
+  command('helm upgrade', ...upgradeParts(release, chart, valuesFiles(file)))
 
 /** The chart, its version and its repository, as Helm expects them. */
 export function chartParts(chart: InstalledChart): readonly (string | Option)[] {

@@ -57,7 +57,7 @@ describe('runbook and diagnosis use the same commands', () => {
   test.each<[tool: Installer['tool'], command: string]>([
     [
       'helm',
-      'helm upgrade --install blue vcluster --version=VERSION --repo=https://charts.loft.sh --values=values.yaml --reset-values --namespace=tenants',
+      'helm upgrade blue vcluster --version=VERSION --repo=https://charts.loft.sh --values=values.yaml --reset-values --namespace=tenants',
     ],
     [
       'vcluster',
@@ -77,8 +77,7 @@ describe('runbook and diagnosis use the same commands', () => {
     const changed = nestedValues({ 'telemetry.enabled': false })
     const { steps } = await planBetween(['0.36', {}], ['0.36', changed], tool, release, installerFor(tool))
     expect(commandsIn(steps.flatMap(({ blocks }) => blocks))).toContain(wanted.replace('PURPOSE', 'upgrade'))
-    // A repair must not install anything under a wrong name.
-    const repair = wanted.replace('PURPOSE', 'fix').replace('upgrade --install', 'upgrade')
+    const repair = wanted.replace('PURPOSE', 'fix')
     const text = '$ kubectl get pods -n tenants\nblue-0   0/1   OOMKilled   4   3d'
     expect(await diagnosed(text, tool, catalog.chartVersion)).toContain(repair)
   })

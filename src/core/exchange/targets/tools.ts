@@ -3,8 +3,8 @@ import type { Installer, Release } from '../../config.ts'
 import { command, inlineCommand } from '../../text/shell/command.ts'
 import {
   argoCommand,
-  helmCommand,
   helmDriver,
+  helmUpgrade,
   type InstalledChart,
   platformCommand,
   vclusterCommand,
@@ -27,7 +27,7 @@ const withValuesFile = (
 })
 
 const helm: InstallerTool = {
-  ...withValuesFile(helmCommand),
+  ...withValuesFile(helmUpgrade),
   remove: ({ release: { name, namespace } }) => [
     {
       text: t`Uninstall the release with Helm, which keeps the volumes.`,

@@ -300,19 +300,24 @@ const byStore: Readonly<Record<Store, (situation: RunbookFacts) => readonly Runb
   ],
 }
 
+/** Backs up the data alone, so that a later backup does not overwrite the saved values. */
+export const backUpData = (situation: RunbookFacts): readonly RunbookBlock[] => [
+  ...withPause(byStore[situation.topology.store](situation), installerOf(situation.config)),
+  ...(situation.data?.kind === 'emptyDir'
+    ? [
+        write.warning(
+          t`The data is in an emptyDir: it is lost with the pod, and a backup cannot be restored. Use a persistent volume before you store anything important.`,
+        ),
+      ]
+    : []),
+]
+
 /** How to back up the virtual cluster, depending on its store. */
 export const backUp: SectionWriter = (situation) => ({
   id: 'back-up',
   title: t`Back up`,
   blocks: [
-    ...withPause(byStore[situation.topology.store](situation), installerOf(situation.config)),
-    ...(situation.data?.kind === 'emptyDir'
-      ? [
-          write.warning(
-            t`The data is in an emptyDir: it is lost with the pod, and a backup cannot be restored. Use a persistent volume before you store anything important.`,
-          ),
-        ]
-      : []),
+    ...backUpData(situation),
     ...(isRecorded(situation)
       ? [
           write.command(

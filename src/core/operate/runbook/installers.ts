@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import type { ChangeEffect } from '../../cluster/changes/effect.ts'
 import type { Installer } from '../../config.ts'
-import { expanded, into } from '../../text/shell/command.ts'
+import { expanded } from '../../text/shell/command.ts'
 import { placed } from '../../exchange/targets/own-registry.ts'
 import { installerTools, isGitOps, isUndone } from '../../exchange/targets/tools.ts'
-import type { RunbookFacts } from './situation.ts'
+import type { NamedWorkload, RunbookFacts } from './situation.ts'
 import { type RunbookBlock, helmForRelease, kubectl, write } from './write.ts'
 
 /** Input for the steps of one change. */
@@ -25,18 +25,21 @@ export interface Writer {
 }
 
 /** What the upgrade itself needs. */
-export type UpgradeNeeds = Pick<Journey, 'after' | 'installer' | 'isPaused'>
+export interface UpgradeNeeds extends Pick<Journey, 'after' | 'installer' | 'isPaused'> {
+  /** The values file, if it is not `values.yaml`. */
+  readonly file?: string
+}
 
-const rollout = ({ after }: UpgradeNeeds): readonly string[] =>
-  [after.etcd, after.controlPlane].flatMap((workload) =>
-    workload ? [kubectl(after, 'rollout status', workload.ref, ['--timeout', '10m'])] : [],
-  )
+/** In the order in which they become ready. */
+export const workloadsOf = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
+  etcd ? [etcd, controlPlane] : [controlPlane]
+
+const rollout = (facts: RunbookFacts): readonly string[] =>
+  workloadsOf(facts).map(({ ref }) => kubectl(facts, 'rollout status', ref, ['--timeout', '10m']))
 
 /** What a plan says about an upgrade with a tool, and the commands that it needs besides those of the tool. */
 interface Upgrade {
   readonly title: (change: UpgradeNeeds) => string
-  /** Commands right before those of the tool. */
-  readonly before?: (change: UpgradeNeeds) => readonly string[]
   readonly note?: () => string
   /** Must succeed before the pods are replaced. */
   readonly wait?: (change: UpgradeNeeds) => string
@@ -45,9 +48,6 @@ interface Upgrade {
 const upgrades: Readonly<Record<Installer['tool'], Upgrade>> = {
   helm: {
     title: () => t`Upgrade`,
-    before: ({ after }) => [
-      helmForRelease(after, 'get values', ['--output', 'yaml'], into('values.before.yaml')),
-    ],
     // `vcluster pause` and `resume` own the replicas afterwards, and Helm 4 respects that (loft-sh/vcluster pkg/lifecycle/lifecycle.go).
     note: () =>
       t`If Helm 4 reports a conflict with "vcluster", vcluster pause has changed the replicas: add --force-conflicts.`,
@@ -82,30 +82,39 @@ const upgrades: Readonly<Record<Installer['tool'], Upgrade>> = {
 
 /** Applies a change of the values with the tool that installed the release, and waits for the pods. */
 export function applyChange(change: UpgradeNeeds): readonly RunbookBlock[] {
-  const { installer, isPaused, after } = change
-  const { before, note, wait } = upgrades[installer.tool]
+  const { installer, isPaused, after, file = 'values.yaml' } = change
+  const { note, wait } = upgrades[installer.tool]
   const steps = installerTools[installer.tool].apply({
     installer,
     release: after.config.release,
     chart: placed(after.config, after.catalog),
-    file: 'values.yaml',
+    file,
     isPaused,
     purpose: 'upgrade',
   })
-  const last = steps.at(-1)
-  const apply = [...(before?.(change) ?? []), ...(last?.commands ?? [])]
-  const said = last?.note ?? note?.()
   return [
-    ...steps.slice(0, -1).map((step) => write.command(step.commands, step.note)),
-    ...(wait
-      ? [write.command(apply, said), write.command([wait(change), ...rollout(change)])]
-      : [write.command([...apply, ...rollout(change)], said)]),
+    ...steps.map((step) => write.command(step.commands, step.note ?? note?.())),
+    // After a rejected upgrade, the old pods are ready as well.
+    write.command(
+      [...(wait ? [wait(change)] : []), ...rollout(after)],
+      t`Continue only if the upgrade had no error, and all pods are ready.`,
+    ),
   ]
 }
 
 export const upgradeWriter: Writer = {
-  title: (journey) => upgrades[journey.installer.tool].title(journey),
-  blocks: applyChange,
+  title: (journey) =>
+    journey.before.minor === journey.after.minor || !installerTools[journey.installer.tool].upgrade
+      ? upgrades[journey.installer.tool].title(journey)
+      : t`Upgrade to ${journey.after.catalog.minor}`,
+  blocks: (journey) => [
+    write.text(
+      installerTools[journey.installer.tool].upgrade
+        ? t`Save this configuration as values.yaml in the current directory.`
+        : t`Change your file to chart ${journey.after.catalog.chartVersion} and the new values.`,
+    ),
+    ...applyChange(journey),
+  ],
 }
 
 const isUndoneBlock = (block: RunbookBlock): boolean => block.kind === 'command' && isUndone(block.text)
@@ -140,7 +149,15 @@ export function withPause(
  *
  * If the upgrade removed an object, the first rollback fails, but leaves a revision from which the second one works. Measured with Helm 4.1.4.
  */
-export function goBack({ before, installer }: Journey, which: string): readonly RunbookBlock[] {
+export const goBack = (journey: Journey, which: string): readonly RunbookBlock[] => [
+  ...revert(journey, which),
+  write.command(rollout(journey.before), t`All replicas are ready.`),
+  write.text(
+    t`A rollback does not restore data, and an older version may not read what a newer one has written. In that case, return to the version of the backup and restore it, as the runbook describes.`,
+  ),
+]
+
+function revert({ before, installer }: Journey, which: string): readonly RunbookBlock[] {
   if (isGitOps(installer))
     return [write.text(t`Revert the commit in Git. A manual rollback would be undone.`)]
   if (installer.tool !== 'helm' && installer.tool !== 'vcluster')

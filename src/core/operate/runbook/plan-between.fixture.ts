@@ -16,6 +16,7 @@ export async function planBetween(
   tool: Installer['tool'] = 'helm',
   release: Release = defaultConfig.release,
   installer: Installer = { tool, ...release },
+  unknown: Plan['unknown'] = [],
 ): Promise<Plan> {
   const version = await loadVersion(next)
   if (!version) throw new Error(`no chart ${next}`)
@@ -38,5 +39,6 @@ export async function planBetween(
       sideOf({ ...defaultConfig, chart: minor, overrides }, versions.get(minor) ?? version),
     render: (overrides) => sideOf({ ...defaultConfig, chart: next, overrides }, version),
     installer,
+    unknown,
   })
 }

@@ -3,7 +3,7 @@ import type { StepName } from '../../cluster/changes/steps.ts'
 import { command, expanded, inner } from '../../text/shell/command.ts'
 import { connectCommand } from '../../exchange/targets/commands.ts'
 import { read } from '../../text/values/tree.ts'
-import { backUp, databaseBackup, stopAndStart, waitForNoPods } from './back-up.ts'
+import { backUpData, databaseBackup, stopAndStart, waitForNoPods } from './back-up.ts'
 import { applyChange, goBack, type Journey, upgradeWriter, type Writer } from './installers.ts'
 import { flagAt, safeName, type RunbookFacts, type NamedWorkload } from './situation.ts'
 import { type RunbookBlock, kubectl, write } from './write.ts'
@@ -127,12 +127,12 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
     title: () => t`Choose a maintenance window`,
     blocks: () => [write.text(t`The API is unavailable during the upgrade. Workloads keep running.`)],
   },
-  snapshot: { title: () => t`Take a snapshot`, blocks: ({ before }) => backUp(before)?.blocks ?? [] },
-  'snapshot-etcd': { title: () => t`Back up etcd`, blocks: ({ before }) => backUp(before)?.blocks ?? [] },
+  snapshot: { title: () => t`Take a snapshot`, blocks: ({ before }) => backUpData(before) },
+  'snapshot-etcd': { title: () => t`Back up etcd`, blocks: ({ before }) => backUpData(before) },
   'try-on-a-copy': {
     title: () => t`Try it on a copy`,
     blocks: ({ before }) => [
-      ...(backUp(before)?.blocks ?? []),
+      ...backUpData(before),
       write.text(
         t`Install a second virtual cluster with the current values in another namespace, restore the snapshot there, and change that one first.`,
       ),
@@ -227,7 +227,7 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
     ],
   },
   'roll-back': {
-    title: () => t`Roll back`,
+    title: () => t`Only if an upgrade fails: roll back`,
     // Helm calls the new revision "deployed" as well, because it does not wait for the pods.
     blocks: (journey) =>
       goBack(journey, t`Note the last REVISION that worked, which is usually the one before.`),

@@ -6,9 +6,13 @@ import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { planBetween } from './plan-between.fixture.ts'
-import type { Plan } from './plan.ts'
+import type { Plan, PlanStep } from './plan.ts'
 
 const ids = ({ steps }: Plan): readonly string[] => steps.map(({ id }) => id)
+const hops = (first: number, last: number): readonly string[] =>
+  Array.from({ length: last - first + 1 }, (_, index) => `to-0.${first + index}`)
+const commandsOf = ({ blocks }: PlanStep): string =>
+  blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])).join('\n')
 
 it.each(cases)('$name: after the plan, nothing is left to do', async ({ from, to }) => {
   const [wanted, running] = [nestedValues(to[1]), nestedValues(from[1])]
@@ -37,14 +41,16 @@ test('Flux is paused before the first manual step and resumed with the upgrade',
   )
   expect(ids(plan)).toEqual([
     'correct-1',
+    'check',
+    'back-up',
     'pause',
     'expand-claims',
     'orphan-statefulset',
     'upgrade',
     'finish-or-roll-back',
   ])
-  expect(JSON.stringify(plan.steps[2])).toContain('pvc/data-my-vcluster-etcd-2')
-  expect(JSON.stringify(plan.steps[4])).toContain('flux resume')
+  expect(JSON.stringify(plan.steps[4])).toContain('pvc/data-my-vcluster-etcd-2')
+  expect(JSON.stringify(plan.steps[6])).toContain('flux resume')
 })
 
 test('keeping the store makes corrections for another store unnecessary', async () => {
@@ -56,20 +62,22 @@ test('keeping the store makes corrections for another store unnecessary', async 
   expect(plan.steps.map(({ title }) => title)).toEqual(['Keep deployed etcd'])
 })
 
-test('an upgrade over several minor versions stops only where something must be done', async () => {
+test('an upgrade over several minor versions has a step for each, and what it needs', async () => {
   const k3s = { [`${etcd}.enabled`]: true, 'controlPlane.distro.k3s.enabled': true }
   const plan = await planBetween(
     ['0.24', nestedValues(k3s)],
     ['0.36', nestedValues({ [`${etcd}.enabled`]: true })],
   )
   expect(ids(plan)).toEqual([
-    'to-0.28',
+    'check',
+    'back-up',
+    ...hops(25, 28),
     'newest-etcd-35-first-0.28',
-    'to-0.31',
+    ...hops(29, 31),
     'snapshot-0.32',
-    'to-0.32',
-    'to-0.35',
+    ...hops(32, 35),
     'upgrade',
+    'roll-back',
   ])
 })
 
@@ -138,7 +146,7 @@ test('the plan stops at a change that no value makes possible', async () => {
 const grown = nestedValues({ 'controlPlane.statefulSet.persistence.volumeClaim.size': '20Gi' })
 
 test.each([
-  ['helm', 'helm upgrade --install'],
+  ['helm', 'helm upgrade my-vcluster'],
   ['argo-cd', 'argocd app sync my-vcluster'],
   ['terraform', 'terraform apply'],
   ['cluster-api', 'kubectl apply --filename=my-vcluster.yaml'],
@@ -174,4 +182,64 @@ test.each([
   expect(text).toContain('kubectl delete certificates.cert-manager.io ')
   expect(text).toContain(label)
   expect(text.includes('--namespace=')).toBe(isNamespaced)
+})
+
+const pinned = (tag: string): JsonObject => nestedValues({ 'controlPlane.distro.k8s.image.tag': tag })
+
+test.each(['helm', 'vcluster', 'flux', 'argo-cd', 'terraform', 'cluster-api', 'platform'] as const)(
+  'with %s, a plan checks, backs up, waits after each upgrade, and keeps a pinned Kubernetes version',
+  async (tool) => {
+    const plan = await planBetween(['0.34', pinned('v1.33.4')], ['0.37', pinned('v1.33.4')], tool)
+    const required = plan.steps.filter(({ isOptional }) => !isOptional)
+    expect(required.map(({ id }) => id)).toEqual([
+      'check',
+      'choose-the-time',
+      'back-up',
+      ...hops(35, 36),
+      'upgrade',
+      'roll-back',
+    ])
+    expect(ids(plan).slice(required.length)).toEqual([
+      'kubernetes-1.34',
+      'kubernetes-1.35',
+      'kubernetes-1.36',
+    ])
+    expect(plan.stops.map(({ end }) => kubernetesTagOf(end))).toEqual(['v1.33.4', 'v1.33.4'])
+    const [check, , backUp, ...later] = plan.steps.map(commandsOf)
+    expect(check).toMatch(/^kubectl config current-context\n(?:helm history|argocd app get) my-vcluster/)
+    expect(backUp).toContain('vcluster snapshot create')
+    expect(later.filter((text) => !text.includes('kubectl rollout status'))).toEqual([])
+    expect(later.join('\n')).not.toMatch(/--install|--create-namespace|helm get values/)
+  },
+)
+
+test('Kubernetes upgrades that the new values ask for are required', async () => {
+  const plan = await planBetween(['0.34', pinned('v1.32.1')], ['0.34', pinned('v1.34.1')])
+  expect(ids(plan)).toEqual(['check', 'back-up', 'kubernetes-1.33', 'kubernetes-1.34', 'roll-back'])
+  expect(plan.steps.filter(({ isOptional }) => isOptional)).toEqual([])
+})
+
+test('Helm reads the release where Flux stores it', async () => {
+  const installer = { tool: 'flux', name: 'a', namespace: 'gitops', storageNamespace: 'records' } as const
+  const { steps } = await planBetween(['0.36', {}], ['0.36', grown], 'flux', defaultConfig.release, installer)
+  const calls = steps
+    .map(commandsOf)
+    .join('\n')
+    .replaceAll('\\\n', '')
+    .match(/^helm .*/gm)
+  expect(calls?.map((call) => call.includes('--namespace=records'))).toEqual([true, true])
+})
+
+test.each([
+  [['name', 'namespace'], 'NAMESPACE'],
+  [['name'], 'vcluster-my-vcluster'],
+] as const)('commands have placeholders if %j is unknown', async (unknown, namespace) => {
+  const { release } = defaultConfig
+  const [before, after] = [nestedValues(three), nestedValues({ ...three, [size]: '20Gi' })]
+  const installer = { tool: 'flux', ...release } as const
+  const { steps } = await planBetween(['0.34', before], ['0.36', after], 'flux', release, installer, unknown)
+  const text = steps.map(commandsOf).join('\n')
+  expect(text).toContain('pvc/data-NAME-etcd-2')
+  expect(new Set(text.match(/(?<=--namespace=)\S+/g))).toEqual(new Set([namespace]))
+  expect(text.replaceAll(namespace, '')).not.toContain('my-vcluster')
 })

@@ -3,11 +3,7 @@ import { type ChangeEffect, saysOf } from '../../cluster/changes/effect.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
 import { isSame } from '../../cluster/changes/effects.ts'
 import { isCorrected, type Correction, keepRunningValues } from '../../cluster/changes/keep.ts'
-import {
-  type KubernetesStage,
-  kubernetesWay,
-  untestedKubernetes,
-} from '../../cluster/changes/kubernetes-way.ts'
+import { isKubernetesAsked, kubernetesWay, untestedKubernetes } from '../../cluster/changes/kubernetes-way.ts'
 import type { Side } from '../../cluster/changes/side.ts'
 import { type RenderStop, type Stop, stopsOf } from '../../cluster/changes/stops.ts'
 import { createdOf } from '../../cluster/changes/stores.ts'
@@ -16,21 +12,22 @@ import { type HostCheck, checksOf, lacksClusterRole, newChecks } from '../../che
 import type { Config, Edit, Installer } from '../../config.ts'
 import { isTestedWith } from '../../chart/facts/support.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { placed } from '../../exchange/targets/own-registry.ts'
-import { applySettings } from '../../exchange/targets/standalone.ts'
-import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
-import { formatPath } from '../../text/values/tree.ts'
+import { installerTools } from '../../exchange/targets/tools.ts'
 import type { Journey } from './installers.ts'
 import { withPlaceholders } from './placeholders.ts'
+import { asOptional, editText, hopStep, kubernetesStep, valuesFileName } from './plan-hops.ts'
+import { backUpStep, checkStep, factsOf } from './plan-safety.ts'
 import { planSteps } from './plan-steps.ts'
-import { stepsWithoutHost } from './plan-without-host.ts'
-import { runbookFactsOf } from './situation.ts'
-import { upgradeWarning } from './without-host.ts'
-import { type RunbookBlock, checkBlocks, type RunbookSection, write } from './write.ts'
+import { upgradeWithoutHost, wayBackWithoutHost } from './plan-without-host.ts'
+import { checkBlocks, type RunbookSection, write } from './write.ts'
+
+export { valuesFileName }
 
 /** A step of the plan. Corrections of the values have edits. */
 export interface PlanStep extends RunbookSection {
   readonly edits?: readonly Edit[]
+  /** The change is complete without this step. Optional steps come last. */
+  readonly isOptional?: true
 }
 
 /** The steps from the running to the new configuration. */
@@ -44,6 +41,8 @@ export interface Plan {
   readonly conditions: readonly HostCheck[]
   /** On part of the upgrade, the virtual cluster uses the Kubernetes version of the host, which is unknown, so it may be downgraded. */
   readonly hangsOnHost: boolean
+  /** The parts of the release for which the commands have placeholders. */
+  readonly unknown: NonNullable<PlanInput['unknown']>
 }
 
 export interface PlanInput {
@@ -71,56 +70,81 @@ const unlikeGit: ReadonlySet<StepName> = new Set([
 ])
 
 /**
- * All steps in order, each once: corrections of the values, intermediate versions, then the corrected change. After them, nothing is left
- * to do. If the chart rejects the values or no value makes the change possible, the plan ends there.
+ * All steps in order: corrections of the values, checks, the backup, one upgrade for each version, the way back, then optional steps. If
+ * the chart rejects the values or no value makes the change possible, the plan has no commands.
  */
 export function planOf(given: PlanInput): Plan {
   const input = withPlaceholders(given)
-  const { from, to, between, render } = input
+  const { from, to, between, render, unknown = [] } = input
   const way = [from, ...between, to]
   const isHostAsked = way.some((side, index) => index > 0 && hangsOnHost(way[index - 1] ?? side, side))
-  if (to.refusals.length > 0)
-    return { steps: [fixValues(to)], stops: [], effects: [], conditions: [], hangsOnHost: isHostAsked }
+  const empty = { steps: [], stops: [], effects: [], conditions: [], hangsOnHost: isHostAsked, unknown }
+  if (to.refusals.length > 0) return { ...empty, steps: [fixValues(to)] }
   const stops = stopsOf(from, between, to, input.renderStop)
   const dead = stops.find((stop) => stop.open.length > 0)
-  if (dead)
-    return {
-      steps: dead.open.map(impossible),
-      stops: [],
-      effects: dead.open,
-      conditions: [],
-      hangsOnHost: isHostAsked,
-    }
+  if (dead) return { ...empty, steps: dead.open.map(impossible), effects: dead.open }
   // The new version follows the last stop. If the chart of that stop rejects the values, its state is unknown.
   const last = stops.at(-1)?.end
   const start = last && last.refusals.length === 0 ? { ...last, created: createdOf(from) } : from
   const settled = keepRunningValues(start, to, render)
   const { effects, open } = settled
-  const conditions = open.length > 0 || from.way ? [] : conditionsOf(input, settled.to)
-  const known = { stops, conditions, hangsOnHost: isHostAsked }
-  const stages = settled.corrections.some(({ effect }) => effect.effect === 'kubernetes-skips')
-    ? kubernetesWay(settled.to, to)
-    : from.catalog.minor === to.catalog.minor
-      ? []
-      : untestedKubernetes(settled.to, render, isTestedWith)
-  // Without another change, the first stage replaces the correction that keeps the running version.
-  const isOnlyKubernetes = stages.length > 0 && isSame(from, settled.to)
-  const corrections = isOnlyKubernetes ? [] : settled.corrections
-  const first = [
-    ...corrections.map(correctionStep),
-    ...(conditions.length > 0 ? [checkHost(conditions)] : []),
-    ...stopSteps(input, stops),
+  const corrections = settled.corrections.map(correctionStep)
+  if (open.length > 0) return { ...empty, stops, effects, steps: [...corrections, ...open.map(impossible)] }
+  const conditions = from.way ? [] : conditionsOf(input, settled.to)
+  const isKept = settled.corrections.some(({ effect }) => effect.effect === 'kubernetes-skips')
+  const isUnchanged = isSame(from, settled.to)
+  const stages = (
+    isKept
+      ? kubernetesWay(settled.to, to)
+      : from.catalog.minor === to.catalog.minor
+        ? []
+        : untestedKubernetes(settled.to, render, isTestedWith)
+  ).map((stage) => kubernetesStep(input, settled.to, stage))
+  if (isUnchanged && stages.length === 0) return { ...empty, effects, steps: corrections }
+  const isAsked = isKept && (isUnchanged || isKubernetesAsked(from, to))
+  const changes = [
+    ...stops.flatMap((stop) => stopSteps(input, stop)),
+    ...(isUnchanged ? [] : journeySteps(input, start, settled.to, effects, ['upgrade'])),
+    ...(isAsked ? stages : []),
   ]
-  if (open.length > 0) return { ...known, steps: [...first, ...open.map(impossible)], effects }
   return {
-    ...known,
-    steps: [
-      ...first,
-      ...(isSame(from, settled.to) ? [] : laterSteps(input, start, settled.to, effects)),
-      ...stages.map((stage) => kubernetesStep(input, stage)),
-    ],
+    ...empty,
+    stops,
     effects,
+    conditions,
+    steps: [
+      // Without another change, the first stage replaces the correction that keeps the running version.
+      ...(isUnchanged ? [] : corrections),
+      checkStep(input, from.catalog.own?.version ?? from.catalog.chartVersion),
+      ...(conditions.length > 0 ? [checkHost(conditions)] : []),
+      ...withBackUp(input, withWayBack(input, settled.to, changes)),
+      ...(isAsked ? [] : asOptional(stages)),
+    ],
   }
+}
+
+const isUpgrade = ({ id }: PlanStep): boolean => /^(?:upgrade$|to-|kubernetes-)/.test(id)
+
+/** These apply to all upgrades, and to a backup that stops the control plane. */
+const isPreparation = ({ id }: PlanStep): boolean => id === 'check-host' || id === 'choose-the-time'
+
+/** Puts the backup before the first change. If the first upgrade needs a snapshot, the backup takes its place and its ID. */
+function withBackUp(input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] {
+  const asked = steps.slice(0, steps.findIndex(isUpgrade)).find(({ id }) => id.startsWith('snapshot'))
+  return [
+    ...steps.filter(isPreparation),
+    { ...backUpStep(input), ...(asked && { id: asked.id }) },
+    ...steps.filter((step) => step !== asked && !isPreparation(step)),
+  ]
+}
+
+/** Adds the way back right after the last upgrade, because later steps may delete what it needs. */
+function withWayBack(input: PlanInput, to: Side, steps: readonly PlanStep[]): readonly PlanStep[] {
+  if (steps.some(({ id }) => id.endsWith('roll-back'))) return steps
+  const back = input.from.way
+    ? [wayBackWithoutHost()]
+    : journeySteps(input, input.from, to, [], ['roll-back'])
+  return steps.toSpliced(steps.findLastIndex(isUpgrade) + 1, 0, ...back)
 }
 
 /** A condition is met if the running configuration has it as well, or facts about the host cluster say so. */
@@ -141,7 +165,7 @@ const checkHost = (conditions: readonly HostCheck[]): PlanStep => ({
   title: t`Check the host cluster`,
   blocks: [
     write.text(
-      t`Continue only if all of these conditions are met. Otherwise, the upgrade fails, or the new pods do not start.`,
+      t`The new values need the following. If something is missing, the feature that needs it will not work, and the upgrade may fail.`,
     ),
     ...checkBlocks(conditions),
   ],
@@ -153,36 +177,11 @@ const fixValues = ({ refusals }: Side): PlanStep => ({
   blocks: write.list(refusals.map(({ message }) => message)),
 })
 
-/** An edit in YAML notation. */
-const editText = (change: Edit): string =>
-  change.op === 'unset'
-    ? t`${formatPath(change.path)}: remove`
-    : `${formatPath(change.path)}: ${typeof change.value === 'string' ? change.value : JSON.stringify(change.value)}`
-
 const correctionStep = ({ title, edits, effect }: Correction, index: number): PlanStep => ({
   id: `correct-${index + 1}`,
   title,
   edits,
   blocks: [write.text(saysOf(effect.effect)), ...write.list(edits.map(editText))],
-})
-
-const commandBlocks = (command: string | null): readonly RunbookBlock[] =>
-  command === null ? [] : [write.command(command)]
-
-const kubernetesStep = ({ config, installer }: PlanInput, stage: KubernetesStage): PlanStep => ({
-  id: `kubernetes-${stage.minor}`,
-  title: t`Upgrade Kubernetes to ${stage.minor}`,
-  blocks: [
-    write.text(
-      t`Change this value, apply it with chart ${stage.chart.chartVersion}, and wait until the virtual cluster is healthy.`,
-    ),
-    ...write.list([editText(stage.edit)]),
-    ...commandBlocks(
-      installer.tool === 'standalone'
-        ? applySettings('values.yaml').join('\n')
-        : upgradeCommand(installer, config.release, placed(config, stage.chart)),
-    ),
-  ],
 })
 
 /** No value removes this effect. */
@@ -197,117 +196,35 @@ const impossible = ({ effect }: ChangeEffect): PlanStep => ({
   ],
 })
 
-const needsSnapshot = ({ effects }: Stop): boolean =>
-  effects.some(({ steps: asked }) => asked.includes('snapshot'))
-
-/** Groups intermediate versions, each group ending where something must be done. A snapshot is taken right before the step that needs it. */
-function legsOf(stops: readonly Stop[]): readonly (readonly Stop[])[] {
-  const legs: Stop[][] = [[]]
-  for (const stop of stops) {
-    if (needsSnapshot(stop)) legs.push([])
-    legs.at(-1)?.push(stop)
-    if (stop.effects.length > 0) legs.push([])
-  }
-  return legs.filter((leg) => leg.length > 0)
+/** The upgrade to an intermediate version, with what its effects require. A snapshot is taken right before it. */
+function stopSteps(input: PlanInput, stop: Stop): readonly PlanStep[] {
+  const { side, effects } = stop
+  const extra = journeySteps(input, side, side, effects, []).filter(({ id }) => id !== 'upgrade')
+  const named = (step: PlanStep): PlanStep => ({ ...step, id: `${step.id}-${side.catalog.minor}` })
+  return [
+    ...extra.filter(({ id }) => id === 'snapshot').map(named),
+    hopStep(input, stop),
+    ...extra.filter(({ id }) => id !== 'snapshot').map(named),
+  ]
 }
-
-function stopSteps(input: PlanInput, stops: readonly Stop[]): readonly PlanStep[] {
-  return legsOf(stops).flatMap((leg) => {
-    const last = leg.at(-1)
-    if (!last) return []
-    const { minor } = last.side.catalog
-    const extra = journeySteps(input, last.side, last.side, last.effects, ['upgrade'])
-    return [
-      ...extra.filter(({ id }) => id === 'snapshot').map((step) => ({ ...step, id: `${step.id}-${minor}` })),
-      {
-        id: `to-${minor}`,
-        title: t`Upgrade to ${minor}`,
-        blocks: [
-          ...legBlocks(input, leg),
-          ...last.effects.map(({ effect }) => write.text(saysOf(effect))),
-          ...changeBlocks(leg),
-        ],
-      },
-      ...extra.filter(({ id }) => id !== 'snapshot').map((step) => ({ ...step, id: `${step.id}-${minor}` })),
-    ]
-  })
-}
-
-/** The values that change on the way, with the version that needs each change. */
-function changeBlocks(leg: readonly Stop[]): readonly RunbookBlock[] {
-  const changes = leg.flatMap(({ side, removed, keeps }) =>
-    [...removed, ...keeps].map((change) => `${side.catalog.minor}: ${editText(change)}`),
-  )
-  return changes.length === 0
-    ? []
-    : [
-        write.text(t`These values change with the version. The printed files contain them:`),
-        ...write.list(changes),
-      ]
-}
-
-/** The name of its values file in commands. */
-export const valuesFileName = ({ side }: Pick<Stop, 'side'>): string => `values-${side.catalog.minor}.yaml`
 
 /** The values of an intermediate version, including secrets. */
 export const valuesAt = ({ end }: Pick<Stop, 'end'>): JsonObject => end.overrides
 
-/** One upgrade for each version. With GitOps tools, each is a commit. */
-function legBlocks(
-  { config, installer, from: { way } }: PlanInput,
-  leg: readonly Stop[],
-): readonly RunbookBlock[] {
-  const versions = leg.map(({ side }) => side.catalog.chartVersion)
-  const commands = leg.map((stop) =>
-    upgradeCommand(installer, config.release, placed(config, stop.side.catalog), valuesFileName(stop)),
-  )
-  return [
-    ...(way && installer.tool === way ? [upgradeWarning({ way })] : []),
-    ...(versions.length > 1
-      ? [
-          write.text(
-            t`Upgrade one minor version at a time, and wait until each one is healthy: ${versions.join(', ')}.`,
-          ),
-        ]
-      : []),
-    ...(commands.some((command) => command !== null)
-      ? commands.flatMap(commandBlocks)
-      : [write.text(t`Change the version and the values in your file together.`)]),
-  ]
-}
-
-/** The steps in the cluster after the values are corrected. */
-const laterSteps = (
+/** The steps that the effects require, and those in `always`. */
+function journeySteps(
   input: PlanInput,
   from: Side,
   to: Side,
   effects: readonly ChangeEffect[],
-): readonly PlanStep[] => journeySteps(input, from, to, effects, [])
-
-/** The steps that the effects require, and the upgrade, except `without`. */
-function journeySteps(
-  { config, installer }: PlanInput,
-  from: Side,
-  to: Side,
-  effects: readonly ChangeEffect[],
-  without: readonly StepName[],
+  always: readonly StepName[],
 ): readonly PlanStep[] {
-  if (from.way) return without.length > 0 ? [] : stepsWithoutHost({ config, installer, from, to, effects })
-  const previous = { chart: from.catalog.minor, values: {}, ...config.cluster.previous, installer }
-  const cluster = { ...config.cluster, previous }
-  const [before, after] = [from, to].map((side) => {
-    const { catalog, overrides, topology } = side
-    const view = { ...side, findings: [], checks: [] }
-    return runbookFactsOf({
-      config: { ...config, cluster, chart: catalog.minor, overrides },
-      view,
-      catalog,
-      topology,
-    })
-  })
+  const { installer } = input
+  if (from.way) return always.includes('upgrade') ? [upgradeWithoutHost(input, from, to)] : []
+  const [before, after] = [from, to].map((side) => factsOf(input, side))
   if (!before || !after) return []
   const asked = new Set(effects.filter((effect) => !isCorrected(effect)).flatMap((effect) => effect.steps))
-  const names = stepNames.filter((name) => (asked.has(name) || name === 'upgrade') && !without.includes(name))
+  const names = stepNames.filter((name) => asked.has(name) || always.includes(name))
   const pause = installerTools[installer.tool].gitOps?.pause(installer)
   const firstByHand = pause && names.find((name) => unlikeGit.has(name))
   const journey: Journey = { before, after, effects, installer, isPaused: firstByHand !== undefined }
@@ -328,20 +245,29 @@ function journeySteps(
 export function fromOldRelease(
   plan: Plan,
   first: Side,
-  { config, installer }: { readonly config: Config; readonly installer: Installer },
+  given: Pick<PlanInput, 'config' | 'installer'>,
 ): Plan {
-  const stop = { side: first, effects: [], removed: [], keeps: [], open: [], end: first }
-  const { chartVersion, minor } = first.catalog
-  const file = valuesFileName(stop)
-  const step = {
-    id: `to-${minor}`,
-    title: t`Upgrade to ${minor}`,
-    blocks: [
-      write.text(
-        t`The running release has the values format before 0.20. Upgrade to ${chartVersion} with the converted values in ${file}, and wait until the virtual cluster is healthy.`,
+  const sides = { from: first, to: first, between: [], render: () => first, renderStop: () => first }
+  const input = withPlaceholders({ ...given, ...sides, unknown: plan.unknown })
+  const stop = { side: input.from, effects: [], removed: [], keeps: [], open: [], end: input.from }
+  const stops = [stop, ...plan.stops]
+  const check = plan.steps.findIndex(({ id }) => id === 'check')
+  if (check < 0 && plan.steps.length > 0) return { ...plan, stops }
+  const hop = hopStep(input, stop)
+  const why = write.text(
+    t`The running release has the values format before 0.20. Upgrade to ${first.catalog.chartVersion} with the converted values in ${valuesFileName(stop)}, and wait until the virtual cluster is healthy.`,
+  )
+  const later = plan.steps.slice(check + 1).filter(({ id }) => id !== 'back-up')
+  return {
+    ...plan,
+    stops,
+    steps: [
+      ...plan.steps.slice(0, check),
+      checkStep(input, t`0.19 or earlier`),
+      ...withBackUp(
+        input,
+        withWayBack(input, input.from, [{ ...hop, blocks: [why, ...hop.blocks] }, ...later]),
       ),
-      ...commandBlocks(upgradeCommand(installer, config.release, placed(config, first.catalog), file)),
     ],
   }
-  return { ...plan, stops: [stop, ...plan.stops], steps: [step, ...plan.steps] }
 }
