@@ -6,7 +6,7 @@ import { get } from '../../text/values/tree.ts'
 import { readFragment, reasonOf } from '../../text/values/yaml.ts'
 import { ownText } from './embedded-text.ts'
 import { type FoundRelease, releaseOf } from './found-release.ts'
-import { noteStatus, type ReleaseFacts, valuesMissing } from './helm-facts.ts'
+import { noteStatus, type HelmFacts, valuesMissing } from './helm-facts.ts'
 import { type Printed, type PrintedValues, readPrinted } from './helm-printed.ts'
 import { chooseRelease, isVclusterChart } from './releases.ts'
 import { fail, type ImportFailure, type ImportNote, type ImportOptions } from './result.ts'
@@ -64,8 +64,8 @@ function isOutput({ values, described, listed, sections }: Printed, lines: reado
 }
 
 /** One entry for each release. Of several revisions, the latest counts. */
-function merged(all: readonly ReleaseFacts[]): readonly ReleaseFacts[] {
-  const releases = new Map<string, ReleaseFacts>()
+function merged(all: readonly HelmFacts[]): readonly HelmFacts[] {
+  const releases = new Map<string, HelmFacts>()
   for (const facts of all) {
     const id = `${facts.namespace ?? ''}/${facts.name ?? ''}`
     const known = releases.get(id) ?? {}
@@ -75,12 +75,12 @@ function merged(all: readonly ReleaseFacts[]): readonly ReleaseFacts[] {
   return [...releases.values()]
 }
 
-const agree = (one: ReleaseFacts, other: ReleaseFacts): boolean =>
+const agree = (one: HelmFacts, other: HelmFacts): boolean =>
   (['name', 'namespace', 'revision'] as const).every(
     (field) => one[field] === undefined || other[field] === undefined || one[field] === other[field],
   )
 
-const mayBeOurs = ({ chart }: ReleaseFacts): boolean => chart === undefined || isVclusterChart(chart)
+const mayBeOurs = ({ chart }: HelmFacts): boolean => chart === undefined || isVclusterChart(chart)
 
 /** The user's values say more than the computed ones of the same release. */
 const withoutRepeats = (all: readonly PrintedValues[]): readonly PrintedValues[] =>
@@ -91,7 +91,7 @@ interface Around {
   readonly index: number
   readonly count: number
   readonly printed: Printed
-  readonly releases: readonly ReleaseFacts[]
+  readonly releases: readonly HelmFacts[]
 }
 
 /** The releases to which values may belong. If there are several, the user chooses. */
@@ -107,7 +107,7 @@ function releasesOf({ facts }: PrintedValues, { index, count, printed, releases 
 }
 
 /** Says why the text has a version that is not used. */
-function noteOthers(facts: ReleaseFacts, releases: readonly ReleaseFacts[]): { notes?: ImportNote[] } {
+function noteOthers(facts: HelmFacts, releases: readonly HelmFacts[]): { notes?: ImportNote[] } {
   if (releases.length === 0 || facts.version !== undefined) return {}
   const names = releases
     .slice(0, 5)
@@ -116,7 +116,7 @@ function noteOthers(facts: ReleaseFacts, releases: readonly ReleaseFacts[]): { n
   return { notes: [{ kind: 'not-included', path: [], message }] }
 }
 
-function withoutValues(releases: readonly ReleaseFacts[]): ImportFailure {
+function withoutValues(releases: readonly HelmFacts[]): ImportFailure {
   const ours = releases.filter(mayBeOurs)
   if (ours.length > 0) return fail('unrecognised', valuesMissing(ours.length === 1 ? (ours[0] ?? {}) : {}))
   const charts = [...new Set(releases.map(({ chart }) => chart))].slice(0, 5).join(', ')
@@ -147,7 +147,7 @@ function readValuesIn({ text, line, at, hasDefaults }: PrintedValues): FoundRele
   }
 }
 
-const withFacts = (found: FoundRelease, facts: ReleaseFacts, logged: string | undefined): FoundRelease => ({
+const withFacts = (found: FoundRelease, facts: HelmFacts, logged: string | undefined): FoundRelease => ({
   ...found,
   chart: { ...found.chart, name: facts.chart ?? null, version: facts.version ?? logged ?? null },
   release: releaseOf(facts.name ?? null, facts.namespace ?? null),

@@ -2,14 +2,14 @@ import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
 import { get } from '../../text/values/tree.ts'
 import { readFragment } from '../../text/values/yaml.ts'
+import { readOptions } from './command.ts'
 import {
   factsInLines,
   factsInRecord,
   factsInRow,
+  validFacts,
   labelledVersion,
-  type ReleaseFacts,
-  type ValuesCommand,
-  valuesCommands,
+  type HelmFacts,
 } from './helm-facts.ts'
 import { isLog, type Section, splitTranscript } from './helm-transcript.ts'
 import { unwrapSubchart } from './releases.ts'
@@ -24,16 +24,16 @@ export interface PrintedValues {
   readonly at: Path
   readonly hasDefaults: boolean
   /** What their own command or output says about the release. */
-  readonly facts: ReleaseFacts
+  readonly facts: HelmFacts
 }
 
 /** Everything that Helm printed in a text, before it is sorted by release. */
 export interface Printed {
   readonly values: PrintedValues[]
   /** From outputs about one release. */
-  readonly described: ReleaseFacts[]
+  readonly described: HelmFacts[]
   /** From `helm list`. */
-  readonly listed: ReleaseFacts[]
+  readonly listed: HelmFacts[]
   readonly sections: readonly Section[]
 }
 
@@ -75,20 +75,42 @@ export function readPrinted(lines: readonly string[], cleaned: readonly string[]
 
 const isLastOfHead = (line: string): boolean => line.startsWith('TEST SUITE:')
 
-function addCommand(all: Reading, line: string, isNext: boolean): void {
-  const commands = valuesCommands(line)
-  // A command that writes to a file has no output of its own, but `cat` may show the file.
-  if (commands.length > 0 && !(isNext && all.waiting.length < 20)) all.waiting = []
-  if (/\bhelm\b.*\s>/.test(line.slice(0, 1000))) all.waiting = []
-  else if (commands.length === 0 && !isNext) all.waiting = []
-  else all.waiting.push(...commands)
+/** A command that prints values. */
+interface ValuesCommand {
+  readonly facts: HelmFacts
+  readonly hasDefaults: boolean
 }
 
-function addFacts({ described }: Reading, facts: ReleaseFacts): void {
+/** Each `helm get values` and `helm get all` in a command line. */
+function valuesCommands(line: string): readonly ValuesCommand[] {
+  return [...line.slice(0, 1000).matchAll(/\bhelm(?:\.exe)?[ \t]([^|>;&#]*)/g)].flatMap(
+    ({ 1: rest = '' }) => {
+      const words = rest.replaceAll(/["'\\`]/g, '').trim()
+      const { positional, all, has } = readOptions(words.split(/\s+/))
+      const [verb, what, name] = positional
+      if (verb !== 'get' || (what !== 'values' && what !== 'all')) return []
+      const said: Partial<Record<keyof HelmFacts, string | undefined>> = {
+        name,
+        namespace: all('namespace', 'n').at(-1),
+        revision: all('revision').at(-1),
+      }
+      return [{ facts: validFacts((field) => said[field]), hasDefaults: has('all') || has('a') }]
+    },
+  )
+}
+
+function addCommand(all: Reading, line: string, isNext: boolean): void {
+  const commands = valuesCommands(line)
+  if (!isNext) all.waiting = []
+  // A command that writes to a file prints nothing.
+  if (!/\bhelm\b.*\s>/.test(line.slice(0, 1000))) all.waiting.push(...commands)
+}
+
+function addFacts({ described }: Reading, facts: HelmFacts): void {
   if (facts.name !== undefined || facts.chart !== undefined) described.push(facts)
 }
 
-function addListed({ listed }: Reading, facts: ReleaseFacts | null): void {
+function addListed({ listed }: Reading, facts: HelmFacts | null): void {
   if (facts?.name !== undefined) listed.push(facts)
 }
 
@@ -101,7 +123,7 @@ function addManifest({ values }: Reading, manifest: string): void {
 function addValues(
   all: Reading,
   values: Pick<PrintedValues, 'text' | 'line'> & { readonly hasDefaults?: boolean },
-  head?: ReleaseFacts,
+  head?: HelmFacts,
 ): void {
   const command = all.waiting.shift()
   const isOther = command?.facts.name !== undefined && command.facts.name !== head?.name
