@@ -104,9 +104,12 @@ function createServer(): McpServer {
       description:
         'Says what a change or upgrade does to a running virtual cluster, what it would break, and the commands to apply it safely.',
       inputSchema: {
-        from: values.describe('The values that run now'),
-        to: values.describe('The new values'),
-        fromChart: z.string().optional().describe('The chart version that runs now'),
+        from: values.describe('The values that run now, or their HelmRelease, Application or Helm command'),
+        to: values.describe('The new values, in any of these forms'),
+        fromChart: z
+          .string()
+          .optional()
+          .describe('The chart version that runs now. Without it, the plan has to assume one'),
         ...release,
       },
       annotations: readOnly,

@@ -1,4 +1,4 @@
-import { type ChangeEffect, effectsOf, type Side } from '../../core/cluster/changes/index.ts'
+import { type ChangeEffect, effectsOf, replacedEffect, type Side } from '../../core/cluster/changes/index.ts'
 import { sideOf } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
 import {
@@ -8,17 +8,22 @@ import {
   objectField,
   optionalField,
   readValuesField,
+  stringField,
   valuesField,
 } from '../../core/text/requests/fields.ts'
+import { identityChanges } from '../../core/operate/upgrades/index.ts'
 import { findVersion, nativeCodec, plainVersion, unknownChart } from '../command.ts'
 import { answerEach } from '../lines.ts'
-import { newErrors } from './new-errors.ts'
+import { newFindings } from './new-findings.ts'
 
 /** One side of a change. `created`: the chart version of the first installation. */
 const end = objectField({
   chart: chartField,
   values: fieldWithDefault(valuesField, ''),
   created: optionalField(chartField),
+  name: optionalField(stringField),
+  namespace: optionalField(stringField),
+  storageNamespace: optionalField(stringField),
 })
 const change = objectField({ from: end, to: end })
 
@@ -32,7 +37,11 @@ async function answer({ from, to }: FieldValue<typeof change>): Promise<object> 
   if (!after.ok) return refused(`to.values: ${after.message}`)
   const [running, version] = [await findVersion(from.chart), await findVersion(to.chart)]
   if (!version || !running) return refused(unknownChart((version ? from : to).chart))
-  const errors = newErrors({ version: running, values: before.values }, { version, values: after.values })
+  if (identityChanges(from, to).length > 0) return { effects: [effectJson(replacedEffect)] }
+  const { errors } = newFindings(
+    { version: running, values: before.values },
+    { version, values: after.values },
+  )
   const effects = effectsOf(
     { ...rendered(from.chart, before.values, running), created: from.created && plainVersion(from.created) },
     rendered(to.chart, after.values, version),

@@ -29,10 +29,12 @@ import { readSetting, teamOf } from '../lint/judge.ts'
 import { withSets } from '../set-values.ts'
 import { openHostFacts } from '../host-files.ts'
 import { printConfig, teamFor, withTeam } from '../team-file.ts'
-import { newErrors } from './new-errors.ts'
+import { newFindings } from './new-findings.ts'
+import { changedIdentity, replacementReport } from './replacement.ts'
 import { planReport } from './report.ts'
 import { planFormatOf, type PlanOptions } from './options.ts'
 import {
+  assumedIn,
   chartsBetween,
   chartsOfSides,
   firstCurrentMinor,
@@ -80,6 +82,20 @@ export async function planChange(told: PlanOptions, io: Io): Promise<ExitCode> {
   })
   const from = { ...render(now, running.values), created: given.created ?? null }
   if (from.refusals.length > 0) return notRunning(io, given.from?.join(', ') ?? '', from)
+  const missing = [...missingIn('--from', running), ...missingIn('--to', wanted)]
+  const support = supportOf(next.catalog.minor, {
+    today: nodeSurroundings().today ?? supportAsOf,
+    hasPlatform: wanted.kind === 'platform',
+  })
+  const assumed = assumedIn(asked, running, wanted)
+  const minor = given['only-values'] ?? given.values
+  const identity = changedIdentity(given, running, written)
+  // The files for the versions on the way are made from the running one, so they keep its identity.
+  if (identity.length > 0 && minor === undefined) {
+    const known = { name: release.name, tool: installer.tool, to: next.catalog.chartVersion }
+    await io.out(replacementReport(format, { ...known, identity, from, support, missing, assumed }))
+    return 1
+  }
   const { to, moved } = adapted(render(next, wanted.values), running.values, (overrides) =>
     render(next, overrides),
   )
@@ -87,6 +103,7 @@ export async function planChange(told: PlanOptions, io: Io): Promise<ExitCode> {
   const between = stops.map((version) =>
     render(version, withoutRejectedFlags(config, version, carry(running.values, version.catalog))),
   )
+  const unknown = assumed.filter((part) => part !== 'version')
   const later = planOf({
     config,
     from,
@@ -96,9 +113,9 @@ export async function planChange(told: PlanOptions, io: Io): Promise<ExitCode> {
       render(stops.find((one) => one.catalog.minor === catalog.minor) ?? next, overrides),
     render: (overrides) => render(next, overrides),
     installer,
+    unknown,
   })
   const whole = isOld ? fromOldRelease(later, from, { config, installer }) : later
-  const minor = given['only-values'] ?? given.values
   if (minor !== undefined) {
     const source = given['only-values'] === undefined ? running : { file: null, installer: null }
     return printFile(
@@ -124,7 +141,11 @@ export async function planChange(told: PlanOptions, io: Io): Promise<ExitCode> {
     values,
     team: teamOf(side, { files, team: team?.team ?? null }),
   })
-  const errors = newErrors(end(now, running, running), end(next, wanted, written, to.overrides), config)
+  const { errors, warnings } = newFindings(
+    end(now, running, running),
+    end(next, wanted, written, to.overrides),
+    config,
+  )
   const effects = effectsOf(
     from,
     to,
@@ -136,11 +157,6 @@ export async function planChange(told: PlanOptions, io: Io): Promise<ExitCode> {
     ...(invalid ? [fixErrors(errors)] : []),
   ]
   const planned = { ...whole, steps: [...first, ...whole.steps] }
-  const missing = [...missingIn('--from', running), ...missingIn('--to', wanted)]
-  const support = supportOf(next.catalog.minor, {
-    today: nodeSurroundings().today ?? supportAsOf,
-    hasPlatform: wanted.kind === 'platform',
-  })
   const file = running.file !== null && running.kind === wanted.kind ? wanted.file : null
   const changed =
     file === null ? null : { name: given.to?.[0] ?? '', before: running.file ?? '', after: file }
@@ -153,6 +169,8 @@ export async function planChange(told: PlanOptions, io: Io): Promise<ExitCode> {
       plan: planned,
       support,
       missing,
+      assumed,
+      warnings,
       file: changed,
     }),
   )

@@ -1,5 +1,4 @@
 import { parseArgs } from 'node:util'
-import { defaultConfig } from '../../core/index.ts'
 import { batch } from '../batch.ts'
 import type { CliCommand, ExitCode, Io } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
@@ -12,7 +11,6 @@ import { planRepositories, type Repositories } from './repositories.ts'
 import { planChange } from './change.ts'
 import { checkChartOption, planFormatOf, type PlanOptions, planOptions, withPlainCharts } from './options.ts'
 
-const { release: usual } = defaultConfig
 const help = `Shows what a change does to a running virtual cluster, and the steps to apply it; or the next upgrade of many.
 
 Usage: vcluster-wizard plan --from FILE --to FILE [options]
@@ -24,14 +22,14 @@ Usage: vcluster-wizard plan --from FILE --to FILE [options]
       --from FILE          current state: values file, HelmRelease, Application or Secret vc-config-NAME, - for standard input
       --to FILE            desired state, in any of these forms; several --from or --to are merged like in Helm
       --set KEY=VALUE      single values of the desired state; also --set-string, --set-json, --set-file and --set-literal
-      --from-chart VERSION current chart version (from its file, else that of --to)
+      --from-chart VERSION current chart version (from its file, else that of --to is assumed)
       --chart VERSION      desired chart version (from its file, else the current one)
       --created VERSION    chart version of the first installation, if known
       --kube-version VER   Kubernetes version of the host cluster, which the virtual cluster follows in 0.21 to 0.24
       --values MINOR       print only the file for a version of the upgrade: that of --from, with version and values changed
       --only-values MINOR  print only the values in that file, for "helm upgrade --values"
-      --name NAME          release name (from the files, else ${usual.name})
-      --namespace NS       its namespace (from the files, else ${usual.namespace})
+      --name NAME          release name (from the files, else the commands have NAME)
+      --namespace NS       its namespace (from the files, else the commands have NAMESPACE)
       --installer WORD     ${optionValues.installer.join(', ')}
                            (from the files, else helm)
 ${clusterHelp.replaceAll('          ', '       ')}
@@ -40,8 +38,10 @@ ${teamHelp.replaceAll('          ', '       ')}
       --batch              one JSON object per line in, one per line out, in order
 
 A line of a batch is {"id", "from": {"chart", "values", "created"}, "to": {"chart", "values"}}; "values" is an object or the
-text of a values file, "created" is optional. The answer is {"id", "effects": [{"effect", "severity", "steps"}]}, or
-{"id", "error": {"kind", "message"}} for a line that cannot be understood.
+text of a values file, "created" is optional, as are "name", "namespace" and "storageNamespace" on both sides. The answer is
+{"id", "effects": [{"effect", "severity", "steps"}]}, or {"id", "error": {"kind", "message"}} for a line that cannot be understood.
+
+Another release name or namespace, or another HelmRelease or Application, is a removal and a new installation, not an upgrade.
 
 With files, folders or zip files instead of --from and --to, it lists all virtual clusters in them: chart version, support,
 blockers and the next safe upgrade. --from-chart is then the version of those whose files have none. A folder is evaluated as

@@ -1,6 +1,7 @@
 import { groups, type ChangedValueRow, rowsOf } from '../../core/cluster/changes/index.ts'
 import { formatPath, isForNewOnly, type Support } from '../../core/index.ts'
 import type { PlanStep } from '../../core/operate/runbook/plan.ts'
+import { markdownText } from '../../core/operate/runbook/runbook.ts'
 import {
   type ChangedFile,
   changeMarkdown,
@@ -13,6 +14,8 @@ import {
 } from '../../core/operate/upgrades/index.ts'
 import { escapedJson, logText, oneLine } from '../print.ts'
 import { effectJson } from './batch.ts'
+import { type Warning, warningText } from './new-findings.ts'
+import type { Assumed } from './sides.ts'
 
 export const planFormats = ['text', 'markdown', 'json'] as const
 
@@ -21,10 +24,34 @@ interface Change extends PlannedChange {
   readonly file: ChangedFile | null
   /** Support of the target version; null if its dates are unknown. */
   readonly support: Support | null
+  readonly assumed: readonly Assumed[]
+  readonly warnings: readonly Warning[]
 }
 
 const hostQuestion =
   'Which Kubernetes version does the host cluster run? During this upgrade, the virtual cluster follows it, which may be a downgrade. Set it with --kube-version.'
+
+/** Says what is not known about the running release, and how to state it. */
+function assumptionsOf({ assumed, from, plan }: Change): readonly string[] {
+  const commands = plan.steps.flatMap(({ blocks }) =>
+    blocks.flatMap((one) => (one.kind === 'command' ? [one.text] : [])),
+  )
+  const open = assumed.filter((part) =>
+    commands.some((text) => part !== 'version' && new RegExp(`\\b${part.toUpperCase()}\\b`).test(text)),
+  )
+  return [
+    ...(assumed.includes('version')
+      ? [
+          `The running version is not known. This plan assumes ${from.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
+        ]
+      : []),
+    ...(open.length > 0
+      ? [
+          `Replace ${open.map((part) => part.toUpperCase()).join(' and ')} in the commands, or set ${open.map((part) => `--${part}`).join(' and ')}.`,
+        ]
+      : []),
+  ]
+}
 
 /** Open questions of the plan, how to get its files, and how long the target is supported. */
 const notesOf = ({ plan: { hangsOnHost, stops }, from, to, support }: Change): readonly string[] => [
@@ -42,7 +69,14 @@ const notesOf = ({ plan: { hangsOnHost, stops }, from, to, support }: Change): r
 
 /** Reports the change as text, as Markdown for a comment, or as JSON; ends with a newline. */
 export function planReport(format: (typeof planFormats)[number], change: Change): string {
-  if (format === 'markdown') return logText(changeMarkdown(change, change.file, notesOf(change)))
+  if (format === 'markdown')
+    return logText(
+      changeMarkdown(change, change.file, [
+        ...assumptionsOf(change),
+        ...change.warnings.map((one) => markdownText(warningText(one))),
+        ...notesOf(change),
+      ]),
+    )
   const rows = rowsOf(change.from, change.to, change.effects)
   return format === 'json' ? asJson(change, rows) : logText(asText(change, rows))
 }
@@ -50,7 +84,7 @@ export function planReport(format: (typeof planFormats)[number], change: Change)
 const placeOf = ({ path }: ChangedValueRow): string => (path ? formatPath(path) : 'vCluster')
 
 function asJson(
-  { name, from, to, effects, plan, support, missing }: Change,
+  { name, from, to, effects, plan, support, missing, assumed, warnings }: Change,
   rows: readonly ChangedValueRow[],
 ): string {
   const told = {
@@ -59,6 +93,9 @@ function asJson(
     to: to.catalog.chartVersion,
     support,
     missing,
+    assumed,
+    identity: [],
+    warnings,
     effects: effects.map(effectJson),
     changes: rows.map((row) => ({
       group: row.group,
@@ -94,7 +131,9 @@ function asText(change: Change, rows: readonly ChangedValueRow[]): string {
   return [
     ...(missing.length > 0 ? [incomplete(), ...missing.map((one) => `  ${oneLine(one)}`), ''] : []),
     oneLine(changeTitle(change, rows)),
+    ...assumptionsOf(change).flatMap((note) => ['', note]),
     ...sections,
+    ...change.warnings.flatMap((one) => ['', oneLine(warningText(one))]),
     ...notesOf(change).flatMap((note) => ['', note]),
     ...(steps.length > 0 ? ['\nPlan', ...steps] : []),
     '',

@@ -2,6 +2,7 @@ import {
   type ChangeEffect,
   effectsOf,
   headline,
+  replacedEffect,
   rowsOf,
   type ChangedValueRow,
   type Side,
@@ -15,12 +16,14 @@ import {
   type ClusterState,
   compareRepositories,
   type NamedFile,
+  replacementTexts,
   type RepositoryDifference,
 } from '../../core/operate/upgrades/index.ts'
 import { describeRefusal, type ExitCode, findVersion, type Io, nativeCodec } from '../command.ts'
 import { columns, escapedJson, logText, oneLine } from '../print.ts'
 import { effectJson } from './batch.ts'
-import { newErrors } from './new-errors.ts'
+import { newFindings, type Warning, warningText } from './new-findings.ts'
+import { identityLine, keepIdentity } from './replacement.ts'
 import type { planFormats } from './report.ts'
 
 /** What a change of the repository does to one virtual cluster. */
@@ -29,6 +32,8 @@ interface Affected extends ClusterDifference {
   readonly change: 'removed' | 'changed' | 'added'
   readonly effects: readonly ChangeEffect[]
   readonly rows: readonly ChangedValueRow[]
+  /** Sentences about the whole virtual cluster. */
+  readonly notes: readonly string[]
   /** The worst effect in a few words. */
   readonly title: string
 }
@@ -71,10 +76,25 @@ function rankOf({ change, effects, missing }: Affected): number {
 }
 
 async function judge(difference: ClusterDifference, chart: string | undefined): Promise<Affected> {
-  const { before, after, missing } = difference
+  const { before, after, missing, identity } = difference
   const state = after ?? before
   if (!state) throw new Error('a difference has at least one state')
-  const plain = { ...difference, state, effects: [], rows: [] }
+  const plain = { ...difference, state, effects: [], rows: [], notes: [] }
+  if (identity.length > 0) {
+    const old = await state.open()
+    const running = old.ok ? await sidesOf(old, old, chart) : null
+    const notes = [
+      ...identity.map(identityLine),
+      ...replacementTexts(
+        state.identity.tool,
+        identity,
+        running?.from.refusals.length === 0 ? running.from : null,
+      ),
+      `${keepIdentity(identity)} to avoid this.`,
+    ]
+    const title = 'Removed: replaced by a new installation'
+    return { ...plain, change: 'removed', effects: [replacedEffect], notes, title }
+  }
   if (!after) return { ...plain, change: 'removed', title: 'Removed: its tool will uninstall it' }
   if (!before) return { ...plain, change: 'added', title: 'New virtual cluster' }
   const [old, next] = [await before.open(), await after.open()]
@@ -87,7 +107,7 @@ async function judge(difference: ClusterDifference, chart: string | undefined): 
   const title = isUnknown
     ? 'The effect cannot be determined, because encrypted text changes'
     : headline(rows, effects).title
-  return { ...difference, state, change: 'changed', effects, rows, title }
+  return { ...plain, change: 'changed', effects, rows, notes: sides.warnings.map(warningText), title }
 }
 
 interface Sides {
@@ -95,6 +115,7 @@ interface Sides {
   readonly to: Side
   /** Paths of values that are wrong only after the change. */
   readonly errors: Parameters<typeof effectsOf>[2]
+  readonly warnings: readonly Warning[]
 }
 
 const chartOf = ({ version, chart }: ImportedRelease): string | undefined => version ?? chart?.minor
@@ -111,10 +132,14 @@ async function sidesOf(
   const release = { ...defaultConfig.release, ...next.release, isUpgrade: true }
   const render = ({ values }: ImportedRelease, { ...chart }: typeof version): Side =>
     sideOf({ ...defaultConfig, release, chart: chart.catalog.minor, overrides: values }, chart, nativeCodec)
-  const errors = newErrors({ version: running, values: old.values }, { version, values: next.values })
+  const { errors, warnings } = newFindings(
+    { version: running, values: old.values },
+    { version, values: next.values },
+  )
   return {
     from: render(old, running),
     to: render(next, version),
+    warnings,
     errors: errors.flatMap(({ paths }) => paths.slice(0, 1)),
   }
 }
@@ -125,7 +150,7 @@ const reports: Readonly<Record<(typeof planFormats)[number], Report>> = {
   json: (affected, { unchanged, faults }) =>
     `${escapedJson(
       {
-        clusters: affected.map(({ state, change, effects, missing, before, after }) => ({
+        clusters: affected.map(({ state, change, effects, missing, identity, notes, before, after }) => ({
           name: state.name,
           namespace: state.namespace,
           change,
@@ -135,6 +160,8 @@ const reports: Readonly<Record<(typeof planFormats)[number], Report>> = {
           isOneFile: [before, after].every((one) => one?.isOneFile !== false),
           effects: effects.map(effectJson),
           ...(missing.length > 0 && { missing }),
+          ...(identity.length > 0 && { identity }),
+          ...(notes.length > 0 && { notes }),
         })),
         unchanged,
         unreadable: faults.map(({ file, line, message }) => ({ file: file.name, line, message })),
@@ -145,8 +172,8 @@ const reports: Readonly<Record<(typeof planFormats)[number], Report>> = {
     const table = affected.map(({ state, title, ...one }) =>
       tableRow([state.name, state.namespace ?? '–', versionsOf(one), title]),
     )
-    const details = affected.flatMap(({ state, rows, missing }) =>
-      [...rows.map(rowText), ...missing.map(sealText)].map(
+    const details = affected.flatMap(({ state, rows, missing, notes }) =>
+      [...notes, ...rows.map(rowText), ...missing.map(sealText)].map(
         (text) => `- ${markdownText(`${state.name}: ${text}`)}`,
       ),
     )
@@ -172,8 +199,10 @@ const reports: Readonly<Record<(typeof planFormats)[number], Report>> = {
       versionsOf(one),
       title,
     ])
-    const details = affected.flatMap(({ state, rows, missing }) =>
-      [...rows.map(rowText), ...missing.map(sealText)].map((text) => oneLine(`${state.name}: ${text}`)),
+    const details = affected.flatMap(({ state, rows, missing, notes }) =>
+      [...notes, ...rows.map(rowText), ...missing.map(sealText)].map((text) =>
+        oneLine(`${state.name}: ${text}`),
+      ),
     )
     const parts = [
       table.length > 0 ? columns([['Cluster', 'Namespace', 'Chart', 'Effect'], ...table]).trimEnd() : '',

@@ -85,6 +85,21 @@ export async function chartsBetween(from: LoadedChart, to: LoadedChart): Promise
   )
 }
 
+/** What runs, but is neither in the files nor in the options. */
+export type Assumed = 'version' | 'name' | 'namespace'
+
+/** The new file can name the release, which stays the same, but says nothing about the running version. */
+export const assumedIn = (
+  given: PlanOptions,
+  running: ImportedRelease,
+  wanted: ImportedRelease,
+): readonly Assumed[] => [
+  ...((given['from-chart'] ?? offeredVersionIn(running)) === undefined ? ['version' as const] : []),
+  ...(['name', 'namespace'] as const).filter(
+    (part) => (given[part] ?? running.release[part] ?? wanted.release[part]) === undefined,
+  ),
+]
+
 export const plannedRelease = (
   given: PlanOptions,
   running: ImportedRelease,

@@ -24,6 +24,7 @@ const [error, warning, info] = [kind('error'), kind('warning'), kind('info')]
  */
 const kindsByGroup = {
   'take-back': {
+    'release-replaced': error(() => t`A release with another identity is a new installation.`, 'keep-value'),
     'tenant-emptied': error(() => t`The store starts empty, and all workloads are deleted.`, 'keep-value'),
     'tenant-scrambled': error(() => t`The store starts empty, and old objects come back.`, 'keep-value'),
     'store-unchecked': error(

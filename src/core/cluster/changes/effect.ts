@@ -34,6 +34,9 @@ export const effect = (
   return { effect: name, severity, steps, paths, ...known }
 }
 
+/** The only effect of another release name or namespace: nothing is upgraded. */
+export const replacedEffect: ChangeEffect = /* @__PURE__ */ effect('release-replaced')
+
 const names = Object.keys(effectKinds)
 
 /** Sorts several effects of one setting, the worst first. */

@@ -10,7 +10,7 @@ export {
   type ValueChange,
 } from './compare-manifests.ts'
 export { type Changes, effectsOf } from './effects.ts'
-export { type ChangeEffect, saysOf } from './effect.ts'
+export { type ChangeEffect, replacedEffect, saysOf } from './effect.ts'
 export { type EffectName, type EffectGroup, groups } from './effect-kinds.ts'
 export type { StepName } from './steps.ts'
 export { changedDefaults, countUpgrades, headline, noteOf, type ChangedValueRow, rowsOf } from './rows.ts'

@@ -30,7 +30,9 @@ export interface FoundCluster {
   readonly origin?: string
   readonly isSuspended: boolean
   /** The name and namespace of the HelmRelease or Application, for commands. */
-  readonly installer?: ReleaseName | undefined
+  readonly installer?: (ReleaseName & Pick<Installer, 'storageNamespace'>) | undefined
+  /** The host cluster of an Application, by address or name. */
+  readonly destination?: string | undefined
 }
 
 /** What a release or an Application installs. */

@@ -44,6 +44,7 @@ const previous = {
       tool,
       name: z.string().check(z.maxLength(253)),
       namespace: z.string().check(z.maxLength(253)),
+      storageNamespace: z.optional(z.string().check(z.maxLength(253))),
     }),
   ),
 }

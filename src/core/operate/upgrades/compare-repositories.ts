@@ -4,6 +4,7 @@ import { type FoundCluster, leavesOf, plainJson } from '../../exchange/repositor
 import { groupBy } from '../../text/values/group-by.ts'
 import { equals } from '../../text/values/tree.ts'
 import type { NamedFile } from './identify.ts'
+import { type Identity, type IdentityChange, identityChanges, identityOf } from './identity.ts'
 import { importFound } from './import-found.ts'
 import { type Fault, faultsIn, clusterFiles, evaluateFiles, openSingleFiles } from './open-clusters.ts'
 
@@ -11,6 +12,7 @@ import { type Fault, faultsIn, clusterFiles, evaluateFiles, openSingleFiles } fr
 export interface ClusterState {
   readonly name: string
   readonly namespace: string | null
+  readonly identity: Identity
   readonly file: NamedFile
   /** Whether this file alone determines its name, version and values. */
   readonly isOneFile: boolean
@@ -29,6 +31,8 @@ export interface ClusterDifference {
   readonly after: ClusterState | null
   /** Encrypted texts that change. Nobody can tell what they change. */
   readonly missing: readonly string[]
+  /** Of a removed one: how the virtual cluster that replaces it differs. */
+  readonly identity: readonly IdentityChange[]
 }
 
 export interface RepositoryDifference {
@@ -57,15 +61,27 @@ export async function compareRepositories(
       left.delete(partner)
     }
   }
-  const pairs = old.states.map((state) => ({ before: state, after: partners.get(state) ?? null }))
-  const clusters = [...pairs, ...[...left].map((state) => ({ before: null, after: state }))]
-    .map((pair) => ({ ...pair, missing: changedSeals(pair) }))
-    .filter(
-      ({ before: one, after: other, missing }) => !one || !other || missing.length > 0 || differs(one, other),
-    )
+  // Of the rest, the only one on each side in the same object or file has been renamed.
+  for (const keyOf of [objectOf, fileOf]) {
+    const free = groupBy([...left], keyOf)
+    for (const [key, [state, another]] of groupBy(
+      old.states.filter((one) => !partners.has(one)),
+      keyOf,
+    )) {
+      const [partner, rival] = free.get(key) ?? []
+      if (!state || another || !partner || rival) continue
+      if (identityChanges(state.identity, partner.identity).length === 0) continue
+      partners.set(state, partner)
+      left.delete(partner)
+    }
+  }
+  const clusters = [
+    ...old.states.flatMap((state) => differencesOf(state, partners.get(state) ?? null)),
+    ...[...left].map(added),
+  ]
   return {
     clusters,
-    unchanged: pairs.length - clusters.filter((one) => one.before).length,
+    unchanged: old.states.length - clusters.filter((one) => one.before).length,
     faults: current.faults,
   }
 }
@@ -73,16 +89,33 @@ export async function compareRepositories(
 /** A state, and its origin in the repository, which tells clusters of the same name on several host clusters apart. */
 interface PlacedState extends ClusterState {
   readonly path: string
+  /** The file with its object, from the root of the repository. */
+  readonly ownFile: string
 }
 
 const nameOf = ({ name, namespace }: ClusterState): string => `${namespace ?? ''}/${name}`
 const placeOf = (state: PlacedState): string => `${nameOf(state)} ${state.path}`
 
+const fileOf = ({ path, ownFile }: PlacedState): string => `${path} ${ownFile}`
+const objectOf = (state: PlacedState): string =>
+  `${state.identity.objectNamespace ?? ''}/${state.identity.objectName ?? state.name} ${state.path}`
+
+const added = (after: ClusterState): ClusterDifference => ({ before: null, after, missing: [], identity: [] })
+
+/** A change of identity is a removal and a new installation. */
+function differencesOf(before: ClusterState, after: ClusterState | null): readonly ClusterDifference[] {
+  const identity = after ? identityChanges(before.identity, after.identity) : []
+  const removed = { before, after: null, missing: [], identity }
+  if (!after) return [removed]
+  if (identity.length > 0) return [removed, added(after)]
+  const missing = changedSeals(before, after)
+  return missing.length > 0 || differs(before, after) ? [{ before, after, missing, identity }] : []
+}
+
 const differs = (one: ClusterState, other: ClusterState): boolean =>
   one.version !== other.version || !equals(one.values, other.values)
 
-function changedSeals({ before, after }: Pick<ClusterDifference, 'before' | 'after'>): readonly string[] {
-  if (!before || !after) return []
+function changedSeals(before: ClusterState, after: ClusterState): readonly string[] {
   return [...after.sealed].flatMap(([name, text]) => {
     const old = before.sealed.get(name)
     return old === undefined || old === text ? [] : [name]
@@ -102,6 +135,16 @@ async function statesIn(
         namespace: found.namespace?.value ?? null,
         file: fileAt(found.file),
         path: found.origin ?? found.file,
+        ownFile: found.file,
+        identity: {
+          tool: found.tool,
+          name: found.name.value,
+          namespace: found.namespace?.value,
+          objectName: found.installer?.name,
+          objectNamespace: found.installer?.namespace,
+          storageNamespace: found.installer?.storageNamespace,
+          destination: found.destination,
+        },
         isOneFile: found.missing.length === 0 && new Set(clusterFiles(found)).size === 1,
         version: (found.version ?? found.versionRange)?.value ?? null,
         values: plainJson(found.values),
@@ -114,6 +157,8 @@ async function statesIn(
           namespace: input.release.namespace ?? null,
           file,
           path: pathOf(file),
+          ownFile: pathOf(file),
+          identity: identityOf(input, [file.text]),
           isOneFile: release === null && input.taken.length === 0,
           version: input.version ?? input.chart?.minor ?? null,
           values: input.values,

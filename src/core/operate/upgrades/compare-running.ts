@@ -3,6 +3,7 @@ import type { HostFacts, RunningVirtualCluster } from '../../cluster/host/host-f
 import { type RunningOutcome, runningOutcomes } from '../../cluster/host/running-outcomes.ts'
 import { inlineCommand } from '../../text/shell/command.ts'
 import { groupBy } from '../../text/values/group-by.ts'
+import { isLiveText } from './identity.ts'
 import { type SurveyedCluster, clusterOf, findRunning, type SurveyOptions } from './survey.ts'
 import { surveyRunning } from './survey-running.ts'
 
@@ -28,9 +29,7 @@ export const liveCommand = inlineCommand(
   ['--output', 'yaml'],
 )
 
-/** Whether a text describes what runs, as the Secret with the configuration and the output of Helm do. */
-const isLive = ({ input, found }: SurveyedCluster): boolean =>
-  found === null && (input.kind === 'config-secret' || input.kind === 'helm-output')
+const isLive = ({ input, found }: SurveyedCluster): boolean => found === null && isLiveText(input)
 
 /** Lists a virtual cluster once if both a file and such a text have it. Its name is enough if no other one has it. */
 async function mergeLive(

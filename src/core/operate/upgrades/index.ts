@@ -9,6 +9,15 @@ export {
   compareRepositories,
   type RepositoryDifference,
 } from './compare-repositories.ts'
+export {
+  type Identity,
+  type IdentityChange,
+  identityChanges,
+  identityOf,
+  identityTitles,
+  isLiveText,
+  replacementTexts,
+} from './identity.ts'
 export { textOfCluster } from './text-of-cluster.ts'
 export { type ComparedCluster, compareRunning, liveCommand, runningWords } from './compare-running.ts'
 export { stepFile, type StepFile } from './step-file.ts'

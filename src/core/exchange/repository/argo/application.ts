@@ -175,6 +175,9 @@ function clusterOf(given: Source, folder: string | null, version: TracedText | n
       name: textIn(given.application, namePath)?.value ?? '',
       namespace: textIn(given.application, namespacePath)?.value ?? 'argocd',
     },
+    destination: ['server', 'name']
+      .map((key) => textIn(given.application, ['spec', 'destination', key])?.value)
+      .find(Boolean),
   }
 }
 

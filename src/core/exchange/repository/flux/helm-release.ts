@@ -92,7 +92,12 @@ const below = (values: TracedMap, files: readonly string[], repository: Reposito
 
 const nameIn = (release: TracedMap): FoundCluster['installer'] => {
   const [name, namespace] = [namePath, namespacePath].map((path) => textIn(release, path)?.value)
-  return { ...(name !== undefined && { name }), ...(namespace !== undefined && { namespace }) }
+  const storageNamespace = textIn(release, ['spec', 'storageNamespace'])?.value
+  return {
+    ...(name !== undefined && { name }),
+    ...(namespace !== undefined && { namespace }),
+    ...(storageNamespace && { storageNamespace }),
+  }
 }
 
 /** Flux shortens names that are too long for Helm. Source: fluxcd/helm-controller, internal/release. */

@@ -1,0 +1,57 @@
+import { derive } from '../../core/derive.ts'
+import {
+  type Config,
+  defaultConfig,
+  type Finding,
+  type JsonObject,
+  type LoadedChart,
+  type Path,
+} from '../../core/index.ts'
+import type { TeamCheck } from '../../core/checks/team/index.ts'
+import { nodeSurroundings } from '../command.ts'
+
+/** A warning that the change introduces, with the chart version that it applies to. */
+export interface Warning {
+  readonly rule: string
+  readonly chart: string
+  readonly path: Path | null
+  readonly message: string
+}
+
+interface End {
+  readonly version: LoadedChart
+  readonly values: JsonObject
+  readonly team?: TeamCheck
+}
+
+/**
+ * What `lint` reports for the new values, but not for the running ones. Kubernetes often rejects values with errors.
+ */
+export function newFindings(
+  from: End,
+  to: End,
+  config: Config = defaultConfig,
+): { readonly errors: readonly Finding[]; readonly warnings: readonly Warning[] } {
+  const findingsOf = ({ version, values, team }: End): readonly Finding[] => {
+    const release = { ...config.release, isUpgrade: false }
+    const asked = { ...config, release, chart: version.catalog.minor, overrides: values }
+    return derive(asked, version, { ...nodeSurroundings(), team }).findings.filter(
+      ({ severity }) => severity !== 'info',
+    )
+  }
+  const found = findingsOf(to)
+  const old = new Set(found.length === 0 ? [] : findingsOf(from).map(idOf))
+  const added = found.filter((finding) => !old.has(idOf(finding)))
+  const chart = to.version.catalog.chartVersion
+  return {
+    errors: added.filter(({ severity }) => severity === 'error'),
+    warnings: added
+      .filter(({ severity }) => severity === 'warning')
+      .map(({ rule, paths, message }) => ({ rule, chart, path: paths[0] ?? null, message })),
+  }
+}
+
+export const warningText = ({ rule, chart, message }: Warning): string =>
+  `Warning for ${chart}: ${message} (${rule})`
+
+const idOf = ({ rule, severity, paths }: Finding): string => JSON.stringify([rule, severity, paths])
