@@ -145,6 +145,11 @@ export async function planChange(told: PlanOptions, io: Io): Promise<ExitCode> {
     end(now, running, running),
     end(next, wanted, written, to.overrides),
     config,
+    whole.stops.flatMap((stop) =>
+      stops
+        .filter(({ catalog }) => catalog.minor === stop.side.catalog.minor)
+        .map((version) => ({ version, values: valuesAt(stop) })),
+    ),
   )
   const effects = effectsOf(
     from,

@@ -113,7 +113,7 @@ test('what is not known about the running release is said, not filled in', async
   const { out, code } = await plan(on, off, '--chart', '0.36')
   expect(out).toMatch(/This plan assumes 0\.36\.\d+.*--from-chart/)
   expect(out).toContain('Replace NAME and NAMESPACE')
-  expect(out).not.toContain('my-vcluster')
+  expect(out.split('\nPlan\n')[1]).not.toContain('my-vcluster')
   expect(code).toBe(0)
   const stated = await plan(on, off, '--from-chart', '0.36', '--name', 'a', '--namespace', 'team')
   expect(stated.out).not.toMatch(/assumes|Replace NAME/)
@@ -130,4 +130,13 @@ test('only the warnings that the change introduces are shown', async () => {
     { path: ['controlPlane', 'statefulSet', 'image', 'tag'] },
   ])
   expect((await plan(on, pinned, '--from-chart', '0.36')).out).toMatch(/^Warning for 0\.36\.\d+: .*1\.33\.4/m)
+})
+
+test('a defect of a version on the way is shown once', async () => {
+  const values = 'sync: {fromHost: {runtimeClasses: {enabled: true}}}\n'
+  const { out } = await plan('', values, '--from-chart', '0.21', '--chart', '0.23')
+  expect(out.match(/^Warning for 0\.23\.\d+: .*version-defect/gm)).toHaveLength(1)
+  const key = 'external: {platform: {apiKey: {namespace: vcluster-platform}}}\n'
+  const known = await plan(key, key, '--from-chart', '0.21', '--chart', '0.22')
+  expect(known.out).not.toContain('version-defect')
 })

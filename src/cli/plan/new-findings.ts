@@ -18,6 +18,8 @@ export interface Warning {
   readonly message: string
 }
 
+const defectRule = 'version-defect'
+
 interface End {
   readonly version: LoadedChart
   readonly values: JsonObject
@@ -26,11 +28,13 @@ interface End {
 
 /**
  * What `lint` reports for the new values, but not for the running ones. Kubernetes often rejects values with errors.
+ * @param stops the versions on the way. They run only briefly, so only their defects count.
  */
 export function newFindings(
   from: End,
   to: End,
   config: Config = defaultConfig,
+  stops: readonly End[] = [],
 ): { readonly errors: readonly Finding[]; readonly warnings: readonly Warning[] } {
   const findingsOf = ({ version, values, team }: End): readonly Finding[] => {
     const release = { ...config.release, isUpgrade: false }
@@ -39,19 +43,27 @@ export function newFindings(
       ({ severity }) => severity !== 'info',
     )
   }
-  const found = findingsOf(to)
-  const old = new Set(found.length === 0 ? [] : findingsOf(from).map(idOf))
-  const added = found.filter((finding) => !old.has(idOf(finding)))
-  const chart = to.version.catalog.chartVersion
+  const found = [to, ...stops].flatMap((end) =>
+    findingsOf(end)
+      .filter(({ rule }) => end === to || rule === defectRule)
+      .map((finding) => ({ ...finding, chart: end.version.catalog.chartVersion })),
+  )
+  const seen = new Set(found.length === 0 ? [] : findingsOf(from).map(idOf))
+  const added = found.filter((finding) => !seen.has(idOf(finding)))
   return {
     errors: added.filter(({ severity }) => severity === 'error'),
     warnings: added
-      .filter(({ severity }) => severity === 'warning')
-      .map(({ rule, paths, message }) => ({ rule, chart, path: paths[0] ?? null, message })),
+      .filter(
+        (one, index) =>
+          one.severity === 'warning' && added.findIndex((other) => idOf(other) === idOf(one)) === index,
+      )
+      .map(({ rule, chart, paths, message }) => ({ rule, chart, path: paths[0] ?? null, message })),
   }
 }
 
 export const warningText = ({ rule, chart, message }: Warning): string =>
   `Warning for ${chart}: ${message} (${rule})`
 
-const idOf = ({ rule, severity, paths }: Finding): string => JSON.stringify([rule, severity, paths])
+/** Defects share one rule, and some have no path. Their first sentence is the same in all versions. */
+const idOf = ({ rule, severity, paths, message }: Finding): string =>
+  JSON.stringify([rule, severity, paths, rule === defectRule && message.split('. ')[0]])

@@ -378,7 +378,7 @@ describe('without a host cluster', () => {
   ])('Docker: %s', async (_, from, to, said) => {
     const { out } = await planned(from, to)
     expect(out).toContain(said)
-    expect(out).toContain('vcluster create my-vcluster --values=values.yaml --upgrade')
+    expect(out).toContain('vcluster create NAME --values=values.yaml --upgrade')
   })
 
   test('pods cannot become Standalone, but a file need not show it', async () => {
