@@ -132,11 +132,13 @@ test('only the warnings that the change introduces are shown', async () => {
   expect((await plan(on, pinned, '--from-chart', '0.36')).out).toMatch(/^Warning for 0\.36\.\d+: .*1\.33\.4/m)
 })
 
-test('a defect of a version on the way is shown once', async () => {
+test('a defect of the new version, or of one on the way, is shown once', async () => {
   const values = 'sync: {fromHost: {runtimeClasses: {enabled: true}}}\n'
-  const { out } = await plan('', values, '--from-chart', '0.21', '--chart', '0.23')
-  expect(out.match(/^Warning for 0\.23\.\d+: .*version-defect/gm)).toHaveLength(1)
-  const key = 'external: {platform: {apiKey: {namespace: vcluster-platform}}}\n'
-  const known = await plan(key, key, '--from-chart', '0.21', '--chart', '0.22')
-  expect(known.out).not.toContain('version-defect')
+  const defectsIn = async (running: string, from: string, to: string) => {
+    const { out } = await plan(running, values, '--from-chart', from, '--chart', to)
+    return out.match(/(?<=^Warning for )0\.\d+(?=.*version-defect)/gm)
+  }
+  expect(await defectsIn('', '0.21', '0.23')).toEqual(['0.23'])
+  expect(await defectsIn(values, '0.20', '0.24')).toEqual(['0.21'])
+  expect(await defectsIn(values, '0.21', '0.22')).toBeNull()
 })

@@ -4,6 +4,7 @@ import type { Translations } from '../../index.ts'
 export const identity: Translations = {
   'Name of the HelmRelease or Application': 'Name des HelmRelease oder der Application',
   'Namespace of the HelmRelease or Application': 'Namespace des HelmRelease oder der Application',
+  'Release name': 'Release-Name',
   'Destination cluster': 'Zielcluster',
   'A release with another identity is a new installation.':
     'Ein Release mit anderer Identität ist eine neue Installation.',
