@@ -11,7 +11,6 @@ import {
   stringField,
   valuesField,
 } from '../../core/text/requests/fields.ts'
-import { identityChanges } from '../../core/operate/upgrades/index.ts'
 import { findVersion, nativeCodec, plainVersion, unknownChart } from '../command.ts'
 import { answerEach } from '../lines.ts'
 import { newFindings } from './new-findings.ts'
@@ -25,6 +24,7 @@ const end = objectField({
   namespace: optionalField(stringField),
   storageNamespace: optionalField(stringField),
 })
+const identityParts = ['name', 'namespace', 'storageNamespace'] as const
 const change = objectField({ from: end, to: end })
 
 /** Answers each line of `plan --batch` with the effects of its change. */
@@ -37,7 +37,8 @@ async function answer({ from, to }: FieldValue<typeof change>): Promise<object> 
   if (!after.ok) return refused(`to.values: ${after.message}`)
   const [running, version] = [await findVersion(from.chart), await findVersion(to.chart)]
   if (!version || !running) return refused(unknownChart((version ? from : to).chart))
-  if (identityChanges(from, to).length > 0) return { effects: [effectJson(replacedEffect)] }
+  if (identityParts.some((part) => from[part] !== null && to[part] !== null && from[part] !== to[part]))
+    return { effects: [effectJson(replacedEffect)] }
   const { errors } = newFindings(
     { version: running, values: before.values },
     { version, values: after.values },

@@ -105,6 +105,8 @@ test('machines get the effect and the differences', async () => {
   })
   const line = { id: 1, from: { chart: '0.36', name: 'a' }, to: { chart: '0.36', name: 'b' } }
   expect(JSON.parse(await planLines([JSON.stringify(line)]))).toMatchObject({ effects: replaced.effects })
+  const unnamed = JSON.stringify({ ...line, to: { chart: '0.36' } })
+  expect(await planLines([unnamed])).toContain('no-restart')
 })
 
 const [on, off] = ['telemetry: {enabled: true}\n', 'telemetry: {enabled: false}\n']

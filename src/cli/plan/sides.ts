@@ -90,7 +90,7 @@ export type Assumed = 'version' | 'name' | 'namespace'
 
 /** The new file can name the release, which stays the same, but says nothing about the running version. */
 export const assumedIn = (
-  given: PlanOptions,
+  given: Pick<PlanOptions, 'from-chart' | 'name' | 'namespace'>,
   running: ImportedRelease,
   wanted: ImportedRelease,
 ): readonly Assumed[] => [
