@@ -52,11 +52,12 @@ class Visitor {
 /** The complete example of the high availability guide. */
 const guide = readFileSync(join(import.meta.dirname, 'fixtures/ha-guide.yaml'), 'utf8')
 
+/** With a range of versions, it does not open as a running cluster by itself. */
 const helmRelease = `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: {name: team, namespace: tenants}
 spec:
-  chart: {spec: {chart: vcluster, version: 0.36.1}}
+  chart: {spec: {chart: vcluster, version: 0.36.x}}
   values:
     controlPlane:
       statefulSet: {highAvailability: {replicas: 3}} # no store to share
@@ -152,14 +153,14 @@ test('each mistake of the guide has a warning with its name, and a changed line'
 test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizard, page }) => {
   const visitor = new Visitor(page)
   await wizard.open()
-  await visitor.follow('Open existing')
-  await page.getByRole('textbox', { name: 'Running configuration' }).fill(helmRelease)
-  await expect(wizard.heading).toHaveText('Changes to team')
+  await visitor.bring(helmRelease)
+  await expect(page.getByRole('main').getByText('It will not start')).toBeVisible()
   await visitor.follow('Findings')
   await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toBeVisible()
   await visitor.click('Use deployed etcd with 3 members')
   await visitor.click('Apply')
-  await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toHaveCount(0)
+  await expect(page.getByRole('main').getByText('It will not start')).toHaveCount(0)
+  expect(await visitor.download()).toContain('replicas: 3')
 })
 
 test.describe('on a phone', () => {
