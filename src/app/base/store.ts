@@ -53,7 +53,7 @@ let engine: Engine | null = null
 let team: TeamCheck | undefined
 
 /** What the rules need to know besides the config. */
-export const pageSurroundings = (): Surroundings => ({ today: today(), team })
+export const pageSurroundings = (): Surroundings => ({ today: today(), team, hasPlan: true })
 
 /** Sets the rules of a team, and what accepts findings. */
 export function setTeam(next: TeamCheck | undefined): void {

@@ -3,6 +3,7 @@ import {
   type Cluster,
   type Config,
   defaultConfig,
+  get,
   type Support,
   supportOf,
   toolFor,
@@ -40,9 +41,12 @@ export const changeNewConfig = (config: Config): void => {
   newConfig = config
 }
 
-const askerOf = ({ cluster: { licence } }: Config) => ({
+const apiKeys = ['platform', 'external.platform'].map((at) => `${at}.apiKey.secretName`.split('.'))
+
+const askerOf = ({ cluster: { licence }, overrides }: Config) => ({
   today: today(),
-  hasPlatform: licence === 'free' || licence === 'paid',
+  hasPlatform:
+    licence === 'free' || licence === 'paid' || apiKeys.some((path) => Boolean(get(overrides, path))),
 })
 
 function describe({ state, until }: Support): string {
@@ -57,23 +61,12 @@ export function chartSupportWords(minor: string, config: Config): string | null 
   return support && describe(support)
 }
 
-interface Brief {
-  readonly text: string
-  readonly tone: 'ok' | 'warning' | 'error'
-}
+/** Whether a chart minor version gets no fixes at all. */
+export const hasEnded = (minor: string, config: Config): boolean =>
+  supportOf(minor, askerOf(config))?.state === 'ended'
 
-/** The same in one or two words: an end is named only if it is near. */
-export function supportBrief(minor: string, config: Config): Brief | null {
-  const support = supportOf(minor, askerOf(config))
-  if (!support) return null
-  const { state, until } = support
-  if (state === 'supported') return { tone: 'ok', text: t`supported` }
-  if (state === 'ended') return { tone: 'error', text: t`end of life` }
-  const date = dateWords(until, { hasYear: false })
-  return state === 'ending'
-    ? { tone: 'ok', text: t`supported until ${date}` }
-    : { tone: 'warning', text: t`end of life on ${date}` }
-}
+/** The version to which a running cluster should be upgraded today. */
+export const advisedUpgrade = (config: Config): string => adviseVersion(askerOf(config), false).minor
 
 /** Which version to use today and why, in one line; empty if it is the chosen one and there is nothing to add. */
 export function adviceWords(config: Config): string {

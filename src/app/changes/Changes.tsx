@@ -1,3 +1,4 @@
+import { Fragment, Suspense, useRef, useState } from 'react'
 import {
   type Changes as Change,
   changedDefaults,
@@ -11,8 +12,9 @@ import {
   atPatch,
   type Catalog,
   chartTitle,
+  compareMinors,
   type Config,
-  isNameAssumed,
+  confirm,
   isPackageId,
   minors,
   type Path,
@@ -24,17 +26,20 @@ import { Fold } from '../../ui/Group.tsx'
 import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
 import { VisuallyHidden, RichText } from '../../ui/Text.tsx'
 import { quantityWords } from '../../wizard/words.ts'
+import { changeChart } from '../base/change-chart.ts'
+import { keepingFocus } from '../base/keep-focus.ts'
 import { openMore, useMore } from '../base/open-fact.ts'
 import { ReleaseFields } from '../base/ReleaseFields.tsx'
 import { openField } from '../base/open-field.ts'
 import { openTab } from '../base/output-view.ts'
 import { go } from '../base/route.ts'
 import { useStepTitle } from '../base/step-title.ts'
-import { applyPatch, comingConfig, useWizard } from '../base/store.ts'
-import { supportBrief } from '../base/support.ts'
+import { applyPatch, comingConfig, current, useWizard } from '../base/store.ts'
+import { advisedUpgrade, chartSupportWords } from '../base/support.ts'
 import styles from './Changes.module.css'
 import { settingName } from '../base/setting-name.ts'
 import { messages, toolName } from './messages.ts'
+import { FindingCards, NewFindings } from './NewFindings.tsx'
 
 const tones: Readonly<Record<EffectGroup, Tone>> = {
   'take-back': 'error',
@@ -50,6 +55,7 @@ export default function Changes(): React.JSX.Element {
   const release = useWizard((state) => comingConfig(state).release)
   const heading = useStepTitle('start', messages.changesTo(release.name))
   const changes = useWizard((state) => (state.awaited ? null : state.view.changes))
+  const previous = useWizard(({ config }) => config.cluster.previous)
   const rows = changes ? rowsOf(changes.from, changes.to, changes.effects) : []
   return (
     <div className={styles['changes']}>
@@ -76,6 +82,11 @@ export default function Changes(): React.JSX.Element {
           ))}
         </Panel>
       )}
+      {previous && rows.length > 0 && changes?.to.refusals.length === 0 && (
+        <Suspense fallback={<p aria-busy="true">{messages.loading()}</p>}>
+          <NewFindings previous={previous} />
+        </Suspense>
+      )}
       {rows.length > 0 && (
         <p className={styles['also']}>
           {messages.seeIt()}
@@ -90,20 +101,36 @@ export default function Changes(): React.JSX.Element {
   )
 }
 
-/** The names in the commands. A values file has none, so they may be assumed. */
+/** The names in the commands. A values file has none, so they are asked for. */
 function Release(): React.JSX.Element {
   const { name, namespace } = useWizard(({ config }) => config.release)
-  const isAssumed = useWizard(({ config }) => isNameAssumed(config))
-  const isOpen = useMore()
+  const isKnown = useWizard(({ config }) => config.cluster.confirmed?.includes('name') === true)
+  // The first typed letter confirms the name, and must not close the fields.
+  const [isAsked, setAsked] = useState(!isKnown)
+  const isOpen = useMore() || isAsked
   return (
     <Panel className={styles['release']}>
       <Fold
         title={messages.release()}
-        value={isAssumed ? messages.assumed(name) : `${namespace}/${name}`}
+        value={isKnown ? `${namespace}/${name}` : messages.unnamed()}
         open={isOpen}
-        onToggle={() => openMore(!isOpen)}
+        onToggle={() => {
+          setAsked(false)
+          openMore(!isOpen)
+        }}
       >
         <ReleaseFields />
+        {!isKnown && (
+          <p className={styles['confirm']}>
+            <Button
+              size="small"
+              onClick={() => keepingFocus(() => applyPatch(confirm(current().config, ['name'])))}
+            >
+              {messages.confirmNames()}
+            </Button>
+            {messages.whyNames()}
+          </p>
+        )}
       </Fold>
     </Panel>
   )
@@ -141,34 +168,51 @@ function Same(): React.JSX.Element {
 function Versions(): React.JSX.Element | null {
   const config = useWizard(comingConfig)
   const catalog = useWizard((state) => state.catalog)
+  const select = useRef<HTMLLabelElement>(null)
   const { chart } = config
   const { previous } = config.cluster
   if (!previous) return null
   const { installer, version = previous.chart } = previous
   const own = isPackageId(chart) ? [{ value: chart, label: chartTitle(chart) }] : []
+  const advised = advisedUpgrade(config)
+  const isBehind = !isPackageId(chart) && compareMinors(advised, chart) > 0
+  const choose = (value: string): void => {
+    const isPatched = value === latestPatch
+    void changeChart(isPatched ? previous.chart : value, {
+      cluster: { previous: { ...previous, isPatched } },
+    })
+  }
   const options = [...own, ...versionsFor(previous, catalog, config)]
   return (
     <div className={styles['versions']}>
-      <span>
-        <RichText text={messages.runs(version, toolName(installer))} marks={bold} />
-      </span>
-      <Button variant="link" onClick={() => go('runs-now')}>
-        {messages.replace()}
-      </Button>
-      <label>
+      <p>
+        <span>
+          <RichText text={messages.runs(version, toolName(installer))} marks={bold} />
+        </span>
+        <Button variant="link" onClick={() => go('runs-now')}>
+          {messages.replace()}
+        </Button>
+      </p>
+      <label ref={select}>
         {messages.goesTo()}
         <SelectInput
           value={chart === previous.chart && previous.isPatched ? latestPatch : chart}
           options={options}
-          onChange={({ target: { value } }) => {
-            const isPatched = value === latestPatch
-            applyPatch({
-              chart: isPatched ? previous.chart : value,
-              cluster: { previous: { ...previous, isPatched } },
-            })
-          }}
+          onChange={({ target }) => choose(target.value)}
         />
       </label>
+      {isBehind && (
+        <Button
+          variant={chart === previous.chart ? 'primary' : 'plain'}
+          onClick={() => {
+            // The button disappears.
+            select.current?.querySelector('select')?.focus()
+            choose(advised)
+          }}
+        >
+          {messages.upgradeTo(advised)}
+        </Button>
+      )}
     </div>
   )
 }
@@ -186,7 +230,7 @@ function versionsFor(
   const hasPatch = catalog.minor === chart && version !== undefined && version !== chartVersion
   return minors.flatMap((minor) => {
     const label = (text: string): string =>
-      [text, supportBrief(minor, config)?.text].filter(Boolean).join(', ')
+      [text, chartSupportWords(minor, config)].filter(Boolean).join(', ')
     if (!hasPatch || minor !== chart) return [{ value: minor, label: label(minor) }]
     return [
       { value: latestPatch, label: label(chartVersion) },
@@ -202,7 +246,11 @@ interface GroupProps {
 }
 
 function GroupOfRows({ group, note, rows }: GroupProps): React.JSX.Element | null {
+  const view = useWizard((state) => state.view)
   if (rows.length === 0) return null
+  // The findings say what Helm rejects, and have the fixes.
+  const isRejected = group === 'refused' && view.changes?.to.refusals.length !== 0
+  const errors = isRejected ? view.findings.filter(({ severity }) => severity === 'error') : []
   const title = messages.groups[group]()
   return (
     <section aria-label={title}>
@@ -210,9 +258,11 @@ function GroupOfRows({ group, note, rows }: GroupProps): React.JSX.Element | nul
         <VerdictLine tone={tones[group]}>{title}</VerdictLine>
         <small>{note}</small>
       </h2>
-      {rows.map((row) => (
-        <ChangeRow key={row.path?.join('.') ?? ''} row={row} />
-      ))}
+      {errors.length > 0 ? (
+        <FindingCards findings={errors} />
+      ) : (
+        rows.map((row) => <ChangeRow key={row.path?.join('.') ?? ''} row={row} />)
+      )}
     </section>
   )
 }
@@ -220,8 +270,24 @@ function GroupOfRows({ group, note, rows }: GroupProps): React.JSX.Element | nul
 /** Formats sizes like the form fields: `10 Gi`. */
 const sizeWords = (text: string): string => (/^\d+[KMGT]i$/.test(text) ? quantityWords(text) : text)
 
+/** Lets a path wrap after its dots. */
+const breakable = (text: string): React.ReactNode =>
+  text.split(/(?<=\.)(?=\w)/).map((part, index) => (
+    // oxlint-disable-next-line react/no-array-index-key -- the parts have no other identity
+    <Fragment key={index}>
+      {index > 0 && <wbr />}
+      {part}
+    </Fragment>
+  ))
+
 function ChangeRow({ row }: { readonly row: ChangedValueRow }): React.JSX.Element {
   const { path, before, after, says, more, keep } = row
+  if (row.isMoved)
+    return (
+      <PanelRow>
+        <span>{breakable(says)}</span>
+      </PanelRow>
+    )
   return (
     <PanelRow className={styles['row']}>
       <Name path={path} />
@@ -256,7 +322,7 @@ function Name({ path }: { readonly path: Path | null }): React.JSX.Element {
   if (!path) return <span className={styles['name']}>{messages.itself()}</span>
   return (
     <button type="button" className={styles['name']} title={path.join('.')} onClick={() => openField(path)}>
-      {settingName(path)}
+      {breakable(settingName(path))}
     </button>
   )
 }

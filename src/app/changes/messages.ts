@@ -4,7 +4,10 @@ import { t } from '../../i18n/index.ts'
 /** Messages about an installed virtual cluster. */
 export const messages = {
   release: () => t`Name, purpose, tool`,
-  assumed: (name: string) => t`${name}, assumed`,
+  unnamed: () => t`not confirmed`,
+  whyNames: () => t`Until you confirm name and namespace, the commands have placeholders.`,
+  confirmNames: () => t`Confirm name and namespace`,
+  newFindings: () => t`New with this change`,
   changesTo: (name: string) => t`Changes to ${name}`,
   runs: (version: string, tool: string) => t`Runs <b>${version}</b>, installed with ${tool}`,
   replace: () => t`Replace`,

@@ -7,7 +7,7 @@ import { FindingCard, findingKey, FindingNote } from '../base/FindingCard.tsx'
 import { keepingFocus } from '../base/keep-focus.ts'
 import { tellFailure } from '../base/load-failure.ts'
 import { applyPatch, comingConfig, current, useWizard } from '../base/store.ts'
-import { supportBrief } from '../base/support.ts'
+import { hasEnded } from '../base/support.ts'
 import { useFindingsAt } from './FieldFindings.tsx'
 import { RadioRows } from './RadioRows.tsx'
 
@@ -57,7 +57,7 @@ export function DistroRows(): React.JSX.Element {
     const switches = id !== chosen && chartFor(id, catalog) !== undefined
     const obstacle = switches ? obstacleTo(to, config) : null
     const fact = switches && !obstacle ? messages.switches(to, id) : messages.upTo(to)
-    const ended = supportBrief(to, config)?.tone === 'error' ? messages.ended() : ''
+    const ended = hasEnded(to, config) ? messages.ended() : ''
     return {
       id,
       title: id,

@@ -27,6 +27,8 @@ export interface RuleSurroundings {
   readonly kubernetes?: KubernetesCheck
   /** Whether vCluster Platform runs the virtual cluster. */
   readonly hasPlatform?: boolean
+  /** Whether a running cluster is changed by the steps of the plan, which skip no version. */
+  readonly hasPlan?: boolean
   /** The distribution of the chart before 0.20 whose values were converted; null for current values. */
   readonly convertedFrom?: string | null
 }
@@ -35,12 +37,12 @@ export interface RuleSurroundings {
 export function buildRuleInput(
   config: Config,
   version: LoadedChart,
-  { today, codec, kubernetes, hasPlatform, convertedFrom, written, file }: RuleSurroundings = {},
+  { today, codec, kubernetes, hasPlatform, hasPlan, convertedFrom, written, file }: RuleSurroundings = {},
   rendered: Rendered = renderedOf(config, version, codec),
 ): RuleInput {
   const { catalog, minimal, effective, refusals, result } = rendered
   const { release, cluster, host, overrides, text } = config
-  const changes = changesOf(config, version, codec, rendered)
+  const changes = changesOf(config, version, codec, rendered, hasPlan)
   const intent = purposeOf(config)
   const way = wayOf(config)
   const render = (other: JsonObject): Side => sideOf({ ...config, overrides: other }, version, codec)

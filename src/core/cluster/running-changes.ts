@@ -1,7 +1,8 @@
 import { type Changes, effectsOf, isSame } from './changes/effects.ts'
-import type { Headline } from './changes/effect.ts'
+import type { ChangeEffect, Headline } from './changes/effect.ts'
 import { countUpgrades, headline, rowsOf } from './changes/rows.ts'
-import type { Side } from './changes/side.ts'
+import { minorNumberOf, type Side } from './changes/side.ts'
+import { distroOfSide } from './changes/stores.ts'
 import { topologyOf } from './topology/topology.ts'
 import type { Config, Previous } from '../config.ts'
 import type { FastEncodings } from '../text/go/encodings.ts'
@@ -46,12 +47,22 @@ function runningSide(config: Config, version: LoadedChart, codec?: FastEncodings
   return side
 }
 
+/** The plan upgrades one minor version at a time, and from 0.25 on does the same for Kubernetes on the way. */
+function withoutSkips(effects: readonly ChangeEffect[], from: Side): readonly ChangeEffect[] {
+  if (!effects.some(({ effect }) => effect === 'minors-skipped')) return effects
+  const isLed = minorNumberOf(from) >= 25 && distroOfSide(from) === 'k8s'
+  return effects.filter(
+    ({ effect }) => effect !== 'minors-skipped' && !(isLed && effect === 'kubernetes-skips'),
+  )
+}
+
 /** The effects of the config on the running virtual cluster; null if there is none, or its chart is not loaded. */
 export function changesOf(
   config: Config,
   version: LoadedChart,
   codec?: FastEncodings,
   known?: Rendered,
+  hasPlan = false,
 ): Changes | null {
   const now = runningSide(config, version, codec)
   if (!now) return null
@@ -60,7 +71,8 @@ export function changesOf(
   // The new values may be the first to show the way.
   const from = now.way === to.way ? now : { ...now, way: to.way }
   const render = (overrides: JsonObject): Side => sideOf({ ...config, overrides }, version, codec)
-  const effects = effectsOf(from, to)
+  const direct = effectsOf(from, to)
+  const effects = hasPlan ? withoutSkips(direct, from) : direct
   const told = { from, to, effects, isSame: isSame(from, to), render }
   let said: Headline | null = null
   return {

@@ -10,7 +10,7 @@ const docs = ['loft-sh/vcluster-docs docs/_partials/vcluster_supported_versions.
 
 const askerOf = (context: RuleContext) => ({
   today: context.today ?? supportAsOf,
-  hasPlatform: isConnected(context),
+  hasPlatform: isConnected(context) || ['free', 'paid'].includes(context.cluster.licence ?? ''),
 })
 
 /** The version to use instead; null if the chart is already the best choice. */

@@ -1,15 +1,19 @@
 import { t } from '../../../i18n/index.ts'
 import { knows } from '../../chart/catalog/fields.ts'
+import { losslessMoves, type SettingMove } from '../../chart/catalog/move-to-chart.ts'
+import { applyMove } from '../../chart/catalog/moves.ts'
+import { minorOf } from '../../text/formats/minor.ts'
 import { storeName } from '../topology/stores.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { redact } from '../secrets/redact.ts'
-import { diff, get, isPrefix, set, pathOf } from '../../text/values/tree.ts'
+import { diff, formatPath, get, isPrefix, set, pathOf } from '../../text/values/tree.ts'
 import { type Loss, permanentLosses } from './aftermath.ts'
 import { type ChangeEffect, effectGroupOf, type Headline, rankOf, saysOf } from './effect.ts'
 import { type EffectName, type EffectGroup, groups } from './effect-kinds.ts'
 import { isCorrected, type Keep, keepOf } from './keep.ts'
 import { minorNumberOf, type Side } from './side.ts'
 import { storeOf } from './stores.ts'
+import { hangsOnHost, kubernetesTagOf } from './versions.ts'
 
 /** One changed setting and its effects. */
 export interface ChangedValueRow {
@@ -27,6 +31,8 @@ export interface ChangedValueRow {
   readonly keep: Keep | null
   /** What the change takes away for good, as a title; missing if nothing. */
   readonly loss?: string
+  /** The new version has the setting under another name, or it was off and is gone. `says` tells which. */
+  readonly isMoved?: true
 }
 
 /** Effects of the whole change, shown once above the settings of their group. */
@@ -66,20 +72,79 @@ const changedBy = (from: Side, to: Side): readonly Path[] =>
 const backingStore = pathOf('controlPlane.backingStore')
 const longest = 48
 
+/** A section or list in words: its innermost keys with their values. */
+function wordsOf(value: Json | undefined): string {
+  if (Array.isArray(value)) return value.map(wordsOf).join(', ')
+  if (!isObject(value)) return typeof value === 'string' ? value : JSON.stringify(value)
+  return Object.entries(value)
+    .map(([key, item]) => (isObject(item) ? wordsOf(item) || key : `${key}: ${wordsOf(item)}`))
+    .join(', ')
+}
+
 /** A short value for lists. Redaction depends on the keys, so the whole path is passed. */
 function shownAt({ effective }: Side, path: Path): string {
   const value = get(effective, path)
   if (value === undefined || value === null || value === '') return t`not set`
   const text = get(redact(set({}, path, value)).values, path)
-  const words = typeof text === 'string' ? text : JSON.stringify(text)
+  const words = wordsOf(text) || t`not set`
   return words.length > longest ? `${words.slice(0, longest)}…` : words
+}
+
+/** The settings of the running values that the new values have under the names of the new chart. */
+const movesOf = (from: Side, to: Side): readonly SettingMove[] =>
+  from.catalog.minor === to.catalog.minor
+    ? []
+    : losslessMoves(from.overrides, to.catalog).filter(
+        (move) =>
+          get(to.overrides, move.from) === undefined &&
+          (move.to.length === 0 || move.to.some((path) => isSaid(to, path))),
+      )
+
+function movedRow({ from, to }: SettingMove): ChangedValueRow {
+  const [name, places] = [formatPath(from), to.map(formatPath).join(', ')]
+  return {
+    group: 'restarts',
+    path: from,
+    before: name,
+    after: places || t`not set`,
+    says: places ? t`${name} is now ${places}.` : t`${name} no longer exists. It was off, so it is removed.`,
+    more: [],
+    keep: null,
+    isMoved: true,
+  }
+}
+
+/** Adds the way of Kubernetes to the version row, if it takes several upgrades and no effect is about that. */
+function withKubernetes(
+  row: ChangedValueRow,
+  from: Side,
+  to: Side,
+  effects: readonly ChangeEffect[],
+): ChangedValueRow {
+  const [was, is] = [kubernetesTagOf(from), kubernetesTagOf(to)]
+  const [first, last] = [minorOf(was), minorOf(is)]
+  const isTold = effects.some(({ effect }) => effect === 'kubernetes-skips') || hangsOnHost(from, to)
+  if (row.path || isTold || !first || !last || last - first < 2) return row
+  const way = t`Kubernetes goes from ${was} to ${is}, one minor version at a time.`
+  if (row.group !== 'restarts') return { ...row, more: [...row.more, way] }
+  return { ...row, says: `${way} ${row.says}`.trim() }
 }
 
 /**
  * The change as one row per setting, the worst first. Defaults that only the version changes share a row. `effects` are those between the
  * two sides.
  */
-export function rowsOf(from: Side, to: Side, effects: readonly ChangeEffect[]): readonly ChangedValueRow[] {
+export function rowsOf(
+  running: Side,
+  to: Side,
+  effects: readonly ChangeEffect[],
+): readonly ChangedValueRow[] {
+  const moves = movesOf(running, to)
+  const from = {
+    ...running,
+    overrides: moves.reduce(applyMove, running.overrides),
+    effective: moves.reduce(applyMove, running.effective),
+  }
   const own = effects.filter(({ effect }) => !general.has(effect))
   const changed = changedBy(from, to)
   const places = new Map<string, { path: Path | null; effects: ChangeEffect[] }>()
@@ -97,7 +162,13 @@ export function rowsOf(from: Side, to: Side, effects: readonly ChangeEffect[]): 
   const losses = to.refusals.length > 0 || to.way ? [] : permanentLosses(from, to)
   return [...places.values()]
     .map((place) => withLoss(rowOf(from, to, place, isQuiet), losses))
-    .map((row) => (row.path || row.says !== '' || isQuiet ? row : { ...row, says: versionText(effects) }))
+    .map((row) => withKubernetes(row, from, to, effects))
+    .map((row) =>
+      row.path || row.says !== '' || isQuiet || to.refusals.length > 0
+        ? row
+        : { ...row, says: versionText(effects) },
+    )
+    .concat(moves.map(movedRow))
     .toSorted((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group))
 }
 
