@@ -15,6 +15,8 @@ import {
   compareMinors,
   type Config,
   confirm,
+  type Finding,
+  isPrefix,
   isPackageId,
   minors,
   type Path,
@@ -27,6 +29,7 @@ import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
 import { VisuallyHidden, RichText } from '../../ui/Text.tsx'
 import { quantityWords } from '../../wizard/words.ts'
 import { changeChart } from '../base/change-chart.ts'
+import { FindingCard, findingKey } from '../base/FindingCard.tsx'
 import { keepingFocus } from '../base/keep-focus.ts'
 import { openMore, useMore } from '../base/open-fact.ts'
 import { ReleaseFields } from '../base/ReleaseFields.tsx'
@@ -39,7 +42,7 @@ import { advisedUpgrade, chartSupportWords } from '../base/support.ts'
 import styles from './Changes.module.css'
 import { settingName } from '../base/setting-name.ts'
 import { messages, toolName } from './messages.ts'
-import { FindingCards, NewFindings } from './NewFindings.tsx'
+import { NewFindings } from './NewFindings.tsx'
 
 const tones: Readonly<Record<EffectGroup, Tone>> = {
   'take-back': 'error',
@@ -104,7 +107,7 @@ export default function Changes(): React.JSX.Element {
 /** The names in the commands. A values file has none, so they are asked for. */
 function Release(): React.JSX.Element {
   const { name, namespace } = useWizard(({ config }) => config.release)
-  const isKnown = useWizard(({ config }) => config.cluster.confirmed?.includes('name') === true)
+  const isKnown = useWizard((state) => comingConfig(state).cluster.confirmed?.includes('name') === true)
   // The first typed letter confirms the name, and must not close the fields.
   const [isAsked, setAsked] = useState(!isKnown)
   const isOpen = useMore() || isAsked
@@ -245,12 +248,21 @@ interface GroupProps {
   readonly rows: readonly ChangedValueRow[]
 }
 
+/** One error for each setting. */
+const firstErrors = (findings: readonly Finding[]): readonly Finding[] =>
+  findings
+    .filter(({ severity }) => severity === 'error')
+    .filter(
+      ({ paths: [path] }, index, all) =>
+        !all.slice(0, index).some(({ paths }) => path && paths.some((one) => isPrefix(path, one))),
+    )
+
 function GroupOfRows({ group, note, rows }: GroupProps): React.JSX.Element | null {
   const view = useWizard((state) => state.view)
   if (rows.length === 0) return null
   // The findings say what Helm rejects, and have the fixes.
   const isRejected = group === 'refused' && view.changes?.to.refusals.length !== 0
-  const errors = isRejected ? view.findings.filter(({ severity }) => severity === 'error') : []
+  const errors = isRejected ? firstErrors(view.findings) : []
   const title = messages.groups[group]()
   return (
     <section aria-label={title}>
@@ -259,7 +271,11 @@ function GroupOfRows({ group, note, rows }: GroupProps): React.JSX.Element | nul
         <small>{note}</small>
       </h2>
       {errors.length > 0 ? (
-        <FindingCards findings={errors} />
+        <div className={styles['findings']}>
+          {errors.map((finding) => (
+            <FindingCard key={findingKey(finding)} finding={finding} isBrief />
+          ))}
+        </div>
       ) : (
         rows.map((row) => <ChangeRow key={row.path?.join('.') ?? ''} row={row} />)
       )}

@@ -1,23 +1,22 @@
 import { use, useMemo } from 'react'
+import { type DefectWarning, defectsOf } from '../../core/chart/facts/defects.ts'
 import { runningIds } from '../../core/checks/rules/running-cluster.ts'
+import { carry } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
-import type { Config, Finding, Previous } from '../../core/index.ts'
-import { FindingCard, findingKey } from '../base/FindingCard.tsx'
+import {
+  coalesce,
+  compareMinors,
+  type Config,
+  type Finding,
+  minors,
+  type Previous,
+} from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { FindingCard, findingKey, FindingNote } from '../base/FindingCard.tsx'
 import { pageSurroundings, useWizard } from '../base/store.ts'
 import { cachedChart } from '../compare/sides.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
-
-/** Findings with their fixes. */
-export function FindingCards({ findings }: { readonly findings: readonly Finding[] }): React.JSX.Element {
-  return (
-    <div className={styles['findings']}>
-      {findings.map((finding) => (
-        <FindingCard key={findingKey(finding)} finding={finding} isBrief />
-      ))}
-    </div>
-  )
-}
 
 /** The findings of the running release; none if its chart cannot be loaded, so that nothing is hidden. */
 function useRunningFindings(config: Config, { chart, values }: Previous): readonly Finding[] {
@@ -26,6 +25,29 @@ function useRunningFindings(config: Config, { chart, values }: Previous): readon
     const running = { ...config, chart, overrides: values, text: '' }
     return loaded.ok ? derive(running, loaded.version, pageSurroundings()).findings : []
   }, [config, chart, values, loaded])
+}
+
+/** The defects that only versions between the running and the new one have, each with the first of these versions. */
+function useDefectsOnTheWay(
+  { chart, cluster, release }: Config,
+  previous: Previous,
+): ReadonlyMap<DefectWarning, string> {
+  const way = minors.filter(
+    (one) => compareMinors(one, previous.chart) >= 0 && compareMinors(one, chart) <= 0,
+  )
+  const known = { kubeVersion: cluster.kubeVersion, namespace: release.namespace }
+  // Request all versions before awaiting the first one. The newest comes first.
+  const found = way.map(cachedChart).flatMap((coming) => {
+    const loaded = use(coming)
+    if (!loaded.ok) return []
+    const { catalog } = loaded.version
+    const values = coalesce(catalog.defaults, carry(previous.values, catalog))
+    return defectsOf(catalog.chartVersion, values, known).map(
+      ({ warning }) => [warning, catalog.minor] as const,
+    )
+  })
+  const atEnds = found.filter(([, minor]) => minor === chart || minor === previous.chart)
+  return new Map(found.filter(([warning]) => !atEnds.some(([other]) => other === warning)))
 }
 
 /** A moved setting changes the paths of a finding, so a rule must also report more than before. */
@@ -44,11 +66,24 @@ export function NewFindings({ previous }: { readonly previous: Previous }): Reac
   const findings = now.filter(
     (one) => one.severity !== 'info' && !runningIds.has(one.rule) && isNew(one, now, before),
   )
-  if (findings.length === 0) return null
+  const defects = [...useDefectsOnTheWay(config, previous)]
+  if (findings.length + defects.length === 0) return null
   return (
     <section aria-label={messages.newFindings()} className={styles['new']}>
       <h2>{messages.newFindings()}</h2>
-      <FindingCards findings={findings} />
+      <div className={styles['findings']}>
+        {findings.map((finding) => (
+          <FindingCard key={findingKey(finding)} finding={finding} isBrief />
+        ))}
+        {defects.map(([{ title, workaround }, minor]) => (
+          <FindingNote
+            key={title}
+            severity="warning"
+            title={messages.onTheWay(minor, translate(title))}
+            message={translate(workaround)}
+          />
+        ))}
+      </div>
     </section>
   )
 }

@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, get } from '../../core/index.ts'
+import { apply, defaultConfig, get, type JsonObject } from '../../core/index.ts'
 import { openPage, savedBy } from '../page.fixture.tsx'
 
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'.split('.')
@@ -24,9 +24,9 @@ test(
     const box = await screen.findByRole('textbox', { name: 'Running configuration' })
     await user.click(box)
     await user.paste(running)
-    await screen.findByText('team runs vCluster 0.36.1, installed with Flux')
-    await user.click(screen.getByRole('button', { name: /^Upgrade to 0\.37/ }))
     await screen.findByRole('heading', { name: 'Changes to team' })
+    await screen.findByText('No changes to the running cluster')
+    await user.click(screen.getByRole('button', { name: 'Upgrade to 0.37' }))
     await waitFor(() => expect(config().chart).toBe('0.37'))
     expect(config().release).toMatchObject({ name: 'team', namespace: 'tenants' })
 
@@ -85,8 +85,47 @@ test('the file for each version is the one from Flux, with its comments', { time
 test('the name and the tool of a running cluster can be corrected', async () => {
   const previous = { chart: defaultConfig.chart, values: {} }
   const page = await openPage({ config: apply(defaultConfig, { cluster: { previous } }) })
-  await page.user.click(await screen.findByRole('button', { name: /^Name, purpose, tool.*assumed/ }))
+  await screen.findByRole('button', { name: /^Name, purpose, tool.*not confirmed/ })
   await page.user.type(screen.getByRole('textbox', { name: 'Name' }), '2')
   await page.user.selectOptions(screen.getByRole('combobox', { name: 'Installed with' }), 'Flux')
   expect(page.config().cluster.previous?.installer).toMatchObject({ tool: 'flux', name: 'my-vcluster2' })
+})
+
+async function openRunning(chart: string, values: JsonObject) {
+  const page = await openPage({
+    config: apply(defaultConfig, { chart, overrides: values, cluster: { previous: { chart, values } } }),
+  })
+  const target = await screen.findByRole('combobox', { name: 'Target version' })
+  return { ...page, choose: (minor: string) => page.user.selectOptions(target, minor) }
+}
+
+test('a new version moves settings, as one undo step', { timeout: 60_000 }, async () => {
+  const values = { sleepMode: { enabled: true, autoSleep: { afterInactivity: '3h' } } }
+  const { config, choose } = await openRunning('0.31', values)
+  const { current, undo } = await import('../base/store.ts')
+  await choose('0.34')
+  await waitFor(() => expect(screen.getByRole('main').textContent).toContain('sleepMode is now sleep.auto.'))
+  expect(config().overrides).toEqual({ sleep: { auto: { afterInactivity: '3h' } } })
+  expect(current().view.findings.map(({ rule }) => rule)).not.toContain('version-skip-minor')
+  undo()
+  await waitFor(() => expect(config()).toMatchObject({ chart: '0.31', overrides: values }))
+})
+
+test('what cannot be moved has its fix in Changes', { timeout: 60_000 }, async () => {
+  const { choose } = await openRunning('0.32', { controlPlane: { distro: { k3s: { enabled: true } } } })
+  await choose('0.33')
+  const rejected = await screen.findByRole('region', { name: 'Rejected' })
+  expect(
+    within(rejected)
+      .getAllByRole('button')
+      .map(({ textContent }) => textContent),
+  ).toEqual(['Use k8s'])
+})
+
+test('a defect of a version on the way is listed', { timeout: 60_000 }, async () => {
+  const values = { sync: { fromHost: { runtimeClasses: { enabled: true } } } }
+  const { choose } = await openRunning('0.20', values)
+  await choose('0.24')
+  const note = await screen.findByText(/^On the way, in 0\.21:/, {}, { timeout: 30_000 })
+  expect(note.textContent).toMatch(/runtime ?class/i)
 })

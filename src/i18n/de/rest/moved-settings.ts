@@ -2,6 +2,7 @@ import type { Translations } from '../../index.ts'
 
 /** Settings that another version has under other names. */
 export const movedSettings: Translations = {
+  'On the way, in {0}: {1}': 'Unterwegs, in {0}: {1}',
   '{0} no longer exists. It was off, so it is removed.':
     '{0} gibt es nicht mehr. Es war ausgeschaltet und wird daher entfernt.',
   'Kubernetes goes from {0} to {1}, one minor version at a time.':
