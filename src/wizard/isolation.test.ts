@@ -189,7 +189,7 @@ test('the list of namespaces keeps rules that say more, and leaves no rule that 
   expect(lens.read(rules)).toBe('b, c')
   expect(lens.write(rules, undefined)).toEqual(own)
   expect(lens.write([{ from: [peer] }], '')).toBeUndefined()
-  expect([lens.refusal('a, b'), lens.refusal('a, B_')]).toEqual([
+  expect([lens.refusal?.('a, b'), lens.refusal?.('a, B_')]).toEqual([
     null,
     '"B_" is not the name of a namespace.',
   ])

@@ -33,14 +33,24 @@ function reaches(context: RuleContext, range: string): boolean {
   return (contains(cidr, range) || contains(range, cidr)) && !except.some((one) => contains(one, range))
 }
 
-/** Whether an egress rule may lead into a namespace. It does not if it names only other namespaces, or only unrelated ports. */
-function mayLeadTo(rule: Json, namespace: string, unrelated: readonly (number | null)[]): boolean {
+/** Tests whether egress rules may lead into a namespace. A rule does not if it names only other namespaces, or only unrelated ports. */
+function mayLeadTo(
+  egress: readonly Json[],
+  unrelated: readonly (number | null)[],
+): (namespace: string) => boolean {
   const isUnrelated = (item: Json): boolean =>
     unrelated.includes(read.number(item, ['port']) ?? 0) && read.number(item, ['endPort']) === null
-  const isElsewhere = (peer: Json): boolean =>
-    !['', namespace].includes(read.text(peer, ['namespaceSelector', 'matchLabels', nameLabel]))
-  const [ports, peers] = [read.list(rule, ['ports']), read.list(rule, ['to'])]
-  return !(ports.length > 0 && ports.every(isUnrelated)) && !(peers.length > 0 && peers.every(isElsewhere))
+  // An empty name stands for any namespace.
+  const names = new Set(
+    egress.flatMap((rule) => {
+      const [ports, peers] = [read.list(rule, ['ports']), read.list(rule, ['to'])]
+      if (ports.length > 0 && ports.every(isUnrelated)) return []
+      return peers.length > 0
+        ? peers.map((one) => read.text(one, ['namespaceSelector', 'matchLabels', nameLabel]))
+        : ['']
+    }),
+  )
+  return (namespace) => names.has('') || names.has(namespace)
 }
 
 const peer = (namespace: string): JsonObject => ({
@@ -132,12 +142,12 @@ const rules: readonly Rule[] = [
       const ranges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
       if (!isClosed(context) || ranges.some((range) => reaches(context, range))) return []
       const egress = egressRulesPath(context.minor, 'workload')
-      const own = egress ? read.list(context.values, egress) : []
+      const isOpen = mayLeadTo(egress ? read.list(context.values, egress) : [], dnsPorts)
       const byNamespace = new Map(
         replicationsOf(context, 'fromHost').map((entry) => [entry.source.split('/')[0] ?? '', entry]),
       )
       return [...byNamespace]
-        .filter(([name]) => parseDnsLabel(name).ok && !own.some((rule) => mayLeadTo(rule, name, dnsPorts)))
+        .filter(([name]) => parseDnsLabel(name).ok && !isOpen(name))
         .map(([name, { path, to }]) => {
           const message = t`The name of ${to} resolves, but the network policy blocks connections to the namespace ${name} of the host cluster.`
           return blocked(context, egress, path, name, message)
@@ -174,7 +184,7 @@ const rules: readonly Rule[] = [
       const name = read.text(values, [...metrics, 'apiService', 'service', 'namespace']) || 'kube-system'
       const egress = egressRulesPath(minor, 'controlPlane')
       const unrelated = [...dnsPorts, externalStorePort(context)]
-      if (egress && read.list(values, egress).some((rule) => mayLeadTo(rule, name, unrelated))) return []
+      if (egress && mayLeadTo(read.list(values, egress), unrelated)(name)) return []
       const message = t`The control plane usually cannot reach the metrics server in ${name}, so kubectl top and autoscaling fail.`
       return [blocked(context, egress, cause, name, message)]
     },
