@@ -151,8 +151,6 @@ export interface CommandStep {
   readonly title: string
   /** Explanations and commands in order. Each command has its own copy button, because the next one may have to wait for it. */
   readonly parts: readonly (string | CommandBox)[]
-  /** Label for collapsed commands: `8 routine steps`. */
-  readonly fold?: string | undefined
   /** Requirements of the step, shown first. */
   readonly needs?: React.ReactNode
 }
@@ -166,17 +164,11 @@ const partView = (part: string | CommandBox): React.JSX.Element =>
 export function CommandSteps({ steps }: { readonly steps: readonly CommandStep[] }): React.JSX.Element {
   return (
     <ol className={styles['steps']}>
-      {steps.map(({ title, parts, fold, needs }) => (
+      {steps.map(({ title, parts, needs }) => (
         <li key={title}>
           <h2>{title}</h2>
           {needs}
-          {(fold === undefined ? parts : parts.filter((part) => !isCommand(part))).map(partView)}
-          {fold !== undefined && (
-            <details>
-              <summary>{fold}</summary>
-              {parts.filter(isCommand).map(partView)}
-            </details>
-          )}
+          {parts.map(partView)}
         </li>
       ))}
     </ol>

@@ -91,7 +91,7 @@ function stagesBetween(running: Side, wanted: Side): readonly KubernetesStage[] 
     const number = have + index + 1
     const minor = `1.${number}`
     const tag = number === want ? kubernetesTagOf(wanted) : shippedFor(wanted.catalog, minor)
-    return tag === null ? null : { minor, edit: kubernetesEdit(wanted, tag), chart: wanted.catalog }
+    return tag === null ? null : { minor, edit: kubernetesEdit(running, tag), chart: wanted.catalog }
   })
   return stages.every((stage) => stage !== null) ? stages : []
 }

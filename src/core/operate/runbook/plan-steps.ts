@@ -89,6 +89,16 @@ const twoControlPlanes = ({ before, after }: Journey): readonly RunbookBlock[] =
         ),
       ]
 
+/** The old value of an immutable field is rejected like the new one. Measured with Kubernetes 1.34 and Helm 4. */
+const recreated = ({ effects }: Journey): readonly RunbookBlock[] =>
+  effects.some(({ steps }) => steps.includes('orphan-statefulset') || steps.includes('orphan-service'))
+    ? [
+        write.text(
+          t`If the upgrade has already recreated a deleted object, the rollback is rejected as well. Repeat the step that deletes it first.`,
+        ),
+      ]
+    : []
+
 const migration = 'controlPlane.backingStore.etcd'
 
 /**
@@ -223,6 +233,7 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
     blocks: (journey) => [
       write.text(t`Changes that were not rejected are applied, and a pod that restarts now may stay down.`),
       ...twoControlPlanes(journey),
+      ...recreated(journey),
       ...goBack(journey, t`Note the REVISION with the STATUS "deployed": it is the last one that worked.`),
     ],
   },

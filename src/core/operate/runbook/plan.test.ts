@@ -243,3 +243,14 @@ test.each([
   expect(new Set(text.match(/(?<=--namespace=)\S+/g))).toEqual(new Set([namespace]))
   expect(text.replaceAll(namespace, '')).not.toContain('my-vcluster')
 })
+
+test('the way back says that a recreated StatefulSet must be deleted again', async () => {
+  const { steps } = await planBetween(['0.35', {}], ['0.36', grown])
+  expect(JSON.stringify(steps.at(-1))).toContain('Repeat the step that deletes it')
+})
+
+test('optional Kubernetes upgrades change the setting that pins the version', async () => {
+  const values = nestedValues({ 'controlPlane.distro.k8s.version': 'v1.30.2' })
+  const { steps } = await planBetween(['0.35', values], ['0.36', values])
+  expect(JSON.stringify(steps.find(({ isOptional }) => isOptional))).toContain('k8s.version: v1.31.')
+})

@@ -35,6 +35,8 @@ export const planSteps: Translations = {
     'Ein Rollback stellt keine Daten wieder her, und eine ältere Version kann die Daten einer neueren womöglich nicht lesen. Kehren Sie dann zur Version des Backups zurück, und stellen Sie es wieder her, wie im Runbook beschrieben.',
   'If that does not help, restore the backup, as the runbook describes.':
     'Wenn das nicht hilft, stellen Sie das Backup wieder her, wie im Runbook beschrieben.',
+  'If the upgrade has already recreated a deleted object, the rollback is rejected as well. Repeat the step that deletes it first.':
+    'Hat das Upgrade ein gelöschtes Objekt schon neu angelegt, wird auch der Rollback abgelehnt. Wiederholen Sie zuerst den Schritt, der es löscht.',
   'Optional, afterwards': 'Optional, danach',
   '{0} (optional)': '{0} (optional)',
   'The change is complete without this, but the new chart comes with a later Kubernetes version. Take a new backup first.':
