@@ -22,7 +22,7 @@ const tenths = { minimumFractionDigits: 1, maximumFractionDigits: 1, useGrouping
 const refuse = (message: string): ImportSource => ({ ok: false, message })
 
 /** Reads a selected or dropped file. Returns an error message if it is too large, not text or unreadable. */
-async function readFile(file: File): Promise<ImportSource> {
+export async function readFile(file: File): Promise<ImportSource> {
   if (file.size > maxBytes) {
     const size = (file.size / maxBytes).toLocaleString(languageId(), tenths)
     return refuse(messages.fileTooLarge(file.name, size))
