@@ -14,7 +14,10 @@ spec:
 async function expectPlan({ page }: Wizard): Promise<void> {
   await expect(page.getByRole('region', { name: 'Revert' })).toHaveCount(0)
   await page.getByRole('link', { name: 'Steps to apply' }).press('Enter')
-  await page.getByRole('button', { name: /^Copy command: flux reconcile/ }).press('Enter')
+  await page
+    .getByRole('button', { name: /^Copy command: flux reconcile/ })
+    .first()
+    .press('Enter')
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toMatch(/^flux reconcile helmrelease team .*--namespace=tenants/)
