@@ -22,6 +22,8 @@ export { exampleConfig } from './checks/rules/example-config.ts'
 export { rules } from './checks/rules/index.ts'
 export type { LoadedChart } from './chart/render-config.ts'
 export { sideOf } from './cluster/running-changes.ts'
+export { runningIds } from './checks/rules/running-cluster.ts'
+export { type DefectWarning, defectsOf } from './chart/facts/defects.ts'
 
 /** Number of rules in one step of the warm-up: about as long as one template. */
 const slice = 3

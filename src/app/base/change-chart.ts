@@ -12,7 +12,7 @@ export async function changeChart(minor: string, also: Pick<Patch, 'cluster'> = 
   try {
     const [{ withChart }, { moveToChart }] = await Promise.all([
       import('../../wizard/presets/choose.ts'),
-      import('../../core/chart/catalog/move-to-chart.ts'),
+      import('../../core/cluster/changes/index.ts'),
     ])
     const from = current().catalog
     applyPatch(keepGiven({ ...withChart(comingConfig(current()), minor), ...also }), { burst })

@@ -1,8 +1,6 @@
 import { use, useMemo } from 'react'
-import { type DefectWarning, defectsOf } from '../../core/chart/facts/defects.ts'
-import { runningIds } from '../../core/checks/rules/running-cluster.ts'
 import { carry } from '../../core/cluster/changes/index.ts'
-import { derive } from '../../core/derive.ts'
+import { type DefectWarning, defectsOf, derive, runningIds } from '../../core/derive.ts'
 import {
   coalesce,
   compareMinors,

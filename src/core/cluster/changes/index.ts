@@ -17,5 +17,6 @@ export { changedDefaults, countUpgrades, headline, noteOf, type ChangedValueRow,
 export { previousOf, carry, type Stop, withoutRemoved } from './stops.ts'
 export { type Side } from './side.ts'
 export { kubernetesEdit } from './kubernetes-way.ts'
+export { moveToChart } from '../../chart/catalog/move-to-chart.ts'
 
 /** Public API for changes to a running virtual cluster; loaded on demand. */
