@@ -163,6 +163,8 @@ export interface Plan {
   readonly plan: readonly {
     readonly id: string
     readonly title: string
+    /** The change is complete without this step. */
+    readonly optional?: true
     readonly commands: readonly string[]
   }[]
 }

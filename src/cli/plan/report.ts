@@ -106,9 +106,10 @@ function asJson(
     })),
     hangsOnHost: plan.hangsOnHost,
     conditions: plan.conditions.map(({ id, needs, title, command }) => ({ id, needs, title, command })),
-    plan: plan.steps.map(({ id, title, blocks, edits = [] }) => ({
+    plan: plan.steps.map(({ id, title, blocks, edits = [], isOptional }) => ({
       id,
       title,
+      ...(isOptional && { optional: true }),
       commands: blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])),
       edits,
     })),

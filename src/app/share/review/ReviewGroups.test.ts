@@ -33,7 +33,7 @@ test.each<[string, Parameters<typeof reviewGroups>[0], ReturnType<typeof shown>]
   ],
   [
     'what no step edits',
-    { telemetry: { enabled: false }, sleepMode: {} },
+    { unheard: { enabled: false }, sleepMode: {} },
     [[null, 'enabled: false', 'sleepMode: {}']],
   ],
 ])('shows %s', (_, minimal, expected) => expect(shown(minimal)).toEqual(expected))

@@ -66,7 +66,7 @@ test('a link of a running cluster opens on the worst change and what it does', a
   expect(await rows()).toEqual([
     'SettingRuns now Proposed Effect',
     'Control-plane replicasRuns now 3Proposed 1Effect Only one replica remains. If its node fails, no other one takes over.',
-    'telemetry.enabledRuns now onProposed offEffect one restart',
+    'Send usage dataRuns now onProposed offEffect one restart',
   ])
 })
 
