@@ -253,6 +253,7 @@ const layers: readonly {
       'core/checks/rules',
       'core/operate/runbook',
       'core/cluster/situation',
+      'core/cluster/changes',
     ],
     packages: ['diff'],
     why: 'an upgrade brings the import, the plan and the files together',

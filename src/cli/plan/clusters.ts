@@ -27,7 +27,7 @@ import {
 } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { columns, escapedJson, logText, oneLine } from '../print.ts'
-import type { planFormats } from './report.ts'
+import type { planFormats } from './options.ts'
 import { settingsJson } from './settings-json.ts'
 
 interface Asked {

@@ -5,7 +5,8 @@ import { UsageError } from '../usage-error.ts'
 import { setOptions } from '../set-values.ts'
 import { clusterOptions } from '../host-files.ts'
 import { teamOptions } from '../team-file.ts'
-import { planFormats } from './report.ts'
+
+export const planFormats = ['text', 'markdown', 'json'] as const
 
 export const planOptions = {
   from: { type: 'string', multiple: true },

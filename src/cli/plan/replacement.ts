@@ -5,7 +5,7 @@ import {
   type Identity,
   type IdentityChange,
   identityChanges,
-  identityOf,
+  releaseIdentityOf,
   identityTitles,
   isLiveText,
   replacementTexts,
@@ -13,11 +13,11 @@ import {
 import { escapedJson, logText, oneLine } from '../print.ts'
 import { effectJson } from './batch.ts'
 import type { PlanOptions } from './options.ts'
-import type { planFormats } from './report.ts'
+import type { planFormats } from './options.ts'
 import type { Assumed, PlanSide } from './sides.ts'
 
 const identityIn = (side: PlanSide): Identity =>
-  identityOf(
+  releaseIdentityOf(
     side,
     side.sources.map(({ text }) => text),
   )

@@ -15,9 +15,8 @@ import {
 import { escapedJson, logText, oneLine } from '../print.ts'
 import { effectJson } from './batch.ts'
 import { type Warning, warningText } from './new-findings.ts'
+import type { planFormats } from './options.ts'
 import type { Assumed } from './sides.ts'
-
-export const planFormats = ['text', 'markdown', 'json'] as const
 
 interface Change extends PlannedChange {
   /** The file to change; null if both sides are in different kinds of files. */

@@ -24,7 +24,7 @@ import { columns, escapedJson, logText, oneLine } from '../print.ts'
 import { effectJson } from './batch.ts'
 import { newFindings, type Warning, warningText } from './new-findings.ts'
 import { identityLine, keepIdentity } from './replacement.ts'
-import type { planFormats } from './report.ts'
+import type { planFormats } from './options.ts'
 
 /** What a change of the repository does to one virtual cluster. */
 interface Affected extends ClusterDifference {

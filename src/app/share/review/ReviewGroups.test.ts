@@ -33,8 +33,8 @@ test.each<[string, Parameters<typeof reviewGroups>[0], ReturnType<typeof shown>]
   ],
   [
     'what no step edits',
-    { unheard: { enabled: false }, sleepMode: {} },
-    [[null, 'enabled: false', 'sleepMode: {}']],
+    { unheard: { enabled: false }, plugins: {} },
+    [[null, 'enabled: false', 'plugins: {}']],
   ],
 ])('shows %s', (_, minimal, expected) => expect(shown(minimal)).toEqual(expected))
 

@@ -31,11 +31,11 @@ export interface UpgradeNeeds extends Pick<Journey, 'after' | 'installer' | 'isP
 }
 
 /** In the order in which they become ready. */
-export const workloadsOf = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
+export const workloadsToWatch = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
   etcd ? [etcd, controlPlane] : [controlPlane]
 
 const rollout = (facts: RunbookFacts): readonly string[] =>
-  workloadsOf(facts).map(({ ref }) => kubectl(facts, 'rollout status', ref, ['--timeout', '10m']))
+  workloadsToWatch(facts).map(({ ref }) => kubectl(facts, 'rollout status', ref, ['--timeout', '10m']))
 
 /** What a plan says about an upgrade with a tool, and the commands that it needs besides those of the tool. */
 interface Upgrade {

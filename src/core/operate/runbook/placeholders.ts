@@ -1,6 +1,6 @@
 import type { Side } from '../../cluster/changes/side.ts'
 import type { Release } from '../../config.ts'
-import type { PlanInput } from './plan.ts'
+import type { PlanInput } from './plan-input.ts'
 
 /** Replaces the assumed name in the names and labels of the objects. The usual namespace contains the name, so it is matched as a whole. */
 function renamed(side: Side, assumed: Release, shown: Release): Side {

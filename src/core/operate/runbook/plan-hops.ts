@@ -7,9 +7,9 @@ import type { Edit } from '../../config.ts'
 import { installerTools } from '../../exchange/targets/tools.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { applyChange } from './installers.ts'
-import { factsOf } from './plan-safety.ts'
+import { planFacts } from './plan-safety.ts'
 import { applyWithoutHost } from './plan-without-host.ts'
-import type { PlanInput, PlanStep } from './plan.ts'
+import type { PlanInput, PlanStep } from './plan-input.ts'
 import { type RunbookBlock, write } from './write.ts'
 
 /** An edit in YAML notation. */
@@ -31,7 +31,7 @@ function upgradeBlocks(
   const { from, installer } = input
   if (from.way) return applyWithoutHost(input, side, file, isNewVersion)
   // A chart that rejects the values renders nothing, but the workloads keep their names.
-  const after = factsOf(input, side) ?? factsOf(input, { ...from, catalog: side.catalog })
+  const after = planFacts(input, side) ?? planFacts(input, { ...from, catalog: side.catalog })
   return after ? applyChange({ after, installer, isPaused: false, file }) : []
 }
 
@@ -57,7 +57,7 @@ export function hopStep(input: PlanInput, stop: Stop): PlanStep {
 }
 
 /** Upgrades Kubernetes by one minor version, on the new chart. */
-export const kubernetesStep = (input: PlanInput, to: Side, stage: KubernetesStage): PlanStep => ({
+export const kubernetesUpgradeStep = (input: PlanInput, to: Side, stage: KubernetesStage): PlanStep => ({
   id: `kubernetes-${stage.minor}`,
   title: t`Upgrade Kubernetes to ${stage.minor}`,
   blocks: [

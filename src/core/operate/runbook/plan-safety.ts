@@ -4,14 +4,14 @@ import { argoCommand } from '../../exchange/targets/commands.ts'
 import { installerTools } from '../../exchange/targets/tools.ts'
 import { command } from '../../text/shell/command.ts'
 import { backUp } from './back-up.ts'
-import { workloadsOf } from './installers.ts'
+import { workloadsToWatch } from './installers.ts'
 import { checkWithoutHost, snapshotWithoutHost } from './plan-without-host.ts'
-import type { PlanInput, PlanStep } from './plan.ts'
+import type { PlanInput, PlanStep } from './plan-input.ts'
 import { type RunbookFacts, runbookFactsOf } from './situation.ts'
 import { helmForRelease, isRecorded, kubectl, type RunbookBlock, write } from './write.ts'
 
 /** The names and the store of one side; null without a control plane in pods. */
-export function factsOf({ config, installer, from }: PlanInput, side: Side): RunbookFacts | null {
+export function planFacts({ config, installer, from }: PlanInput, side: Side): RunbookFacts | null {
   const { catalog, overrides, topology } = side
   const previous = { chart: from.catalog.minor, values: {}, ...config.cluster.previous, installer }
   return runbookFactsOf({
@@ -50,7 +50,7 @@ function releaseBlocks(
           `${t`The Application is synced and has chart version ${version}.`} ${otherwise}`,
         ),
     write.command(
-      kubectl(running, 'get', ...workloadsOf(running).map(({ ref }) => ref)),
+      kubectl(running, 'get', ...workloadsToWatch(running).map(({ ref }) => ref)),
       t`All replicas are ready.`,
     ),
   ]
@@ -58,7 +58,7 @@ function releaseBlocks(
 
 /** The first step in the cluster, which only reads. `version` describes the running chart. */
 export function checkStep(input: PlanInput, version: string): PlanStep {
-  const running = input.from.way ? null : factsOf(input, input.from)
+  const running = input.from.way ? null : planFacts(input, input.from)
   return {
     id: 'check',
     title: t`Check what runs`,
@@ -74,7 +74,7 @@ export function backUpStep(input: PlanInput): PlanStep {
   const { from, installer } = input
   if (from.way)
     return { id: 'snapshot', title: t`Back up the data and the values`, blocks: snapshotWithoutHost(input) }
-  const running = factsOf(input, from)
+  const running = planFacts(input, from)
   const hasOwnFiles = installerTools[installer.tool].upgrade === undefined
   return {
     id: 'back-up',

@@ -5,7 +5,7 @@ import { machinesOf } from '../../cluster/situation/machines.ts'
 import { inDocker } from '../../exchange/targets/docker.ts'
 import { serviceCommand } from '../../exchange/targets/standalone.ts'
 import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
-import type { PlanInput } from './plan.ts'
+import type { PlanInput } from './plan-input.ts'
 import { snapshotBlocks, toolBlocks, upgradeWarning } from './without-host.ts'
 import { type RunbookBlock, type RunbookSection, write } from './write.ts'
 

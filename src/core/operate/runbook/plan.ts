@@ -5,30 +5,23 @@ import { isSame } from '../../cluster/changes/effects.ts'
 import { isCorrected, type Correction, keepRunningValues } from '../../cluster/changes/keep.ts'
 import { isKubernetesAsked, kubernetesWay, untestedKubernetes } from '../../cluster/changes/kubernetes-way.ts'
 import type { Side } from '../../cluster/changes/side.ts'
-import { type RenderStop, type Stop, stopsOf } from '../../cluster/changes/stops.ts'
+import { type Stop, stopsOf } from '../../cluster/changes/stops.ts'
 import { createdOf } from '../../cluster/changes/stores.ts'
 import { hangsOnHost } from '../../cluster/changes/versions.ts'
 import { type HostCheck, checksOf, lacksClusterRole, newChecks } from '../../checks/host-checks.ts'
-import type { Config, Edit, Installer } from '../../config.ts'
 import { isTestedWith } from '../../chart/facts/support.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { installerTools } from '../../exchange/targets/tools.ts'
 import type { Journey } from './installers.ts'
 import { withPlaceholders } from './placeholders.ts'
-import { asOptional, editText, hopStep, kubernetesStep, valuesFileName } from './plan-hops.ts'
-import { backUpStep, checkStep, factsOf } from './plan-safety.ts'
+import { asOptional, editText, hopStep, kubernetesUpgradeStep, valuesFileName } from './plan-hops.ts'
+import type { PlanInput, PlanStep } from './plan-input.ts'
+import { backUpStep, checkStep, planFacts } from './plan-safety.ts'
 import { planSteps } from './plan-steps.ts'
 import { upgradeWithoutHost, wayBackWithoutHost } from './plan-without-host.ts'
-import { checkBlocks, type RunbookSection, write } from './write.ts'
+import { checkBlocks, write } from './write.ts'
 
-export { valuesFileName }
-
-/** A step of the plan. Corrections of the values have edits. */
-export interface PlanStep extends RunbookSection {
-  readonly edits?: readonly Edit[]
-  /** The change is complete without this step. Optional steps come last. */
-  readonly isOptional?: true
-}
+export { valuesFileName, type PlanInput, type PlanStep }
 
 /** The steps from the running to the new configuration. */
 export interface Plan {
@@ -43,21 +36,6 @@ export interface Plan {
   readonly hangsOnHost: boolean
   /** The parts of the release for which the commands have placeholders. */
   readonly unknown: NonNullable<PlanInput['unknown']>
-}
-
-export interface PlanInput {
-  /** The new configuration, with the running release. */
-  readonly config: Config
-  readonly from: Side
-  readonly to: Side
-  /** The running values, adapted to each intermediate version, oldest first. */
-  readonly between: readonly Side[]
-  readonly renderStop: RenderStop
-  /** Renders the new chart with other overrides. */
-  readonly render: (overrides: JsonObject) => Side
-  readonly installer: Installer
-  /** Parts of `config.release` that are only assumed. Commands have NAME and NAMESPACE instead. */
-  readonly unknown?: readonly ('name' | 'namespace')[]
 }
 
 /** Steps after which the cluster differs from Git. */
@@ -99,7 +77,7 @@ export function planOf(given: PlanInput): Plan {
       : from.catalog.minor === to.catalog.minor
         ? []
         : untestedKubernetes(settled.to, render, isTestedWith)
-  ).map((stage) => kubernetesStep(input, settled.to, stage))
+  ).map((stage) => kubernetesUpgradeStep(input, settled.to, stage))
   if (isUnchanged && stages.length === 0) return { ...empty, effects, steps: corrections }
   const isAsked = isKept && (isUnchanged || isKubernetesAsked(from, to))
   const changes = [
@@ -221,7 +199,7 @@ function journeySteps(
 ): readonly PlanStep[] {
   const { installer } = input
   if (from.way) return always.includes('upgrade') ? [upgradeWithoutHost(input, from, to)] : []
-  const [before, after] = [from, to].map((side) => factsOf(input, side))
+  const [before, after] = [from, to].map((side) => planFacts(input, side))
   if (!before || !after) return []
   const asked = new Set(effects.filter((effect) => !isCorrected(effect)).flatMap((effect) => effect.steps))
   const names = stepNames.filter((name) => asked.has(name) || always.includes(name))

@@ -8,7 +8,7 @@ import { waitForNoPods } from './back-up.ts'
 import { flagAt, safeName, type RunbookFacts, type NamedWorkload } from './situation.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
 
-const workloadsOf = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
+const workloadsToWatch = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
   etcd ? [controlPlane, etcd] : [controlPlane]
 
 const hasSyncedNamespaces = (situation: RunbookFacts): boolean =>
@@ -69,7 +69,7 @@ const listClaims = (situation: RunbookFacts, { selector }: NamedWorkload): strin
 /** What to do with the claims of the StatefulSets. Some are deleted with them, or by the tool. */
 function claimBlocks(situation: RunbookFacts): readonly RunbookBlock[] {
   const installer = installerOf(situation.config)
-  const keeping = workloadsOf(situation).filter(
+  const keeping = workloadsToWatch(situation).filter(
     ({ object, claimTemplates }) =>
       claimTemplates.length > 0 &&
       read.scalar(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) !== 'Delete',
@@ -118,7 +118,7 @@ export const remove: SectionWriter = (situation) => ({
         ]),
     ...removal(situation),
     write.command(
-      workloadsOf(situation).map((workload) => waitForNoPods(situation, workload)),
+      workloadsToWatch(situation).map((workload) => waitForNoPods(situation, workload)),
       t`Continue only when this succeeds. If it times out, the release still exists or a node is down: do not delete volumes.`,
     ),
     ...leftNamespaces(situation),

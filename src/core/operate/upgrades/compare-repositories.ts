@@ -4,7 +4,7 @@ import { type FoundCluster, leavesOf, plainJson } from '../../exchange/repositor
 import { groupBy } from '../../text/values/group-by.ts'
 import { equals } from '../../text/values/tree.ts'
 import type { NamedFile } from './identify.ts'
-import { type Identity, type IdentityChange, identityChanges, identityOf } from './identity.ts'
+import { type Identity, type IdentityChange, identityChanges, releaseIdentityOf } from './identity.ts'
 import { importFound } from './import-found.ts'
 import { type Fault, faultsIn, clusterFiles, evaluateFiles, openSingleFiles } from './open-clusters.ts'
 
@@ -158,7 +158,7 @@ async function statesIn(
           file,
           path: pathOf(file),
           ownFile: pathOf(file),
-          identity: identityOf(input, [file.text]),
+          identity: releaseIdentityOf(input, [file.text]),
           isOneFile: release === null && input.taken.length === 0,
           version: input.version ?? input.chart?.minor ?? null,
           values: input.values,

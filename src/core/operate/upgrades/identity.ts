@@ -41,7 +41,7 @@ export const isLiveText = ({ kind }: Pick<ImportedRelease, 'kind'>): boolean =>
   kind === 'config-secret' || kind === 'helm-output'
 
 /** The identity of an imported release. `texts`: the files that it was read from. */
-export function identityOf(input: ImportedRelease, texts: readonly string[]): Identity {
+export function releaseIdentityOf(input: ImportedRelease, texts: readonly string[]): Identity {
   const { release, installer } = input
   if (!installer || isLiveText(input)) return release
   const { tool, name, namespace, storageNamespace } = installer

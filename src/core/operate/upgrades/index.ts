@@ -13,7 +13,7 @@ export {
   type Identity,
   type IdentityChange,
   identityChanges,
-  identityOf,
+  releaseIdentityOf,
   identityTitles,
   isLiveText,
   replacementTexts,

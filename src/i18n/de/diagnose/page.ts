@@ -29,7 +29,6 @@ export const page: Translations = {
   'The cause is not known yet': 'Die Ursache ist noch nicht bekannt',
   'The output of this command may show it.': 'Die Ausgabe dieses Befehls zeigt sie vielleicht.',
   Tasks: 'Aufgaben',
-  'Your virtual clusters': 'Eigene virtuelle Cluster',
   'Reading the text…': 'Der Text wird gelesen …',
   'A text with {0} characters': 'Ein Text mit {0} Zeichen',
   'The text is longer than 20 MiB. Use only its end.':

@@ -8,6 +8,4 @@ export const facts: Translations = {
   '{0} in {1} zones': '{0} in {1} Zonen',
   'Running version': 'Laufende Version',
   '"helm list" shows it.': '„helm list“ zeigt sie.',
-  'end of life': 'ohne Support',
-  'end of life on {0}': 'Support endet am {0}',
 }

@@ -19,7 +19,6 @@ export const frame: Translations = {
     'Dieselben Prüfungen laufen mit der Kommandozeile im Terminal, in der CI und in Editoren:',
   'Open an existing virtual cluster': 'Vorhandenen virtuellen Cluster öffnen',
   'List all your virtual clusters': 'Alle eigenen virtuellen Cluster auflisten',
-  'Your virtual clusters': 'Eigene virtuelle Cluster',
   'Answers also use the settings of {0}, which is open in Configure.':
     'Die Antworten nutzen auch die Einstellungen von {0}, der unter „Konfigurieren“ geöffnet ist.',
 }

@@ -1,13 +1,8 @@
 import type { Translations } from '../../index.ts'
 
 export const drafts: Translations = {
-  'Recent drafts': 'Letzte Entwürfe',
-  'Each tab saves its work in this browser, without detected secrets. The last {0} drafts are kept. Nothing leaves the browser.':
-    'Jeder Tab speichert seinen Stand in diesem Browser, ohne erkannte Geheimnisse. Die letzten {0} Entwürfe bleiben erhalten. Nichts verlässt den Browser.',
   'No drafts.': 'Keine Entwürfe.',
   Open: 'Öffnen',
-  'Opened the draft of {0}. Undo restores your previous work.':
-    'Entwurf von {0} geöffnet. „Rückgängig“ stellt den vorherigen Stand wieder her.',
   Delete: 'Löschen',
   'Delete the draft of {0}': 'Entwurf von {0} löschen',
   'Delete all': 'Alle löschen',

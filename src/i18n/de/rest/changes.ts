@@ -216,7 +216,6 @@ export const changes: Translations = {
     'Wenn es auf halbem Weg scheitert: abschließen oder sofort Rollback',
   'Changes that were not rejected are applied, and a pod that restarts now may stay down.':
     'Nicht abgelehnte Änderungen sind schon angewendet, und ein Pod, der jetzt neu startet, kommt womöglich nicht wieder hoch.',
-  'Roll back': 'Rollback',
   'Check that the data was copied': 'Prüfen, ob die Daten kopiert wurden',
   'The log says that the etcd database was migrated, and the virtual cluster still has its objects. Otherwise, roll back: the old etcd is still running.':
     'Im Log steht, dass die etcd-Datenbank migriert wurde, und der virtuelle Cluster hat noch seine Objekte. Sonst Rollback: Das alte etcd läuft noch.',
@@ -238,8 +237,6 @@ export const changes: Translations = {
   'No setting makes this change possible. Create a second virtual cluster, migrate the workloads, then delete this one.':
     'Keine Einstellung macht diese Änderung möglich. Erstellen Sie einen zweiten virtuellen Cluster, migrieren Sie die Workloads, und löschen Sie dann diesen.',
   'Upgrade to {0}': 'Upgrade auf {0}',
-  'Upgrade one minor version at a time, and wait until each one is healthy: {0}.':
-    'Führen Sie das Upgrade um je eine Minor-Version aus, und warten Sie, bis jede gesund läuft: {0}.',
 
   'From {0} to {1}: {2}': 'Von {0} zu {1}: {2}',
   'Virtual clusters installed before 0.33 reject another store and exit. Later ones start with an empty store, and the syncer deletes their workloads on the host cluster.':
@@ -326,20 +323,12 @@ export const changes: Translations = {
     'Die Daten lassen sich nur zu eingebettetem etcd migrieren, mit migrateFromDeployedEtcd.',
   'vCluster cannot migrate the data to another store.':
     'vCluster kann die Daten nicht in ein anderes Speicher-Backend migrieren.',
-
-  'command that prints the running configuration': 'Befehl, der die laufende Konfiguration ausgibt',
   'With Flux or Argo CD, use the file from Git: it keeps your comments.':
     'Nehmen Sie bei Flux oder Argo CD die Datei aus Git: Sie enthält Ihre Kommentare.',
   '{0} runs vCluster {1}': '{0} läuft mit vCluster {1}',
-  '{0} runs vCluster {1}, installed with {2}': '{0} läuft mit vCluster {1}, installiert mit {2}',
-  'Which version is running?': 'Welche Version läuft?',
   'Which one?': 'Welcher?',
-  'What do you want to do?': 'Was möchten Sie tun?',
-  'See the changes and the steps': 'Änderungen und Schritte ansehen',
   'Change settings': 'Einstellungen ändern',
-  'Stay on {0} for now': 'Vorerst bei {0} bleiben',
   'Start a new cluster from it': 'Als Vorlage verwenden',
-  'Another cluster, same settings': 'Ein anderer Cluster, gleiche Einstellungen',
   'Changes to {0}': 'Änderungen an {0}',
   'Runs <b>{0}</b>, installed with {1}': 'Läuft mit <b>{0}</b>, installiert mit {1}',
   'Target version': 'Zielversion',
@@ -365,16 +354,9 @@ export const changes: Translations = {
   '{0} routine steps': '{0} Routineschritte',
   'other changed defaults in {0}': 'weitere neue Standardwerte in {0}',
   'Keep the old value': 'Alten Wert behalten',
-  'Change the version and the values in your file together.':
-    'Ändern Sie Version und Values in Ihrer Datei zusammen.',
-  'or drop it anywhere': 'oder auf die Seite ziehen',
   'Diagnose as an error': 'Als Fehler auswerten',
   'Show line {0}': 'Zeile {0} zeigen',
   'Installed with': 'Installiert mit',
-  'Apply the settings on this page': 'Einstellungen dieser Seite anwenden',
-  'Change the running cluster to match them': 'Den laufenden Cluster daran anpassen',
-  'Paste values, a HelmRelease, an Application or Helm output. It stays in this browser.':
-    'Values, ein HelmRelease, eine Application oder eine Helm-Ausgabe einfügen. Der Text bleibt in diesem Browser.',
   'Running configuration': 'Was jetzt läuft',
   'Choose a file': 'Datei auswählen',
   'Get it from the cluster': 'Aus dem Cluster holen',

@@ -354,8 +354,6 @@ export const imports: Translations = {
   'These values change with the version. The printed files contain them:':
     'Diese Values ändern sich mit der Version. Die ausgegebenen Dateien enthalten sie:',
   'Upgrade Kubernetes to {0}': 'Kubernetes auf {0} aktualisieren',
-  'Change this value, apply it with chart {0}, and wait until the virtual cluster is healthy.':
-    'Diesen Wert ändern, mit Chart {0} anwenden und warten, bis der virtuelle Cluster gesund ist.',
   'The setting no longer exists. It was off, so it was removed.':
     'Die Einstellung gibt es nicht mehr. Sie war aus und wurde darum entfernt.',
   'The setting is now {0}.': 'Die Einstellung heißt jetzt {0}.',
@@ -391,8 +389,6 @@ export const imports: Translations = {
   'No chart version has the settings {0} and more.':
     'Keine Chart-Version hat die Einstellungen {0} und weitere.',
   'The text is empty.': 'Der Text ist leer.',
-  'This Helm output contains no values. "helm get values" prints them.':
-    'Diese Ausgabe von Helm enthält keine Values. „helm get values“ gibt sie aus.',
   'These values are not a map of settings.': 'Diese Values sind keine Map von Einstellungen.',
   'Values file': 'Werte-Datei',
   'Values file of the {0} chart before 0.20': 'Werte-Datei des {0}-Charts vor 0.20',
@@ -704,6 +700,4 @@ export const packages: Translations = {
   '{0} is outside the chart.': '{0} liegt außerhalb des Charts.',
   '{0} is a Helm chart, but it does not contain vCluster.':
     '{0} ist ein Helm-Chart, enthält aber kein vCluster.',
-  'Continue only if all of these conditions are met. Otherwise, the upgrade fails, or the new pods do not start.':
-    'Nur fortfahren, wenn alle diese Bedingungen erfüllt sind. Sonst schlägt das Upgrade fehl, oder die neuen Pods starten nicht.',
 }

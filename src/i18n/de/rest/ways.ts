@@ -64,7 +64,6 @@ export const ways: Translations = {
   'Worker {0} has no name.': 'Worker {0} hat keinen Namen.',
   '{0} is the name of the cluster.': '{0} ist der Name des Clusters.',
   'Two workers are called {0}.': 'Zwei Worker heißen {0}.',
-  'Check that it is healthy': 'Prüfen, ob er gesund ist',
   'The list has {0}, and all nodes are Ready. If the name is not there, stop: this plan is for the Docker driver.':
     'Die Liste enthält {0}, und alle Nodes sind Ready. Fehlt der Name, brechen Sie ab: Dieser Plan gilt für den Docker-Treiber.',
   'On a control-plane machine: active, and all nodes are Ready.':
