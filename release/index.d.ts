@@ -106,6 +106,27 @@ export interface Plan {
   readonly to: string
   /** Values that the texts only refer to. The change may have other effects if this is not empty. */
   readonly missing: readonly string[]
+  /** What neither the texts nor the options say about the running release. The commands then have NAME and NAMESPACE. */
+  readonly assumed: readonly ('version' | 'name' | 'namespace')[]
+  /** If this is not empty, the change is a removal and a new installation, and the plan has no upgrade. */
+  readonly identity: readonly {
+    readonly field:
+      | 'name'
+      | 'namespace'
+      | 'objectName'
+      | 'objectNamespace'
+      | 'storageNamespace'
+      | 'destination'
+    readonly before: string | null
+    readonly after: string | null
+  }[]
+  /** Warnings that the change introduces, at the new chart version or at one on the way. */
+  readonly warnings: readonly {
+    readonly rule: string
+    readonly chart: string
+    readonly path: readonly string[] | null
+    readonly message: string
+  }[]
   readonly effects: readonly {
     readonly effect: string
     readonly severity: 'error' | 'warning' | 'info'
@@ -142,6 +163,8 @@ export interface Plan {
   readonly plan: readonly {
     readonly id: string
     readonly title: string
+    /** The change is complete without this step. */
+    readonly optional?: true
     readonly commands: readonly string[]
   }[]
 }
@@ -152,7 +175,7 @@ export declare function plan(
   to: Values,
   options?: Release &
     WithTeam & {
-      /** The chart version that runs, if it is not the one of the new values. */
+      /** The chart version that runs. Without it, here or in `from`, that of the new values is assumed. */
       readonly fromChart?: string
       /** The chart version of the first installation. */
       readonly created?: string

@@ -1,4 +1,4 @@
-import{parseArgs as e}from"node:util";import{t}from"./move-settings.js";import{r}from"./holders.js";import{b,u,v}from"./validate.js";import{s}from"./coalesce.js";import{o}from"./patch-text.js";import{c}from"./command.js";import{t as l}from"./usage-error.js";import{a,w as d}from"./given.js";import{i}from"./print.js";var p=[`k3s`,`k8s`,`k0s`,`eks`],m=`Prints the values from a file as a values file in the current format (chart 0.20 and later).
+import{parseArgs as e}from"node:util";import{t}from"./move-settings.js";import{r}from"./holders.js";import{b,u,v}from"./validate.js";import{s}from"./coalesce.js";import{u as o}from"./patch-text.js";import{c}from"./command.js";import{t as l}from"./usage-error.js";import{a,w as d}from"./given.js";import{i}from"./print.js";var p=[`k3s`,`k8s`,`k0s`,`eks`],m=`Prints the values from a file as a values file in the current format (chart 0.20 and later).
 
 Usage: vcluster-wizard convert FILE [options]
 

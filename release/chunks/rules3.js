@@ -1,1 +1,0 @@
-export{t as explain,n as rulesCommand}from"./rules2.js";
