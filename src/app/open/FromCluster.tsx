@@ -5,10 +5,9 @@ import { SelectInput } from '../../ui/Field.tsx'
 import { openDialog } from '../base/open-dialog.ts'
 import { go } from '../base/route.ts'
 import { useReading } from '../import/import-session.ts'
+import { getCommands, listCommand } from './helm-commands.ts'
 import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
-
-export const listCommand = 'helm list --all-namespaces'
 
 /** The address shows the list as soon as the dialog has read one. */
 function listAll(): void {
@@ -22,7 +21,6 @@ export function FromCluster(): React.JSX.Element {
   const [chosen, setChosen] = useState('')
   const ids = listed.map((one) => `${one.namespace}/${one.name}`)
   const { name = 'NAME', namespace = 'NAMESPACE' } = listed[ids.length === 1 ? 0 : ids.indexOf(chosen)] ?? {}
-  const commands = ['metadata', 'values'].map((what) => `helm get ${what} ${name} --namespace=${namespace}`)
   return (
     <section className={styles['part']}>
       <h2>{messages.getIt()}</h2>
@@ -41,7 +39,7 @@ export function FromCluster(): React.JSX.Element {
           onChange={({ target }) => setChosen(target.value)}
         />
       )}
-      <CommandBlock text={commands.join('\n')} look="word" />
+      <CommandBlock text={getCommands(name, namespace)} look="word" />
       <p>{messages.gitIsBetter()}</p>
       <p>
         <Button variant="link" size="small" aria-haspopup="dialog" onClick={listAll}>

@@ -6,10 +6,16 @@ import { optionValues } from '../given.ts'
 import { clusterHelp, openHostFacts } from '../host-files.ts'
 import { teamHelp } from '../team-file.ts'
 import { readNamedFiles, planClusters } from './clusters.ts'
-import { planFormats } from './options.ts'
 import { planRepositories, type Repositories } from './repositories.ts'
 import { planChange } from './change.ts'
-import { checkChartOption, planFormatOf, type PlanOptions, planOptions, withPlainCharts } from './options.ts'
+import {
+  checkChartOption,
+  planFormatOf,
+  planFormats,
+  type PlanOptions,
+  planOptions,
+  withPlainCharts,
+} from './options.ts'
 
 const help = `Shows what a change does to a running virtual cluster, and the steps to apply it; or the next upgrade of many.
 

@@ -30,10 +30,7 @@ export const saveSettings = `${makeFolder}\n${command('tee', settingsFile, into(
 /** Keeps the old settings for the way back. */
 const copySettings = (file: string): string => command('cp', ['--backup', 'numbered'], file, settingsFile)
 
-export const applySettings = (file: string): readonly string[] => [
-  copySettings(file),
-  serviceCommand('restart'),
-]
+const applySettings = (file: string): readonly string[] => [copySettings(file), serviceCommand('restart')]
 
 /** Embedded etcd needs a licence, which vCluster Platform provides. */
 const licence = ['--platform-host', 'PLATFORM_URL', '--platform-access-key', 'ACCESS_KEY']
