@@ -38,12 +38,13 @@ function stay(event: MouseEvent): void {
 export function keepAddress(signal: AbortSignal): void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let changed = -pause
+  let isLeaving = false
   let made: { readonly config: Config; readonly link: string | null } | null = null
   const write = (): void => {
     const [view, known] = [currentAddress(), currentEntry()]
     // A link that somebody entered is about to open.
     const isForeign = !known && isLink(location.hash.slice(1))
-    if (signal.aborted || isForeign || isElsewhere(view)) return
+    if (signal.aborted || isLeaving || isForeign || isElsewhere(view)) return
     const { config } = current()
     if (made?.config !== config) made = { config, link: linkTo(config) }
     const [entry, fragment] = [{ view, tab: shownTab() }, made.link ?? view]
@@ -53,11 +54,14 @@ export function keepAddress(signal: AbortSignal): void {
     changed = performance.now()
   }
   const plan = (): void => {
+    isLeaving = false
     clearTimeout(timer)
     const wait = Math.max(rest, changed + pause - performance.now())
     timer = setTimeout(() => (window.requestIdleCallback ?? setTimeout)(write, { timeout: pause }), wait)
   }
   document.addEventListener('click', stay, { signal })
+  // A reload that has begun opens the earlier address, which would look like somebody else's link after another write.
+  window.addEventListener('beforeunload', () => void (isLeaving = true), { signal })
   const stops = [subscribe(plan), onTab(plan), onMove(plan)]
   signal.addEventListener('abort', () => stops.forEach((stop) => stop()))
   plan()
