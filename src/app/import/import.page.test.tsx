@@ -85,7 +85,7 @@ test('the metadata of a release does not open without its values', async () => {
     'NAME: blue\nCHART: vcluster\nVERSION: 0.35.3\nAPP_VERSION: 0.35.3\nNAMESPACE: sky\nREVISION: 1\nSTATUS: deployed\n'
   await page.user.click(field())
   await page.user.paste(metadata)
-  await says('"helm get values"')
+  await says('"helm get values blue --namespace sky"')
   expect(page.config()).toEqual(defaultConfig)
   await page.user.paste(caseText('helm-get-values.txt'))
   await screen.findByRole('heading', { level: 1, name: 'Changes to blue' })
