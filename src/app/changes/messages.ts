@@ -37,7 +37,6 @@ export const messages = {
     t`The values cannot be changed where they are in your file, so the zip file contains only the values.`,
   versionElsewhere: () => t`The chart version is not in your file: change it where it is.`,
   copyRequest: () => t`Copy for the pull request`,
-  plainSteps: (count: number) => t`${count} routine steps`,
   otherDefaults: (version: string) => t`other changed defaults in ${version}`,
   installedBefore: () => t`Was it installed before 0.33?`,
   whyInstalled: () => t`This determines whether a different store is rejected or starts empty.`,

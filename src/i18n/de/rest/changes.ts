@@ -351,7 +351,6 @@ export const changes: Translations = {
   'The chart version is not in your file: change it where it is.':
     'Die Chart-Version steht nicht in Ihrer Datei: Ändern Sie sie dort, wo sie steht.',
   'Copy for the pull request': 'Für den Pull Request kopieren',
-  '{0} routine steps': '{0} Routineschritte',
   'other changed defaults in {0}': 'weitere neue Standardwerte in {0}',
   'Keep the old value': 'Alten Wert behalten',
   'Diagnose as an error': 'Als Fehler auswerten',
