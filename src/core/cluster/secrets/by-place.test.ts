@@ -21,6 +21,8 @@ const placesThatKeep = (value: Json, word: string): readonly string[] =>
     const { safe, missing } = split(valuesAt(path, value))
     return JSON.stringify([safe, missing]).includes(word)
   })
+const labelFields = /(?:matchExpressions|nodeTypeSelector|requirements|taints)\[\]\.\w+$/
+const flags = 'controlPlane.distro.k8s.apiServer.extraArgs'
 const lastKeys = (found: readonly string[]): readonly string[] =>
   [...new Set(found.map((path) => path.split('.').at(-1) ?? ''))].toSorted()
 
@@ -35,22 +37,44 @@ test.each<Json>([
   [{ Zq7: 1 }],
 ])('no setting of any chart version keeps %j', (value) => expect(placesThatKeep(value, 'Zq7')).toEqual([]))
 
-test('a plain word is kept only as the name of an object, and never as a key', () => {
+test('a plain word is kept only as the name of an object, host, image or label, and never as a key alone', () => {
   expect(placesThatKeep({ hunter2: true }, 'hunter2')).toEqual([])
-  expect(lastKeys(placesThatKeep('hunter2', 'hunter2'))).toEqual([
-    'clusterRole',
-    'name',
-    'namespace',
-    'priorityClassName',
-    'runtimeClassName',
-    'secretName',
-    'secretNamespace',
-    'storageClass',
-  ])
+  expect(placesThatKeep({ hunter2: null }, 'hunter2')).toEqual([])
+  expect(
+    lastKeys(placesThatKeep('hunter2', 'hunter2').filter((path) => !labelFields.test(path))).join(' '),
+  ).toBe(
+    'allowedHostnames apiGroups clusterDomain clusterRole connector context controllerImage defaultImageRegistry enforceTolerations ' +
+      'extraSANs from from[] host hostNamespace hostSchedulers hostService hostStorageClassName hostname hostnames image initImage name ' +
+      'namespace namespaces pauseImage priorityClassName project registry repository resources runtimeClassName searches secretName ' +
+      'secretNamespace service speakerImage storageClass targetNamespace to to[] vClusterService',
+  )
 })
 
-test('digits are kept only in settings for numbers and quantities', () => {
-  const keys = lastKeys(placesThatKeep(48_151_623, '48151623'))
+test.each([
+  'https://vc:qz7w@db.example.com',
+  'https://first.last:7391@db.example.com',
+  'https://qz7w@db.example.com',
+  'https://db.example.com/?token=qz7w',
+  'vc:qz7w@registry.example.com',
+  'vc:7391@registry.example.com',
+])('no place keeps the secret of %s while it is typed', (address) => {
+  const at = address.search(/qz|73/)
+  const typed = Array.from(address.slice(at + 1), (_, index) => address.slice(0, at + 2 + index))
+  const places = [
+    ...paths.filter((path) =>
+      /(?:host|server|endpoint|registry|repository|image|SANs|url|value|from|to)$/i.test(path),
+    ),
+    `${pod}.scheduling.nodeSelector.pool`,
+  ]
+  const configs = typed.flatMap((text) => [
+    ...places.map((path) => valuesAt(path, text)),
+    ...['oidc-issuer-url', 'oidc-groups-prefix'].map((flag) => valuesAt(flags, [`--${flag}=${text}`])),
+  ])
+  expect(configs.filter((values) => /qz|73/.test(JSON.stringify(split(values).safe)))).toEqual([])
+})
+
+test('digits are kept only in settings for numbers, quantities and labels', () => {
+  const keys = lastKeys(placesThatKeep(48_151_623, '48151623').filter((path) => !labelFields.test(path)))
   expect(keys).toContain('replicas')
   for (const key of ['password', 'token', 'dataSource', 'value', 'name', '*', 'extraArgs[]'])
     expect(keys).not.toContain(key)
@@ -67,6 +91,20 @@ test.each<[string, Json]>([
   ['controlPlane.distro.k8s.image.tag', 'v1.35.2'],
   ['controlPlane.service.spec.type', 'LoadBalancer'],
   ['controlPlane.service.annotations', { 'networking.gke.io/load-balancer-type': 'Internal' }],
+  ['controlPlane.ingress.host', 'team-a.vcluster.example.com'],
+  ['controlPlane.ingress.annotations', { 'cert-manager.io/cluster-issuer': 'letsencrypt' }],
+  ['controlPlane.proxy.extraSANs', ['*.example.com', '10.0.0.7']],
+  ['controlPlane.advanced.defaultImageRegistry', 'registry.example.com:5000/mirror/'],
+  ['controlPlane.coredns.deployment.image', 'registry.internal/coredns:1.11.3'],
+  [`${pod}.scheduling.nodeSelector`, { 'cloud.google.com/gke-nodepool': 'system', nodeType: '' }],
+  [`${pod}.scheduling.tolerations`, [{ key: 'dedicated', value: 'vcluster', effect: 'NoSchedule' }]],
+  ['sync.fromHost.nodes.selector.labels', { pool: 'team-a' }],
+  ['sync.toHost.pods.enforceTolerations', ['dedicated=team-a:NoSchedule']],
+  ['sync.fromHost.secrets.mappings.byName', { 'certs/*': 'default/*', '': 'shared' }],
+  ['sync.toHost.customResources', { 'certificates.cert-manager.io': { enabled: true } }],
+  ['networking.replicateServices.fromHost', [{ from: 'db/postgres', to: 'default/postgres' }]],
+  [flags, ['--v=2', '--feature-gates=A=true,B=false', '--oidc-issuer-url=https://id.example.com/realms/a']],
+  ['exportKubeConfig.server', 'https://team-a.example.com:443'],
 ])('%s stays', (path, value) => {
   const overrides = valuesAt(path, value)
   expect(split(overrides)).toMatchObject({ safe: { overrides }, freeText: [], missing: [] })
@@ -78,7 +116,9 @@ test.each<[string, Json]>([
   [`${pod}.imagePullPolicy`, 'hunter2'],
   [`${pod}.env`, [{ name: 'hunter2' }]],
   [`${pod}.annotations`, { name: 'hunter2' }],
-  [`${pod}.scheduling.tolerations`, [{ operator: 'Exists', key: 'hunter2' }]],
+  [`${pod}.scheduling.tolerations`, [{ operator: 'hunter2', key: 'dedicated' }]],
+  [`${pod}.labels`, { password: 'hunter2' }],
+  [flags, ['--v=2', 'hunter2']],
 ])('%s is left out as a whole, and named', (path, value) => {
   const { safe, freeText, missing } = split(valuesAt(path, value))
   expect([safe.overrides, freeText.map(({ text }) => text), missing]).toEqual([{}, ['hunter2'], [path]])

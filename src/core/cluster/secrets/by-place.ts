@@ -79,7 +79,7 @@ function keep(value: Json, at: Position, walk: Walk): Json | undefined {
 
 function isSafe(value: Json, { keys, place }: Position, { written }: Walk): boolean {
   if (typeof value !== 'string' && typeof value !== 'number')
-    return place !== null || written.has(signatureOf(keys))
+    return (place !== null && place.isOwn !== true) || written.has(signatureOf(keys))
   return (place !== null && fitsPlace(place, value)) || written.has(signatureOf(keys, value))
 }
 
@@ -112,7 +112,7 @@ function keepKubeVersion(version: string | null, { freeText }: Walk): string | n
 }
 
 /**
- * Separates what cannot be a secret by its place (switches, numbers, choices, quantities, names of objects, and text that the wizard wrote)
+ * Separates what cannot be a secret by its place (switches, numbers, choices, quantities, names of objects, hosts, images, labels, and text that the wizard wrote)
  * from everything else. What a value looks like never makes it safe in another place.
  */
 export function splitByPlace(config: Config): SplitConfig {

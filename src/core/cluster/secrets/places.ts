@@ -1,9 +1,12 @@
 import lifetimes from '../../chart/catalog/lifetimes.json'
 import { kubernetesType, type KubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { type PatternNode, patternTree } from '../../text/values/pattern-tree.ts'
-import { wizardAnnotations, wizardTexts } from './wizard-texts.ts'
+import { forms, formsByKey, wordsIn } from './forms.ts'
+import { harmlessAnnotations, isHarmlessFlag } from './harmless-keys.ts'
+import { isSecretName } from './names.ts'
+import { wizardTexts } from './wizard-texts.ts'
 
-/** A place in the values whose keys all come from a chart's schema or from Kubernetes, and not from the user. */
+/** A place in the values whose keys come from a chart's schema or from Kubernetes, or are names of labels and objects. */
 export interface KnownPlace {
   /** The nearest key that is not a list index. */
   readonly key: string
@@ -11,11 +14,13 @@ export interface KnownPlace {
   readonly node?: PatternNode<unknown> | undefined
   /** Set within settings that the chart passes to Kubernetes. */
   readonly type?: KubernetesType | undefined
-  /** Set for the values of maps of resources and labels. */
-  readonly holds?: 'quantity' | 'label'
+  /** The form of the value, if its map or list decides that and not its key. */
+  readonly form?: RegExp | undefined
+  /** The user chose the key. Without a value of the form, it could be anything typed on a new line. */
+  readonly isOwn?: boolean
 }
 
-const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
+const words = (text: string): ReadonlySet<string> => new Set(wordsIn(text))
 
 /** Kubernetes types of the settings that the schemas leave open, by key, or by parent and key. */
 const passedOn = new Map(
@@ -27,12 +32,14 @@ const passedOn = new Map(
     dataVolume: '[]Volume',
     extraRules: '[]PolicyRule',
     'ingress.spec': 'IngressSpec',
+    initContainers: '[]Container',
     matchExpressions: '[]LabelSelectorRequirement',
     overwriteRules: '[]PolicyRule',
     podSecurityContext: 'PodSecurityContext',
     resources: 'ResourceRequirements',
     scopeSelector: 'ScopeSelector',
     securityContext: 'SecurityContext',
+    sidecarContainers: '[]Container',
     spec: 'ServiceSpec',
     tolerations: '[]Toleration',
     topologySpreadConstraints: '[]TopologySpreadConstraint',
@@ -43,13 +50,15 @@ const passedOn = new Map(
 /** Settings that are free text as a whole, although the schema has keys below them. */
 const freeForm = words('env extraEnv helm patches')
 const resourceMaps = words('default defaultRequest limits max min quota requests')
-const labelMaps = words('labels matchLabels nodeSelector')
+const labelMaps = words('extraLabels labels matchLabels namespaceLabels nodeLabels nodeSelector selector')
+/** Lists whose items have the key and values of a label. */
+const labelLists = words('matchExpressions matchFields nodeTypeSelector requirements taints tolerations')
 
 const resourceName =
-  /^(?:(?:requests\.|limits\.)?(?:cpu|memory|storage|ephemeral-storage|nvidia\.com\/gpu)|services\.(?:nodeports|loadbalancers)|(?:count\/)?(?:pods|services|secrets|configmaps|endpoints|persistentvolumeclaims))$/
-const labelKeys = words(`app release k8s-app kubernetes.io/hostname kubernetes.io/os kubernetes.io/arch
-  kubernetes.io/metadata.name topology.kubernetes.io/zone topology.kubernetes.io/region node.kubernetes.io/instance-type
-  node-role.kubernetes.io/control-plane vcluster.loft.sh/managed-by`)
+  /^(?:(?:requests\.|limits\.)?(?:cpu|memory|storage|ephemeral-storage|hugepages-\d+[MG]i|(?:nvidia|amd)\.com\/gpu)|services(?:\.nodeports|\.loadbalancers)?|pods|secrets|configmaps|endpoints|persistentvolumeclaims|count\/[a-z0-9.-]{1,253})$/
+
+const labelForm = (key: string): RegExp =>
+  key.endsWith('/instance-type') ? forms.machineType : forms.labelValue
 
 let root: KnownPlace | undefined
 
@@ -64,24 +73,50 @@ export const isSection = ({ node }: KnownPlace): boolean =>
 export const isKnownSetting = (dotted: string): boolean => Object.hasOwn(lifetimes, dotted)
 
 /** The place of a list's items. */
-export const itemPlace = ({ key, node, type }: KnownPlace): KnownPlace => ({
+export const itemPlace = ({ key, node, type, form }: KnownPlace): KnownPlace => ({
   key,
+  form,
   node: node?.below.get('[]'),
   type: type?.name === '[]' ? kubernetesType(type.item) : undefined,
 })
 
-/** The place of a key in a map; null if the user chose the key, or if the setting is free text. */
+/** The place of a key that no schema names; null if its map is not meant for such a key. */
+function entryPlace(above: KnownPlace, key: string): KnownPlace | null {
+  if (resourceMaps.has(above.key)) return resourceName.test(key) ? { key, form: forms.quantity } : null
+  if (above.key === 'annotations') {
+    const form = harmlessAnnotations.get(key)
+    return form ? { key, form } : null
+  }
+  if (isSecretName(key)) return null
+  if (labelMaps.has(above.key) && !isSection(above) && !above.type?.fields && forms.labelKey.test(key))
+    return { key, form: labelForm(key), isOwn: true }
+  if (above.key === 'byName' && forms.reference.test(key)) return { key, form: forms.reference, isOwn: true }
+  if (above.key === 'customResources' && key.includes('.') && forms.reference.test(key))
+    return { key: '*', node: above.node?.below.get('*'), isOwn: true }
+  return null
+}
+
+/** The forms of fields whose names mean something else in other places. */
+function fieldForm(above: string, key: string): RegExp | undefined {
+  if (labelLists.has(above) && (key === 'key' || key === 'property')) return forms.labelKey
+  if (labelLists.has(above) && (key === 'value' || key === 'values')) return forms.machineType
+  return undefined
+}
+
+/** The place of a key in a map; null if it could be any text of the user, or if the setting is free text. */
 export function keyPlace(above: KnownPlace, key: string): KnownPlace | null {
-  if (resourceMaps.has(above.key) && resourceName.test(key)) return { key, holds: 'quantity' }
-  if (labelMaps.has(above.key) && labelKeys.has(key)) return { key, holds: 'label' }
-  if (above.key === 'annotations') return wizardAnnotations.has(key) ? { key } : null
   if (freeForm.has(key) || key === '*' || key === '[]') return null
   const node = above.node?.below.get(key)
   const fields = above.type?.fields ?? {}
   const passed = node && (passedOn.get(`${above.key}.${key}`) ?? passedOn.get(key))
   const type = Object.hasOwn(fields, key) ? fields[key] : passed
-  return node || type ? { key, node, type: type ? kubernetesType(type) : undefined } : null
+  if (node || type)
+    return { key, node, type: type ? kubernetesType(type) : undefined, form: fieldForm(above.key, key) }
+  return above.key === 'parentRefs' && gatewayKeys.has(key) ? { key } : entryPlace(above, key)
 }
+
+/** The fields of a reference to a Gateway, which has no type in Kubernetes itself. */
+const gatewayKeys = words('name namespace port sectionName')
 
 const numbers =
   words(`concurrency endPort failureThreshold httpsNodePort initialDelaySeconds kubeletNodePort leaseDuration max
@@ -93,42 +128,41 @@ const choices =
   ReadWriteMany ReadOnlyMany privileged baseline restricted ClusterIP NodePort LoadBalancer ClusterFirst ClusterFirstWithHostNet
   Default None Prefix Exact ImplementationSpecific TCP UDP SCTP In NotIn Exists DoesNotExist Equal NoSchedule PreferNoSchedule
   NoExecute Fail Ignore Cluster Namespaced IfHealthyBudget AlwaysAllow ALL NET_BIND_SERVICE RuntimeDefault DoNotSchedule
-  ScheduleAnyway * get list watch create update patch delete`)
+  ScheduleAnyway * get list watch create update patch delete deletecollection json console`)
 const choiceKeys =
-  words(`accessModes add dnsPolicy drop effect enabled failurePolicy imagePullPolicy operator pathType
+  words(`accessModes add dnsPolicy drop effect enabled encoding failurePolicy imagePullPolicy operator pathType
   podManagementPolicy podSecurityStandard protocol retentionPolicy scope type unhealthyPodEvictionPolicy verbs whenUnsatisfiable`)
 
-const objectName = /^[a-z0-9][a-z0-9.-]{0,252}$/
-const labelValue = /^[a-z0-9][a-z0-9._-]{0,62}$/
-const quantity = /^\d{1,15}(?:\.\d{1,9})?(?:[mkMGTPE]|[KMGTPE]i)?$/
-
 /** The form that text must have, by the keys of its settings. */
-const forms = new Map(
-  (
-    [
-      [
-        objectName,
-        `name namespace claimName clusterRole ingressClassName priorityClassName runtimeClassName secretName secretNamespace
-        storageClass storageClassName`,
-      ],
-      [quantity, 'size sizeLimit'],
-      [/^\d{1,3}%$/, 'maxUnavailable minAvailable'],
-      [/^(?:\d{1,6}(?:ms|[smh])){1,3}$/, 'afterInactivity defragTimeout interval scrapeTimeout timeout'],
-      [/^v?\d{1,3}\.\d{1,3}(?:\.\d{1,3})?(?:-(?:k3s|k0s\.|rc\.|alpha\.|beta\.)?\d{1,3})?$/, 'tag version'],
-      [/^\d{1,3}(?:\.\d{1,3}){3}\/\d{1,2}$/, 'cidr except loadBalancerSourceRanges podCIDR serviceCIDR'],
-    ] as const
-  ).flatMap(([form, keys]) => Array.from(words(keys), (key) => [key, form] as const)),
-)
+const settingForms = formsByKey({
+  objectName: `name namespace apiGroups claimName clusterRole connector context hostNamespace hostSchedulers hostStorageClassName
+    ingressClassName namespaces priorityClassName project resourceNames runtimeClassName secretName secretNamespace sectionName storageClass
+    storageClassName targetNamespace`,
+  reference: 'from to hostService loadBalancerClass resources service vClusterService',
+  quantity: 'size sizeLimit',
+  percent: 'maxUnavailable minAvailable',
+  duration: 'afterInactivity defragTimeout interval scrapeTimeout timeout',
+  tag: 'tag version',
+  range: 'cidr except loadBalancerSourceRanges podCIDR serviceCIDR',
+  ip: 'advertiseAddress bindAddress clusterIP externalIPs fallbackDns ip loadBalancerIP nameservers',
+  pool: 'addresses',
+  host: 'allowedHostnames clusterDomain externalName extraSANs host hostname hostnames hosts searches',
+  servers: 'endpoint server',
+  repository: 'defaultImageRegistry registry repository',
+  image: 'controllerImage image initImage pauseImage speakerImage',
+  file: 'caFile certFile dataDir keyFile mountPath workingDir',
+  labelKey: 'topologyKey matchLabelKeys',
+  toleration: 'enforceTolerations',
+})
 
-export const isSafeName = (text: string): boolean => objectName.test(text)
+export const isSafeName = (text: string): boolean => forms.objectName.test(text)
 
 /** Whether a place is meant for this number or text, and for nothing that could be a secret. */
-export function fitsPlace({ key, type, holds }: KnownPlace, value: string | number): boolean {
-  if (holds) return (holds === 'quantity' ? quantity : labelValue).test(String(value))
+export function fitsPlace({ key, type, form }: KnownPlace, value: string | number): boolean {
+  if (form) return form.test(String(value))
   if (typeof value === 'number')
-    return numbers.has(key) || forms.get(key) === quantity || /^int\d/.test(type?.name ?? '')
-  if (value === '' || wizardTexts.has(value) || (type?.words ?? wizardAnnotations.get(key))?.includes(value))
-    return true
-  if (key === 'key' || key === 'topologyKey') return labelKeys.has(value)
-  return choiceKeys.has(key) ? choices.has(value) : (forms.get(key)?.test(value) ?? false)
+    return numbers.has(key) || settingForms.get(key) === forms.quantity || /^int\d/.test(type?.name ?? '')
+  if (value === '' || wizardTexts.has(value) || type?.words?.includes(value)) return true
+  if (key === 'extraArgs') return isHarmlessFlag(value)
+  return choiceKeys.has(key) ? choices.has(value) : (settingForms.get(key)?.test(value) ?? false)
 }

@@ -1,0 +1,70 @@
+import { formsByKey, wordsIn } from './forms.ts'
+
+/**
+ * Flags of the Kubernetes components and of etcd that take no secret. Source: their command-line references.
+ * @checked 2026-12-26
+ */
+const flags = formsByKey({
+  number: `v audit-log-maxage audit-log-maxbackup audit-log-maxsize default-not-ready-toleration-seconds
+    default-unreachable-toleration-seconds election-timeout heartbeat-interval kube-api-burst kube-api-qps max-mutating-requests-inflight
+    max-request-bytes max-requests-inflight min-request-timeout quota-backend-bytes snapshot-count terminated-pod-gc-threshold`,
+  duration: `etcd-compaction-interval event-ttl leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period
+    node-monitor-grace-period node-monitor-period request-timeout shutdown-delay-duration`,
+  flag: 'allow-privileged anonymous-auth enable-aggregator-routing enable-priority-and-fairness leader-elect profiling watch-cache',
+  gates: 'feature-gates runtime-config',
+  terms: `audit-log-format authorization-mode auto-compaction-mode auto-compaction-retention controllers disable disable-admission-plugins
+    enable-admission-plugins log-level logging-format oidc-groups-claim oidc-groups-prefix oidc-signing-algs oidc-username-claim
+    oidc-username-prefix service-node-port-range tls-cipher-suites tls-min-version`,
+  objectName: 'oidc-client-id',
+  issuer: 'oidc-issuer-url service-account-issuer',
+  hosts: 'tls-san',
+  ranges: 'cluster-cidr service-cluster-ip-range',
+  file: `admission-control-config-file audit-log-path audit-policy-file authentication-config authorization-config
+    encryption-provider-config oidc-ca-file`,
+})
+
+/** Whether an argument is a known flag, alone or with a value of its form. `-` is standard output. */
+export function isHarmlessFlag(argument: string): boolean {
+  const [, name = '', value] = /^--?([a-z-]+)(?:=(.*))?$/.exec(argument) ?? []
+  const form = flags.get(name)
+  return form !== undefined && (value === undefined || value === '-' || form.test(value))
+}
+
+const nginx = 'nginx.ingress.kubernetes.io'
+const aws = 'service.beta.kubernetes.io/aws-load-balancer'
+const azure = 'service.beta.kubernetes.io/azure'
+const oneOf = (words: string): RegExp => new RegExp(`^(?:${wordsIn(words).join('|')})$`)
+
+/**
+ * Annotations that take no secret, with the form of their values. Source: the manuals of ingress-nginx, Traefik, cert-manager, ExternalDNS,
+ * MetalLB, Argo CD, Helm and the clouds' load balancers.
+ * @checked 2026-12-26
+ */
+export const harmlessAnnotations: ReadonlyMap<string, RegExp> = new Map([
+  ...formsByKey({
+    flag: `${nginx}/ssl-passthrough ${nginx}/ssl-redirect ${nginx}/force-ssl-redirect ${aws}-internal
+      ${aws}-cross-zone-load-balancing-enabled ${azure}-load-balancer-internal kubernetes.io/tls-acme prometheus.io/scrape
+      traefik.ingress.kubernetes.io/router.tls haproxy.org/ssl-passthrough sidecar.istio.io/inject karpenter.sh/do-not-disrupt
+      cluster-autoscaler.kubernetes.io/safe-to-evict reloader.stakater.com/auto`,
+    number: `${nginx}/proxy-read-timeout ${nginx}/proxy-send-timeout ${nginx}/proxy-connect-timeout prometheus.io/port
+      external-dns.alpha.kubernetes.io/ttl argocd.argoproj.io/sync-wave`,
+    quantity: `${nginx}/proxy-body-size`,
+    objectName: `cert-manager.io/cluster-issuer cert-manager.io/issuer kubernetes.io/ingress.class ${azure}-dns-label-name
+      ${azure}-load-balancer-internal-subnet metallb.io/address-pool metallb.universe.tf/address-pool`,
+    references: `${aws}-subnets traefik.ingress.kubernetes.io/router.entrypoints`,
+    hosts: `external-dns.alpha.kubernetes.io/hostname external-dns.alpha.kubernetes.io/target metallb.io/loadBalancerIPs
+      metallb.universe.tf/loadBalancerIPs`,
+    ranges: `${nginx}/whitelist-source-range service.beta.kubernetes.io/load-balancer-source-ranges`,
+    file: 'prometheus.io/path',
+    role: 'eks.amazonaws.com/role-arn iam.gke.io/gcp-service-account',
+  }),
+  [`${nginx}/backend-protocol`, oneOf('HTTP HTTPS GRPC GRPCS')],
+  [`${aws}-scheme`, oneOf('internal internet-facing')],
+  [`${aws}-type`, oneOf('nlb nlb-ip external')],
+  [`${aws}-nlb-target-type`, oneOf('ip instance')],
+  ['networking.gke.io/load-balancer-type', oneOf('Internal External')],
+  ['cloud.google.com/load-balancer-type', oneOf('Internal External')],
+  ['route.openshift.io/termination', oneOf('passthrough reencrypt edge')],
+  ['linkerd.io/inject', oneOf('enabled disabled')],
+  ['helm.sh/resource-policy', oneOf('keep')],
+])
