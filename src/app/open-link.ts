@@ -61,7 +61,14 @@ export async function openLink(fragment: string): Promise<void> {
     ({ release }) => release.name === name && release.namespace === namespace,
   )
   beginDraft()
-  setReceivedLink({ fragment, config, yours: yours ?? null, note, notice })
+  setReceivedLink({
+    fragment,
+    config,
+    yours: yours ?? null,
+    note,
+    notice,
+    isIncomplete: missing !== undefined,
+  })
   await start(config, { past: isNew ? past : [...past, own], future: [] })
   const entry = currentEntry() ?? { view: firstView(place, note), tab: place.tab ?? 'values' }
   openTab(entry.tab)

@@ -1,3 +1,4 @@
+import { isEffectUnknown } from './cluster/secrets/left-out.ts'
 import { checksOf, isOpenCheck, lacksClusterRole } from './checks/host-checks.ts'
 import { mirroredImages } from './cluster/topology/images.ts'
 import type { Config } from './config.ts'
@@ -159,8 +160,10 @@ export function deriveFrom(
   version: LoadedChart,
   surroundings: DeriveEnvironment = {},
 ): View {
-  // With a team, comments in the text accept findings.
-  const fields = surroundings.team ? ([...meaning, 'text'] as const) : meaning
+  // With a team, comments in the text accept findings. For a running cluster, they say which values an address left out.
+  const readsText =
+    surroundings.team || known.some(({ view }) => view.changes?.isUnknown) || isEffectUnknown(config)
+  const fields = readsText ? ([...meaning, 'text'] as const) : meaning
   const alike = known.find((one) => fields.every((field) => one.config[field] === config[field]))
   if (!alike) return derive(config, version, surroundings)
   const text = fileText(config, version.catalog, alike.view.minimal)

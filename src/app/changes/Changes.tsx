@@ -43,6 +43,7 @@ import styles from './Changes.module.css'
 import { settingName } from '../base/text/setting-name.ts'
 import { messages, toolName } from './messages.ts'
 import { NewFindings } from './NewFindings.tsx'
+import { UnknownEffect } from './UnknownEffect.tsx'
 
 const tones: Readonly<Record<EffectGroup, Tone>> = {
   'take-back': 'error',
@@ -65,21 +66,22 @@ export default function Changes(): React.JSX.Element {
       <h1 ref={heading} tabIndex={-1}>
         {messages.changesTo(release.name)}
       </h1>
-      {changes && rows.length > 0 && (
+      {changes?.isUnknown && <UnknownEffect />}
+      {changes && !changes.isUnknown && rows.length > 0 && (
         <p>
           <VerdictLine tone={tones[rows[0]?.group ?? 'at-once']}>{changes.headline().title}</VerdictLine>
         </p>
       )}
       <Versions />
       {!changes && <p aria-busy="true">{messages.loading()}</p>}
-      {changes && rows.length === 0 && <Same />}
+      {changes && !changes.isUnknown && rows.length === 0 && <Same />}
       {changes && rows.length > 0 && (
         <Panel>
           {groups.map((group) => (
             <GroupOfRows
               key={group}
               group={group}
-              note={noteOf(group, changes.effects)}
+              note={changes.isUnknown ? '' : noteOf(group, changes.effects)}
               rows={rows.filter((row) => row.group === group)}
             />
           ))}

@@ -20,6 +20,7 @@ import { cachedChart } from '../compare/sides.ts'
 import { applyPatch, useWizard } from '../base/state/store.ts'
 import { settingName } from '../base/text/setting-name.ts'
 import { messages } from './messages.ts'
+import { UnknownEffect } from './UnknownEffect.tsx'
 import { requestText, saveSteps } from './upgrade-files.ts'
 import styles from './UpgradePane.module.css'
 
@@ -29,7 +30,9 @@ export default function UpgradePane(): React.JSX.Element {
   const config = useWizard((state) => state.config)
   return (
     <div className={styles['pane']}>
-      {changes ? (
+      {changes?.isUnknown ? (
+        <UnknownEffect />
+      ) : changes ? (
         <UpgradePath changes={changes} config={config} />
       ) : (
         <p aria-busy="true">{messages.loading()}</p>

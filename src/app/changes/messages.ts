@@ -17,6 +17,10 @@ export const messages = {
   loading: () => t`Calculating changes`,
   same: () => t`No changes to the running cluster`,
   sameHelp: () => t`Choose a version or change a setting to see the steps here.`,
+  unknown: () => t`Effect unknown`,
+  unknownHelp: () =>
+    t`The address left out values, and applying this file may remove them from the cluster. Use a link from Share, or start from the running values.`,
+  pasteRunning: () => t`Paste the running values`,
   more: () => t`More`,
   itself: () => 'vCluster',
   becomes: () => t`becomes`,

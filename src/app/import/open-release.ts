@@ -1,4 +1,5 @@
 import { previousOf } from '../../core/cluster/changes/index.ts'
+import { partialRunningTick } from '../../core/cluster/secrets/left-out.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   defaultConfig,
@@ -13,7 +14,7 @@ import {
 import { openTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
 import { go } from '../base/routing/route.ts'
-import { applyPatch } from '../base/state/store.ts'
+import { applyPatch, current } from '../base/state/store.ts'
 import { beginDraft } from '../drafts/keep-drafts.ts'
 
 /** What the user says about a release, where its text does not. */
@@ -45,7 +46,8 @@ export function openRunning(imported: ImportedRelease, minor: string, stated: St
     'chart',
   ]
   const previous = previousOf({ ...imported, version }, minor, release, stated.tool)
-  openWork({ ...valuesOf(imported, minor), release, cluster: { previous, intent, confirmed } })
+  const ticks = current().config.ticks.filter((tick) => tick !== partialRunningTick)
+  openWork({ ...valuesOf(imported, minor), release, cluster: { previous, intent, confirmed }, ticks })
 }
 
 /** Opens the values for a second cluster, which needs another name than the one in the text. */

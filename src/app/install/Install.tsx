@@ -54,6 +54,7 @@ export default function Install(): React.JSX.Element {
         </span>
       </p>
       {hasTools && showsTools && <MissingPrograms target={target} isLocal={isLocal} />}
+      {isRunning && <OpenValues />}
       {/* Without the chart's templates, the steps would be wrong. */}
       {isRunning ? <UpgradePane /> : isReady ? <Guide target={target} /> : busy}
     </div>

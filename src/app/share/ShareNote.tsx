@@ -1,5 +1,5 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
-import { noteLimits } from '../../core/index.ts'
+import { listMissing, noteLimits, reduceToAddress } from '../../core/index.ts'
 import { Button, classNames, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { StatusRegion } from '../../ui/Text.tsx'
@@ -46,7 +46,7 @@ interface ShareNoteProps {
   readonly onClose: () => void
 }
 
-/** Shows the free text of the link before it is copied, or says that it is copied. Offers to add a note. */
+/** Shows the free text of the link before it is copied, or says that it is copied. Shows the link, says what the address bar lacks, and offers to add a note. */
 export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const view = useWizard((state) => state.view)
@@ -55,6 +55,7 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
   const [frame, titleId, leadId] = [useRef<HTMLDialogElement>(null), useId(), useId()]
   const link = useMemo(() => previewLink({ config, view }, choices), [config, view, choices])
   const { fragment, obstacle, omitted, freeText, note } = link
+  const { missing } = useMemo(() => reduceToAddress(config), [config])
   const [first] = useState(link)
   useDismissal(frame, onClose)
   useEffect(() => {
@@ -93,6 +94,7 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
           <p id={leadId}>{hasText ? messages.readable() : messages.lead()}</p>
           {(hasText || omitted.length > 0) && <LinkText freeText={freeText} omitted={omitted} />}
           {config.unread !== null && <p>{messages.unreadText()}</p>}
+          {missing && <p>{messages.notInAddress(listMissing(missing))}</p>}
           <form onSubmit={copy}>
             {comments > 0 && (
               <label className={styles['option']}>
@@ -118,6 +120,10 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
                 {messages.noteInLink()} <MarkedText text={note} />
               </p>
             )}
+            <label>
+              {messages.link()}
+              <input readOnly value={addressOf(fragment)} onFocus={({ target }) => target.select()} />
+            </label>
             <Button
               type="submit"
               variant={first.freeText.length > 0 ? 'primary' : 'plain'}

@@ -12,6 +12,8 @@ export const messages = {
   readable: () => t`Anyone with the link can read this text. Look for passwords.`,
   textInLink: () => t`Text in the link`,
   replaced: (reason: string) => t`Replaced: ${reason}`,
+  link: () => t`Link`,
+  notInAddress: (names: string) => t`Send this link, not the address bar, which leaves out: ${names}.`,
   noteInLink: () => t`In the link:`,
   unreadText: () =>
     t`The text in the values editor is not valid yet. The link contains the last valid values.`,

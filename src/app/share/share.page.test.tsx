@@ -52,7 +52,10 @@ test('one click copies a link without free text, and Escape closes the note', as
   const note = await share(page)
   expect(open(await copied())).toMatchObject({ ok: true, config: { overrides: shop.overrides }, place: {} })
   expect(within(note).getByRole('status').textContent).toBe('Link copied')
-  expect(note.textContent).not.toMatch(/secret|password/i)
+  expect(note.textContent).not.toMatch(/secret|password|address bar/i)
+  expect(within(note).getByRole<HTMLInputElement>('textbox', { name: 'Link' }).value).toBe(
+    await navigator.clipboard.readText(),
+  )
   expect(document.activeElement?.textContent).toBe('Share')
   await page.user.keyboard('{Escape}')
   expect(screen.queryByRole('dialog')).toBeNull()
@@ -76,6 +79,7 @@ test.each<[string, Config]>([
   const page = await openPage({ at: 'access', config })
   const note = await share(page)
   expect(shownText()).toContain(words)
+  expect(note.textContent).toMatch(/not the address bar, which leaves out: \w/)
   await expect(navigator.clipboard.readText()).rejects.toThrow('free text')
   expect(document.activeElement).toBe(note)
   await page.user.click(within(note).getByRole('button', { name: 'Copy link' }))

@@ -8,7 +8,7 @@ import type { Finding } from './rules/rule.ts'
 /** The single status of a configuration, with the same wording everywhere. */
 export interface Readiness {
   /**
-   * `unplaced`: some pods cannot run. `unfilled`: values that only the user knows are missing. `unchecked`: the host cluster is not known to
+   * `unplaced`: some pods cannot run. `unfilled`: values that only the user knows, or that an address left out, are missing. `unchecked`: the host cluster is not known to
    * have all that is needed.
    */
   readonly state:
@@ -62,7 +62,7 @@ export const isBackgroundNote = ({ rule, severity }: Finding, checks: View['chec
 export const listedFindings = ({ findings, checks }: Pick<View, 'findings' | 'checks'>): readonly Finding[] =>
   findings.filter((finding) => finding.isOpen !== true && !isBackgroundNote(finding, checks))
 
-/** The first status that holds: rejected, broken, pods that cannot run, values to fill in, warnings, host not checked, ready. */
+/** The first status that holds: rejected, broken, unknown effect, pods that cannot run, values to fill in, warnings, host not checked, ready. */
 export function readiness(view: View, config: Config): Readiness {
   const listed = listedFindings(view)
   const errors = listed.filter(({ severity }) => severity === 'error')
@@ -102,9 +102,10 @@ function failure({ rejections, changes }: View, config: Config, errors: readonly
     : { ...broken, title: t`It will not start`, short: t`Will not start` }
 }
 
-function obstacle({ manifests, shortage }: View): Status | null {
+function obstacle({ manifests, shortage, changes }: View): Status | null {
   // A chart either renders something or rejects the values: if neither is the case, rules and templates are not loaded yet.
   if (manifests.length === 0) return { state: 'loading', tone: 'plain', title: t`Checking…` }
+  if (changes?.isUnknown) return { state: 'unfilled', tone: 'warning', title: t`Effect unknown` }
   if (!shortage || shortage.isAccepted) return null
   const count = shortage.pods.length
   return {

@@ -1,4 +1,5 @@
 import { t } from '../../i18n/index.ts'
+import { leftOutSettings, leftOutWords } from '../cluster/secrets/left-out.ts'
 import {
   missingValues,
   omittedSecret,
@@ -7,6 +8,7 @@ import {
 } from '../cluster/topology/missing-values.ts'
 import type { Json, JsonObject, Path } from '../text/json.ts'
 import { marksIn } from '../text/values/marks.ts'
+import { rememberedDocument } from '../text/values/read-document.ts'
 import { formatPath, get } from '../text/values/tree.ts'
 
 /** A value that only the user knows and that is still missing, such as the address of the API. */
@@ -29,16 +31,29 @@ const isEmpty = (value: Json | undefined): boolean =>
  * `effective`: the values with the chart's defaults.
  */
 export function findMarkedValues(effective: JsonObject, text: string): readonly ValueToFill[] {
-  const marks = marksIn(text).filter(({ path }) => isEmpty(get(effective, path)))
-  if (marks.length === 0) return []
-  const missing = new Set(missingValues(effective).map(({ path }) => formatPath(path)))
   const known = new Map(requestedValues.map((one) => [formatPath(one.path), one]))
-  return marks
-    .filter(({ path }) => !missing.has(formatPath(path)))
+  const asked = marksIn(text)
+    .filter(({ path, words }) => words !== leftOutWords && isEmpty(get(effective, path)))
     .map(({ path, words }) => {
       const { title, help } = known.get(formatPath(path)) ?? {}
       return { path, title: title?.() ?? titleOf(path, words), help: help?.() ?? '' }
     })
+  const all = [...asked, ...findLeftOut(text)]
+  if (all.length === 0) return []
+  const missing = new Set(missingValues(effective).map(({ path }) => formatPath(path)))
+  return all.filter(({ path }) => !missing.has(formatPath(path)))
+}
+
+/** The settings that an address lacked. A chart default does not fill them in, so only the file's own values count. */
+function findLeftOut(text: string): readonly ValueToFill[] {
+  const values = text.includes('the address lacks') ? rememberedDocument(text)?.values : undefined
+  return (values ? leftOutSettings(text, values) : []).map(({ path, isPartial }) => ({
+    path,
+    title: formatPath(path),
+    help: isPartial
+      ? t`The address left out a part. Add it, then delete the comment at the end of the values file.`
+      : t`The address left it out.`,
+  }))
 }
 
 /** Everything that the user still has to fill in: what other settings need, secrets that a link omitted, and what the file asks for. */

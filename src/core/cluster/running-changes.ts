@@ -1,8 +1,10 @@
+import { t } from '../../i18n/index.ts'
 import { type Changes, effectsOf, isSame } from './changes/effects.ts'
 import type { ChangeEffect, Headline } from './changes/effect.ts'
 import { countUpgrades, headline, rowsOf } from './changes/rows.ts'
 import { minorNumberOf, type Side } from './changes/side.ts'
 import { distroOfSide } from './changes/stores.ts'
+import { isEffectUnknown } from './secrets/left-out.ts'
 import { topologyOf } from './topology/topology.ts'
 import type { Config, Previous } from '../config.ts'
 import type { FastEncodings } from '../text/go/encodings.ts'
@@ -73,10 +75,19 @@ export function changesOf(
   const render = (overrides: JsonObject): Side => sideOf({ ...config, overrides }, version, codec)
   const direct = effectsOf(from, to)
   const effects = hasPlan ? withoutSkips(direct, from) : direct
-  const common = { from, to, effects, isSame: isSame(from, to), render }
+  const isUnknown = isEffectUnknown(config)
   let result: Headline | null = null
   return {
-    ...common,
-    headline: () => (result ??= headline(rowsOf(from, to, effects), effects, countUpgrades(from, to))),
+    from,
+    to,
+    effects,
+    isSame: !isUnknown && isSame(from, to),
+    isUnknown,
+    render,
+    headline: () =>
+      // An error is known from the values that are there. Anything milder would be a promise.
+      isUnknown && effects.every(({ severity }) => severity !== 'error')
+        ? { title: t`The effect on the running cluster is unknown.`, short: t`Effect unknown`, detail: '' }
+        : (result ??= headline(rowsOf(from, to, effects), effects, countUpgrades(from, to))),
   }
 }

@@ -12,6 +12,8 @@ export interface ReceivedLink {
   readonly yours: Config | null
   /** Plain text from the sender; empty if there is none. */
   readonly note: string
+  /** It is an address that left something out, and may be a bookmark of the user. */
+  readonly isIncomplete: boolean
   /** What could not be restored; null if everything was. */
   readonly notice: Notice | null
 }

@@ -52,14 +52,14 @@ const few = 8
 /** A link may contain thousands of comments and settings. The values file has the rest. */
 const maxRows = 100
 
-function Differences({ against, differences }: Comparison): React.JSX.Element | null {
+function Differences({ against, differences, isUnknown }: Comparison): React.JSX.Element | null {
   const [isWhole, setWhole] = useState(false)
   const count = differences.length
-  if (count === 0) return <p>{messages.same[against]()}</p>
+  if (count === 0) return isUnknown ? null : <p>{messages.same[against]()}</p>
   const columns = [
     { id: 'before', title: messages.before[against]() },
     { id: 'after', title: messages.proposed() },
-    ...(against === 'running' ? [{ id: 'effect', title: messages.effect() }] : []),
+    ...(against === 'running' && !isUnknown ? [{ id: 'effect', title: messages.effect() }] : []),
   ]
   return (
     <div className={styles['differences']}>
@@ -106,7 +106,8 @@ export default function SharedSummary(): React.JSX.Element | null {
   const link = useReceivedLink()
   const state = useDeferredSelector((all) => all)
   const comparison = useMemo(() => link && compareReceived(link, state), [link, state])
-  const title = messages.shared(state.config.release.name)
+  const { name } = state.config.release
+  const title = link?.isIncomplete ? messages.fromAddress(name) : messages.shared(name)
   const heading = useStepTitle('shared', title)
   if (!link) return null
   const { note, notice } = link
@@ -123,7 +124,8 @@ export default function SharedSummary(): React.JSX.Element | null {
       )}
       {notice && (
         <p className={styles['worst']}>
-          <VerdictLine tone="warning">{notice.text}</VerdictLine>
+          <VerdictLine tone="warning">{notice.text}</VerdictLine>{' '}
+          {link.isIncomplete && link.yours && <a href="#open">{messages.showDrafts()}</a>}
         </p>
       )}
       <Notes note={note} />

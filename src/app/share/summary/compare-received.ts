@@ -44,6 +44,8 @@ export interface ChangedSetting {
 
 export interface Comparison {
   readonly against: LinkBaseline
+  /** An address left out values, so there may be more differences. */
+  readonly isUnknown?: boolean
   /** The worst first. */
   readonly differences: readonly ChangedSetting[]
   /** The worst consequence of all changes; null if there is nothing to say. */
@@ -126,6 +128,14 @@ function withRunning(changes: Changes, state: WizardState): Comparison {
   const isHarmful = first?.group === 'take-back' || first?.group === 'refused'
   const outage = isHarmful ? null : newOutage(changes, state)
   const { title } = changes.headline()
+  if (changes.isUnknown && !isHarmful)
+    // The notice of the address says why. The effects of single settings would be promises.
+    return {
+      against: 'running',
+      differences: differencesIn(changes, effects, state, false),
+      worst: null,
+      isUnknown: true,
+    }
   return {
     against: 'running',
     differences: outage ? withFirst(differences, isReplicas) : differences,
@@ -170,7 +180,8 @@ export function compareReceived(link: ReceivedLink, state: WizardState): Compari
   const version = { path: null, before: link.yours?.chart ?? '', after: config.chart, effect: '' }
   const differences = [...(isMoved ? [version] : []), ...differencesIn(sides, [], state, false)]
   const worst = newOutage(sides, state)
-  return { against, worst, differences: worst ? withFirst(differences, isReplicas) : differences }
+  const isUnknown = link.isIncomplete
+  return { against, worst, isUnknown, differences: worst ? withFirst(differences, isReplicas) : differences }
 }
 
 /** What a configuration is, from its values and not from the preset that it began with: `Highly available on GKE, load balancer`. */

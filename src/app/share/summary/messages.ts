@@ -4,6 +4,8 @@ import { t } from '../../../i18n/index.ts'
 /** Messages of the first view of a link. */
 export const messages = {
   shared: (name: string) => t`Shared with you: ${name}`,
+  fromAddress: (name: string) => t`Opened from an address: ${name}`,
+  showDrafts: () => t`Show your drafts`,
   highlyAvailable: () => t`Highly available`,
   replicas: (count: number) => (count === 1 ? t`One replica` : t`${count} replicas`),
   onPlatform: (kind: string, platform: string) => t`${kind} on ${platform}`,

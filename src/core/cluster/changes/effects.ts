@@ -244,6 +244,8 @@ export interface Changes {
   readonly effects: readonly ChangeEffect[]
   /** Nothing differs from the running configuration. */
   readonly isSame: boolean
+  /** An address left out values of one side, so `effects` may be incomplete. */
+  readonly isUnknown: boolean
   /** Renders the new side with other overrides. */
   readonly render: (overrides: JsonObject) => Side
   /** The worst effect, computed on demand. */

@@ -35,7 +35,7 @@ test('an address says what it lacks, without keys of the user', () => {
   expect(opened.config.overrides).toEqual(safe)
   expect(opened.missing).toEqual({ settings: [env], parts: ['unknown', 'mutes'] })
   expect(opened.notes).toEqual([
-    `This configuration is incomplete, because the address bar leaves out free text. Missing: ${env}, unknown settings, reasons for silenced rules. Ask the sender for a link from Share.`,
+    `This configuration is incomplete, because the address bar leaves out free text. Missing: ${env}, unknown settings, reasons for silenced rules. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
   ])
 })
 
@@ -45,6 +45,25 @@ test('missing settings count as values to fill in, and the next address still na
   expect(readValues(marked.text)).toMatchObject({ values: safe })
   expect(findMarkedValues(safe, marked.text).map(({ path }) => path.join('.'))).toEqual([env])
   expect(open(encodeAddress(marked, defaultConfig)).missing?.settings).toEqual([env])
+})
+
+test('settings with a chart default, and those that arrive in part, are named too', () => {
+  const annotations = { 'cert-manager.io/issuer': 'own', door: 'Open Sesame' }
+  const overrides = { controlPlane: { ingress: { annotations }, statefulSet: { image: { tag: 'Mine' } } } }
+  const opened = open(encodeAddress({ ...defaultConfig, overrides }, defaultConfig))
+  const marked = markMissing(opened.config, opened.missing ?? { settings: [], parts: [] })
+  const names = ['controlPlane.statefulSet.image.tag', 'controlPlane.ingress.annotations']
+  expect(findMarkedValues(overrides, marked.text).map(({ title }) => title)).toEqual(names)
+  expect(open(encodeLink(marked, defaultConfig).fragment).missing?.settings).toEqual(names)
+})
+
+test('running values stay incomplete in later addresses and links, also without the comments', () => {
+  const cluster = { ...defaultConfig.cluster, previous: { chart: config.chart, values: config.overrides } }
+  const opened = open(encodeAddress({ ...defaultConfig, cluster }, defaultConfig))
+  expect(opened.notes).toContain('The effect on the running cluster is unknown.')
+  const edited = { ...markMissing(opened.config, opened.missing ?? { settings: [], parts: [] }), text: '' }
+  for (const fragment of [encodeAddress(edited, defaultConfig), encodeLink(edited, defaultConfig).fragment])
+    expect(open(fragment).missing?.parts).toEqual(['running'])
 })
 
 test('text of a stranger is not shown as a missing setting', () => {

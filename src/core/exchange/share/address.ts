@@ -1,5 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import { splitByPlace } from '../../cluster/secrets/by-place.ts'
+import {
+  leftOutSettings,
+  leftOutWords,
+  partialComment,
+  partialRunningTick,
+} from '../../cluster/secrets/left-out.ts'
 import { isKnownSetting } from '../../cluster/secrets/places.ts'
 import type { Config } from '../../config.ts'
 import { reviseText } from '../../revise-text.ts'
@@ -16,18 +22,20 @@ export interface MissingContent {
   readonly parts: readonly MissingPart[]
 }
 
-/** Comments in the values file of an incomplete address. They stay with drafts, downloads and later links. */
-const markWords = 'a value that the address lacks'
+/** Ends the values file of an incomplete address. It stays with drafts, downloads and later links. */
 const warning = '# Incomplete: opened from an address without free text. Ask for a link from Share.\n'
 
 /** Each mark reads the text again, and a longer list is not read. */
 const maxNamed = 20
 
-/** Settings that an earlier address lacked, and that are still not filled in. */
-const stillMissing = ({ text, overrides }: Config): readonly string[] =>
-  marksIn(text)
-    .filter(({ path, words }) => words === markWords && get(overrides, path) === undefined)
-    .map(({ path }) => path.join('.'))
+/** What an earlier address lacked, and is still not filled in; null if nothing. */
+export function stillMissing({ text, overrides, ticks, cluster }: Config): MissingContent | null {
+  const settings = leftOutSettings(text, overrides).map(({ path }) => path.join('.'))
+  const isPartial = cluster.previous !== null && ticks.includes(partialRunningTick)
+  return isPartial || settings.length > 0
+    ? knownMissing({ settings, parts: isPartial ? ['running'] : [] })
+    : null
+}
 
 /** Keeps the settings that a chart version has; all others count as unknown. */
 export function knownMissing({ settings, parts }: MissingContent): MissingContent {
@@ -44,11 +52,12 @@ export function reduceToAddress(config: Config): {
   readonly missing: MissingContent | null
 } {
   const { safe, freeText, missing } = splitByPlace(config)
-  if (freeText.length === 0) return { safe, missing: null }
+  const earlier = stillMissing(config)
+  if (freeText.length === 0) return { safe, missing: earlier }
   const roots = new Set(freeText.map(({ path }) => (path[1] === 'previous' ? 'running' : path[0])))
   if (roots.has('cluster')) roots.add('release')
-  const parts = missingParts.filter((part) => roots.has(part))
-  return { safe, missing: knownMissing({ settings: [...missing, ...stillMissing(config)], parts }) }
+  const parts = missingParts.filter((part) => roots.has(part) || earlier?.parts.includes(part))
+  return { safe, missing: knownMissing({ settings: [...missing, ...(earlier?.settings ?? [])], parts }) }
 }
 
 const partTitles: Readonly<Record<MissingPart, () => string>> = {
@@ -60,27 +69,39 @@ const partTitles: Readonly<Record<MissingPart, () => string>> = {
   comments: () => t`comments`,
 }
 
-/** Tells whoever opens an address what it lacks. */
-export function describeMissing({ settings, parts }: MissingContent): string {
+/** The names of what an address lacks, as one list. */
+export function listMissing({ settings, parts }: MissingContent): string {
   const more = settings.length > maxNamed ? [t`${settings.length - maxNamed} more`] : []
-  const list = [...settings.slice(0, maxNamed), ...more, ...parts.map((part) => partTitles[part]())]
-  return t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${list.join(', ')}. Ask the sender for a link from Share.`
+  return [...settings.slice(0, maxNamed), ...more, ...parts.map((part) => partTitles[part]())].join(', ')
 }
 
-/** Writes into the values file what its address lacked. Settings without a value then count as still to fill in. */
-export function markMissing(config: Config, { settings, parts }: MissingContent): Config {
-  const hasAllValues = settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')
-  if (hasAllValues) return config
-  const file = reviseText(config.text, config.overrides, {})
-  const marked = new Set(marksIn(file).map(({ path }) => path.join('.')))
-  const text = settings
-    .filter((setting) => !marked.has(setting))
-    .map((setting) => setting.split('.'))
-    .filter((path) => get(config.overrides, path) === undefined)
-    .slice(0, maxNamed)
-    .reduce(
-      (all, path) => addMark(all, path, markWords),
-      Object.keys(config.overrides).length > 0 ? file : '',
-    )
-  return { ...config, text: text + warning }
+const lacksValues = ({ settings, parts }: MissingContent): boolean =>
+  settings.length > 0 || parts.includes('unknown') || parts.includes('running')
+
+/** Tells whoever opens an address what it lacks. It may be a bookmark of the reader. */
+export const describeMissing = (missing: MissingContent, { cluster }: Config): readonly string[] => [
+  t`This configuration is incomplete, because the address bar leaves out free text. Missing: ${listMissing(missing)}. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
+  ...(cluster.previous && lacksValues(missing) ? [t`The effect on the running cluster is unknown.`] : []),
+]
+
+/** Records in the config what its address lacked. The settings then count as still to fill in, and the effect of a change as unknown. */
+export function markMissing(config: Config, missing: MissingContent): Config {
+  const { settings, parts } = missing
+  if (settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')) return config
+  const { overrides, cluster, ticks } = config
+  const file = Object.keys(overrides).length > 0 ? reviseText(config.text, overrides, {}) : config.text
+  const named = new Set(
+    [...marksIn(file), ...leftOutSettings(file, overrides)].map(({ path }) => path.join('.')),
+  )
+  const paths = settings.filter((setting) => !named.has(setting)).map((setting) => setting.split('.'))
+  const absent = paths.filter((path) => get(overrides, path) === undefined).slice(0, maxNamed)
+  const marked = absent.reduce((all, path) => addMark(all, path, leftOutWords), file)
+  const partial = paths.filter((path) => !absent.includes(path)).map((path) => partialComment(path.join('.')))
+  // Unknown settings have no name for a mark, so only new running values can settle them, too.
+  const isPartial = cluster.previous !== null && lacksValues({ settings: [], parts })
+  return {
+    ...config,
+    text: marked.replace(/(?<=[^\n])$/, '\n') + partial.join('') + (marked.includes(warning) ? '' : warning),
+    ticks: isPartial ? [...ticks, partialRunningTick] : ticks,
+  }
 }

@@ -8,7 +8,13 @@ import { reviseText } from '../../revise-text.ts'
 import { formatPath, equals } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { codecFor, linkCodecs, linkLimits, type Base, type LinkPlace, type SparseConfig } from './codecs.ts'
-import { describeMissing, knownMissing, type MissingContent, reduceToAddress } from './address.ts'
+import {
+  describeMissing,
+  knownMissing,
+  type MissingContent,
+  reduceToAddress,
+  stillMissing,
+} from './address.ts'
 import { areValues, noteLimits, sparseSchema } from './config-schema.ts'
 import { hideSecrets, redact, redactConfig, type Omission } from '../../cluster/secrets/redact.ts'
 import { findPlaceholders } from '../../cluster/secrets/secrets.ts'
@@ -118,7 +124,11 @@ function restore(json: Json, base: Base, offered: readonly string[]): DecodedLin
     place: p as LinkPlace,
     ...(note.trim() && { note: note.trim() }),
     ...(missing && { missing }),
-    notes: [...(missing ? [describeMissing(missing)] : []), ...chartNotes(c, chart), ...secretNotes(config)],
+    notes: [
+      ...(missing ? describeMissing(missing, config) : []),
+      ...chartNotes(c, chart),
+      ...secretNotes(config),
+    ],
   }
 }
 
@@ -180,7 +190,7 @@ export interface SenderNotes {
 }
 
 export interface EncodedLink {
-  /** `2.<payload>`, without the `#`; `3.<payload>` with notes. */
+  /** `2.<payload>`, without the `#`; `3.<payload>` with notes; `4.<payload>` if it comes from an incomplete address. */
   readonly fragment: string
   /** Secrets that were replaced by a placeholder. Paths outside the values begin with `cluster`, `mutes` or `note`. */
   readonly omitted: readonly Omission[]
@@ -256,7 +266,11 @@ export function encodeLink(
   const { config: shown, omitted } = withoutSecrets(config)
   const { note, omitted: fromNote } = noteOf(given, config)
   const file = withComments ? fileOf(config, shown.overrides) : null
-  const sparse = toSparse(shown, base, place, { ...(note && { note }), ...(file !== null && { file }) })
+  const missing = stillMissing(config)
+  const sparse = {
+    ...toSparse(shown, base, place, { ...(note && { note }), ...(file !== null && { file }) }),
+    ...(missing && { x: { ...missing } }),
+  }
   const codec = codecFor(sparse)
   const fragment = `${codec.version}.${codec.write(sparse)}`
   return {

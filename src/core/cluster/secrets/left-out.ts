@@ -1,0 +1,38 @@
+import type { Config } from '../../config.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
+import { marksIn } from '../../text/values/marks.ts'
+import { get } from '../../text/values/tree.ts'
+
+/** The words of the mark for a setting that an address lacked. Drafts and downloads contain them, so they never change. */
+export const leftOutWords = 'a value that the address lacks'
+
+/** The comment for a setting that arrived in part. A mark would go with the next edit, because the setting has a value. */
+export const partialComment = (setting: string): string =>
+  `# Incomplete: the address lacks a part of ${setting}\n`
+const partialPattern = /^# Incomplete: the address lacks a part of ([\w.-]{1,200})\r?$/gm
+
+/** A setting that an address lacked. */
+export interface LeftOutSetting {
+  readonly path: Path
+  /** Only deleting its comment says that it is complete again. */
+  readonly isPartial: boolean
+}
+
+/** The settings that the comments of a values file name as left out, and that are still not filled in. */
+export const leftOutSettings = (text: string, overrides: JsonObject): readonly LeftOutSetting[] => [
+  ...marksIn(text)
+    .filter(({ path, words }) => words === leftOutWords && get(overrides, path) === undefined)
+    .map(({ path }) => ({ path, isPartial: false })),
+  ...Array.from(text.matchAll(partialPattern), ([, setting = '']) => ({
+    path: setting.split('.'),
+    isPartial: true,
+  })),
+]
+
+/** The tick for running values that came from an incomplete address. Unlike a comment, it outlasts every edit of the file. */
+export const partialRunningTick = 'running-values-partial'
+
+/** Whether a change to a running virtual cluster cannot be judged, because values are missing on one of its sides. */
+export const isEffectUnknown = ({ cluster, ticks, text, overrides }: Config): boolean =>
+  cluster.previous !== null &&
+  (ticks.includes(partialRunningTick) || leftOutSettings(text, overrides).length > 0)
