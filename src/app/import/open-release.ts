@@ -1,5 +1,4 @@
-import { previousOf } from '../../core/cluster/changes/index.ts'
-import { partialRunningTick } from '../../core/cluster/secrets/left-out.ts'
+import { partialRunningTick, previousOf } from '../../core/cluster/changes/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   defaultConfig,

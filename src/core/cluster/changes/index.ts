@@ -17,6 +17,7 @@ export { changedDefaults, countUpgrades, headline, noteOf, type ChangedValueRow,
 export { previousOf, carry, type Stop, withoutRemoved } from './stops.ts'
 export { type Side } from './side.ts'
 export { kubernetesEdit } from './kubernetes-upgrade-path.ts'
+export { partialRunningTick } from '../secrets/left-out.ts'
 export { moveToChart } from '../../chart/catalog/move-to-chart.ts'
 
 /** Public API for changes to a running virtual cluster; loaded on demand. */

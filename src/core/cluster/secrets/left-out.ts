@@ -12,7 +12,7 @@ export const partialComment = (setting: string): string =>
 const partialPattern = /^# Incomplete: the address lacks a part of ([\w.-]{1,200})\r?$/gm
 
 /** A setting that an address lacked. */
-export interface LeftOutSetting {
+interface LeftOutSetting {
   readonly path: Path
   /** Only deleting its comment says that it is complete again. */
   readonly isPartial: boolean
