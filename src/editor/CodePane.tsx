@@ -91,10 +91,9 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   useEffect(() => (editor && service ? registerLanguage(editor, service) : undefined), [editor, service])
   useEffect(() => markLines(editor, props.markedLines), [editor, props.markedLines])
   useEffect(() => monaco.editor.setTheme(`wizard-${props.theme}`), [props.theme])
-  useEffect(
-    () => (editor && props.reveal ? showLine(editor, props.reveal) : undefined),
-    [editor, props.reveal],
-  )
+  useEffect(() => {
+    if (editor && props.reveal) showLine(editor, props.reveal)
+  }, [editor, props.reveal])
   return <div ref={host} style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
 }
 
@@ -108,13 +107,10 @@ function showSyntax(editor: Editor | null, syntax: string): void {
   if (model) monaco.editor.setModelLanguage(model, syntax)
 }
 
-/** How long a requested line is kept in view, in milliseconds: the diagram above the editor changes its height after an edit. */
-const kept = 1000
-
-/** Goes to a line, but does not scroll while the user is in the editor. Returns a function to stop keeping it in view. */
-function showLine(editor: Editor, { line, place }: LineRequest): (() => void) | undefined {
+/** Goes to a line, but does not scroll while the user is in the editor. */
+function showLine(editor: Editor, { line, place }: LineRequest): void {
   const model = editor.getModel()
-  if (!model || line > model.getLineCount() || (place && editor.hasTextFocus())) return undefined
+  if (!model || line > model.getLineCount() || (place && editor.hasTextFocus())) return
   const { Immediate } = monaco.editor.ScrollType
   const scroll = (): void => {
     if (place === 'top') editor.setScrollTop(line > 3 ? editor.getTopForLineNumber(line - 2) : 0, Immediate)
@@ -129,11 +125,6 @@ function showLine(editor: Editor, { line, place }: LineRequest): (() => void) | 
     editor.setSelection(new monaco.Range(line, 1, line, model.getLineMaxColumn(line)))
     editor.focus()
   }
-  const until = performance.now() + kept
-  const listener = editor.onDidLayoutChange(() => {
-    if (performance.now() < until && !editor.hasTextFocus()) scroll()
-  })
-  return () => listener.dispose()
 }
 
 /** Underlines errors and warnings. */

@@ -1,3 +1,4 @@
+import { Fragment } from 'react'
 import { classNames } from './Button.tsx'
 import styles from './DataTable.module.css'
 import partsTableStyles from './PartsTable.module.css'
@@ -62,7 +63,7 @@ export function DataTable({ caption, columns, rows }: DataTableProps): React.JSX
 export interface PartsColumn {
   readonly id: string
   readonly title: string
-  /** A second line of the title. */
+  /** A second line of the title. Commas separate the headings of several inputs: `request, limit`. */
   readonly note?: string | undefined
   /** In a narrow table, rows become blocks: `main` needs only as much room as its content, `hidden` is omitted. */
   readonly narrow?: 'main' | 'hidden' | undefined
@@ -80,6 +81,8 @@ interface PartsRowProps {
   readonly below?: React.ReactNode
   /** Receives the element below the row, for content that the cells provide. */
   readonly belowRef?: React.Ref<HTMLTableCellElement>
+  /** The same directly after the main columns, for a row that is a block: its end is far from them. */
+  readonly belowMainRef?: React.Ref<HTMLTableCellElement> | undefined
   /** Whether the row is the selected option. */
   readonly isChosen?: boolean
 }
@@ -93,6 +96,14 @@ interface PartsTableProps {
   readonly children: React.ReactNode
 }
 
+const ColumnNote = ({ note }: { readonly note: string }): React.JSX.Element => (
+  <small className={partsTableStyles['headings']}>
+    {note.split(', ').map((part) => (
+      <span key={part}>{part} </span>
+    ))}
+  </small>
+)
+
 /** A table with a row per component and a column per question. If it is narrow, rows become blocks. */
 export function PartsTable({ caption, part, columns, children }: PartsTableProps): React.JSX.Element {
   return (
@@ -103,7 +114,7 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
             <th scope="col">{part}</th>
             {columns.map(({ id, title, note }) => (
               <th key={id} scope="col">
-                {title} {note && <small>{note}</small>}
+                {title} {note && <ColumnNote note={note} />}
               </th>
             ))}
           </tr>
@@ -116,7 +127,8 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
 
 /** A component with optional content below. */
 export function PartsRow(props: PartsRowProps): React.JSX.Element {
-  const { id, columns, title, note, cells, below, belowRef, isChosen } = props
+  const { id, columns, title, note, cells, below, belowRef, belowMainRef, isChosen } = props
+  const lastMain = columns.findLast(({ narrow }) => narrow === 'main')
   return (
     <tbody data-part={id} className={isChosen ? partsTableStyles['chosen'] : undefined}>
       <tr>
@@ -125,12 +137,17 @@ export function PartsRow(props: PartsRowProps): React.JSX.Element {
           {note && <small>{note}</small>}
         </th>
         {columns.map((column) => (
-          <td key={column.id} className={column.narrow && partsTableStyles[column.narrow]}>
-            <span className={partsTableStyles['label']}>
-              {column.title} {column.note && <small>{column.note}</small>}
-            </span>
-            <div className={partsTableStyles['content']}>{cells[column.id] ?? '–'}</div>
-          </td>
+          <Fragment key={column.id}>
+            <td className={column.narrow && partsTableStyles[column.narrow]}>
+              <span className={partsTableStyles['label']}>
+                {column.title} {column.note && <small>{column.note}</small>}
+              </span>
+              <div className={partsTableStyles['content']}>{cells[column.id] ?? '–'}</div>
+            </td>
+            {belowMainRef && column === lastMain && (
+              <td ref={belowMainRef} className={partsTableStyles['belowMain']} />
+            )}
+          </Fragment>
         ))}
       </tr>
       {(below || belowRef) && (

@@ -45,6 +45,8 @@ interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
   readonly htmlFor?: string | undefined
   /** A tag after the title. */
   readonly mark?: React.ReactNode
+  /** Small buttons after the title. The line keeps room for them. */
+  readonly actions?: React.ReactNode
   /** One line of help. */
   readonly note?: React.ReactNode
   /** Id of the help, for `aria-describedby`. */
@@ -57,18 +59,21 @@ interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
 
 /** A question and its control in one row, or below each other if they do not fit. */
 export function LabelledRow(props: DecisionProps): React.JSX.Element {
-  const { title, titleId, htmlFor, mark, note, noteId, wide, below, children, ...rest } = props
+  const { title, titleId, htmlFor, mark, actions, note, noteId, wide, below, children, ...rest } = props
   return (
     <PanelRow {...rest} className={classNames(styles['decision'], wide && styles['wide'])}>
       <div className={styles['words']}>
-        {htmlFor ? (
-          <label id={titleId} htmlFor={htmlFor}>
-            {title}
-          </label>
-        ) : (
-          <span id={titleId}>{title}</span>
-        )}
-        {mark && <> {mark}</>}
+        <div className={styles['title']}>
+          {htmlFor ? (
+            <label id={titleId} htmlFor={htmlFor}>
+              {title}
+            </label>
+          ) : (
+            <span id={titleId}>{title}</span>
+          )}
+          {mark && <> {mark}</>}
+          {actions}
+        </div>
         {note && <small id={noteId}>{note}</small>}
       </div>
       <div className={styles['control']}>{children}</div>

@@ -41,8 +41,11 @@ interface Place {
 export const isSandbox = ({ assumed, workloads }: PlannedInstallation): boolean =>
   assumed.includes('nodes') && workloads.every(({ count }) => count <= 1)
 
-/** Maximum number of nodes in the small diagram. Others are only counted. */
+/** With more nodes, the large view only counts the empty ones. */
 const maxNodes = 6
+
+/** The picture above the editor has the height of one row. */
+const maxInRow = 4
 
 /**
  * Shows the likely placement of pods: one box per node, or per zone if zones have several nodes. Clicking a box switches it off. Empty
@@ -57,7 +60,7 @@ export function Boxes(props: BoxesProps): React.JSX.Element {
   const used = nodes.filter((node) => pods.some((pod) => pod.node === node))
   const isNested = zones.length > 1 && size > zones.length
   const isSmall = isSandbox(installation) && !large
-  const shown = size <= maxNodes ? nodes : used.slice(0, large ? undefined : maxNodes)
+  const shown = size <= (large ? maxNodes : maxInRow) ? nodes : used.slice(0, large ? undefined : maxInRow)
   const titleOf = (name: string, zone: string | null): string =>
     zone === null || zones.length < 2 ? messages.node(name) : messages.zoneAndNode(zone, name)
   const box = (at: Place): React.JSX.Element => <Box key={at.title} {...props} place={at} pods={pods} />

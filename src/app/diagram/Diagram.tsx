@@ -6,7 +6,7 @@ import {
   type PlannedInstallation,
 } from '../../core/cluster/failures/index.ts'
 import { footprint, type Footprint, machinesOf, type Readiness } from '../../core/index.ts'
-import { Button } from '../../ui/Button.tsx'
+import { Button, classNames } from '../../ui/Button.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { memoSelector, useDeferredSelector, type WizardState } from '../base/state/store.ts'
@@ -23,6 +23,7 @@ import styles from './Diagram.module.css'
 const FootprintDialog = lazyWithPreload(() => import('./FootprintDialog.tsx'), null)
 
 const acceptedIn = (state: WizardState): boolean => state.view.shortage?.isAccepted === true
+const unreadIn = (state: WizardState): boolean => state.config.unread !== null
 const machinesIn = memoSelector(({ config }) => machinesOf(config))
 const totalIn = memoSelector(({ view }) => footprint(view.manifests, view.effective))
 
@@ -39,6 +40,7 @@ function Pods(): React.JSX.Element {
   return (
     <Drawn
       readiness={useReadiness()}
+      isUnread={useDeferredSelector(unreadIn)}
       isAccepted={useDeferredSelector(acceptedIn)}
       installation={useInstallation()}
       total={useDeferredSelector(totalIn)}
@@ -48,6 +50,8 @@ function Pods(): React.JSX.Element {
 
 interface DrawnProps {
   readonly readiness: Readiness
+  /** The text in the editor is not valid YAML. */
+  readonly isUnread: boolean
   readonly isAccepted: boolean
   readonly installation: PlannedInstallation | null
   readonly total: Footprint
@@ -56,13 +60,19 @@ interface DrawnProps {
 /** Memoised because most edits do not change the diagram. */
 const Drawn = memo(function Drawn({
   readiness,
+  isUnread,
   isAccepted,
   installation,
   total,
 }: DrawnProps): React.JSX.Element {
   const [tried, setFailure] = useFailure(installation)
   const canFail = !isBlocked(readiness)
-  const failure = canFail ? tried : null
+  const failure = canFail && installation ? tried : null
+  // While Helm rejects the file, the last picture stays.
+  const [last, setLast] = useState(installation && { installation, total })
+  if (installation && (installation !== last?.installation || total !== last.total))
+    setLast({ installation, total })
+  const stale = (isUnread || !installation) && styles['stale']
   return (
     <section
       className={styles['picture']}
@@ -70,25 +80,29 @@ const Drawn = memo(function Drawn({
       aria-busy={canFail && !installation}
     >
       {installation ? (
-        <>
-          <Head installation={installation} failure={failure} readiness={readiness} />
-          <div className={styles['nodes']}>
-            <Boxes
-              installation={installation}
-              failure={failure}
-              onFailure={canFail ? setFailure : undefined}
-              disks={disksIn(total)}
-              isAccepted={isAccepted}
-            />
-          </div>
-          <Foot installation={installation} failure={failure} total={total} />
-        </>
+        <Head installation={installation} failure={failure} readiness={readiness} />
       ) : (
         <p className={styles['head']}>
           <VerdictLine tone={canFail ? 'plain' : readiness.tone}>
             {canFail ? messages.checking() : readiness.title}
           </VerdictLine>
         </p>
+      )}
+      {last && (
+        <>
+          <div className={classNames(styles['nodes'], stale)} inert={Boolean(stale)}>
+            <Boxes
+              installation={last.installation}
+              failure={failure}
+              onFailure={canFail ? setFailure : undefined}
+              disks={disksIn(last.total)}
+              isAccepted={isAccepted}
+            />
+          </div>
+          <div className={classNames(stale)} inert={Boolean(stale)}>
+            <Foot {...last} failure={failure} />
+          </div>
+        </>
       )}
     </section>
   )

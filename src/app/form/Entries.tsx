@@ -5,6 +5,7 @@ import { fieldIds, SelectInput } from '../../ui/Field.tsx'
 import { Switch } from '../../ui/ListInput.tsx'
 import { anchorOf } from '../../wizard/pages.ts'
 import type { ChoiceEntry, StepEntry } from '../../wizard/step.ts'
+import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { wasText } from '../base/state/running-values.ts'
 import { applyPatch, current, useDeepSelector } from '../base/state/store.ts'
 import { questionText } from './codecs.ts'
@@ -105,10 +106,14 @@ interface EntriesProps {
 /** The fields of a list that apply to the configuration. */
 export function Entries({ entries, note = null }: EntriesProps): React.JSX.Element {
   const shown = useDeepSelector((state) => shownEntries({ entries }, state))
+  // A rare field is shown only while it is set, but must not vanish when the user empties it.
+  const emptied = useFieldInUse(({ anchor }) =>
+    entries.findIndex((entry) => 'rare' in entry && anchorOf(entry) === anchor),
+  )
   return (
     <>
       {entries
-        .filter((_, index) => shown.includes(index))
+        .filter((_, index) => shown.includes(index) || index === emptied)
         .map((entry, index) => (
           <EntryField key={anchorOf(entry)} entry={entry} note={index === 0 ? note : null} />
         ))}

@@ -9,6 +9,7 @@ import { useWizard } from '../base/state/store.ts'
 import { Consequences, type InUse } from './Consequences.tsx'
 import { FindingCards, StepContext, useFindingsAt } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
+import { holdPlace } from './hold-place.ts'
 import { LicenceTag } from './LicenceTag.tsx'
 import { FormFrame } from './shown.ts'
 
@@ -25,19 +26,25 @@ interface FieldFrameProps {
   /** The control consists of several inputs, which refer to the title. */
   readonly group?: boolean | undefined
   readonly wide?: boolean | undefined
+  /** The control is a text area, which has no room in a table cell. */
+  readonly isBox?: boolean | undefined
   /** Null unless the setting is in use. */
   readonly inUse: InUse | null
-  /** Buttons next to the path. */
+  /** Up to two icon buttons, shown while the field has the focus. */
   readonly actions?: React.ReactNode
+  /** Called for F1. */
+  readonly onHelp?: () => void
   /** Shown above the findings. */
   readonly below?: React.ReactNode
   readonly children: React.ReactNode
 }
 
+const typed = 'textarea, input:not([type=checkbox], [type=radio])'
+
 /** Safari does not focus buttons on click, so the field would lose the focus and the button would vanish under the pointer. */
 const keepFocus = (event: React.MouseEvent): void => event.preventDefault()
 
-/** Label, help, path and findings around a control: as a row, or in a table cell with the findings below its row. */
+/** Label, help and findings around a control: as a row, or in a table cell with the findings below its row. */
 export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   const { id, anchors, path, title, help, was, group, wide, actions, children } = props
   const ids = fieldIds(id)
@@ -65,14 +72,19 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
       setFocus(currentTarget.contains(relatedTarget)),
     // Safari does not focus buttons on click.
     onClickCapture: mark,
+    onInputCapture: ({ target }: React.FormEvent) => {
+      if (target instanceof HTMLElement && target.matches(typed)) holdPlace(target)
+    },
+    onKeyDown: (event: React.KeyboardEvent) => {
+      if (event.key !== 'F1' || !props.onHelp) return
+      event.preventDefault()
+      props.onHelp()
+    },
   }
-  const strip = (isInUse || isAlone) && (
-    <div role="presentation" className={styles[isAlone ? 'line' : 'strip']} onMouseDown={keepFocus}>
-      <code>
-        <bdi>{path.join('.')}</bdi>
-      </code>
+  const buttons = (
+    <span role="presentation" className={styles['actions']} onMouseDown={keepFocus}>
       {actions}
-    </div>
+    </span>
   )
   const below = (
     <>
@@ -81,35 +93,48 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
       <FindingCards id={ids.findings} findings={findings} />
     </>
   )
-  if (cell)
-    return (
+  if (cell) {
+    const isBelow = props.isBox && !cell.isInline
+    const label = (
+      <label id={ids.title} htmlFor={group ? undefined : id} className={styles['label']}>
+        {cell.isInline || title.includes(cell.row) ? title : `${cell.row}, ${title}`}
+      </label>
+    )
+    const field = (
       <div {...frame} className={styles['cell']}>
-        {cell.isInline ? (
-          <label id={ids.title} htmlFor={group ? undefined : id} className={styles['label']}>
-            {title}
-          </label>
-        ) : (
-          <VisuallyHidden>
-            <label id={ids.title} htmlFor={group ? undefined : id}>
-              {title.includes(cell.row) ? title : `${cell.row}, ${title}`}
-            </label>
-          </VisuallyHidden>
-        )}
+        {cell.isInline || isBelow ? label : <VisuallyHidden>{label}</VisuallyHidden>}
         {children}
         {licence}
         {was && <small>{was}</small>}
-        <span id={ids.help} hidden={!isInUse || help === ''} className={styles['hint']}>
+        <span id={ids.help} hidden={!cell.isInline || help === ''} className={styles['label']}>
           {help}
         </span>
-        {strip}
+        {isInUse &&
+          cell.helpLine &&
+          createPortal(
+            <>
+              {help}
+              {buttons}
+            </>,
+            cell.helpLine,
+          )}
         {cell.below && createPortal(below, cell.below)}
       </div>
     )
+    if (!isBelow) return field
+    return (
+      <>
+        <small>YAML</small>
+        {cell.below && createPortal(field, cell.below)}
+      </>
+    )
+  }
   return (
     <LabelledRow
       {...frame}
       title={title}
       mark={licence}
+      actions={isInUse && !isAlone && buttons}
       titleId={ids.title}
       htmlFor={group ? undefined : id}
       note={[help, note === help ? null : note, was].filter(Boolean).join(' ')}
@@ -118,7 +143,14 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
       below={
         <>
           {below}
-          {strip}
+          {isAlone && (
+            <div role="presentation" className={styles['line']}>
+              <code>
+                <bdi>{path.join('.')}</bdi>
+              </code>
+              {buttons}
+            </div>
+          )}
         </>
       }
     >

@@ -1,4 +1,4 @@
-import { lazy, memo, Suspense, useId, useMemo, useState } from 'react'
+import { lazy, memo, Suspense, useId, useMemo } from 'react'
 import { FormProvider, useForm } from 'react-hook-form'
 import { type Field, get } from '../../core/index.ts'
 import { fieldIds } from '../../ui/Field.tsx'
@@ -6,7 +6,7 @@ import { anchorOf } from '../../wizard/pages.ts'
 import type { FieldEntry } from '../../wizard/step.ts'
 import { factsOf } from '../base/text/setting-facts.ts'
 import { useWizard } from '../base/state/store.ts'
-import { type ControlKind, controlKind } from './control-kind.ts'
+import { boxFor, type ControlKind, controlKind } from './control-kind.ts'
 import {
   CheckField,
   StepperField,
@@ -18,6 +18,7 @@ import {
 } from './controls.tsx'
 import styles from './FieldRow.module.css'
 import { RowsField } from './RowsField.tsx'
+import { useBox } from './use-box.ts'
 
 /**
  * Holds the inputs and errors of a step's fields; valid input is written to the store. An error first appears when the field loses focus,
@@ -62,14 +63,12 @@ export const FieldRow = memo(function FieldRow({
 })
 
 function Row({ entry, facts }: { readonly entry: FieldEntry; readonly facts: Field }): React.JSX.Element {
-  const fitting = useWizard((state) =>
-    controlKind(facts, entry, entry.lens ? undefined : get(state.view.minimal, facts.path)),
-  )
-  // A text area stays once it is shown, so that it does not turn into another control while the user types in it.
-  const [box, setBox] = useState<ControlKind | null>(null)
-  if (box !== fitting && (fitting === 'yaml' || (fitting === 'lines' && box === null))) setBox(fitting)
-  const kind = box ?? fitting
   const id = useId()
+  const usual = controlKind(facts, entry)
+  const needed = useWizard(({ view }) =>
+    entry.lens ? null : boxFor(usual, facts, get(view.minimal, facts.path)),
+  )
+  const kind = useBox(needed, id) ?? usual
   const ids = useMemo(() => fieldIds(id), [id])
   const Control = controls[kind]
   return (

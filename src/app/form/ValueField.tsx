@@ -1,6 +1,6 @@
 import { use, useState } from 'react'
 import { type Edit, get, proFeatureAbove, type Field, type Finding, type View } from '../../core/index.ts'
-import { Button } from '../../ui/Button.tsx'
+import { IconButton } from '../../ui/Button.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Tag } from '../../ui/Text.tsx'
@@ -55,6 +55,7 @@ interface ValueFieldProps {
   readonly onReset: () => void
   readonly group?: boolean
   readonly wide?: boolean
+  readonly isBox?: boolean
   readonly children: React.ReactNode
 }
 
@@ -93,15 +94,19 @@ function Reset({ entry, facts, onReset }: ValueFieldProps): React.JSX.Element | 
   const hasFix = useFindingsAt([anchorOf(entry)]).some(({ fix }) => fix)
   if (!isHarmless || (hasFix && !isAlways)) return null
   return (
-    <Button variant="link" aria-label={messages.resetOf(entry.title)} onClick={() => keepingFocus(onReset)}>
-      {messages.reset()}
-    </Button>
+    <IconButton
+      icon="undo"
+      // With the keyboard, emptying the field does the same.
+      tabIndex={-1}
+      label={messages.resetOf(entry.title)}
+      onClick={() => keepingFocus(onReset)}
+    />
   )
 }
 
 /** The control of a setting with its label, help, error and findings. */
 export function ValueField(props: ValueFieldProps): React.JSX.Element {
-  const { id, entry, facts, error, group, wide, children } = props
+  const { id, entry, facts, error, group, wide, isBox, children } = props
   const { cell } = use(FormFrame)
   const [isLong, setLong] = useState(false)
   const { anchors, isSet, isTemplated, was, inUse } = useDeepSelector((state) => ({
@@ -113,23 +118,25 @@ export function ValueField(props: ValueFieldProps): React.JSX.Element {
   }))
   return (
     <FieldFrame
-      {...{ id, anchors, was, inUse, group, wide }}
+      {...{ id, anchors, was, inUse, group, wide, isBox }}
+      onHelp={() => setLong(!isLong)}
       path={facts.path}
       title={entry.title}
       help={entry.help}
       actions={
         <>
-          {(isSet || error !== null) && <Reset {...props} />}
           {!cell && (
-            <Button
-              variant="link"
-              aria-label={messages.moreAbout(entry.title)}
+            <IconButton
+              icon="info"
+              tabIndex={-1}
+              label={messages.moreAbout(entry.title)}
+              title={`${messages.moreAbout(entry.title)} (F1)`}
+              aria-keyshortcuts="F1"
               aria-expanded={isLong}
               onClick={() => setLong(!isLong)}
-            >
-              {messages.more()}
-            </Button>
+            />
           )}
+          {(isSet || error !== null) && <Reset {...props} />}
         </>
       }
       below={

@@ -7,16 +7,20 @@ import type { WizardState } from '../base/state/store.ts'
 import { messages } from './messages.ts'
 import { isEntryShown } from './shown.ts'
 
-/** Formats a scalar for an input; empty if unset. Lists and maps, which do not fit a text field, are shown as JSON. */
+/** Formats a scalar for an input; empty if unset or null. Lists and maps, which do not fit a text field, are shown as JSON. */
 export const inputText = (value: Json | undefined): string =>
-  value === undefined ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value)
+  value === undefined || value === null
+    ? ''
+    : typeof value === 'object'
+      ? JSON.stringify(value)
+      : String(value)
 
 /** Codec for a choice of values. An unset value shows the default. */
 export const choiceCodec = ({
   type,
   default: fallback,
 }: Pick<Field, 'type' | 'default'>): ControlCodec<string> => ({
-  write: (value) => inputText(value ?? fallback),
+  write: (value) => inputText(value === undefined ? fallback : value),
   read: (text) => ({ ok: true, value: choiceValue(text, type) }),
 })
 
@@ -48,7 +52,7 @@ export const listCodec = (fallback: Json | undefined): ControlCodec<readonly str
 
 /** Codec for a switch. An unset value shows the default. */
 export const switchCodec = (fallback: Json | undefined): ControlCodec<boolean> => ({
-  write: (value) => (value ?? fallback) === true,
+  write: (value) => (value === undefined ? fallback : value) === true,
   read: (value) => ({ ok: true, value }),
 })
 

@@ -1,9 +1,12 @@
-import type { Field, Json } from '../../core/index.ts'
+import { equals, type Field, type Json } from '../../core/index.ts'
 import { shapeOf } from '../../wizard/rows.ts'
 import type { FieldEntry } from '../../wizard/step.ts'
 import { fitsRows } from './rows-codec.ts'
 
-export type ControlKind = 'switch' | 'options' | 'stepper' | 'text' | 'lines' | 'checks' | 'rows' | 'yaml'
+/** Text areas, which can replace any other control. */
+export type BoxKind = 'lines' | 'yaml'
+
+export type ControlKind = 'switch' | 'options' | 'stepper' | 'text' | 'checks' | 'rows' | BoxKind
 
 /** Last keys of strings that hold a whole file. */
 const files = /^(manifests|manifestsTemplate|values|config|overwriteConfig|overwriteManifests)$/
@@ -16,7 +19,8 @@ function textKind({ path, default: fallback }: Field, entry: FieldEntry): Contro
   return isFile ? 'lines' : 'text'
 }
 
-function wanted(facts: Field, entry: FieldEntry): ControlKind {
+/** The control for a field, whatever its value is. */
+export function controlKind(facts: Field, entry: FieldEntry): ControlKind {
   const { type } = facts
   if (entry.lens) return 'text'
   if (type === 'boolean') return 'switch'
@@ -28,17 +32,17 @@ function wanted(facts: Field, entry: FieldEntry): ControlKind {
 }
 
 function shows(kind: ControlKind, value: Json, facts: Field): boolean {
-  const shape = kind === 'rows' && shapeOf(facts)
-  if (shape) return fitsRows(shape, value, facts.default)
+  if (kind !== 'rows' && kind !== 'checks')
+    return value === null || (typeof value !== 'object' && (kind === 'lines' || !hasLines(value)))
+  // Without a value, these controls list the default, which null deletes.
+  if (value === null) return [null, [], {}].some((empty) => equals(facts.default ?? null, empty))
   if (kind === 'checks') return Array.isArray(value) && value.every((item) => typeof item === 'string')
-  if (typeof value === 'boolean') return kind === 'switch' || kind === 'options'
-  if (typeof value === 'number') return kind === 'text' || kind === 'stepper'
-  return typeof value === 'string' && kind !== 'switch' && (kind === 'lines' || !hasLines(value))
+  const shape = shapeOf(facts)
+  return shape ? fitsRows(shape, value, facts.default) : false
 }
 
-/** Selects the control for a field. Falls back to a text area if the usual control cannot show all of the value. */
-export function controlKind(facts: Field, entry: FieldEntry, value: Json | undefined): ControlKind {
-  const kind = wanted(facts, entry)
-  if (value === undefined || shows(kind, value, facts)) return kind
+/** The text area for a value that is too complex for its control, or null. A scalar of the wrong type is simple: it gets a message. */
+export function boxFor(kind: ControlKind, facts: Field, value: Json | undefined): BoxKind | null {
+  if (value === undefined || kind === 'yaml' || shows(kind, value, facts)) return null
   return kind === 'text' && hasLines(value) ? 'lines' : 'yaml'
 }

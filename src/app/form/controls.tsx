@@ -1,5 +1,5 @@
-import { use, useMemo } from 'react'
-import type { Field } from '../../core/index.ts'
+import { use, useMemo, useState } from 'react'
+import { type Field, get } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
@@ -9,6 +9,7 @@ import { Stepper } from '../../ui/Stepper.tsx'
 import { SuggestInput } from '../../ui/SuggestInput.tsx'
 import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import type { FieldEntry } from '../../wizard/step.ts'
+import { whenReleased } from '../base/loading/when-released.ts'
 import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { type ControlCodec, listCodec, choiceCodec, textCodec, switchCodec, optionText } from './codecs.ts'
 import { formMessages, messages } from './messages.ts'
@@ -54,9 +55,11 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
   const codec = useMemo(() => choiceCodec(facts), [facts])
   const { content, error, change, onBlur, reset } = useValueField(facts, codec, entry)
   const fallback = codec.write(undefined)
-  const options = optionsOf(entry, fallback, content)
+  const known = optionsOf(entry, fallback, fallback)
   const { cell } = use(FormFrame)
-  const isShort = !cell && options.length <= maxSegments
+  const isShort = !cell && known.length <= maxSegments
+  // Buttons need none for an empty value: none of them is selected.
+  const options = isShort && content === '' ? known : optionsOf(entry, fallback, content)
   const name = optionText(content, entry)
   const value = options.find(({ label }) => label === name)?.value ?? content
   return (
@@ -98,17 +101,21 @@ function placeholder(facts: Field, { example, lens }: FieldEntry): string {
   return example ? t`e.g. ${example}` : t`not set`
 }
 
+/** Whether the file has a key without a value. That deletes the default, so no placeholder may show it. */
+const useIsNull = ({ path }: Field): boolean => useWizard(({ view }) => get(view.minimal, path) === null)
+
 /** A small number with plus and minus. */
 export function StepperField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => textCodec(facts, entry.format), [facts, entry])
   const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
+  const isNull = useIsNull(facts)
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset}>
       <Stepper
         id={ids.control}
         label={entry.title}
         value={content}
-        fallback={codec.write(facts.default)}
+        fallback={isNull ? '' : codec.write(facts.default)}
         least={entry.format === 'positive' ? 1 : 0}
         invalid={error !== null}
         describedBy={ids.describedBy(error !== null)}
@@ -149,17 +156,26 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
   const { type } = entry.lens ?? facts
   const isNumber = type === 'integer' || type === 'number'
   const Input = isNumber ? NumberInput : TextInput
-  // Addresses and connection strings need the whole width.
-  const isLong = !isNumber && Math.max(content.length, placeholder(facts, entry).length) > 26
+  const isNull = useIsNull(facts)
+  // Addresses and connection strings need the whole width. The field gets it after typing, because that moves it.
+  const needsWidth = !isNumber && Math.max(content.length, placeholder(facts, entry).length) > 26
+  const [widthAtFocus, setWidthAtFocus] = useState<boolean | null>(null)
+  const isLong = widthAtFocus ?? needsWidth
   const input = {
     id: ids.control,
     value: content,
-    placeholder: isOpen ? undefined : placeholder(facts, entry),
+    placeholder: isOpen || isNull ? undefined : placeholder(facts, entry),
     mono: true,
     invalid: error !== null,
     'aria-describedby': ids.describedBy(error !== null),
-    onFocus,
-    onBlur,
+    onFocus: () => {
+      setWidthAtFocus(isLong)
+      onFocus()
+    },
+    onBlur: () => {
+      whenReleased(() => setWidthAtFocus(null))
+      onBlur()
+    },
   }
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} wide={isLong}>
@@ -192,7 +208,7 @@ export function PresetOptionField({ facts, entry, ids, codec }: BoxFieldProps): 
   const start = fallback || entry.example
   const usual = { object: 'key: value', array: '- …' }[facts.type as string] ?? t`not set`
   return (
-    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} wide>
+    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} wide isBox>
       <YamlInput
         id={ids.control}
         value={content}

@@ -61,7 +61,13 @@ interface FrameOf {
    * In a table, or side by side with others: the title of the row, and the element below it for errors and findings. Inline fields show
    * their own titles.
    */
-  readonly cell: { readonly row: string; readonly below: HTMLElement | null; readonly isInline?: true } | null
+  readonly cell: {
+    readonly row: string
+    readonly below: HTMLElement | null
+    /** The line below a table, for the help of the field in use. */
+    readonly helpLine?: HTMLElement | null
+    readonly isInline?: true
+  } | null
   /** Follows the help. */
   readonly note: string | null
 }

@@ -59,9 +59,10 @@ function useBoundField<Content>(
 ): BoundField<Content> {
   const { select, commit } = binding
   const { control, setValue } = useFormContext<Record<string, unknown>>()
-  const [first] = useState(() => keptInput(name, codec, binding) ?? codec.write(select(current())))
-  // react-hook-form has forgotten the input by the time the field is hidden.
-  const latest = useRef(first)
+  // Not read from react-hook-form, which still has the input of the control that this one replaces, and forgets it when the field is hidden.
+  const [shown, setShown] = useState(() => keptInput(name, codec, binding) ?? codec.write(select(current())))
+  const latest = useRef(shown)
+  const [first] = useState(shown)
   const { field, fieldState } = useController({
     name,
     control,
@@ -84,6 +85,7 @@ function useBoundField<Content>(
   const show = useCallback(
     (content: Content) => {
       latest.current = content
+      setShown(content)
       setValue(name, content, { shouldValidate: true })
     },
     [name, setValue],
@@ -91,7 +93,8 @@ function useBoundField<Content>(
   useUnfinished(name, () => {
     const content = latest.current
     const reading = codec.read(content)
-    return reading.ok
+    // An invalid value that came from the file is still in the file.
+    return reading.ok || equals(content as Json, codec.write(select(current())) as Json)
       ? null
       : { content, select, reminder: { title, message: reading.message, open: () => openField(path) } }
   })
@@ -116,14 +119,17 @@ function useBoundField<Content>(
 
   const change = (content: Content): void => {
     latest.current = content
+    setShown(content)
     field.onChange(content)
     const [reading, was] = [codec.read(content), codec.read(codec.write(before.current))]
     // Input that means the same as before keeps the value as it was written: `2` does not become `"2"`.
-    const value = reading.ok && !(was.ok && equals(was.value, reading.value)) ? reading.value : before.current
+    // Null only looks like an empty field, so emptying it still resets it.
+    const isSame = reading.ok && was.ok && before.current !== null && equals(was.value, reading.value)
+    const value = reading.ok && !isSame ? reading.value : before.current
     if (!equals(value, select(current()))) write(value)
   }
   return {
-    content: field.value as Content,
+    content: shown,
     error: fieldState.error?.message ?? null,
     change,
     onFocus: () => {

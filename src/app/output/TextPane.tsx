@@ -2,7 +2,6 @@ import { useEffect, useRef, lazy, useState } from 'react'
 import type { CodePaneProps } from '../../editor/CodePane.tsx'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Kbd, RichText } from '../../ui/Text.tsx'
 import { useShownTheme } from '../base/state/preferences.ts'
 import { useWizard } from '../base/state/store.ts'
 import { messages } from './messages.ts'
@@ -60,8 +59,6 @@ interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'problems' | 'serv
   readonly editor?: React.ComponentType<CodePaneProps>
 }
 
-const marks = { key: (words: string) => <Kbd>{words}</Kbd> }
-
 const CodePane = lazy(() => loadEditor(() => import('../../editor/CodePane.tsx')))
 
 /** How long the editor waits for rules and templates, which may fail to load, in milliseconds. */
@@ -99,16 +96,7 @@ export function TextPane(props: TextPaneProps): React.JSX.Element {
     <div className={styles['pane']}>
       {wanted ? (
         <LazyPart quiet fallback={plain} instead={editable}>
-          <div className={styles['rows']}>
-            <div className={styles['pane']}>
-              <Editor {...paneProps} theme={theme} />
-            </div>
-            {writing && (
-              <p className={styles['leave']}>
-                <RichText text={messages.leaveEditor()} marks={marks} />
-              </p>
-            )}
-          </div>
+          <Editor {...paneProps} theme={theme} />
         </LazyPart>
       ) : (
         plain

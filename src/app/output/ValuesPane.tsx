@@ -3,6 +3,8 @@ import { nestValuesText, readValues } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { toEditor } from '../../editor/text.ts'
 import { Button } from '../../ui/Button.tsx'
+import { Kbd, RichText } from '../../ui/Text.tsx'
+import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { editValues, settleValues, shownValues } from '../base/state/edit-values.ts'
 import { useNarrow } from '../base/state/output-view.ts'
 import { type FindingMarker, findMarkers } from '../base/routing/place-finding.ts'
@@ -84,6 +86,23 @@ function Below(): React.JSX.Element | null {
   return <p className={styles['note']}>{messages.below(own.below.join('.'), own.name)}</p>
 }
 
+const marks = { key: (words: string) => <Kbd>{words}</Kbd> }
+
+/** The path of the field in use, or how to leave the editor while it has the focus. */
+function Foot(): React.JSX.Element {
+  const path = useFieldInUse((field) => field.path?.join('.'))
+  return (
+    <p className={styles['foot']}>
+      <code>
+        <bdi>{path}</bdi>
+      </code>
+      <span>
+        <RichText text={messages.leaveEditor()} marks={marks} />
+      </span>
+    </p>
+  )
+}
+
 /** Shows and edits the values file, and follows the field in use. */
 export default function ValuesPane(): React.JSX.Element {
   const text = useWizard(valuesText)
@@ -95,16 +114,19 @@ export default function ValuesPane(): React.JSX.Element {
   useOffer(ready ? wholeFile : null)
   return (
     <div className={styles['body']}>
-      <TextPane
-        label="values.yaml"
-        text={text}
-        {...followed}
-        markers={markers}
-        writing={writing}
-        editor={ValuesEditor}
-      />
+      <div className={styles['editor']} data-values-editor>
+        <TextPane
+          label="values.yaml"
+          text={text}
+          {...followed}
+          markers={markers}
+          writing={writing}
+          editor={ValuesEditor}
+        />
+      </div>
       {ready && text === '' && <p className={styles['note']}>{messages.nothingSet()}</p>}
       <Below />
+      <Foot />
       {problem && (
         <div className={styles['unread']} role="alert">
           <p>

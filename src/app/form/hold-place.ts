@@ -1,0 +1,58 @@
+import { whenReleased } from '../base/loading/when-released.ts'
+
+function scrollerOf(element: Element): HTMLElement | null {
+  let parent = element.parentElement
+  while (parent && !/auto|scroll/.test(getComputedStyle(parent).overflowY)) parent = parent.parentElement
+  return parent
+}
+
+let release: (() => void) | null = null
+let held: Element | null = null
+
+/**
+ * Keeps a field at its place on the screen until it loses the focus, while findings appear or vanish above it. The scroll anchoring of
+ * browsers is not enough: Safari has none, and the others stop at both ends of the page.
+ */
+export function holdPlace(field: HTMLElement): void {
+  if (held === field) return
+  release?.()
+  const scroller = scrollerOf(field)
+  const content = scroller?.firstElementChild
+  if (!scroller || !(content instanceof HTMLElement)) return
+  const top = (): number => field.getBoundingClientRect().top
+  let place = top()
+  const room = { above: 0, below: 0 }
+
+  const restore = (): void => {
+    if (!field.isConnected) return end()
+    if (Math.abs(top() - place) < 1) return
+    // If the page cannot scroll far enough, blank room makes up for it.
+    const wanted = scroller.scrollTop + top() - place
+    room.above = Math.max(0, room.above - wanted)
+    content.style.marginBlockStart = `${room.above}px`
+    scroller.scrollTop += top() - place
+    if (top() - place < 1) return
+    room.below += scroller.clientHeight
+    content.style.marginBlockEnd = `${room.below}px`
+    scroller.scrollTop += top() - place
+  }
+  const observer = new MutationObserver(restore)
+  const onScroll = (): void => void (place = top())
+  const onLeave = (): void => whenReleased(end)
+  const end = (): void => {
+    if (held !== field) return
+    observer.disconnect()
+    scroller.removeEventListener('scroll', onScroll)
+    field.removeEventListener('blur', onLeave)
+    content.style.marginBlock = ''
+    scroller.style.overflowAnchor = ''
+    held = null
+  }
+
+  held = field
+  release = end
+  scroller.style.overflowAnchor = 'none'
+  observer.observe(scroller, { childList: true, characterData: true, subtree: true })
+  scroller.addEventListener('scroll', onScroll)
+  field.addEventListener('blur', onLeave)
+}
