@@ -53,7 +53,7 @@ test('the focus shows the path of a field and moves nothing', async ({ wizard, p
     ['Lease duration', 'leaseDuration'],
   ] as const) {
     await page.getByLabel(name, { exact: true }).click()
-    await expect(page.locator('form').getByText(`statefulSet.highAvailability.${path}`)).toBeVisible()
+    await expect(wizard.output.getByText(`statefulSet.highAvailability.${path}`)).toBeVisible()
     expect(await last.boundingBox()).toEqual(before)
   }
 })

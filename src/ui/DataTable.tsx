@@ -112,8 +112,8 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
         <thead>
           <tr>
             <th scope="col">{part}</th>
-            {columns.map(({ id, title, note }) => (
-              <th key={id} scope="col">
+            {columns.map(({ id, title, note, narrow }) => (
+              <th key={id} scope="col" className={narrow && partsTableStyles[narrow]}>
                 {title} {note && <ColumnNote note={note} />}
               </th>
             ))}

@@ -91,9 +91,10 @@ test('invents no node if none of the real ones can run the pods', async () => {
   expect(within(shown).queryByRole('button', { name: /^Node/ })).toBeNull()
 })
 
-test('shows a message if Helm rejects the values', async () => {
+test('keeps the last picture, with a message, if Helm rejects the values', async () => {
   await openPage()
   const shown = await picture()
   applyPatch({ edits: [{ op: 'set', path: ['nonsense'], value: 1 }] })
   expect(await within(shown).findByText('Helm rejects this file')).toBeTruthy()
+  expect(shown.querySelector('[inert]')?.textContent).toContain('Control plane')
 })

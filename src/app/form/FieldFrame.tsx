@@ -97,7 +97,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
     const isBelow = props.isBox && !cell.isInline
     const label = (
       <label id={ids.title} htmlFor={group ? undefined : id} className={styles['label']}>
-        {cell.isInline || title.includes(cell.row) ? title : `${cell.row}, ${title}`}
+        {cell.isInline || isBelow || title.includes(cell.row) ? title : `${cell.row}, ${title}`}
       </label>
     )
     const field = (
@@ -118,7 +118,11 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
             </>,
             cell.helpLine,
           )}
-        {cell.below && createPortal(below, cell.below)}
+        {isBelow ? (
+          <div className={styles['messages']}>{below}</div>
+        ) : (
+          cell.below && createPortal(below, cell.below)
+        )}
       </div>
     )
     if (!isBelow) return field

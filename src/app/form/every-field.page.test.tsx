@@ -201,6 +201,7 @@ test('shows a string with line breaks in a text area, and writes its exact text'
   expect([box.tagName, box.value]).toEqual(['TEXTAREA', text])
   type(box, `${text}c`)
   expect(get(current().config.overrides, workingDir)).toBe(`${text}c`)
+  act(() => box.focus())
   type(box, 'one line')
   expect(box.isConnected).toBe(true)
 }, 60_000)

@@ -6,20 +6,21 @@ function scrollerOf(element: Element): HTMLElement | null {
   return parent
 }
 
-let release: (() => void) | null = null
-let held: Element | null = null
+let held: { readonly field: Element; readonly end: () => void } | null = null
 
 /**
  * Keeps a field at its place on the screen until it loses the focus, while findings appear or vanish above it. The scroll anchoring of
  * browsers is not enough: Safari has none, and the others stop at both ends of the page.
  */
 export function holdPlace(field: HTMLElement): void {
-  if (held === field) return
-  release?.()
-  const scroller = scrollerOf(field)
+  if (held?.field === field) return
+  held?.end()
+  // A long text area scrolls inside its frame.
+  const outline = (field.localName === 'textarea' && field.parentElement) || field
+  const scroller = scrollerOf(outline)
   const content = scroller?.firstElementChild
   if (!scroller || !(content instanceof HTMLElement)) return
-  const top = (): number => field.getBoundingClientRect().top
+  const top = (): number => outline.getBoundingClientRect().top
   let place = top()
   const room = { above: 0, below: 0 }
 
@@ -40,7 +41,7 @@ export function holdPlace(field: HTMLElement): void {
   const onScroll = (): void => void (place = top())
   const onLeave = (): void => whenReleased(end)
   const end = (): void => {
-    if (held !== field) return
+    if (held?.end !== end) return
     observer.disconnect()
     scroller.removeEventListener('scroll', onScroll)
     field.removeEventListener('blur', onLeave)
@@ -49,8 +50,7 @@ export function holdPlace(field: HTMLElement): void {
     held = null
   }
 
-  held = field
-  release = end
+  held = { field, end }
   scroller.style.overflowAnchor = 'none'
   observer.observe(scroller, { childList: true, characterData: true, subtree: true })
   scroller.addEventListener('scroll', onScroll)
