@@ -81,6 +81,21 @@ test('in a narrow form, components are blocks, and nothing scrolls sideways', as
   await expectFit(page)
 })
 
+test('a fix with a long path does not cover the text of its finding', async ({ wizard, page }) => {
+  await wizard.open('findings')
+  await page.getByTestId('code-pane').locator('textarea, .native-edit-context').first().focus()
+  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.insertText(
+    'integrations: {externalSecrets: {sync: {toHost: {externalSecrets: {x: 1}}}}}',
+  )
+  const fix = page.getByRole('main').getByRole('button', { name: /^Remove integrations/ })
+  const text = page
+    .locator('[data-severity]', { has: page.getByRole('button', { name: /^Remove integrations/ }) })
+    .locator('p')
+  const [button, words] = [await fix.boundingBox(), await text.first().boundingBox()]
+  expect(button?.x).toBeGreaterThan((words?.x ?? 0) + (words?.width ?? 0))
+})
+
 test('two clicks choose a hard disk for etcd and show its warning', async ({ wizard, page }) => {
   await wizard.open('persistence')
   await wizard.whole()

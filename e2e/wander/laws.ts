@@ -42,14 +42,11 @@ export async function expectTabToNext(input: Locator): Promise<void> {
   await input.page().keyboard.press('Tab')
   const stop = await from?.evaluate((left) => {
     const focused = document.activeElement ?? document.body
-    const follows = (one: Element, other: Element): boolean =>
-      (other.compareDocumentPosition(one) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0
-    const inputs = [
-      ...document.querySelectorAll('form :is(input:not([type=radio]), select, textarea):enabled'),
-    ]
+    const all = [...document.querySelectorAll('*')]
+    const between = all.slice(all.indexOf(left) + 1, all.indexOf(focused))
     if (focused === document.body) return 'Nothing has the focus'
-    if (inputs.some((one) => one.checkVisibility() && follows(one, left) && follows(focused, one)))
-      return 'Skipped a field'
+    const inputs = 'form :is(input:not([type=radio]), select, textarea):enabled'
+    if (between.some((one) => one.matches(inputs) && one.checkVisibility())) return 'Skipped a field'
     return focused.getAttribute('aria-label') ?? ''
   })
   expect.soft(stop, 'Tab goes to the next field').not.toMatch(/^(Reset|More about|Nothing has|Skipped)/)

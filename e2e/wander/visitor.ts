@@ -23,6 +23,7 @@ async function show(wizard: Wizard, step: string): Promise<void> {
   const { page } = wizard
   await page.evaluate((hash) => void (location.hash = hash), step)
   await expect(page.getByRole('form', { name: titleOf(step) })).toBeVisible()
+  await painted(page)
   await wizard.whole()
   await page
     .locator('form [class*="fold"] > button[aria-expanded="false"]')

@@ -145,6 +145,8 @@ export function PartsRow(props: PartsRowProps): React.JSX.Element {
               <div className={partsTableStyles['content']}>{cells[column.id] ?? '–'}</div>
             </td>
             {belowMainRef && column === lastMain && (
+              // The cells provide its content.
+              // oxlint-disable-next-line jsx-a11y/control-has-associated-label
               <td ref={belowMainRef} className={partsTableStyles['belowMain']} />
             )}
           </Fragment>

@@ -39,7 +39,10 @@ export function holdPlace(field: HTMLElement): void {
   }
   const observer = new MutationObserver(restore)
   const onScroll = (): void => void (place = top())
-  const onLeave = (): void => whenReleased(end)
+  const onLeave = (): void => {
+    observer.disconnect()
+    whenReleased(end)
+  }
   const end = (): void => {
     if (held?.end !== end) return
     observer.disconnect()

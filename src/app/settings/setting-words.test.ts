@@ -58,12 +58,7 @@ describe('every listed path', () => {
     const state = stateOf(facts)
     const speechless = listFields(facts).filter((field) => {
       const entry = wizardEntry(field.path, state) ?? plainEntry(field)
-      const words = [
-        entry.title,
-        controlKind(field, entry, undefined),
-        typeText(field),
-        defaultText(field.default),
-      ]
+      const words = [entry.title, controlKind(field, entry), typeText(field), defaultText(field.default)]
       return words.some((word) => word === '' || word.includes('undefined'))
     })
     expect(speechless).toEqual([])
@@ -98,9 +93,7 @@ test.each([
   ['experimental.deploy.vcluster.manifests', 'lines'],
 ])('edits %s with a %s control', (text, kind) => {
   const facts = factsAt(text)
-  expect(controlKind(facts, wizardEntry(facts.path, stateOf(catalog)) ?? plainEntry(facts), undefined)).toBe(
-    kind,
-  )
+  expect(controlKind(facts, wizardEntry(facts.path, stateOf(catalog)) ?? plainEntry(facts))).toBe(kind)
 })
 
 describe('wizard field of a path', () => {
