@@ -1,5 +1,6 @@
 import { use, useState } from 'react'
 import { createPortal } from 'react-dom'
+import { t } from '../../i18n/index.ts'
 import { fieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
@@ -128,7 +129,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
     if (!isBelow) return field
     return (
       <>
-        <small>YAML</small>
+        <small>{t`see below`}</small>
         {cell.below && createPortal(field, cell.below)}
       </>
     )
