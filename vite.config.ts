@@ -84,6 +84,8 @@ const afterPaintChunks = [
   { name: 'steps', priority: 2, test: /src\/wizard\/pages\.ts$/ },
   // Presets need this to write their values file.
   { name: 'file-text', priority: 2, test: /src\/core\/exchange\/values-file\/file-text\.ts$/ },
+  // Start and the form share what a choice does.
+  { name: 'choices', priority: 2, test: /src\/app\/base\/state\/make-choice\.ts$/ },
   { name: 'schema', priority: 2, test: /src\/core\/chart\/catalog\/schema-validator\.ts$/ },
   { name: 'templates', priority: 2, test: /src\/core\/chart\/render\/templates\/index\.ts$/ },
   {

@@ -75,6 +75,7 @@ const total = (files: readonly string[]): number => files.reduce((sum, file) => 
 /** Translations for the page; the worker has its own files with them. */
 const german = (file: string): string[] => [manifest[`src/i18n/de/${file}`]?.file ?? '']
 
+/** The first load has a hard limit. What loads later has about 15 % of room, so that a budget catches an accidental import, not a sentence. */
 const rows = [
   {
     what: 'first load: JavaScript with the facts of the chart',
@@ -82,15 +83,15 @@ const rows = [
     budget: 122,
   },
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
-  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 90 },
-  { what: 'fields of the form, after first paint', bytes: total(form), budget: 50 },
+  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 100 },
+  { what: 'fields of the form, after first paint', bytes: total(form), budget: 65 },
   { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },
   // Includes every check of the API server and of the control plane at startup, and all gates and flags, so that the form reports them while the user types.
-  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 235 },
+  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 275 },
   {
     what: 'Monaco and its worker, after first paint',
     bytes: total([...monaco, ...worker('editor.worker')]),
-    budget: 1000,
+    budget: 1100,
   },
   {
     what: 'language services of the values editor: worker, settings, Kubernetes',
@@ -98,8 +99,8 @@ const rows = [
     budget: 150,
   },
   { what: 'German for the first paint', bytes: total(german('index.ts')), budget: 60 },
-  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 180 },
-  { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 80 },
+  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 205 },
+  { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 85 },
   { what: 'service worker with its list of files', bytes: total(['sw.js']), budget: 8 },
 ]
 for (const { what, bytes, budget } of rows) {

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import { createMessageConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node'
 import { defaultConfig } from '../../src/core/index.ts'
 import { allPresets } from '../../src/wizard/presets/presets.ts'
-import { writeStartingPoint } from '../../src/wizard/presets/choose.ts'
+import { writeStartingPoint } from '../../src/wizard/presets/write.ts'
 import { percentile } from './core.ts'
 
 const program = resolve('release/vcluster-wizard.js')

@@ -20,6 +20,7 @@ const config: Config = {
   unread: null,
   mutes: {},
   ticks: [],
+  aside: [],
   start: noStart,
 }
 

@@ -1,7 +1,7 @@
 import type { Config, Edit, Patch, ValuesStart } from './config.ts'
 import type { JsonObject } from './text/json.ts'
 import { isNameAssumed, nameBy } from './cluster/assumptions/assume.ts'
-import { equals, set, unset } from './text/values/tree.ts'
+import { equals, type PathChange, set, unset } from './text/values/tree.ts'
 
 const isSameStart = (one: ValuesStart, other: ValuesStart): boolean =>
   one.card === other.card &&
@@ -30,7 +30,8 @@ export function apply(config: Config, patch: Patch): Config {
   const mutes = patch.mutes && !equals(patch.mutes, config.mutes) ? patch.mutes : config.mutes
   const ticks = patch.ticks && !equals([...patch.ticks], [...config.ticks]) ? patch.ticks : config.ticks
   const start = patch.start && !isSameStart(patch.start, config.start) ? patch.start : config.start
-  const next: Config = { chart, release, cluster, host, overrides, text, unread, mutes, ticks, start }
+  const aside = patch.aside && patch.aside.length + config.aside.length > 0 ? patch.aside : config.aside
+  const next: Config = { chart, release, cluster, host, overrides, text, unread, mutes, ticks, start, aside }
   return fields.every((field) => next[field] === config[field]) ? config : next
 }
 
@@ -45,7 +46,12 @@ const fields = [
   'mutes',
   'ticks',
   'start',
+  'aside',
 ] as const
+
+/** The edit that makes a change. */
+export const toEdit = ({ path, after }: Pick<PathChange, 'path' | 'after'>): Edit =>
+  after === undefined ? { op: 'unset', path } : { op: 'set', path, value: after }
 
 /** Applies one edit to the overrides. */
 export function applyEdit(overrides: JsonObject, change: Edit): JsonObject {

@@ -92,9 +92,14 @@ export function derive(
 ): View {
   const rendered = renderedOf(config, version, surroundings.codec)
   const { catalog, minimal, effective, rejections, result } = rendered
-  const input = buildRuleInput(config, version, surroundings, rendered)
-  const { cluster, changes = null, objectsWith = () => [] } = input
   const text = fileText(config, catalog, minimal)
+  const input = buildRuleInput(
+    config,
+    version,
+    { ...surroundings, file: surroundings.file ?? text },
+    rendered,
+  )
+  const { cluster, changes = null, objectsWith = () => [] } = input
   const openValues = findValuesToFill(effective, text)
   const found = markAsMissing(findings(input, team ? [...only, ...team.rules] : only), openValues)
   const { findings: all, accepted } = team?.settle(found, text, surroundings.today ?? '') ?? {

@@ -1,5 +1,5 @@
-import { applyEdit } from './apply.ts'
-import type { Edit, Config, Patch } from './config.ts'
+import { applyEdit, toEdit } from './apply.ts'
+import type { Config, Patch } from './config.ts'
 import { type JsonObject, isObject, type Json } from './text/json.ts'
 import { minimise } from './text/values/coalesce.ts'
 import { patchText } from './text/values/patch-text.ts'
@@ -66,9 +66,5 @@ export function patchOfText(config: Config, typed: string, shown: string): Patch
 function merged(config: Config, values: JsonObject): JsonObject {
   const base = readValues(config.text)
   if (!base.ok) return values
-  return diff(base.values, values)
-    .map(({ path, after }): Edit =>
-      after === undefined ? { op: 'unset', path } : { op: 'set', path, value: after },
-    )
-    .reduce(applyEdit, config.overrides)
+  return diff(base.values, values).map(toEdit).reduce(applyEdit, config.overrides)
 }

@@ -24,7 +24,6 @@ const ranges = 'controlPlane.service.spec.loadBalancerSourceRanges'
 const kubeletPort = 'controlPlane.service.kubeletNodePort'
 const fixedIp = 'controlPlane.service.spec.loadBalancerIP'
 const loadBalancerPorts = 'controlPlane.service.spec.allocateLoadBalancerNodePorts'
-const quota = 'policies.resourceQuota.enabled'
 
 /** A way to reach the API from outside the host cluster. */
 export interface AccessMethod {
@@ -60,6 +59,7 @@ export const accessMethods: readonly AccessMethod[] = [
     host: 'controlPlane.ingress.host',
     addressHelp: () => t`The DNS name that leads to your Ingress controller, without https://`,
     isCertified: true,
+    others: ['controlPlane.ingress'],
   },
   {
     id: 'gateway',
@@ -68,7 +68,7 @@ export const accessMethods: readonly AccessMethod[] = [
     sign: ['controlPlane.tlsRoute.enabled', true],
     host: 'controlPlane.tlsRoute.host',
     addressHelp: () => t`The DNS name that leads to your Gateway, without https://`,
-    others: ['controlPlane.tlsRoute.parentRefs'],
+    others: ['controlPlane.tlsRoute.parentRefs', 'controlPlane.tlsRoute'],
   },
   {
     id: 'node-port',
@@ -148,30 +148,20 @@ export function changeAddress({ effective }: Pick<View, 'effective'>, address: s
   return writeAddress(effective, accessMethodIn(effective), addressAt(effective), typedHost(address))
 }
 
-/**
- * Edits for another way to reach the API; an unknown ID stands for none. The address is taken along. `last`: the address before the API was
- * internal only.
- */
-export function changeAccessMethod(
-  { effective }: Pick<View, 'effective'>,
-  id: string,
-  last = '',
-): readonly Edit[] {
+/** Edits for another way to reach the API; an unknown ID stands for none. The address is taken along. */
+export function changeAccessMethod({ effective }: Pick<View, 'effective'>, id: string): readonly Edit[] {
   const before = accessMethodIn(effective)
   const next = accessMethods.find((method) => method.id === id)
   if (next === before) return []
   const old = addressAt(effective, before)
-  const { host = '' } = old ?? typedHost(last) ?? {}
+  const { host = '' } = old ?? {}
   const fits = next && host !== '' && !(next.host && isIp(host))
-  // Node ports of load balancers count towards the quota.
-  const isLimited = next?.sign[1] === 'LoadBalancer' && valueAt(effective, quota) === true
   return [
     ...(before ? [before.sign[0], before.host ?? [], before.others ?? []].flat() : []).map((path) =>
       put(path, undefined),
     ),
     ...(before?.id === 'load-balancer' ? clearScheme(effective) : []),
     ...(next ? [put(...next.sign)] : []),
-    ...(isLimited ? [put(loadBalancerPorts, false)] : []),
     ...writeAddress(effective, next, old, fits ? { host, port: null } : null),
   ]
 }

@@ -15,7 +15,7 @@ interface DistroInfo {
   readonly description: string
   /** Dotted path of the switch. The chart uses k8s if all switches are off. */
   readonly enabled: string
-  /** Dotted path of its settings, which are removed when another distribution is chosen. */
+  /** Dotted path of its settings, which are set aside when another distribution is chosen. */
   readonly path: string
   /** Last minor version of the chart that has it; unset if the newest does. */
   readonly to?: string
@@ -55,6 +55,10 @@ export const distros: readonly DistroInfo[] = [
     deprecatedFrom: '0.25',
   },
 ]
+
+/** The distribution that the values switch on. */
+export const distroIn = (values: JsonObject): DistroInfo['id'] =>
+  distros.findLast(({ enabled }) => valueAt(values, enabled) === true)?.id ?? 'k8s'
 
 interface IntentInfo {
   readonly id: Intent

@@ -1,5 +1,5 @@
 import { type Config, type Edit, isAtLeast, deploymentModeOf } from '../core/index.ts'
-import { distros, valueAt } from './choices.ts'
+import { distroIn, distros } from './choices.ts'
 import type { ChoiceEntry } from './step.ts'
 
 /** The distribution. All of them are answers, even if the chart lacks one. */
@@ -9,7 +9,7 @@ export const distribution: ChoiceEntry = {
   title: 'Distribution',
   help: 'Cannot be changed later, except from k3s to Kubernetes.',
   answers: () => distros.map(({ id }) => ({ value: id, title: id })),
-  read: ({ view }) => distros.find(({ enabled }) => valueAt(view.effective, enabled) === true)?.id ?? 'k8s',
+  read: ({ view }) => distroIn(view.effective),
   write: (_, value) =>
     distros.map(({ id, path, enabled }): Edit =>
       id === value

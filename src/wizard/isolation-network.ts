@@ -7,6 +7,7 @@ import {
   type JsonObject,
   type Platform,
   set,
+  unset,
 } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
 import { valueAt } from './choices.ts'
@@ -49,11 +50,7 @@ export const namespacesIn = (rules: readonly Json[], side: Side): readonly strin
 ]
 
 /** Makes the rules admit exactly these whole namespaces. Rules with ports, pods or addresses stay as they are. */
-export function withNamespaces(
-  rules: readonly Json[],
-  side: Side,
-  names: readonly string[],
-): readonly Json[] {
+function withNamespaces(rules: readonly Json[], side: Side, names: readonly string[]): readonly Json[] {
   const kept = rules.flatMap((rule) => {
     const own = namespacesOf(rule, side)
     if (own.length === 0) return [rule]
@@ -88,14 +85,14 @@ export const namespacesLens = (side: Side): Lens => ({
 })
 
 /** Namespaces of the host cluster whose Services are replicated. That of the release stays closed, because it contains the store. */
-export const serviceNamespaces = (values: JsonObject, own: string): readonly string[] =>
+const serviceNamespaces = (values: JsonObject, own: string): readonly string[] =>
   listAt(values, 'networking.replicateServices.fromHost')
     .map((one) => get(one, ['from']))
     .map((from) => (typeof from === 'string' ? /^(.*)\//.exec(from)?.[1] : undefined) ?? own)
     .filter((name) => name !== own && formats['dns-label'](name).ok)
 
 /** The namespace of the metrics server, if the control plane calls it. */
-export function metricsNamespaces(values: JsonObject): readonly string[] {
+function metricsNamespaces(values: JsonObject): readonly string[] {
   if (valueAt(values, 'integrations.metricsServer.enabled') !== true) return []
   const name = valueAt(values, 'integrations.metricsServer.apiService.service.namespace')
   return [typeof name === 'string' && name !== '' ? name : 'kube-system']
@@ -112,7 +109,7 @@ const hasCloudIdentity = (values: JsonObject): boolean =>
  * What to close so that pods cannot get the credentials of their node from the metadata service of a cloud. EKS Pod Identity needs
  * another address of the link-local range, and Workload Identity on GKE needs that of the service itself.
  */
-export function metadataRanges({ chart, platform }: NetworkGround, values: JsonObject): readonly string[] {
+function metadataRanges({ chart, platform }: NetworkGround, values: JsonObject): readonly string[] {
   const block = networkLists(chart).except.replace(/\.except$/, '')
   const isOpen =
     valueAt(values, `${block}.enabled`) !== false &&
@@ -150,39 +147,47 @@ export interface NetworkGround {
   readonly namespace: string
 }
 
-/** What the lists must contain so that everything in the values works under network isolation, by dotted path. */
-export function networkNeeds(
-  ground: NetworkGround,
-  values: JsonObject,
-): ReadonlyMap<string, readonly Json[]> {
+/** A list of the network policy by its dotted path, which is null if the chart lacks it, and the items that it must contain. */
+type NeededItems = readonly [path: string | null, items: readonly Json[]]
+
+/** What the lists must contain so that everything in the values works under network isolation. The order is the same in every chart. */
+export function networkNeeds(ground: NetworkGround, values: JsonObject): readonly NeededItems[] {
   const { chart, platform, namespace } = ground
   const lists = networkLists(chart)
   const port = storePort(values)
   const dns = platform === 'openshift' ? [openshiftDns] : []
   const store = port === null ? [] : [{ ports: [tcp(port)] }]
-  const needs: readonly (readonly [string | null, readonly Json[]])[] = [
+  return [
     [lists.controlPlaneFrom, blocksApi(chart) ? [{ ports: [tcp(8443)] }] : []],
     [lists.controlPlaneTo, withNamespaces([...dns, ...store], 'to', metricsNamespaces(values))],
     [lists.workloadTo, withNamespaces(dns, 'to', serviceNamespaces(values, namespace))],
     [lists.except, metadataRanges(ground, values)],
   ]
-  return new Map(needs.flatMap(([path, items]) => (path !== null && items.length > 0 ? [[path, items]] : [])))
 }
 
-/** The values that switch on network isolation. Their lists continue those of `values`. */
-export function isolatedNetwork(ground: NetworkGround, values: JsonObject): JsonObject {
-  const { except } = networkLists(ground.chart)
-  return [...networkNeeds(ground, values)].reduce<JsonObject>(
-    (all, [path, items]) => {
-      const configured = listOf(valueAt(values, path) ?? (path === except ? privateRanges : []))
-      const admitted = namespacesIn(configured, 'to')
-      const missing = items.filter(
-        (item) =>
-          !configured.some((one) => equals(one, item)) &&
-          !namespacesOf(item, 'to').some((name) => admitted.includes(name)),
-      )
-      return set(all, path.split('.'), [...configured, ...missing])
-    },
-    { policies: { networkPolicy: { enabled: true } } },
+/** The values with other needed items in one list: the former ones go, and the missing ones follow those of the user. */
+export function withItems(
+  values: JsonObject,
+  [path, items]: NeededItems,
+  former: readonly Json[],
+): JsonObject {
+  if (path === null) return values
+  const usual = path.endsWith('.except') ? privateRanges : []
+  const own = listOf(valueAt(values, path) ?? usual).filter(
+    (one) => !former.some((item) => equals(one, item)),
   )
+  const admitted = namespacesIn(own, 'to')
+  const missing = items.filter(
+    (item) =>
+      !own.some((one) => equals(one, item)) &&
+      !namespacesOf(item, 'to').some((name) => admitted.includes(name)),
+  )
+  const list = [...own, ...missing]
+  return equals(list, usual) ? unset(values, path.split('.')) : set(values, path.split('.'), list)
 }
+
+/** The values that switch on network isolation for `values`. */
+export const isolatedNetwork = (ground: NetworkGround, values: JsonObject): JsonObject =>
+  networkNeeds(ground, values).reduce<JsonObject>((all, needed) => withItems(all, needed, []), {
+    policies: { networkPolicy: { enabled: true } },
+  })

@@ -4,7 +4,6 @@ import {
   isObject,
   type Json,
   type JsonObject,
-  mergeAll,
   quantityOf,
   set,
   type View,
@@ -28,6 +27,7 @@ export const usualQuota = {
   'count/endpoints': 40,
   'count/persistentvolumeclaims': 20,
   'services.loadbalancers': 1,
+  'services.nodeports': 0,
 } as const
 
 export type QuotaKey = keyof typeof usualQuota
@@ -93,7 +93,10 @@ export const quotaAmount = (key: QuotaKey): Lens => ({
 })
 
 /** What the pods of the virtual cluster itself take of a quota, with the defaults of the LimitRange. */
-export function ownShare({ manifests, effective }: View): ReadonlyMap<QuotaKey, number> {
+export function ownShare({
+  manifests,
+  effective,
+}: Pick<View, 'manifests' | 'effective'>): ReadonlyMap<QuotaKey, number> {
   const { workloads, storage } = footprint(manifests, effective)
   const sum = (each: (workload: (typeof workloads)[number]) => number): number =>
     workloads.reduce((total, one) => total + one.replicas * each(one), 0)
@@ -126,16 +129,24 @@ export function nodeShare(values: JsonObject, nodes: number | null): ReadonlyMap
   return new Map(keys.map((key) => [key, nodes ?? 0]))
 }
 
-/** Adds a share on top of the default wherever it would leave tenants little of that. Numbers of the user stay. */
-export function roomFor(share: ReadonlyMap<QuotaKey, number>, overrides: JsonObject): JsonObject {
-  const own = mapOf(valueAt(overrides, quotaAmounts))
-  return [...share]
-    .filter(([key, taken]) => own[key] === undefined && taken > 0.7 * usual(key))
+/**
+ * The node ports of the API and of the kubelet proxy. A load balancer has them too: those of EKS and AKS send their traffic or their health
+ * probes there.
+ */
+export function portShare(values: JsonObject): ReadonlyMap<QuotaKey, number> {
+  const { type, allocateLoadBalancerNodePorts } = mapOf(valueAt(values, 'controlPlane.service.spec'))
+  const hasPorts = type === 'NodePort' || (type === 'LoadBalancer' && allocateLoadBalancerNodePorts !== false)
+  return new Map(hasPorts ? [['services.nodeports', 2]] : [])
+}
+
+/** Adds a share on top of the default wherever it would leave tenants little of that. */
+export const roomFor = (share: ReadonlyMap<QuotaKey, number>): JsonObject =>
+  [...share]
+    .filter(([key, taken]) => taken > 0.7 * usual(key))
     .reduce<JsonObject>(
       (all, [key, taken]) => set(all, [...quotaAmounts.split('.'), key], written(key, usual(key) + taken)),
       {},
     )
-}
 
 const etcd = 'controlPlane.backingStore.etcd.deploy'
 
@@ -155,20 +166,4 @@ export function ownLimits(values: JsonObject): JsonObject {
     const request = valueAt(values, `${pod}.resources.requests.${resource}`) ?? least
     return set(all, path.split('.'), amount(request) > amount(least) ? request : least)
   }, {})
-}
-
-/** The values that switch on the quota and the LimitRange that it needs. By default, the quota rejects node ports. */
-export function limitedByQuota(values: JsonObject): JsonObject {
-  const type = valueAt(values, 'controlPlane.service.spec.type')
-  const ports = amount(mapOf(valueAt(values, quotaAmounts))['services.nodeports'])
-  return mergeAll([
-    ownLimits(values),
-    type === 'LoadBalancer' && ports === 0
-      ? { controlPlane: { service: { spec: { allocateLoadBalancerNodePorts: false } } } }
-      : {},
-    { policies: { resourceQuota: { enabled: true }, limitRange: { enabled: true } } },
-    type === 'NodePort' && ports < 2
-      ? { policies: { resourceQuota: { quota: { 'services.nodeports': 2 } } } }
-      : {},
-  ])
 }

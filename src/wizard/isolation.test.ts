@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { loadVersion } from '../core/chart/load-version.ts'
-import { derive, type LoadedChart } from '../core/derive.ts'
 import {
   apply,
   type Config,
@@ -12,24 +10,18 @@ import {
   mergeAll,
   minors,
   type Platform,
-  type View,
 } from '../core/index.ts'
 import { valueAt } from './choices.ts'
 import { listAt, namespacesLens, namespacesIn, networkLists, privateRanges } from './isolation-network.ts'
 import { quotaAmount, quotaAmounts, usualQuota } from './isolation-quota.ts'
-import { distrust, hasQuota, keepWorking, switchLimits, switchNetwork, switchQuota } from './isolation.ts'
+import { choose } from './choose/choose.ts'
+import { entryChoice } from './choose/choices.ts'
+import { withNeeds } from './choose/needs.ts'
+import { charts, clicked, viewOf } from './choose/wander.fixture.ts'
+import { hasQuota } from './isolation.ts'
 import { allPresets } from './presets/presets.ts'
-import { writeStartingPoint } from './presets/choose.ts'
-import { isolationSummary } from './steps/isolation.ts'
-
-const charts = new Map<string, LoadedChart | null>()
-for (const minor of minors) charts.set(minor, await loadVersion(minor))
-
-function viewOf(config: Config): View {
-  const chart = charts.get(config.chart)
-  if (!chart) throw new Error(`No chart ${config.chart}`)
-  return derive(config, chart)
-}
+import { writeStartingPoint } from './presets/write.ts'
+import { distrust, isolationSummary } from './steps/isolation.ts'
 
 function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
   const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const
@@ -39,18 +31,18 @@ function start(presetId: string, chart: string, platform: Platform | null, more:
   })
 }
 
-const edit = (config: Config, change: (config: Config, view: View) => readonly Edit[]): Config =>
-  apply(config, { edits: change(config, viewOf(config)) })
+const distrusting = (config: Config): Config =>
+  distrust(viewOf(config)).reduce(
+    (at, [entry, answer]) => choose(at, entryChoice(entry), answer, charts),
+    config,
+  )
 const put = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
 const need = (config: Config, ...edits: readonly Edit[]): Config =>
-  edit(config, (_, view) => [...edits, ...keepWorking(config, view, edits)])
+  apply(config, { edits: withNeeds(config, charts.catalogOf(config.chart), edits) })
 
 const summary = (config: Config): string => isolationSummary(viewOf(config), config)
 
-const turn = (config: Config, which: typeof switchQuota, isOn: boolean): Config =>
-  edit(config, (_, view) => which(config, view, isOn))
-
-const isolated = (platform: Platform): Config => edit(start('ha', defaultConfig.chart, platform), distrust)
+const isolated = (platform: Platform): Config => distrusting(start('ha', defaultConfig.chart, platform))
 
 const identity = (isOn: boolean): Edit => put('sync.toHost.serviceAccounts.enabled', isOn)
 
@@ -96,19 +88,19 @@ describe('users you do not trust', () => {
     for (const platform of id === 'ha' || chart === defaultConfig.chart ? platforms : platforms.slice(1, 2)) {
       const plain = start(id, chart, platform)
       const before = apply(plain, { edits: needs })
-      const after = edit(before, distrust)
+      const after = distrusting(before)
       const expected = isAtLeast(chart, '0.31') ? ['isolation-blocks-ingress'] : []
       expect([platform, ...newFaults(before, after)]).toEqual([platform, ...expected])
-      expect(need(edit(plain, distrust), ...needs).overrides).toEqual(after.overrides)
+      expect(need(distrusting(plain), ...needs).overrides).toEqual(after.overrides)
       expect(newFaults(before, apply(after, { edits: expected.map(() => allowFrom) }))).toEqual([])
     }
   })
 
   test('before 0.25, warns only about needs that the chart has no exceptions for', () => {
     const plain = start('ha', '0.24', 'eks')
-    expect(newFaults(plain, edit(plain, distrust))).toEqual([])
+    expect(newFaults(plain, distrusting(plain))).toEqual([])
     const before = apply(plain, { edits: needs })
-    expect(newFaults(before, edit(before, distrust)).toSorted()).toEqual([
+    expect(newFaults(before, distrusting(before)).toSorted()).toEqual([
       'isolation-blocks-host-service',
       'isolation-blocks-metrics',
     ])
@@ -122,12 +114,12 @@ describe('users you do not trust', () => {
     { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } },
   ])('leaves room for %j', (values) => {
     const before = start('try-out', defaultConfig.chart, null, values)
-    expect(newFaults(before, edit(before, distrust))).toEqual([])
+    expect(newFaults(before, distrusting(before))).toEqual([])
   })
 
   test('keeps a stricter level, and is summarised', () => {
     const before = start('ha', defaultConfig.chart, null, { policies: { podSecurityStandard: 'restricted' } })
-    expect(summary(edit(before, distrust))).toBe('Quota, restricted, network')
+    expect(summary(distrusting(before))).toBe('Quota, restricted, network')
     expect(summary(defaultConfig)).toBe('None')
   })
 })
@@ -141,23 +133,23 @@ test.each(minors)('knows the defaults of %s', (chart) => {
 describe('switches', () => {
   const before = apply(start('ha', defaultConfig.chart, 'eks'), { edits: needs })
 
-  test.each([switchQuota, switchLimits, switchNetwork])('take back what they wrote: %o', (which) => {
-    const plain = which === switchNetwork ? before : start('ha', defaultConfig.chart, 'eks')
-    const on = turn(plain, which, true)
+  test.each(['quota', 'default-limits', 'network-isolation'])('take back what they wrote: %s', (which) => {
+    const plain = which === 'network-isolation' ? before : start('ha', defaultConfig.chart, 'eks')
+    const on = clicked(plain, `${which}: on`)
     expect(on.overrides).not.toEqual(plain.overrides)
-    expect(turn(on, which, false).overrides).toEqual(plain.overrides)
+    expect(clicked(on, `${which}: off`).overrides).toEqual(plain.overrides)
   })
 
   test('default limits do not bring a quota', () => {
-    const after = turn(before, switchLimits, true)
+    const after = clicked(before, 'default-limits: on')
     expect(hasQuota(after, viewOf(after))).toBe(false)
   })
 
-  test('keep the numbers and namespaces of the user while they are off, without a warning', () => {
-    const on = apply(edit(before, distrust), { edits: [allowFrom] })
-    const off = turn(turn(on, switchNetwork, false), switchQuota, false)
+  test('set the numbers and namespaces of the user aside while they are off, without a warning', () => {
+    const on = apply(distrusting(before), { edits: [allowFrom] })
+    const off = clicked(on, 'network-isolation: off', 'quota: off')
     expect(newFaults(before, off)).toEqual([])
-    expect(edit(off, distrust).overrides).toEqual(on.overrides)
+    expect(distrusting(off).overrides).toEqual(on.overrides)
   })
 })
 

@@ -62,13 +62,17 @@ function annotationsOf({ internal, older }: Cloud, values: JsonObject) {
 /** Whether the annotations of a platform are known. */
 export const hasSchemes = (platform: Platform | null): boolean => cloudOf(platform) !== undefined
 
+/** Who reaches the load balancer according to the annotations of a platform; null if there are none. */
+export function statedScheme(values: JsonObject, platform: Platform | null): Scheme | null {
+  const cloud = cloudOf(platform)
+  const [first] = cloud ? annotationsOf(cloud, values) : []
+  return first ? (first.isInternal ? 'internal' : 'public') : null
+}
+
 /** Who reaches the load balancer on a platform; null if that depends on its controller. */
 export function schemeIn(values: JsonObject, platform: Platform | null): Scheme | null {
   const cloud = cloudOf(platform)
-  if (!cloud) return null
-  const [first] = annotationsOf(cloud, values)
-  if (!first) return cloud.public ? null : 'public'
-  return first.isInternal ? 'internal' : 'public'
+  return statedScheme(values, platform) ?? (cloud && !cloud.public ? 'public' : null)
 }
 
 /** The cloud on which the load balancer would be internal, if it is not on this one. */

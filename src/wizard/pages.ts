@@ -52,7 +52,8 @@ export const questionId = (group: FieldGroup, ...place: readonly string[]): stri
 /** Whether a table cell contains fields. */
 export const hasFields = (cell: CellEntry): cell is Omit<FieldSet, 'title'> => typeof cell === 'object'
 
-function* questionsOf(group: FieldGroup): Generator<Placed> {
+/** The questions of a group in page order, including those that are hidden. */
+export function* questionsOf(group: FieldGroup): Generator<Placed> {
   for (const { title, entries, more = [], when } of group.decisions ?? [])
     yield {
       id: questionId(group, title),

@@ -102,7 +102,7 @@ export interface ChoiceAnswer {
   readonly value: string
   /** In the page's language. */
   readonly title: string
-  /** Stands for values that were typed into the fields of the question. It is listed only while it applies. */
+  /** Stands for values that were typed into the fields of the question. It is listed only while it applies, or has them set aside. */
   readonly isOwn?: true
 }
 

@@ -9,7 +9,7 @@ import {
 } from '../core/index.ts'
 import { t, translate } from '../i18n/index.ts'
 import { accessText } from './access.ts'
-import { distros, platforms, valueAt } from './choices.ts'
+import { distroIn, platforms, valueAt } from './choices.ts'
 import { fieldsOf, pages } from './pages.ts'
 import { spreadText, replicasOf, claimsDisks } from './parts.ts'
 import { allPresets } from './presets/presets.ts'
@@ -25,7 +25,7 @@ const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 
 /** Distro and Kubernetes version: `k8s 1.36`; only the distro if the host cluster decides. */
 function kubernetes(effective: JsonObject): string {
-  const distro = distros.find(({ enabled }) => valueAt(effective, enabled) === true)?.id ?? 'k8s'
+  const distro = distroIn(effective)
   const path = `controlPlane.distro.${distro}`
   const tag =
     textWords(valueAt(effective, `${path}.version`), '') ||

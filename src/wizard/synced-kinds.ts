@@ -1,7 +1,6 @@
-import { type Catalog, describe, type Edit, equals, get, keysAt, knows, type Path } from '../core/index.ts'
+import { type Catalog, describe, equals, get, keysAt, knows, type Path } from '../core/index.ts'
 import { isSyncing } from './field.ts'
 import { t } from '../i18n/index.ts'
-import { keepWorking } from './isolation.ts'
 import type { ChoiceEntry, ComponentRow, ComponentTable } from './step.ts'
 
 const directions = { toHost: 'To the host', fromHost: 'From the host' } as const
@@ -75,12 +74,13 @@ export function syncedEntry(kind: SyncedKind): ChoiceEntry {
       const text = JSON.stringify(get(view.effective, path) ?? false).replaceAll('"', '')
       return Object.entries(answers).find(([, { value }]) => String(value) === text)?.[0] ?? null
     },
-    write: ({ config, view, catalog }, answer) => {
+    write: ({ catalog }, answer) => {
       const value = answer === 'auto' ? answer : answer === 'on'
-      const edit: Edit = equals(value, get(catalog.defaults, path) ?? false)
-        ? { op: 'unset', path }
-        : { op: 'set', path, value }
-      return [edit, ...keepWorking(config, view, [edit])]
+      return [
+        equals(value, get(catalog.defaults, path) ?? false)
+          ? { op: 'unset', path }
+          : { op: 'set', path, value },
+      ]
     },
   }
 }

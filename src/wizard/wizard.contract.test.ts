@@ -105,7 +105,7 @@ test('every setting is edited in one step', () => {
   expect([...places].filter(([, found]) => found.size > 1).map(([path]) => path)).toEqual([])
 })
 
-const storePaths = stores.flatMap(({ enabled, paths }) => [enabled, ...paths])
+const storePaths = stores.flatMap(({ enabled, path }) => [enabled, path])
 
 test.each(storePaths)('%s exists in a catalog', (path) => {
   expect(factsOf(path)).not.toEqual([])

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { type Config, defaultConfig, splitByPlace } from '../../core/index.ts'
 import { platforms } from '../choices.ts'
 import { allPresets, presetOptions } from './presets.ts'
-import { writeStartingPoint } from './choose.ts'
+import { writeStartingPoint } from './write.ts'
 
 test.each(allPresets)('the starting point $id has no free text on any platform', ({ id: presetId }) => {
   const choice = { card: presetId, boxes: presetOptions.map(({ id }) => id) }

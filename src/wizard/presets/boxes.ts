@@ -1,8 +1,8 @@
 import { fileComments, type JsonObject, mergeAll, nonRootUser, restrictedContexts } from '../../core/index.ts'
-import { valueAt } from '../choices.ts'
+import { distroIn, valueAt } from '../choices.ts'
 import { imageRegistry } from '../images.ts'
 import { isolatedNetwork } from '../isolation-network.ts'
-import { limitedByQuota } from '../isolation-quota.ts'
+import { ownLimits, portShare, roomFor } from '../isolation-quota.ts'
 import type { PresetOptionId } from './presets.ts'
 import type { Layer } from './parts.ts'
 
@@ -33,7 +33,7 @@ const rootless: Layer = {
       controlPlane: {
         statefulSet: { security },
         ...(hasEtcd(below) ? { backingStore: { etcd: { deploy: { statefulSet: { security } } } } } : {}),
-        distro: { k8s: { securityContext: security.containerSecurityContext } },
+        distro: { [distroIn(below)]: { securityContext: security.containerSecurityContext } },
       },
       policies: { podSecurityStandard: 'restricted' },
     }
@@ -71,8 +71,10 @@ function quota(below: JsonObject): JsonObject {
 const untrusted: Layer = {
   values: (ground, below) =>
     mergeAll([
-      limitedByQuota(below),
+      ownLimits(below),
+      { policies: { resourceQuota: { enabled: true }, limitRange: { enabled: true } } },
       { policies: { resourceQuota: quota(below) } },
+      roomFor(portShare(below)),
       isolatedNetwork(ground, below),
       valueAt(below, 'policies.podSecurityStandard') === undefined
         ? { policies: { podSecurityStandard: 'baseline' } }

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest'
 import {
   apply,
-  type Catalog,
   type Config,
   defaultConfig,
   get,
   type Json,
-  loadCatalog,
   noStart,
   type Platform,
   readValues,
@@ -14,26 +12,21 @@ import {
 import {
   withPresetOption,
   withPreset,
-  withChart,
+  follow,
   withReleaseName,
   withHostCluster,
   recogniseStart,
 } from './choose.ts'
 import { allPresets, presetOptions } from './presets.ts'
 
-const loaded = await loadCatalog(defaultConfig.chart)
-if (!loaded) throw new Error('No facts')
-const catalog: Catalog = loaded
-
 const at = (config: Config, path: string): Json | undefined => get(config.overrides, path.split('.'))
 const edited = (config: Config, path: string, value: Json): Config =>
   apply(config, { edits: [{ op: 'set', path: path.split('.'), value }] })
-const onPreset = (config: Config, presetId: string): Config =>
-  apply(config, withPreset(config, presetId, catalog).replace)
+const onPreset = (config: Config, presetId: string): Config => apply(config, withPreset(config, presetId))
 const onPlatform = (config: Config, platform: Platform | null): Config =>
   apply(config, withHostCluster(config, { platform }))
 const withOption = (config: Config, option: string, isTicked = true): Config =>
-  apply(config, withPresetOption(config, option, isTicked).keep)
+  apply(config, withPresetOption(config, option, isTicked))
 const opened = (text: string): Config => {
   const read = readValues(text)
   return { ...defaultConfig, text, overrides: read.ok ? read.values : {}, start: noStart }
@@ -45,50 +38,35 @@ const memory = 'controlPlane.statefulSet.resources.requests.memory'
 const etcdClass = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.storageClass'
 const registry = 'controlPlane.advanced.defaultImageRegistry'
 
-test('a preset replaces nothing without settings of the user', () => {
-  const { replaced, replace } = withPreset(defaultConfig, 'ha', catalog)
-  expect(replaced).toEqual([])
-  expect(apply(defaultConfig, replace)).toMatchObject({
-    start: { card: 'ha', boxes: [] },
-  })
-  expect(withPreset(ha, 'try-out', catalog).replaced).toEqual([])
-  expect(onPreset(ha, 'try-out')).toEqual(defaultConfig)
+test('a preset leaves nothing of the last one', () => expect(onPreset(ha, 'try-out')).toEqual(defaultConfig))
+
+test('a preset wins over the settings that it writes', () => {
+  const next = onPreset(
+    edited(edited(ha, memory, '3Gi'), 'sync.toHost.ingresses.enabled', true),
+    'ha-embedded',
+  )
+  expect([at(next, memory), at(next, 'sync.toHost.ingresses.enabled')]).toEqual(['1Gi', true])
+  expect(at(next, 'controlPlane.backingStore')).toEqual({ etcd: { embedded: { enabled: true } } })
 })
 
-test('a preset lists the settings that it would replace, and can keep them', () => {
+test('a preset keeps unrelated settings and comments', () => {
   const own = edited(edited(ha, memory, '3Gi'), 'sync.toHost.ingresses.enabled', true)
-  const { replaced, replace, keep } = withPreset(own, 'ha-embedded', catalog)
-  expect(replaced.map(({ path }) => path.join('.'))).toEqual([memory])
-  expect(at(apply(own, replace), memory)).toBe('1Gi')
-  expect(at(apply(own, replace), 'sync.toHost.ingresses.enabled')).toBe(true)
-  const kept = apply(own, keep)
-  expect(at(kept, memory)).toBe('3Gi')
-  expect(at(kept, 'sync.toHost.ingresses.enabled')).toBe(true)
-  expect(at(kept, 'controlPlane.backingStore')).toEqual({ etcd: { embedded: { enabled: true } } })
-})
-
-test('a preset keeps unrelated settings and comments without asking', () => {
-  const own = edited(edited(ha, memory, '3Gi'), 'sync.toHost.ingresses.enabled', true)
-  const { replaced, keep } = withPreset({ ...own, text: `${own.text}# mine\n` }, 'try-out', catalog)
-  expect(replaced).toEqual([])
-  expect(keep.overrides).toEqual({
+  const next = onPreset({ ...own, text: `${own.text}# mine\n` }, 'try-out')
+  expect(next.overrides).toEqual({
     controlPlane: { statefulSet: { resources: { requests: { memory: '3Gi' } } } },
     sync: { toHost: { ingresses: { enabled: true } } },
   })
-  expect(keep.text).toContain('# mine')
+  expect(next.text).toContain('# mine')
 })
 
-test('a preset asks about replicas and stores, even if it writes none', () => {
-  const own = edited(edited(ha, replicas, 5), etcdClass, 'mine')
-  const { replaced, replace } = withPreset(own, 'try-out', catalog)
-  expect(replaced.map(({ path }) => path.join('.'))).toEqual([etcdClass, replicas])
-  expect(apply(own, replace).overrides).toEqual({})
-})
+test('a preset decides replicas and store, even if it writes none', () =>
+  expect(onPreset(edited(ha, replicas, 5), 'try-out').overrides).toEqual({}))
 
-test('a preset completes a store that the user has switched on', () => {
-  const own = edited(defaultConfig, 'controlPlane.backingStore.etcd.deploy.enabled', true)
-  expect(apply(own, withPreset(own, 'ha', catalog).keep)).toEqual(ha)
-})
+test.each(['deploy', 'embedded'])('a preset has its own store after etcd.%s was switched on', (kind) =>
+  expect(
+    onPreset(edited(defaultConfig, `controlPlane.backingStore.etcd.${kind}.enabled`, true), 'ha'),
+  ).toEqual(ha),
+)
 
 test('drafts and links with the comments of an earlier version follow a platform', () => {
   const now = onPlatform(onPreset(defaultConfig, 'ha-embedded'), 'eks')
@@ -103,23 +81,11 @@ test('drafts and links with the comments of an earlier version follow a platform
   expect(link.text).toMatch(/^# HA with fewer pods on Google GKE, /)
 })
 
-test('a preset does not replace a setting with the same value', () =>
-  expect(withPreset(edited(defaultConfig, replicas, 3), 'ha', catalog).replaced).toEqual([]))
-
-test('everything in an opened file counts as set by the user', () => {
-  const file = opened('controlPlane:\n  coredns: # ours\n    deployment:\n      replicas: 4\n')
-  const { replaced, keep } = withPreset(file, 'ha', catalog)
-  expect(replaced).toHaveLength(1)
-  const kept = apply(file, keep)
-  expect([at(kept, 'controlPlane.coredns.deployment.replicas'), at(kept, replicas)]).toEqual([4, 3])
-  expect(kept.text).toBe(file.text)
-  expect(apply(file, withHostCluster(file, { platform: 'openshift' })).overrides).toEqual(file.overrides)
-})
-
-test('a preset does not add a second store', () => {
-  const own = edited(defaultConfig, 'controlPlane.backingStore.etcd.embedded.enabled', true)
-  const kept = apply(own, withPreset(own, 'ha', catalog).keep)
-  expect(at(kept, 'controlPlane.backingStore')).toEqual({ etcd: { embedded: { enabled: true } } })
+test('an opened file keeps its text, and follows no platform', () => {
+  const file = opened('telemetry: # ours\n  enabled: false\n')
+  const next = onPreset(file, 'ha')
+  expect([at(next, 'telemetry.enabled'), at(next, replicas), next.text]).toEqual([false, 3, file.text])
+  expect(onPlatform(file, 'openshift').overrides).toEqual(file.overrides)
 })
 
 test('clearing an option removes only unchanged settings', () => {
@@ -132,14 +98,9 @@ test('clearing an option removes only unchanged settings', () => {
   )
 })
 
-test('an option lists the settings that contradict it', () => {
+test('an option wins over the settings that contradict it', () => {
   const path = 'controlPlane.statefulSet.security.containerSecurityContext.runAsUser'
-  const root = edited(ha, path, 0)
-  const { replaced, replace, keep } = withPresetOption(root, 'rootless', true)
-  expect(replaced.map((change) => [change.path.join('.'), change.before, change.after])).toEqual([
-    [path, 0, 12345],
-  ])
-  expect([at(apply(root, replace), path), at(apply(root, keep), path)]).toEqual([12345, 0])
+  expect(at(withOption(edited(ha, path, 0), 'rootless'), path)).toBe(12345)
 })
 
 test('a platform sets its storage class unless the user chose one', () => {
@@ -169,15 +130,15 @@ test('the first line is updated in an edited file', () => {
 })
 
 test('a section that the user removed stays removed', () => {
-  const own = edited(ha, 'controlPlane.advanced', null)
-  expect(at(withOption(own, 'offline'), 'controlPlane.advanced')).toBeNull()
+  const own = edited(ha, 'controlPlane.statefulSet.security', null)
+  expect(at(onPlatform(own, 'openshift'), 'controlPlane.statefulSet.security')).toBeNull()
 })
 
 test('settings move to the keys of another chart version', () => {
-  const old = apply(ha, withChart(ha, '0.24'))
+  const old = apply(ha, follow(ha, { chart: '0.24' }))
   expect(at(old, 'controlPlane.advanced')).toBeUndefined()
   expect(at(old, 'experimental.deploy.host.manifestsTemplate')).toContain('app: vcluster\n')
-  expect(apply(old, withChart(old, ha.chart))).toEqual(ha)
+  expect(apply(old, follow(old, { chart: ha.chart }))).toEqual(ha)
 })
 
 test('another release name changes all selectors, including those of the user', () => {

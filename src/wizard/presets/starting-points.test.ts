@@ -21,7 +21,7 @@ import { revisedHeading } from '../../core/exchange/values-file/file-comments.ts
 import { explainedKeys } from '../../core/text/values/comments.ts'
 import { parseDocument } from '../../core/text/values/read-document.ts'
 import { allPresets, presetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
-import { writeStartingPoint } from './choose.ts'
+import { writeStartingPoint } from './write.ts'
 import { recipes } from './starting-points.ts'
 
 const versions = new Map<string, LoadedChart | null>()

@@ -9,7 +9,6 @@ import {
   memberComments,
   productionResources,
   replicaComments,
-  hasStore,
   spreadOut,
 } from './parts.ts'
 import type { PointId } from './presets.ts'
@@ -26,7 +25,7 @@ const tryOut: Layer = {
 }
 
 const highlyAvailable: Layer = {
-  values: (ground, below) => ({
+  values: (ground) => ({
     controlPlane: {
       statefulSet: {
         highAvailability: { replicas: 3 },
@@ -37,7 +36,7 @@ const highlyAvailable: Layer = {
       coredns: dnsReplicas(2, ground),
       ...controlPlaneBudget(ground.chart),
     },
-    ...budgetManifests(ground.chart, { etcd: !hasStore(below) }),
+    ...budgetManifests(ground.chart, { etcd: true }),
   }),
   comments: [...replicaComments, fileComments.etcd, fileComments.oneMemberPerNode],
 }

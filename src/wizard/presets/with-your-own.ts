@@ -91,20 +91,28 @@ export const ownDatabase: Layer = {
   comments: [...replicaComments, fileComments.ownDatabase, fileComments.databaseSecret],
 }
 
-export const ownEtcd: Layer = {
-  values: (ground) =>
-    onStoreOfYourOwn(ground, mounted('etcd-client', `${ground.name}-etcd-client`, certificates.etcd), {
-      etcd: {
-        external: {
-          enabled: true,
-          tls: {
-            caFile: `${certificates.etcd}/ca.crt`,
-            certFile: `${certificates.etcd}/tls.crt`,
-            keyFile: `${certificates.etcd}/tls.key`,
-          },
+/** The settings of an external etcd, and the mount of its client certificate. */
+export const externalEtcd = ({ name }: PresetInput) => ({
+  persistence: mounted('etcd-client', `${name}-etcd-client`, certificates.etcd),
+  backingStore: {
+    etcd: {
+      external: {
+        enabled: true,
+        tls: {
+          caFile: `${certificates.etcd}/ca.crt`,
+          certFile: `${certificates.etcd}/tls.crt`,
+          keyFile: `${certificates.etcd}/tls.key`,
         },
       },
-    }),
+    },
+  },
+})
+
+export const ownEtcd: Layer = {
+  values: (ground) => {
+    const { persistence, backingStore } = externalEtcd(ground)
+    return onStoreOfYourOwn(ground, persistence, backingStore)
+  },
   comments: [...replicaComments, fileComments.ownEtcd, fileComments.etcdSecret],
 }
 

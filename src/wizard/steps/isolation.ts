@@ -208,6 +208,19 @@ const pool: Decision = {
   ],
 }
 
+/** The answers for users who are not trusted. A stricter Pod Security level stays. */
+export function distrust(view: View): readonly (readonly [ChoiceEntry, string])[] {
+  const answers = [
+    [quota, 'on'],
+    [limits, 'on'],
+    [security, securityLevel(view) ?? 'baseline'],
+    [network, 'on'],
+  ] as const
+  return answers.flatMap(([{ entries }, answer]) =>
+    entries.flatMap((entry) => ('choice' in entry ? [[entry, answer] as const] : [])),
+  )
+}
+
 export const isolationStep: Step = {
   id: 'isolation',
   groups: [

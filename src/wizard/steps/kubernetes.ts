@@ -34,7 +34,7 @@ const minorChoice: ChoiceEntry = {
     const value = textWords(valueAt(view.effective, tag), '')
     return shipped(config, catalog).some((one) => one.value === value) ? value : 'own'
   },
-  write: (_, value) => [{ op: 'set', path: tag.split('.'), value }],
+  write: (_, value) => (value === 'own' ? [] : [{ op: 'set', path: tag.split('.'), value }]),
 }
 
 const versions: readonly Decision[] = [

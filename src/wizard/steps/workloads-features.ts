@@ -82,7 +82,7 @@ export const visibleNodes: ChoiceEntry = {
     { value: 'all', title: t`All nodes` },
   ],
   read: ({ config, view }) => (isOn(allNodes)(config, view) ? 'all' : 'used'),
-  write: (input, answer) => editsFor(input, { [allNodes]: answer === 'all' ? true : undefined }),
+  write: (_, answer) => editsFor({ [allNodes]: answer === 'all' ? true : undefined }),
 }
 
 export const metricsSwitch = featureSwitch({

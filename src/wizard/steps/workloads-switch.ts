@@ -1,25 +1,21 @@
 import { type Config, describe, type Edit, type Json, type View } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { isOn, valueAt } from '../choices.ts'
-import { keepWorking } from '../isolation.ts'
 import type { ChoiceEntry, ChoiceInput, ConfigTest } from '../step.ts'
 
 /** Values by dotted path; undefined removes one. */
 type Values = Readonly<Record<string, Json | undefined>>
 
-/** The edits for the values, and those that keep them working under a quota or network isolation. */
-export function editsFor({ config, view }: ChoiceInput, values: Values): readonly Edit[] {
-  const edits = Object.entries(values).map(([dotted, value]): Edit => {
+export const editsFor = (values: Values): readonly Edit[] =>
+  Object.entries(values).map(([dotted, value]): Edit => {
     const path = dotted.split('.')
     return value === undefined ? { op: 'unset', path } : { op: 'set', path, value }
   })
-  return [...edits, ...keepWorking(config, view, edits)]
-}
 
 interface Feature extends Pick<ChoiceEntry, 'choice' | 'title' | 'help' | 'needs' | 'when'> {
   /** What switching on writes. The switch is hidden if the chart lacks one of these settings. */
   readonly on: Readonly<Record<string, Json>>
-  /** Dotted paths of settings that have no effect while it is off, and are removed with it. */
+  /** Dotted paths of settings that have no effect while it is off, and are set aside with it. */
   readonly options?: readonly string[]
   /** By default, the first of its values decides. */
   readonly isActive?: ConfigTest
@@ -52,7 +48,7 @@ export function featureSwitch({ on, options = [], also, isActive, ...texts }: Fe
         : [],
     read: ({ config, view }) => (holds(config, view) ? 'on' : 'off'),
     write: (input, answer) =>
-      editsFor(input, {
+      editsFor({
         ...(answer === 'on' ? on : off),
         ...also?.(answer === 'on', input.config, input.view),
       }),

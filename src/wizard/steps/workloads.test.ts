@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { derive } from '../../core/derive.ts'
-import { apply, defaultConfig, isAtLeast, type JsonObject, minors } from '../../core/index.ts'
+import { defaultConfig, isAtLeast, type JsonObject, minors } from '../../core/index.ts'
 import { valueAt } from '../choices.ts'
+import { choose as give } from '../choose/choose.ts'
+import { entryChoice } from '../choose/choices.ts'
+import { charts } from '../choose/wander.fixture.ts'
 import type { ChoiceEntry, ChoiceInput } from '../step.ts'
 import {
   metricsSwitch,
@@ -29,7 +32,7 @@ async function open(chart: string, overrides: JsonObject = {}) {
   return {
     start: inputOf({ ...defaultConfig, chart, overrides }),
     choose: (input: ChoiceInput, entry: ChoiceEntry, answer: string): ChoiceInput =>
-      inputOf(apply(input.config, { edits: entry.write(input, answer) })),
+      inputOf({ ...give(input.config, entryChoice(entry), answer, charts), aside: [] }),
   }
 }
 

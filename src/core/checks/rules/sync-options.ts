@@ -99,7 +99,8 @@ const workloadAccountUnused: Rule = {
       const isSet = read.list(values, path).length + Object.keys(read.map(values, path)).length > 0
       if (!isSet || !isFeatureOn(values, 'sync.toHost.serviceAccounts')) return []
       const message = t`These ${key} do not reach pods while service accounts are synced. Set them on the accounts in the virtual cluster.`
-      return [{ paths: [path, pathOf('sync.toHost.serviceAccounts.enabled')], message }]
+      const remove = fix.confirm(t`Remove these ${key}`, editFix.unset(path))
+      return [{ paths: [path, pathOf('sync.toHost.serviceAccounts.enabled')], message, fix: remove }]
     }),
   examples: {
     bad: [

@@ -139,6 +139,7 @@ export function splitByPlace(config: Config): SplitConfig {
     unread: null,
     mutes: Object.fromEntries(Object.keys(config.mutes).map((rule) => [rule, ''])),
     ticks: [],
+    aside: [],
     start: noStart,
   }
   const others = [

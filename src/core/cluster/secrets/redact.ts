@@ -128,6 +128,11 @@ export function redactConfig(config: Config): RedactedConfig {
       text: text === revised ? text : redactText(revise(text)),
       unread: config.unread === null ? null : hide(config.unread, copies),
       mutes: hideInMutes(config.mutes, copies),
+      aside: config.aside.map((one) => ({
+        ...one,
+        plain: redact(one.plain).values,
+        wanted: redact(one.wanted).values,
+      })),
     },
     omitted,
   }

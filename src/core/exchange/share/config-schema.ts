@@ -83,6 +83,14 @@ const start = z.strictObject({
   isGiven: z.optional(z.boolean()),
 })
 
+const aside = z.strictObject({
+  choice: z.string().check(z.maxLength(200)),
+  answer: z.string().check(z.maxLength(200)),
+  plain: values,
+  wanted: values,
+  facts: z.optional(z.pick(cluster, { nodes: true, zones: true, tool: true })),
+})
+
 /** Drafts include the user's own installation file; links never do, because their recipients do not own it. */
 const clusterWithFile = z.extend(cluster, {
   previous: z.nullable(z.strictObject({ ...previous, file: z.optional(text) })),
@@ -100,6 +108,7 @@ const configSchema = z.strictObject({
   mutes: z.prefault(mutes, {}),
   ticks: z.prefault(ticks, []),
   start: z.prefault(start, { ...noStart, boxes: [] }),
+  aside: z.prefault(z.array(aside).check(z.maxLength(1000)), []),
 })
 
 /** A step or tab of any version of the wizard. */

@@ -116,6 +116,7 @@ function restore(json: Json, base: Base, offered: readonly string[]): DecodedLin
     mutes: m,
     ticks: [],
     start: noStart,
+    aside: [],
   }
   const missing = x && knownMissing(x)
   return {

@@ -1,6 +1,6 @@
 import { load, loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
-import { writeStartingPoint } from '../../../wizard/presets/choose.ts'
+import { writeStartingPoint } from '../../../wizard/presets/write.ts'
 import { allPresets } from '../../../wizard/presets/presets.ts'
 import { type Patch, defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'

@@ -1,0 +1,18 @@
+import type { Catalog, Config, Manifest, Patch } from '../../core/index.ts'
+import type { ChoiceInput } from '../step.ts'
+
+/** What a choice needs to know about charts. */
+export interface Charts {
+  readonly catalogOf: (chart: string) => Catalog
+  /** Empty if the values cannot be rendered, or the templates are not loaded yet. */
+  readonly manifestsOf: (config: Config) => readonly Manifest[]
+}
+
+/** A control that rewrites settings. Writing an answer needs no care for the way back: `choose` sets aside what that would lose. */
+export interface FormChoice {
+  /** Drafts store it with the answers, so both keep their names. */
+  readonly id: string
+  /** Null if no answer leads back to these values. */
+  readonly read: (input: ChoiceInput) => string | null
+  readonly write: (input: ChoiceInput, answer: string, charts: Charts) => Patch
+}

@@ -1,0 +1,158 @@
+import {
+  apply,
+  type Config,
+  deploymentModeOf,
+  type Edit,
+  get,
+  isObject,
+  type JsonObject,
+  type Patch,
+  type Platform,
+  type Store,
+} from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { changeScheme, hasSchemes, internalElsewhere, schemeIn, statedScheme } from '../load-balancer.ts'
+import {
+  follow,
+  withDefaultPreset,
+  withHostCluster,
+  withPreset,
+  withPresetOption,
+  withTeamValues,
+} from '../presets/choose.ts'
+import { allPresets } from '../presets/presets.ts'
+import { withStore } from '../presets/with-store.ts'
+import { presetInputOf } from '../presets/write.ts'
+import type { ChoiceAnswer, ChoiceEntry, ChoiceInput } from '../step.ts'
+import { storeIn } from '../stores.ts'
+import type { FormChoice } from './choice.ts'
+import { hasValuesAside } from './choose.ts'
+
+/** Stands for values that match no answer of a question. */
+const customAnswer = 'custom'
+
+/** A question of a step. */
+export const entryChoice = (entry: ChoiceEntry): FormChoice => ({
+  id: entry.choice,
+  read: (input) => entry.read(input) ?? customAnswer,
+  write: (input, answer) => ({ edits: answer === customAnswer ? [] : entry.write(input, answer) }),
+})
+
+/** The answers to offer. One that stands for values of the user is offered while it applies, or has them set aside. */
+export function answersOf(entry: ChoiceEntry, input: ChoiceInput): readonly ChoiceAnswer[] {
+  const chosen = entryChoice(entry).read(input)
+  const isInUse = (answer: string): boolean =>
+    answer === chosen ||
+    input.config.aside.some(
+      (one) => one.choice === entry.choice && one.answer === answer && hasValuesAside(one),
+    )
+  const custom: ChoiceAnswer = { value: customAnswer, title: t`Custom`, isOwn: true }
+  return [...entry.answers(input), custom].filter(({ value, isOwn }) => !isOwn || isInUse(value))
+}
+
+/** The patch that leads to a config, for changes in several stages. */
+export const patchTo = ({ chart, cluster, overrides, text, start, aside }: Config): Patch => ({
+  chart,
+  cluster,
+  overrides,
+  text,
+  start,
+  aside,
+})
+
+const deploy = 'controlPlane.backingStore.etcd.deploy'.split('.')
+const embedded = 'controlPlane.backingStore.etcd.embedded'.split('.')
+
+/** Whether the installed release uses deployed etcd, based on its values or, if they are unknown, on those in the wizard. */
+function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
+  const values = cluster.previous?.values ?? (release.isUpgrade ? overrides : {})
+  return get(values, [...deploy, 'enabled']) === true && get(values, [...embedded, 'enabled']) !== true
+}
+
+/** The old etcd must keep running while its data is copied, with the settings on the page or else those of the installed release. */
+function migration({ cluster, overrides }: Config): readonly Edit[] {
+  const settings = get(overrides, deploy) ?? get(cluster.previous?.values ?? {}, deploy)
+  return [
+    { op: 'unset', path: ['controlPlane', 'backingStore', 'database'] },
+    { op: 'unset', path: ['controlPlane', 'backingStore', 'etcd', 'external'] },
+    ...(isObject(settings) ? [{ op: 'set', path: deploy, value: settings } as const] : []),
+    { op: 'unset', path: [...deploy, 'enabled'] },
+    { op: 'set', path: [...embedded, 'migrateFromDeployedEtcd'], value: true },
+    { op: 'set', path: [...embedded, 'enabled'], value: true },
+  ]
+}
+
+export const backingStoreChoice: FormChoice = {
+  id: 'store',
+  read: ({ view }) => storeIn(view.effective),
+  write: ({ config }, store) => {
+    if (store === 'embedded-etcd' && runsDeployedEtcd(config)) return { edits: migration(config) }
+    const moved = apply(config, {
+      overrides: withStore(config.overrides, store as Store, presetInputOf(config)),
+    })
+    return patchTo(apply(moved, follow(moved, {})))
+  },
+}
+
+/** Public or internal. */
+export const schemeChoice: FormChoice = {
+  id: 'scheme',
+  read: ({ config, view }) => schemeIn(view.effective, config.cluster.platform),
+  write: ({ config, view }, scheme) => ({
+    edits: changeScheme(view.effective, config.cluster.platform, scheme === 'internal' ? scheme : 'public'),
+  }),
+}
+
+/** The preset that a platform suggests. */
+export const usualPreset = (platform: Platform | null): string => (platform === 'kind' ? 'try-out' : 'ha')
+
+/** An internal load balancer stays one. On a platform whose annotations are unknown, those of the last one stay. */
+function schemeOn({ overrides, cluster: { platform } }: Config, former: Platform | null): readonly Edit[] {
+  const scheme = internalElsewhere(overrides, platform) ? 'internal' : statedScheme(overrides, former)
+  return scheme && hasSchemes(platform) ? changeScheme(overrides, platform, scheme) : []
+}
+
+export const platformChoice: FormChoice = {
+  id: 'platform',
+  read: ({ config }) => config.cluster.platform,
+  write: ({ config }, answer) => {
+    const platform = answer as Platform
+    const placed = apply(config, withHostCluster(config, { platform }))
+    const next = apply(placed, withDefaultPreset(placed, usualPreset(platform)))
+    return patchTo(apply(next, { edits: schemeOn(next, config.cluster.platform) }))
+  },
+}
+
+/** The nodes and the tool of a host cluster are not those of Standalone or Docker. */
+function inModeOf(config: Config, card: string): Config {
+  const { deploymentMode = null } = allPresets.find(({ id }) => id === card) ?? {}
+  return deploymentMode === deploymentModeOf(config)
+    ? config
+    : apply(config, { cluster: { nodes: null, zones: null, tool: undefined } })
+}
+
+export const presetChoice: FormChoice = {
+  id: 'preset',
+  read: ({ config }) => config.start.card,
+  write: ({ config }, card) => {
+    const from = inModeOf(config, card)
+    return patchTo(apply(from, withPreset(from, card)))
+  },
+}
+
+/** The answer for the values of a team, which is never read back: they become the user's own. */
+export const teamAnswer = 'team'
+
+/** The starting points, with one of a team among them. */
+export const teamChoice = (point: { readonly title: string; readonly values: JsonObject }): FormChoice => ({
+  ...presetChoice,
+  write: (input, answer, charts) =>
+    answer === teamAnswer ? withTeamValues(input.config, point) : presetChoice.write(input, answer, charts),
+})
+
+/** A restriction on Start, with the answers `on` and `off`. */
+export const optionChoice = (option: string): FormChoice => ({
+  id: `option.${option}`,
+  read: ({ config }) => (config.start.boxes.includes(option) ? 'on' : 'off'),
+  write: ({ config }, answer) => withPresetOption(config, option, answer === 'on'),
+})

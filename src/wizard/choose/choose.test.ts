@@ -1,0 +1,170 @@
+import { expect, test } from 'vitest'
+import {
+  type Config,
+  type JsonObject,
+  apply,
+  budgetManifest,
+  defaultConfig,
+  get,
+  type Json,
+  noStart,
+} from '../../core/index.ts'
+import { redactConfig } from '../../core/exchange/share/index.ts'
+import { clicked, firstVisit, resultOf, viewOf } from './wander.fixture.ts'
+
+const statefulSet = { highAvailability: { replicas: 3 } }
+const etcd = (backing: JsonObject): JsonObject => ({ controlPlane: { backingStore: { etcd: backing } } })
+const database = (backing: JsonObject): JsonObject => ({
+  controlPlane: { backingStore: { database: backing } },
+})
+const deployed = etcd({ deploy: { enabled: true, statefulSet } })
+const migrating = etcd({
+  deploy: { statefulSet },
+  embedded: { enabled: true, migrateFromDeployedEtcd: true },
+})
+const upgrade = { release: { ...defaultConfig.release, isUpgrade: true } }
+const previously = (values: JsonObject): Partial<Config> => ({
+  cluster: { ...defaultConfig.cluster, previous: { chart: '0.35', values } },
+})
+
+test.each<[string, string, Partial<Config>, JsonObject]>([
+  ['enables the store', 'deployed-etcd', {}, etcd({ deploy: { enabled: true } })],
+  ['removes the settings of the previous store', 'sqlite', { overrides: deployed }, {}],
+  [
+    'removes the settings of all other stores',
+    'external-database',
+    {
+      overrides: etcd({
+        deploy: { enabled: true },
+        embedded: { enabled: true },
+        external: { endpoint: 'x' },
+      }),
+    },
+    database({ external: { enabled: true } }),
+  ],
+  [
+    'keeps existing settings of the store',
+    'deployed-etcd',
+    { overrides: etcd({ deploy: { statefulSet } }) },
+    etcd({ deploy: { statefulSet, enabled: true } }),
+  ],
+  [
+    'does not migrate in a new installation',
+    'embedded-etcd',
+    { overrides: deployed },
+    etcd({ embedded: { enabled: true } }),
+  ],
+  [
+    'migrates in an upgrade from deployed etcd',
+    'embedded-etcd',
+    { overrides: deployed, ...upgrade },
+    migrating,
+  ],
+  [
+    'migrates if the installed release uses deployed etcd',
+    'embedded-etcd',
+    { overrides: deployed, ...previously(deployed) },
+    migrating,
+  ],
+  ['restores missing settings of the old etcd', 'embedded-etcd', previously(deployed), migrating],
+  [
+    'does not migrate if the installed release uses another store',
+    'embedded-etcd',
+    { overrides: deployed, ...upgrade, ...previously({}) },
+    etcd({ embedded: { enabled: true } }),
+  ],
+  [
+    'ends the migration when deployed etcd is chosen again',
+    'deployed-etcd',
+    { overrides: migrating, ...upgrade },
+    etcd({ deploy: { statefulSet, enabled: true } }),
+  ],
+])('%s', (_, id, changes, expected) => {
+  const config = { ...defaultConfig, start: noStart, ...changes }
+  expect(clicked(config, `store: ${id}`).overrides).toEqual(expected)
+})
+
+const after = (manifestsTemplate: string) => {
+  const config = {
+    ...defaultConfig,
+    overrides: { ...deployed, experimental: { deploy: { host: { manifestsTemplate } } } },
+  }
+  return clicked(config, 'store: sqlite').overrides['experimental']
+}
+
+test('the disruption budget of deployed etcd goes with it, and others stay', () => {
+  const [own, members] = [budgetManifest('vcluster'), budgetManifest('vcluster-etcd')]
+  expect(after(members)).toBeUndefined()
+  expect(after(`${own}---\n${members}`)).toEqual({ deploy: { host: { manifestsTemplate: own } } })
+})
+
+const etcdPods = 'controlPlane.backingStore.etcd.deploy.statefulSet'
+const at = (config: Config, path: string): Json | undefined => get(config.overrides, path.split('.'))
+const typed = (config: Config, path: string, value: Json): Config =>
+  apply(config, { edits: [{ op: 'set', path: path.split('.'), value }] })
+const faultsOf = (config: Config): readonly string[] =>
+  viewOf(config).findings.flatMap(({ severity, isOpen, rule }) => (severity === 'info' || isOpen ? [] : rule))
+
+const claim = { size: '50Gi', storageClass: 'fast-ssd' }
+const own = typed(
+  typed(firstVisit(), `${etcdPods}.persistence.volumeClaim`, claim),
+  `${etcdPods}.extraArgs`,
+  ['--log-level=debug'],
+)
+
+test('the volume follows the data, and the other settings of etcd return with it', () => {
+  const embedded = clicked(own, 'store: embedded-etcd')
+  expect(at(embedded, 'controlPlane.statefulSet.persistence.volumeClaim')).toEqual(claim)
+  expect(viewOf(embedded).valuesYaml).not.toContain('log-level')
+  const back = clicked(
+    typed(embedded, 'controlPlane.statefulSet.persistence.volumeClaim.size', '80Gi'),
+    'store: deployed-etcd',
+  )
+  expect(resultOf(back)).toEqual(resultOf(typed(own, `${etcdPods}.persistence.volumeClaim.size`, '80Gi')))
+})
+
+test('what was set aside does not undo a later platform', () => {
+  const flagged = typed(firstVisit(), `${etcdPods}.extraArgs`, ['--log-level=debug'])
+  expect(resultOf(clicked(flagged, 'store: sqlite', 'platform: eks', 'store: deployed-etcd'))).toEqual(
+    resultOf(clicked(flagged, 'platform: eks')),
+  )
+})
+
+test('a starting point takes the volume along, and gives the settings of the user back', () => {
+  const small = clicked(own, 'preset: try-out')
+  expect(small.overrides).toEqual({ controlPlane: { statefulSet: { persistence: { volumeClaim: claim } } } })
+  expect(resultOf(clicked(small, 'preset: large', 'preset: ha'))).toEqual(resultOf(own))
+})
+
+test('the chart returns with the distribution', () => {
+  const k0s = clicked(own, 'distro: k0s')
+  expect([k0s, clicked(k0s, 'distro: k3s')].map(({ chart }) => chart)).toEqual(['0.25', '0.32'])
+  expect(resultOf(clicked(k0s, 'distro: k3s', 'distro: k8s'))).toEqual(resultOf(own))
+})
+
+test('the address outlasts internal access', () => {
+  const named = typed(clicked(own, 'api-access: ingress'), 'controlPlane.ingress.host', 'api.example.com')
+  expect(at(clicked(named, 'api-access: host', 'api-access: gateway'), 'controlPlane.tlsRoute.host')).toBe(
+    'api.example.com',
+  )
+})
+
+test.each(['ha', 'try-out', 'ha-embedded', 'large', 'own-etcd', 'own-database'])(
+  'no store causes a fault for %s',
+  (card) => {
+    const start = clicked(firstVisit(), 'platform: eks', `preset: ${card}`)
+    for (const store of ['sqlite', 'deployed-etcd', 'embedded-etcd', 'external-etcd', 'external-database'])
+      expect([store, ...faultsOf(clicked(start, `store: ${store}`))]).toEqual([store])
+  },
+)
+
+test('a draft has no password that was set aside', () => {
+  const connected = typed(
+    clicked(own, 'store: external-database'),
+    'controlPlane.backingStore.database.external.dataSource',
+    'postgres://vc:hunter2hunter2@db/vc',
+  )
+  const left = clicked(connected, 'store: sqlite')
+  expect(JSON.stringify(left)).toContain('hunter2')
+  expect(JSON.stringify(redactConfig(left).config)).not.toContain('hunter2')
+})

@@ -1,0 +1,98 @@
+import {
+  apply,
+  applyEdit,
+  type Config,
+  deriveValues,
+  diff,
+  equals,
+  get,
+  type JsonObject,
+  type PathChange,
+  type SetAside,
+  toEdit,
+} from '../../core/index.ts'
+import type { ChoiceInput } from '../step.ts'
+import type { Charts, FormChoice } from './choice.ts'
+import { followNeeds } from './needs.ts'
+
+/** Answers of one choice that are remembered, besides those with values of the user. Each costs time at the next click. */
+const remembered = 4
+
+const inputOf = (config: Config, { catalogOf }: Charts): ChoiceInput => {
+  const catalog = catalogOf(config.chart)
+  return { config, catalog, view: deriveValues(config, catalog) }
+}
+
+const treeOf = (changes: readonly PathChange[], side: 'before' | 'after'): JsonObject =>
+  changes.map((change) => toEdit({ path: change.path, after: change[side] })).reduce(applyEdit, {})
+
+const factsOf = ({ cluster: { nodes, zones, tool } }: Config) => ({ nodes, zones, ...(tool && { tool }) })
+
+type Difference = Pick<SetAside, 'plain' | 'wanted' | 'facts'>
+
+/** What a config lacks of the one that the user had. */
+function differenceOf(plain: Config, wanted: Config): Difference {
+  const changes = diff(plain.overrides, wanted.overrides)
+  return {
+    plain: treeOf(changes, 'before'),
+    wanted: treeOf(changes, 'after'),
+    ...(!equals(factsOf(plain), factsOf(wanted)) && { facts: factsOf(wanted) }),
+  }
+}
+
+/** Whether an earlier answer has anything to bring back. */
+export const hasValuesAside = ({ plain, wanted, facts }: Difference): boolean =>
+  facts !== undefined || !equals(plain, wanted)
+
+/** Brings values back into the result of a choice, except where the user has set something else since. `from`: the config before it. */
+function restore(result: Config, { plain, wanted, facts }: Difference, from: Config): Config {
+  const edits = diff(plain, wanted)
+    .filter(
+      ({ path, before, after }) =>
+        equals(get(result.overrides, path), before) ||
+        (after !== undefined && get(from.overrides, path) === undefined),
+    )
+    .map(toEdit)
+  return apply(result, { edits, ...(facts && { cluster: facts }) })
+}
+
+/**
+ * Gives a choice another answer. This is the only way in which a control rewrites settings.
+ *
+ * For each answer that was left, `config.aside` has what writing it again would not bring back. So no click on this control changes what
+ * any earlier answer gives. An answer that is new takes from them what it would have taken if it had been chosen next.
+ */
+export function choose(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
+  const write = (from: Config, to: string): Config => {
+    const input = inputOf(from, charts)
+    return choice.read(input) === to
+      ? from
+      : followNeeds(from, apply(from, choice.write(input, to, charts)), charts)
+  }
+  const left = choice.read(inputOf(config, charts))
+  if (left === answer) return config
+  const earlier = config.aside
+    .filter((one) => one.choice === choice.id && one.answer !== left)
+    .filter((one, index) => index < remembered || hasValuesAside(one))
+    .map((one) => {
+      const plain = write(config, one.answer)
+      return { answer: one.answer, plain, wanted: restore(plain, one, config) }
+    })
+  const next =
+    earlier.find((one) => one.answer === answer)?.wanted ??
+    earlier
+      .filter(({ plain, wanted }) => plain !== wanted)
+      .reduce(
+        (result, { plain, wanted }) =>
+          restore(result, differenceOf(write(plain, answer), write(wanted, answer)), result),
+        write(config, answer),
+      )
+  const aside = [...(left === null ? [] : [{ answer: left, wanted: config }]), ...earlier]
+    .filter((one) => one.answer !== answer)
+    .map((one) => ({
+      choice: choice.id,
+      answer: one.answer,
+      ...differenceOf(write(next, one.answer), one.wanted),
+    }))
+  return apply(next, { aside: [...aside, ...config.aside.filter((one) => one.choice !== choice.id)] })
+}

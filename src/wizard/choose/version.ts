@@ -1,0 +1,58 @@
+import { moveToChart } from '../../core/cluster/changes/index.ts'
+import { apply, type Config, isAtLeast } from '../../core/index.ts'
+import { distroIn, distros } from '../choices.ts'
+import { distribution } from '../distro.ts'
+import { follow } from '../presets/choose.ts'
+import type { FormChoice } from './choice.ts'
+import { patchTo } from './choices.ts'
+
+const answerOf = (distro: string, chart: string): string => `${distro}@${chart}`
+
+/** The chart of a package has an `@` of its own. */
+function partsOf(answer: string): { readonly distro: string; readonly chart: string } {
+  const [distro = '', ...chart] = answer.split('@')
+  return { distro, chart: chart.join('@') }
+}
+
+/** Distribution and chart version are one choice, because k3s and k0s need an older chart: `k3s@0.32`. */
+export const versionChoice: FormChoice = {
+  id: 'version',
+  read: ({ config }) => answerOf(distroIn(config.overrides), config.chart),
+  write: (input, answer, { catalogOf }) => {
+    const { config, catalog } = input
+    const { distro, chart } = partsOf(answer)
+    const edits = distro === distroIn(config.overrides) ? [] : distribution.write(input, distro)
+    const switched = apply(config, { edits })
+    const next = apply(switched, follow(switched, { chart }))
+    if (chart === config.chart) return patchTo(next)
+    const overrides = moveToChart(next.overrides, catalog, catalogOf(chart), config.cluster.previous?.values)
+    return patchTo({ ...next, overrides })
+  },
+}
+
+const earlierOf = ({ aside }: Config) =>
+  aside.filter(({ choice }) => choice === versionChoice.id).map(({ answer }) => partsOf(answer))
+
+/** The charts whose facts are needed to give this answer. */
+export const chartsFor = (config: Config, answer: string): readonly string[] => [
+  ...new Set([config.chart, ...[partsOf(answer), ...earlierOf(config)].map(({ chart }) => chart)]),
+]
+
+/** The answer for another chart with the same distribution. */
+export const answerForChart = ({ overrides }: Config, chart: string): string =>
+  answerOf(distroIn(overrides), chart)
+
+const lastChartOf = (distro: string): string | undefined => distros.find(({ id }) => id === distro)?.to
+
+/** The answer for another distribution. If the present one has forced an older chart, the one before that returns. */
+export function answerForDistro(config: Config, distro: string): string {
+  const earlier = config.chart === lastChartOf(distroIn(config.overrides)) ? earlierOf(config) : []
+  const [present] = earlier
+  const isForced = present !== undefined && present.distro !== distroIn(config.overrides)
+  const before = isForced
+    ? (earlier.find((one) => one.distro === distro) ?? earlier.find((one) => one.distro === 'k8s'))
+    : undefined
+  const chart = before?.chart ?? config.chart
+  const last = lastChartOf(distro)
+  return answerOf(distro, last === undefined || isAtLeast(last, chart) ? chart : last)
+}

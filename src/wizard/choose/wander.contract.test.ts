@@ -1,0 +1,166 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { toSparse } from '../../core/exchange/share/index.ts'
+import { type Config, defaultConfig, get, type Json, topologyOf } from '../../core/index.ts'
+import {
+  type Action,
+  action,
+  click,
+  clickOf,
+  type Control,
+  controlsOf,
+  firstVisit,
+  inputOf,
+  pick,
+  reloaded,
+  resultOf,
+  viewOf,
+  type Walk,
+  walkOn,
+} from './wander.fixture.ts'
+
+const numRuns = process.env['TEST_DEPTH'] === 'full' ? 400 : 20
+
+/** What a law has tried, and two results that must be equal; null where it does not apply. */
+type Trial = readonly [tried: string, got: unknown, wanted: unknown] | null
+
+/** Tries a law after each action of generated walks, with two further clicks for its own use. Returns how often it applied. */
+function wander(
+  actions: fc.Arbitrary<Action>,
+  law: (config: Config, more: readonly [Action, Action]) => Trial,
+): number {
+  const steps = fc.array(fc.tuple(actions, fc.tuple(click, click)), {
+    minLength: 1,
+    maxLength: 10,
+    size: 'max',
+  })
+  let trials = 0
+  const property = fc.property(steps, (all) => {
+    let walk: Walk = { history: [firstVisit()], said: [] }
+    for (const [step, more] of all) {
+      walk = walkOn(walk, step)
+      const [tried, got, wanted] = law(walk.history[0], more) ?? []
+      // The difference of a failure shows the way to it.
+      const way = `${walk.said.join('; ')}; then ${tried}`
+      expect({ [way]: got }).toEqual({ [way]: wanted })
+      trials += Number(tried !== undefined)
+    }
+  })
+  // Walks are short and described in words, and shrinking one takes minutes.
+  fc.assert(property, { numRuns, endOnFailure: true })
+  return trials
+}
+
+const controlNamed = (config: Config, name: string): Control | undefined =>
+  controlsOf(config).find((one) => one.name === name)
+
+function thereAndBack(config: Config, [first, second]: readonly [Action, Action]): Trial {
+  const [one, answer] = clickOf(config, first) ?? []
+  if (!one?.chosen || answer === undefined || !one.answers.includes(one.chosen)) return null
+  const route = [answer, pick(one.answers, second.answer) ?? answer, one.chosen]
+  const back = route.reduce((at, next) => one.click(reloaded(at) ?? defaultConfig, next), config)
+  return [`${one.name}: ${route.join(', ')}`, resultOf(back), resultOf(config)]
+}
+
+test('a choice can be taken back, also by way of another answer and a reload', () =>
+  expect(wander(action, thereAndBack)).toBeGreaterThan(numRuns))
+
+const topologyAt = (config: Config) => topologyOf(inputOf(config).view.effective, config.chart)
+
+/** Size, class and retention of the volumes with the data; null if there are none. */
+function dataVolumeOf(config: Config): readonly (Json | undefined)[] | null {
+  const { store, data } = topologyAt(config)
+  const isInPod = (store === 'sqlite' || store === 'embedded-etcd') && data === 'claim'
+  if (store !== 'deployed-etcd' && !isInPod) return null
+  const claim = `controlPlane.${isInPod ? '' : 'backingStore.etcd.deploy.'}statefulSet.persistence.volumeClaim`
+  const { effective } = inputOf(config).view
+  return ['size', 'storageClass', 'retentionPolicy'].map((key) => get(effective, [...claim.split('.'), key]))
+}
+
+const isValid = (config: Config): boolean => viewOf(config).rejections.length === 0
+
+function followsStore(visited: Config, clicks: readonly Action[]): Trial {
+  // An earlier visit of a store would bring its own settings back.
+  const config = { ...visited, aside: [] }
+  const [store, before] = [controlNamed(config, 'store'), topologyAt(config)]
+  if (!store || !isValid(config) || before.stores.length > 1 || before.store !== before.declared) return null
+  const route = clicks.map(({ answer }) => pick(store.answers, answer) ?? '')
+  const next = route.reduce(store.click, config)
+  const after = topologyAt(next)
+  const volumes = [config, next].map(dataVolumeOf).filter((one) => one !== null)
+  const isRedundant = before.replicas > 1 && before.store !== after.store && before.store !== 'sqlite'
+  return [
+    route.join(', '),
+    [volumes.at(-1), isRedundant && [after.replicas, after.etcd ? after.etcdReplicas : 3]],
+    [volumes[0], isRedundant && [after.store === 'sqlite' ? 1 : before.replicas, 3]],
+  ]
+}
+
+test('the volume and high availability follow the store, also past one that has neither', () =>
+  expect(wander(action, followsStore)).toBeGreaterThan(numRuns))
+
+/** Controls that decide the same settings. */
+const related = [
+  /^(?:preset|store|volume)$/,
+  /^(?:preset|nodes-.*|zones-.*|api-access|scheme)$/,
+  /^(?:platform|scheme|api-access)$/,
+  /^(?:distro|chart|kubernetes-minor)$/,
+  /^(?:quota|default-limits)$/,
+  /^(?:option\.rootless|pod-security)$/,
+  /^(?:storage-classes|own-volumes)$/,
+]
+
+/** The table of synced kinds repeats switches of its step. */
+const areIndependent = (one: string, other: string): boolean =>
+  one !== other &&
+  ![one, other].some((name) => name.startsWith('synced/')) &&
+  !related.some((names) => names.test(one) && names.test(other))
+
+/** Null if the page does not offer the answer. */
+function clickIfOffered(
+  config: Config | null,
+  [{ name }, answer]: readonly [Control, string],
+): Config | null {
+  const one = config && controlNamed(config, name)
+  return config && one?.answers.includes(answer) ? one.click(config, answer) : null
+}
+
+function inEitherOrder(visited: Config, clicks: readonly Action[]): Trial {
+  // Until the visitor chooses a starting point, the platform does.
+  const config = { ...visited, aside: [], start: { ...visited.start, isGiven: undefined } }
+  const [one, other] = clicks.map((step) => clickOf(config, step))
+  if (!one || !other || !areIndependent(one[0].name, other[0].name)) return null
+  const first = [one, other].reduce(clickIfOffered, config)
+  const second = [other, one].reduce(clickIfOffered, config)
+  if (!first || !second || ![config, first, second].every(isValid)) return null
+  return [`${one[0].name}: ${one[1]} and ${other[0].name}: ${other[1]}`, resultOf(first), resultOf(second)]
+}
+
+test('independent choices give the same values in either order', () =>
+  expect(wander(click, inEitherOrder)).toBeGreaterThan(numRuns))
+
+const faultsOf = (config: Config) =>
+  viewOf(config).findings.filter(({ severity, isOpen }) => severity !== 'info' && !isOpen)
+
+/** These findings ask for what only the user knows: networks, and the namespace of a controller. */
+const asking = ['lb-public', 'isolation-blocks-ingress']
+
+function fitsOrHasFix(config: Config, [step]: readonly [Action, Action]): Trial {
+  const [one, answer] = clickOf(config, step) ?? []
+  if (!one || answer === undefined || !isValid(config)) return null
+  const known = new Set([...faultsOf(config).map(({ rule }) => rule), ...asking])
+  const unfixable = faultsOf(one.click(config, answer)).filter(({ rule, fix }) => !known.has(rule) && !fix)
+  return [`${one.name}: ${answer}`, unfixable.map(({ rule }) => rule), []]
+}
+
+test('a choice causes no fault, or one with a fix', () =>
+  expect(wander(click, fitsOrHasFix)).toBeGreaterThan(numRuns))
+
+const isStored = (config: Config): Trial => [
+  'reload and share',
+  [reloaded(config), toSparse(config, defaultConfig, {})],
+  [config, toSparse({ ...config, aside: [] }, defaultConfig, {})],
+]
+
+test('a draft has everything, and a link nothing that was set aside', () =>
+  expect(wander(action, isStored)).toBeGreaterThan(numRuns))
