@@ -15,7 +15,7 @@ import {
   readiness,
 } from '../core/index.ts'
 import { allPresets } from '../wizard/presets/presets.ts'
-import { writeStartingPoint } from '../wizard/presets/choose.ts'
+import { writeStartingPoint } from '../wizard/presets/write.ts'
 import type { WizardState } from './base/state/store.ts'
 import { fixSeveral } from './findings/fix-several.ts'
 import { openPage } from './page.fixture.tsx'

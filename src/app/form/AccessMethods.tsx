@@ -1,4 +1,4 @@
-import { useId, useMemo, useRef, useState } from 'react'
+import { useId, useMemo, useState } from 'react'
 import type { Edit, Parsed } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -13,7 +13,6 @@ import {
   changeFixedIp,
   changeGateway,
   changeNetworks,
-  changeAccessMethod,
   fixedIpIn,
   gatewayIn,
   networksIn,
@@ -23,7 +22,10 @@ import {
   type AccessMethod,
 } from '../../wizard/access.ts'
 import { parseAddress } from '../../wizard/address.ts'
+import { entryChoice } from '../../wizard/choose/choices.ts'
 import type { FieldGroup } from '../../wizard/step.ts'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { makeChoice } from '../base/state/make-choice.ts'
 import { markInUse } from '../base/state/field-in-use.ts'
 import { applyPatch, current, useWizard } from '../base/state/store.ts'
 import { useDraft } from '../base/state/use-draft.ts'
@@ -67,6 +69,11 @@ const ownFields = new Set([
   ...accessMethods.map(({ host = server }) => host),
 ])
 
+const choose = (id: string): void => {
+  markInUse(apiAccess.paths[0]?.split('.') ?? null, apiAccess.choice)
+  makeChoice(entryChoice(apiAccess), id)
+}
+
 /** The ways to reach the API, each with its fields. The address is one field, although several settings need it. */
 export function AccessMethods({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const chosen = useWizard((state) => apiAccess.read(state))
@@ -76,14 +83,6 @@ export function AccessMethods({ group }: { readonly group: FieldGroup }): React.
       .map(({ value }) => value)
       .join(' '),
   ).split(' ')
-  /** Internal access has no address, but the next access method reuses the last one. */
-  const last = useRef('')
-  const choose = (id: string): void => {
-    const { view } = current()
-    last.current = addressIn(view.effective) || last.current
-    markInUse(apiAccess.paths[0]?.split('.') ?? null, apiAccess.choice)
-    applyPatch({ edits: changeAccessMethod(view, id, last.current) })
-  }
   const methods = accessMethods.filter(({ id }) => offered.includes(id))
   const method = methods.find(({ id }) => id === chosen)
   return (
@@ -97,6 +96,7 @@ export function AccessMethods({ group }: { readonly group: FieldGroup }): React.
       chosen={chosen}
       onChoose={choose}
     >
+      <ChoiceNote control={apiAccess.choice} step="access" />
       {method && <MethodFields method={method} group={group} />}
     </RadioRows>
   )

@@ -4,6 +4,7 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { changeChart } from '../base/state/change-chart.ts'
 import { afterFirstPaint } from '../base/loading/first-paint.tsx'
 import { messages as packageMessages, useOffered } from '../base/loading/offered-charts.ts'
@@ -66,6 +67,7 @@ function VersionToInstall(): React.JSX.Element {
       wide
       title={messages.chart()}
       htmlFor={id}
+      below={<ChoiceNote control="chart" step="distro" />}
       note={
         <>
           {adviceText(config)} <OpenChart />

@@ -1,12 +1,13 @@
-import { type Catalog, describe, type Patch } from '../../core/index.ts'
+import { type Catalog, describe } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { distros } from '../../wizard/choices.ts'
 import { distribution, obstacleTo } from '../../wizard/distro.ts'
 import { markInUse } from '../base/state/field-in-use.ts'
 import { FindingCard, findingKey, FindingNote } from '../base/components/FindingCard.tsx'
 import { keepingFocus } from '../base/components/keep-focus.ts'
-import { reportLoadFailure } from '../base/loading/load-failure.ts'
-import { applyPatch, targetConfig, current, useWizard } from '../base/state/store.ts'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { changeChart, changeDistro } from '../base/state/change-chart.ts'
+import { useWizard } from '../base/state/store.ts'
 import { hasEnded } from '../base/state/support.ts'
 import { useFindingsAt } from './FieldFindings.tsx'
 import { RadioRows } from './RadioRows.tsx'
@@ -29,14 +30,8 @@ const chartFor = (id: string | null, catalog: Catalog): string | undefined =>
   distros.find((one) => one.id === id && describe(catalog, one.path.split('.')) === null)?.to
 
 function choose(id: string): void {
-  const chart = chartFor(id, current().catalog)
-  const applyWith = (patch: Patch): void =>
-    applyPatch({ ...patch, edits: [...(patch.edits ?? []), ...distribution.write(current(), id)] })
   markInUse(['controlPlane', 'distro', id, 'enabled'], distribution.choice)
-  if (chart === undefined) return applyWith({})
-  import('../../wizard/presets/choose.ts')
-    .then(({ withChart }) => applyWith(withChart(targetConfig(current()), chart)))
-    .catch(reportLoadFailure)
+  void changeDistro(id)
 }
 
 /** All distributions, in every version. Choosing one that the chart lacks also changes the chart, in the same undo step. */
@@ -50,7 +45,7 @@ export function DistroRows(): React.JSX.Element {
     last &&
     !obstacleTo(last, config) && [
       { title: messages.toUpstream(), onClick: () => keepingFocus(() => choose('k8s')) },
-      { title: messages.back(last), onClick: () => keepingFocus(() => choose(chosen)) },
+      { title: messages.back(last), onClick: () => keepingFocus(() => void changeChart(last)) },
     ]
   const rows = distros.map(({ id, to }) => {
     if (to === undefined) return { id, title: id, help: messages.upstream() }
@@ -73,6 +68,7 @@ export function DistroRows(): React.JSX.Element {
       chosen={chosen}
       onChoose={choose}
     >
+      <ChoiceNote control="distro" step="distro" />
       {findings.map((finding) =>
         fixes && finding.rule === `distro-${chosen}` ? (
           <FindingNote

@@ -3,13 +3,16 @@ import { t, translate } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { fieldIds, SelectInput } from '../../ui/Field.tsx'
 import { Switch } from '../../ui/ListInput.tsx'
+import { answersOf, entryChoice } from '../../wizard/choose/choices.ts'
 import { anchorOf } from '../../wizard/pages.ts'
 import type { ChoiceEntry, StepEntry } from '../../wizard/step.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { wasText } from '../base/state/running-values.ts'
-import { applyPatch, current, useDeepSelector } from '../base/state/store.ts'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { makeChoice } from '../base/state/make-choice.ts'
+import { useDeepSelector } from '../base/state/store.ts'
 import { questionText } from './codecs.ts'
-import { translatedEntry } from './FieldFindings.tsx'
+import { StepContext, translatedEntry } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { FieldRow } from './FieldRow.tsx'
 import { defaultAnswer, FormFrame, shownEntries } from './shown.ts'
@@ -19,9 +22,10 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
   const id = useId()
   const ids = fieldIds(id)
   const { cell } = use(FormFrame)
+  const step = use(StepContext)
   const { answers, answer, usual, was, inUse } = useDeepSelector((state) => ({
-    answers: entry.answers(state),
-    answer: entry.read(state),
+    answers: answersOf(entry, state),
+    answer: entryChoice(entry).read(state),
     inUse:
       entry.isSwitch && entry.read(state) === 'on'
         ? { needs: entry.needs, off: entry.write(state, 'off') }
@@ -31,13 +35,11 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
   }))
   const isSelect = cell !== null && !cell.isInline
   // "Auto" already says that the chart decides.
-  const options = answers
-    .filter(({ value, isOwn }) => !isOwn || value === answer)
-    .map(({ value, title }) => ({
-      value,
-      label: isSelect && value === usual && value !== 'auto' ? t`${title} (default)` : title,
-    }))
-  const choose = (value: string): void => applyPatch({ edits: entry.write(current(), value) })
+  const options = answers.map(({ value, title }) => ({
+    value,
+    label: isSelect && value === usual && value !== 'auto' ? t`${title} (default)` : title,
+  }))
+  const choose = (value: string): void => makeChoice(entryChoice(entry), value)
   return (
     <FieldFrame
       id={id}
@@ -47,6 +49,7 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
       help={translate(entry.help)}
       was={was}
       inUse={inUse}
+      below={<ChoiceNote control={entry.choice} step={step} />}
       group={!isSelect && !entry.isSwitch}
     >
       {entry.isSwitch ? (
@@ -61,9 +64,7 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
         <SelectInput
           id={id}
           aria-describedby={ids.describedBy(false)}
-          options={
-            answer === null ? [{ value: '', label: t`Custom rules`, disabled: true }, ...options] : options
-          }
+          options={options}
           value={answer ?? ''}
           onChange={({ target }) => choose(target.value)}
         />

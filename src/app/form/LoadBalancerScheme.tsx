@@ -4,16 +4,12 @@ import { t } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
+import { schemeChoice } from '../../wizard/choose/choices.ts'
 import { platforms } from '../../wizard/choices.ts'
-import {
-  changeScheme,
-  hasSchemes,
-  internalElsewhere,
-  schemeIn,
-  serviceAnnotations,
-} from '../../wizard/load-balancer.ts'
+import { hasSchemes, internalElsewhere, schemeIn, serviceAnnotations } from '../../wizard/load-balancer.ts'
 import { markInUse } from '../base/state/field-in-use.ts'
-import { applyPatch, current, useWizard } from '../base/state/store.ts'
+import { makeChoice } from '../base/state/make-choice.ts'
+import { useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 
 const messages = {
@@ -33,11 +29,8 @@ const messages = {
 const titleOf = (platform: Platform): string => platforms.find(({ id }) => id === platform)?.title ?? platform
 
 function choose(value: string): void {
-  const { view, config } = current()
   markInUse(serviceAnnotations, serviceAnnotations.join('.'))
-  applyPatch({
-    edits: changeScheme(view.effective, config.cluster.platform, value === 'internal' ? value : 'public'),
-  })
+  makeChoice(schemeChoice, value)
 }
 
 /** Public or internal, for the clouds whose annotations are known. */

@@ -1,26 +1,29 @@
-import { useId, useState } from 'react'
-import { describe, type Finding, type Fix, topologyOf } from '../../core/index.ts'
+import { useId } from 'react'
+import { describe, topologyOf } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { PartsRow, PartsTable } from '../../ui/DataTable.tsx'
-import { fieldPlaceOf } from '../../wizard/pages.ts'
-import { chooseStore, stores, type StoreInfo } from '../../wizard/stores.ts'
+import { backingStoreChoice } from '../../wizard/choose/choices.ts'
+import { stores, type StoreInfo } from '../../wizard/stores.ts'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { markInUse } from '../base/state/field-in-use.ts'
-import { applyPatch, current, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useLastChoice } from '../base/state/last-choice.ts'
+import { makeChoice, previewChoice } from '../base/state/make-choice.ts'
+import { useDeepSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
-import { FieldFindings, FindingCards } from './FieldFindings.tsx'
+import { FieldFindings } from './FieldFindings.tsx'
 import styles from './StoreTable.module.css'
 
 const messages = {
   caption: () => t`Where state is stored`,
   store: () => t`Store`,
   columns: () => [
-    { id: 'mayFail', title: t`Fault-tolerant` },
-    { id: 'extraPods', title: t`Extra pods`, narrow: 'hidden' as const },
-    { id: 'needs', title: t`Requires` },
+    { id: 'mayFail', title: t`Survives a failed node` },
+    { id: 'needs', title: t`Needs` },
   ],
+  ifRedundant: () => t`only with 3 pods`,
+  pods: (count: number) => (count === 1 ? t`1 more pod` : t`${count} more pods`),
   from: (minor: string) => t`vCluster ${minor}`,
-  immutable: () => t`The store cannot be changed later, except from deployed to embedded etcd.`,
-  kind: (kind: string) => t`The control plane runs as a ${kind}.`,
+  immutable: () => t`It cannot be changed later, except from deployed to embedded etcd.`,
 }
 
 /** Anchor of the table, used by links and findings about the store switches. */
@@ -30,41 +33,28 @@ const anchors = [anchor]
 /** The stores that Standalone and Docker certainly support. */
 const withoutHost: readonly StoreInfo['id'][] = ['sqlite', 'embedded-etcd']
 
-const isHere = (path: Finding['paths'][number]): boolean => fieldPlaceOf(path)?.step === 'backing-store'
-
-/** Errors whose fields are in other steps. */
-const errorsElsewhere = (findings: readonly Finding[]): readonly Finding[] =>
-  findings.filter(({ severity, isOpen, paths }) => severity === 'error' && !isOpen && !paths.some(isHere))
-
-const changesStore = ({ patch }: Fix): boolean => patch.edits?.some(({ path }) => isHere(path)) ?? false
-
-/** The table already offers the other stores, so only the fixes that keep the chosen one remain, if there are any. */
-function keepingStore(finding: Finding): Finding {
-  const [fix, ...alternatives] = [finding.fix ?? [], finding.alternatives ?? []]
-    .flat()
-    .filter((one) => !changesStore(one))
-  return fix ? { ...finding, fix, alternatives } : finding
+interface Size {
+  readonly replicas: number
+  readonly members: number
 }
 
-/** Selects the backing store. Changing it removes the settings of the previous store in the same undo step. */
+let last: { readonly key: string; readonly sizes: readonly Size[] } | undefined
+
+/** The replicas and etcd members that the cluster would have with each store. Typing in a field seldom changes them. */
+function sizesOf({ config, view }: WizardState): readonly Size[] {
+  const key = JSON.stringify([topologyOf(view.effective, config.chart), config.start.card, config.aside])
+  const sizeWith = ({ id }: StoreInfo): Size => {
+    const { replicas, etcdReplicas } = topologyOf(previewChoice(config, backingStoreChoice, id), config.chart)
+    return { replicas, members: id === 'deployed-etcd' ? etcdReplicas : replicas }
+  }
+  if (last?.key !== key) last = { key, sizes: stores.map(sizeWith) }
+  return last.sizes
+}
+
+/** Selects the backing store. */
 export function StoreTable(): React.JSX.Element {
   const name = useId()
-  const { store: chosen, kind } = useDeepSelector(({ view, catalog }) =>
-    topologyOf(view.effective, catalog.minor),
-  )
-  /** The rules that had errors before the first choice here. */
-  const [known, setKnown] = useState<readonly string[] | null>(null)
-  const caused = useDeepSelector(({ view }) =>
-    errorsElsewhere(view.findings).filter(
-      ({ rule, fix, alternatives = [] }) =>
-        known?.includes(rule) === false || [fix ?? [], alternatives].flat().some(changesStore),
-    ),
-  )
-  const choose = (store: StoreInfo): void => {
-    const { config, view } = current()
-    setKnown(known ?? errorsElsewhere(view.findings).map(({ rule }) => rule))
-    applyPatch(chooseStore(config, store))
-  }
+  const chosen = useWizard(({ view, catalog }) => topologyOf(view.effective, catalog.minor).store)
   const help = stores.find(({ id }) => id === chosen)?.help ?? ''
   const hasHost = useDeploymentMode() === null
   const offered = stores.filter(({ id }) => hasHost || id === chosen || withoutHost.includes(id))
@@ -72,20 +62,13 @@ export function StoreTable(): React.JSX.Element {
     <div data-path={anchor}>
       <PartsTable caption={messages.caption()} part={messages.store()} columns={messages.columns()}>
         {offered.map((store) => (
-          <StoreRow
-            key={store.id}
-            store={store}
-            name={name}
-            isChosen={store.id === chosen}
-            onChoose={choose}
-          />
+          <StoreRow key={store.id} store={store} name={name} isChosen={store.id === chosen} />
         ))}
       </PartsTable>
       <div className={styles['below']}>
         <FieldFindings anchors={anchors} />
-        <FindingCards findings={caused.map(keepingStore)} />
         <p id={name}>
-          {translate(help)} {hasHost && messages.kind(kind)} {messages.immutable()}
+          {translate(help)} {messages.immutable()}
         </p>
       </div>
     </div>
@@ -97,11 +80,15 @@ interface StoreRowProps {
   /** Name of the radio group, and ID of the text about the chosen store. */
   readonly name: string
   readonly isChosen: boolean
-  readonly onChoose: (store: StoreInfo) => void
 }
 
-function StoreRow({ store, name, isChosen, onChoose }: StoreRowProps): React.JSX.Element {
-  const { title, description, mayFail, extraPods, needs, enabled, from } = store
+function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
+  const { title, description, mayFail, needs, enabled, from } = store
+  const { replicas = 1, members = 1 } =
+    useDeepSelector((state) => sizesOf(state)[stores.indexOf(store)]) ?? {}
+  const hasHost = useDeploymentMode() === null
+  const isTooSmall = hasHost && (replicas < 2 || (mayFail === 'yes' && members < 3))
+  const hasNote = useLastChoice(backingStoreChoice.id) !== null && isChosen
   const path = enabled.split('.')
   const isMissing = useWizard(({ catalog }) => describe(catalog, path) === null)
   return (
@@ -120,7 +107,7 @@ function StoreRow({ store, name, isChosen, onChoose }: StoreRowProps): React.JSX
             onFocus={() => markInUse(path, anchor)}
             onChange={() => {
               markInUse(path, anchor)
-              onChoose(store)
+              makeChoice(backingStoreChoice, store.id)
             }}
           />
           <span>
@@ -130,10 +117,15 @@ function StoreRow({ store, name, isChosen, onChoose }: StoreRowProps): React.JSX
         </label>
       }
       cells={{
-        mayFail: translate(mayFail),
-        extraPods,
-        needs: isMissing && from ? messages.from(from) : translate(needs),
+        mayFail: isTooSmall && mayFail !== 'no' ? messages.ifRedundant() : translate(mayFail),
+        needs:
+          isMissing && from
+            ? messages.from(from)
+            : store.id === 'deployed-etcd'
+              ? messages.pods(members)
+              : translate(needs),
       }}
+      below={hasNote && <ChoiceNote control={backingStoreChoice.id} step="backing-store" />}
       isChosen={isChosen}
     />
   )

@@ -3,8 +3,12 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { distrust, isDistrusting } from '../../wizard/isolation.ts'
-import { applyPatch, current, useWizard, whenReady } from '../base/state/store.ts'
+import { entryChoice } from '../../wizard/choose/choices.ts'
+import { isDistrusting } from '../../wizard/isolation.ts'
+import { distrust } from '../../wizard/steps/isolation.ts'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { makeChoices } from '../base/state/make-choice.ts'
+import { current, useWizard, whenReady } from '../base/state/store.ts'
 
 const messages = {
   title: () => t`Users you do not trust`,
@@ -13,11 +17,17 @@ const messages = {
   applied: () => t`Applied`,
 }
 
+const control = 'untrusted'
+
 /** The size of the quota depends on the rendered pods. */
 async function applyAll(): Promise<void> {
   await whenReady()
   const { config, view } = current()
-  if (!isDistrusting(config, view)) applyPatch({ edits: distrust(config, view) })
+  if (!isDistrusting(config, view))
+    makeChoices(
+      control,
+      distrust(view).map(([entry, answer]) => [entryChoice(entry), answer]),
+    )
 }
 
 /** Switches on all limits at once, as one step of the history. */
@@ -26,7 +36,13 @@ export function Untrusted(): React.JSX.Element {
   const isApplied = useWizard(({ config, view }) => isDistrusting(config, view))
   return (
     <Panel>
-      <LabelledRow title={messages.title()} titleId={id} note={messages.help()} noteId={`${id}-help`}>
+      <LabelledRow
+        title={messages.title()}
+        titleId={id}
+        note={messages.help()}
+        noteId={`${id}-help`}
+        below={<ChoiceNote control={control} step="isolation" />}
+      >
         {/* A disabled button would lose the focus. */}
         <Button
           aria-describedby={`${id} ${id}-help`}

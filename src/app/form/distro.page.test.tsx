@@ -47,7 +47,7 @@ test('offers no downgrade of a running cluster', async () => {
   expect(form().queryByRole('button', { name: /^Back to/ })).toBeNull()
 })
 
-test('SQLite with 3 replicas shows its error and fix under the table', async () => {
+test('a store says what it changes on other steps, and its row what it would give', async () => {
   const controlPlane = {
     statefulSet: { highAvailability: { replicas: 3 } },
     backingStore: { etcd: { deploy: { enabled: true } } },
@@ -56,11 +56,12 @@ test('SQLite with 3 replicas shows its error and fix under the table', async () 
     at: 'backing-store',
     config: { ...defaultConfig, overrides: { controlPlane } },
   })
-  form().getByText(/runs as a Deployment/)
   await user.click(radio(/^SQLite/))
-  await user.click(await form().findByRole('button', { name: /^Use 1 replica/ }))
-  await waitFor(() => expect(values()).not.toContain('replicas: 3'))
-  expect(radio(/^SQLite/).checked).toBe(true)
-  expect(form().queryByRole('button', { name: /^Use 1 replica/ })).toBeNull()
-  form().getByText(/runs as a StatefulSet/)
+  await form().findByText(
+    /^SQLite supports only one replica, so the others are gone\. The control plane now has the volumes: 5 Gi, default class\./,
+  )
+  expect(values()).not.toContain('replicas: 3')
+  form().getByRole('row', { name: /^Deployed etcd.*only with 3 pods.*1 more pod$/ })
+  await user.click(radio(/^Embedded etcd/))
+  await form().findByText(/^The control plane has 3 replicas again\./)
 })

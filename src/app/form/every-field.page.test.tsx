@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { type Config, defaultConfig, get, type JsonObject } from '../../core/index.ts'
 import { mergeValues } from '../../core/text/values/coalesce.ts'
 import { steps } from '../../wizard/index.ts'
-import { writeStartingPoint } from '../../wizard/presets/choose.ts'
+import { writeStartingPoint } from '../../wizard/presets/write.ts'
 import { applyPatch, current, undo } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
 

@@ -17,9 +17,7 @@ export const messages = {
 
 export const formMessages = {
   toFillIn: () => t`To fill in`,
-  more: () => t`More`,
   moreAbout: (field: string) => t`More about ${field}`,
-  reset: () => t`Reset`,
   resetOf: (field: string) => t`Reset ${field}`,
   changed: (count: number) => (count === 0 ? t`defaults` : t`${count} changed`),
   all: () => t`All`,

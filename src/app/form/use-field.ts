@@ -2,7 +2,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useController, useFormContext } from 'react-hook-form'
 import { type Edit, equals, type Field, get, type Json, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { keepWorking } from '../../wizard/isolation.ts'
+import { withNeeds } from '../../wizard/choose/needs.ts'
 import type { FieldEntry, Lens } from '../../wizard/step.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { applyPatch, current, subscribe, type WizardState } from '../base/state/store.ts'
@@ -159,10 +159,7 @@ function bind({ path, default: fallback }: Field, mirrors: FieldEntry['mirrors']
         edit(path, fallback),
         ...others.map((other) => edit(other, get(catalog.defaults, other))),
       ]
-      applyPatch(
-        { edits: [...edits, ...keepWorking(config, view, edits)] },
-        { undoGroup: path.join('\0'), inField: true },
-      )
+      applyPatch({ edits: withNeeds(config, catalog, edits) }, { undoGroup: path.join('\0'), inField: true })
     },
   }
 }

@@ -72,6 +72,7 @@ const valuesOf = ({ values, text }: ImportedRelease, chart: string): Patch => ({
   text: text ?? '',
   unread: null,
   start: noStart,
+  aside: [],
 })
 
 /** Manifests need a name even if nobody gave one: that in the selectors of the values, or the default. */

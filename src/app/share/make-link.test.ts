@@ -12,7 +12,7 @@ test.each([null, 'eks', 'openshift'] as const)(
   (platform) => {
     const base = apply(defaultConfig, withHostCluster(defaultConfig, { platform }))
     for (const { id } of allPresets) {
-      const config = apply(base, withPreset(base, id, catalog).replace)
+      const config = apply(base, withPreset(base, id))
       expect(previewLink({ config, view: { accepted: [] } }).freeText).toEqual([])
     }
   },

@@ -88,6 +88,7 @@ export const shortcutMessages = {
     [t`Ctrl Z`, t`Undo the last change (outside text fields)`],
     [t`Ctrl Shift Z`, t`Redo the last undone change`],
     [t`Tab, Shift Tab`, t`Next and previous field; also leaves the editor`],
+    ['F1', t`In a field: show its long help`],
     [t`Ctrl M`, t`In the editor: toggle whether Tab leaves the editor or inserts a tab`],
     ['F8', t`In the editor: next finding`],
     [t`Ctrl F`, t`In the editor: find`],

@@ -2,6 +2,7 @@ import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { others } from '../../wizard/presets/presets.ts'
 import { openField } from '../base/routing/open-field.ts'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import Purpose from '../base/components/Purpose.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { isMissing, Needs, Radio, usePendingChoice } from './Presets.tsx'
@@ -12,7 +13,8 @@ import styles from './Options.module.css'
 export default function MoreStarts(): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const { chart, chosen } = usePendingChoice(config)
-  const blank = others.find(({ id }) => id === config.start.card)?.blank
+  const own = others.find(({ id }) => id === chosen)
+  const blank = own?.blank
   return (
     <>
       <div role="radiogroup" aria-label={messages.others()} className={styles['options']}>
@@ -28,6 +30,7 @@ export default function MoreStarts(): React.JSX.Element {
             <Needs of={point.needs} />
           </label>
         ))}
+        {own && <ChoiceNote control="preset" step="start" />}
         {blank && (
           <Button variant="link" onClick={() => openField(blank.path.split('.'))}>
             {translate(blank.title)}

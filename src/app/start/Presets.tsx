@@ -3,7 +3,7 @@ import { translate } from '../../i18n/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { RichText } from '../../ui/Text.tsx'
 import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard/presets/presets.ts'
-import { choosePreset, useQuestion } from '../base/state/starting-point.ts'
+import { choosePreset } from '../base/state/starting-point.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './Presets.module.css'
 import { messages } from './messages.ts'
@@ -118,8 +118,7 @@ function Preset(props: ChoiceProps): React.JSX.Element {
 /** The chart version and starting point as they will be. */
 export function usePendingChoice(config: Config) {
   const chart = useWizard(({ pendingConfig }) => (pendingConfig ?? config).chart)
-  const question = useQuestion(config)
-  return { chart, chosen: question?.presetId ?? config.start.card }
+  return { chart, chosen: config.start.card }
 }
 
 /** The most common starting points. They apply immediately. */

@@ -2,7 +2,8 @@ import { useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import checkStyles from '../../ui/CheckList.module.css'
 import { presetOptions } from '../../wizard/presets/presets.ts'
-import { choosePresetOption, useQuestion } from '../base/state/starting-point.ts'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { choosePresetOption } from '../base/state/starting-point.ts'
 import { useWizard } from '../base/state/store.ts'
 import { messages } from './messages.ts'
 import styles from './Options.module.css'
@@ -11,7 +12,6 @@ import OwnRegistry from './OwnRegistry.tsx'
 /** Requirements that can be combined with any starting point. */
 export default function Restrictions(): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const asked = useQuestion(config)?.option
   // The step Isolation replaces this checkbox. Links and drafts that have it can still clear it.
   const [hadUntrusted] = useState(config.start.boxes.includes('untrusted'))
   const offered = presetOptions.filter(({ id }) => id !== 'untrusted' || hadUntrusted)
@@ -23,13 +23,16 @@ export default function Restrictions(): React.JSX.Element {
             <input
               type="checkbox"
               className={checkStyles['box']}
-              checked={config.start.boxes.includes(id) || id === asked}
+              checked={config.start.boxes.includes(id)}
               onChange={(event) => choosePresetOption(id, event.target.checked)}
             />
             <span>
               {translate(title)} <small>{messages.effects[id]()}</small>
             </span>
           </label>
+        ))}
+        {offered.map(({ id }) => (
+          <ChoiceNote key={id} control={`option.${id}`} step="start" />
         ))}
       </div>
       {config.start.boxes.includes('offline') && <OwnRegistry />}

@@ -6,12 +6,12 @@ import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { presetOptions, others } from '../../wizard/presets/presets.ts'
 import { lazyAfterPaint, lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { NameField } from '../base/components/NameField.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { openMore, useMore } from '../base/routing/open-fact.ts'
 import { useNarrow } from '../base/state/output-view.ts'
-import { useQuestion } from '../base/state/starting-point.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
@@ -26,7 +26,6 @@ const Problems = lazyAfterPaint(() => import('./Problems.tsx'))
 const Diagram = lazyAfterPaint(() => import('../diagram/Diagram.tsx'))
 const TeamStarts = lazyWithPreload(() => import('./TeamStarts.tsx'), null)
 const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), null)
-const Replaces = lazyWithPreload(() => import('./Replaces.tsx'), null)
 const MoreStarts = lazyWithPreload(() => import('./MoreStarts.tsx'))
 const Restrictions = lazyWithPreload(() => import('./Restrictions.tsx'))
 const Purpose = lazyWithPreload(() => import('../base/components/Purpose.tsx'), null)
@@ -87,8 +86,6 @@ export function StartStep(): React.JSX.Element {
   // Elsewhere, the diagram is beside the questions.
   const isPhone = useNarrow(true)
   const heading = useStepTitle('start')
-  const question = useQuestion(config)
-  const isFromFold = question?.option !== null || others.some(({ id }) => id === question.presetId)
   return (
     <div className={styles['start']}>
       <h1 ref={heading} tabIndex={-1}>
@@ -99,8 +96,9 @@ export function StartStep(): React.JSX.Element {
         <a href="#open">{messages.openExisting()}</a>
       </p>
       <PlaceQuestion config={config} />
+      <ChoiceNote control="platform" step="start" />
       <Presets config={config} />
-      {question && !isFromFold && <Replaces question={question} />}
+      {!others.some(({ id }) => id === config.start.card) && <ChoiceNote control="preset" step="start" />}
       {deploymentMode === null && <HostNeeds />}
       {deploymentMode === 'standalone' && <MachineCount config={config} />}
       {teamFile && <TeamStarts file={teamFile} />}
@@ -119,7 +117,6 @@ export function StartStep(): React.JSX.Element {
         </Panel>
       </fieldset>
       {deploymentMode === null && <Folds config={config} />}
-      {question && isFromFold && <Replaces question={question} />}
       <LazyPart quiet>
         <Problems />
       </LazyPart>

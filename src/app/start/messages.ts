@@ -53,15 +53,6 @@ export const messages = {
   from: (minor: string) => t`needs vCluster ${minor} or later`,
   disk: (gibi: string) => (gibi === '0' ? t`no disk` : t`<b>${gibi} Gi</b> disk`),
   nodes: (count: number) => (count === 1 ? t`<b>1</b> node` : t`<b>${count}</b> nodes`),
-  conflicts: (count: number) =>
-    count === 1
-      ? t`This choice conflicts with 1 of your settings.`
-      : t`This choice conflicts with ${count} of your settings.`,
-  conflict: (own: string, wanted: string) => t`is ${own}, would be ${wanted}`,
-  replace: () => t`Apply and replace mine`,
-  keep: () => t`Apply and keep mine`,
-  cancel: () => t`Cancel`,
-  theDefault: () => t`the default`,
   registry: () => t`Your registry`,
   registryHelp: () => t`All images come from here, and the chart as well.`,
 }

@@ -42,7 +42,7 @@ test('says in one sentence what the host cluster must have', async () => {
   expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
 })
 
-test('asks only about settings that conflict with a preset', async () => {
+test('sets aside only the settings that conflict with a preset', async () => {
   const sync = { toHost: { ingresses: { enabled: true } } }
   const overrides = { sync, controlPlane: { coredns: { deployment: { replicas: 3 } } } }
   const { user, config } = await openPage({ config: { ...defaultConfig, overrides } })
@@ -50,13 +50,12 @@ test('asks only about settings that conflict with a preset', async () => {
   await waitFor(() => expect(config().start.card).toBe('throw-away'))
   expect(config().overrides).toMatchObject(overrides)
   await user.click(radio(/^Highly available/))
-  await screen.findByText('This choice conflicts with 1 of your settings.')
-  screen.getByText('is 3, would be 2')
-  await user.click(screen.getByRole('button', { name: 'Cancel' }))
-  expect(radio(/^Throw-away/)).toHaveProperty('checked', true)
-  await user.click(radio(/^Highly available/))
-  await user.click(await screen.findByRole('button', { name: 'Apply and keep mine' }))
-  expect(config().start.card).toBe('ha')
+  await screen.findByText(/^1 of your settings is set aside, and returns if you switch back\.$/)
+  expect(config().overrides).toMatchObject({
+    sync,
+    controlPlane: { coredns: { deployment: { replicas: 2 } } },
+  })
+  await user.click(radio(/^Throw-away/))
   expect(config().overrides).toMatchObject(overrides)
 })
 

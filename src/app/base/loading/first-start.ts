@@ -8,7 +8,7 @@ export type FirstStart = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
 export const firstStartId = 'first-start'
 
 async function computeFirstStart(config: Config): Promise<FirstStart> {
-  const { writeStartingPoint } = await import('../../../wizard/presets/choose.ts')
+  const { writeStartingPoint } = await import('../../../wizard/presets/write.ts')
   const choice = { card: 'ha', boxes: [] }
   const { text, values } = writeStartingPoint(choice, config)
   return { chart: config.chart, overrides: values, text, start: { ...choice, text, isGiven: true } }

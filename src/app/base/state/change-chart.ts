@@ -1,30 +1,41 @@
-import type { Patch } from '../../../core/index.ts'
+import type { Config, Patch } from '../../../core/index.ts'
+import { loadAnyChart } from '../loading/chart-version.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
-import { keepDefaultPreset } from './starting-point.ts'
-import { applyPatch, targetConfig, current, whenState } from './store.ts'
+import { targetConfig, current, whenState } from './store.ts'
+
+type Versions = typeof import('../../../wizard/choose/version.ts')
 
 let latest = 0
 
-/** Changes the target version and moves the settings that it has under other names, as one undo step. `also` is part of that step. */
-export async function changeChart(minor: string, also: Pick<Patch, 'cluster'> = {}): Promise<void> {
+/** Loads the charts that an answer needs, and gives it as one undo step. */
+async function changeVersion(
+  control: string,
+  answerFor: (versions: Versions, config: Config) => string,
+  also: Pick<Patch, 'cluster'> = {},
+): Promise<void> {
   const turn = ++latest
-  const undoGroup = `chart.${turn}`
   try {
-    const [{ withChart }, { moveToChart }] = await Promise.all([
-      import('../../../wizard/presets/choose.ts'),
-      import('../../../core/cluster/changes/index.ts'),
+    const [versions, { knownCatalogs, makeChoices }] = await Promise.all([
+      import('../../../wizard/choose/version.ts'),
+      import('./make-choice.ts'),
     ])
-    // The imports of an earlier choice can finish after those of a later one.
+    const config = targetConfig(current())
+    const answer = answerFor(versions, config)
+    for (const chart of await Promise.all(versions.chartsFor(config, answer).map((one) => loadAnyChart(one))))
+      if (chart) knownCatalogs.set(chart.catalog.minor, chart.catalog)
+    // The files of an earlier choice can arrive after those of a later one.
     if (turn !== latest) return
-    const from = current().catalog
-    applyPatch(keepDefaultPreset({ ...withChart(targetConfig(current()), minor), ...also }), { undoGroup })
+    makeChoices(control, [[versions.versionChoice, answer]], also)
     await whenState(({ pendingConfig }) => pendingConfig === null)
-    const { config, catalog } = current()
-    // Another version was chosen in the meantime, or this one could not be loaded.
-    if (turn !== latest || config.chart !== minor) return
-    const overrides = moveToChart(config.overrides, from, catalog, config.cluster.previous?.values)
-    applyPatch({ overrides }, { undoGroup })
   } catch (error) {
     reportLoadFailure(error)
   }
 }
+
+/** Changes the target version and moves the settings that it has under other names. `also` is part of that step. */
+export const changeChart = (minor: string, also: Pick<Patch, 'cluster'> = {}): Promise<void> =>
+  changeVersion('chart', ({ answerForChart }, config) => answerForChart(config, minor), also)
+
+/** Changes the distribution, and the chart if it lacks that one or was chosen for the last one. */
+export const changeDistro = (distro: string): Promise<void> =>
+  changeVersion('distro', ({ answerForDistro }, config) => answerForDistro(config, distro))

@@ -83,6 +83,6 @@ test.each([first, second, third, fourth])('opens the draft format of release %#'
   expect(draftOf('tab')).toEqual({
     id: 'tab',
     saved: 1_750_000_000_000,
-    config: { host: null, ticks: [], start: noStart, ...config },
+    config: { host: null, ticks: [], start: noStart, aside: [], ...config },
   })
 })

@@ -1,18 +1,12 @@
-import { create } from 'zustand'
 import {
-  apply,
-  type PathChange,
   type Cluster,
-  type Config,
-  type JsonObject,
-  type Patch,
-  type Platform,
   type DeploymentMode,
   deploymentModeOf,
+  type JsonObject,
+  type Platform,
 } from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
 import { platforms } from '../../../wizard/choices.ts'
-import type { Proposal } from '../../../wizard/presets/choose.ts'
 import { allPresets, presetOptions } from '../../../wizard/presets/presets.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { type Notice, notify } from './notices.ts'
@@ -21,60 +15,26 @@ import { applyPatch, targetConfig, current } from './store.ts'
 import { startMessages as messages } from '../messages.ts'
 import { newConfig } from './support.ts'
 
-type Choosing = typeof import('../../../wizard/presets/choose.ts')
-
 /** Applying a choice needs the YAML writer, which is loaded after the first paint. */
+async function load() {
+  const [presets, choices, making] = await Promise.all([
+    import('../../../wizard/presets/choose.ts'),
+    import('../../../wizard/choose/choices.ts'),
+    import('./make-choice.ts'),
+  ])
+  return { ...presets, ...choices, ...making }
+}
+
+type Choosing = Awaited<ReturnType<typeof load>>
+
 let choosing: Choosing | null = null
-const loading = (): Promise<Choosing> =>
-  import('../../../wizard/presets/choose.ts').then((module) => (choosing = module))
+const loading = async (): Promise<Choosing> => (choosing = await load())
 void afterFirstPaint().then(loading).catch(reportLoadFailure)
 
 /** Synchronous once loaded, because text fields must not lag behind typing. */
 function withChoosing(act: (module: Choosing) => void): void {
   if (choosing) act(choosing)
   else loading().then(act).catch(reportLoadFailure)
-}
-
-/** A choice that would replace the user's settings and waits for confirmation. */
-export interface PendingChoice {
-  /** Id of the selected preset or preset option. */
-  readonly presetId: string | null
-  readonly option: string | null
-  readonly replaced: readonly PathChange[]
-  readonly answer: (replaces: boolean) => void
-}
-
-/** The last question and the config it refers to. */
-interface Asked {
-  readonly question: PendingChoice | null
-  readonly config: Config | null
-}
-
-const store = create<Asked>()(() => ({ question: null, config: null }))
-
-const ask = (question: PendingChoice | null): void => store.setState({ question, config: current().config })
-
-/** Drops the pending question, and with it the choice. */
-export const cancelQuestion = (): void => ask(null)
-
-/** The pending question, which disappears with the next change elsewhere. */
-export const useQuestion = (config: Config): PendingChoice | null =>
-  store((asked) => (asked.config === config ? asked.question : null))
-
-/** Applies a choice, or asks first if it would replace the user's settings. */
-function propose(
-  proposal: Proposal,
-  choice: Pick<PendingChoice, 'presetId' | 'option'>,
-  notice: () => Notice,
-): void {
-  const act = (patch: Patch): void => {
-    applyPatch(patch)
-    ask(null)
-    notify(notice())
-  }
-  const { replaced, replace, keep } = proposal
-  if (replaced.length === 0) return act(keep)
-  ask({ ...choice, replaced, answer: (replaces) => act(replaces ? replace : keep) })
 }
 
 const titleOf = (
@@ -94,54 +54,32 @@ function placed(presetId: string | null): Notice {
 }
 
 export const choosePreset = (presetId: string): void =>
-  withChoosing((module) => {
-    const { config, catalog } = current()
-    propose(module.withPreset(config, presetId, catalog), { presetId, option: null }, () => placed(presetId))
+  withChoosing(({ makeChoice, presetChoice }) => {
+    makeChoice(presetChoice, presetId)
+    notify(placed(presetId))
   })
 
 /** Starts from the values of a team. */
 export const chooseTeamStart = (point: { readonly title: string; readonly values: JsonObject }): void =>
-  withChoosing((module) => {
-    const { config, catalog } = current()
-    const { title: subject } = point
-    const notice = (): Notice => ({ tone: 'info', text: messages.inPlace(subject), subject })
-    propose(module.chooseValues(config, point, catalog), { presetId: subject, option: null }, notice)
+  withChoosing(({ makeChoice, teamChoice, teamAnswer }) => {
+    makeChoice(teamChoice(point), teamAnswer)
+    notify({ tone: 'info', text: messages.inPlace(point.title), subject: point.title })
   })
 
 export const choosePresetOption = (option: string, isTicked: boolean): void =>
-  withChoosing((module) => {
-    const format = isTicked ? messages.optionOn : messages.optionOff
-    const proposal = module.withPresetOption(current().config, option, isTicked)
+  withChoosing(({ makeChoice, optionChoice }) => {
+    makeChoice(optionChoice(option), isTicked ? 'on' : 'off')
     const subject = titleOf(presetOptions, option)
-    propose(proposal, { presetId: null, option }, () => ({ tone: 'info', text: format(subject), subject }))
+    notify({ tone: 'info', text: (isTicked ? messages.optionOn : messages.optionOff)(subject), subject })
   })
-
-/** Keeps that nobody chose the starting point, which any other patch of it forgets. */
-export function keepDefaultPreset({ start, ...patch }: Patch): Patch {
-  const { isGiven } = current().config.start
-  return start && isGiven ? { ...patch, start: { ...start, isGiven } } : { ...patch, ...(start && { start }) }
-}
-
-const usualPreset = (platform: Platform): string => (platform === 'kind' ? 'try-out' : 'ha')
-
-/** The starting point that fits a platform, if nobody chose another one and nothing was edited; else null. */
-function fittingPreset({ start, text }: Config, platform: Platform | null | undefined): string | null {
-  if (!start.isGiven || !platform || text !== start.text) return null
-  const presetId = usualPreset(platform)
-  return presetId === start.card ? null : presetId
-}
 
 /** Saves facts about the host cluster and updates the values of the starting point that depend on them. */
 export const chooseHost = (cluster: Partial<Cluster>, options: { readonly undoGroup?: string } = {}): void =>
-  withChoosing((module) => {
-    const { config, catalog } = current()
-    const presetId = fittingPreset(config, cluster.platform)
-    const facts = module.withHostCluster(config, cluster)
-    const fitting = presetId === null ? null : module.withPreset(apply(config, facts), presetId, catalog)
-    const patch = fitting?.replaced.length === 0 ? { cluster, ...fitting.keep } : facts
-    applyPatch(keepDefaultPreset(patch), options)
-    const { card: placedPreset } = current().config.start
-    if (placedPreset !== null && cluster.platform) notify(placed(placedPreset))
+  withChoosing(({ makeChoice, platformChoice, withHostCluster }) => {
+    if (!cluster.platform) return applyPatch(withHostCluster(current().config, cluster), options)
+    makeChoice(platformChoice, cluster.platform)
+    const { card } = current().config.start
+    if (card !== null) notify(placed(card))
   })
 
 export const platformOfMode = { docker: 'kind', standalone: 'bare-metal' } as const satisfies Record<
@@ -149,22 +87,26 @@ export const platformOfMode = { docker: 'kind', standalone: 'bare-metal' } as co
   Platform
 >
 
-/** Starts from the default preset of a deployment mode. Ignores the nodes and the tool of the previous mode. */
+/** Returns to the last preset of a deployment mode on this platform, or starts from its usual one. */
 export const chooseDeploymentMode = (deploymentMode: DeploymentMode | null, platform: Platform): void =>
-  withChoosing((module) => {
-    const { config, catalog } = current()
-    const presetId = deploymentMode ?? usualPreset(platform)
-    const cluster = { platform, nodes: null, zones: null, tool: undefined }
-    const { replace, keep, ...rest } = module.withPreset(apply(config, { cluster }), presetId, catalog)
-    const proposal = { ...rest, replace: { ...replace, cluster }, keep: { ...keep, cluster } }
-    propose(proposal, { presetId, option: null }, () => placed(presetId))
+  withChoosing(({ makeChoices, platformChoice, presetChoice, usualPreset }) => {
+    const isOfMode = (id: string): boolean =>
+      allPresets.some((one) => one.id === id && (one.deploymentMode ?? null) === deploymentMode)
+    const { aside, cluster } = current().config
+    const earlier = aside.find(
+      ({ choice, answer }) => choice === presetChoice.id && isOfMode(answer) && cluster.platform === platform,
+    )
+    const presetId = earlier?.answer ?? deploymentMode ?? usualPreset(platform)
+    makeChoices(presetChoice.id, [
+      [presetChoice, presetId],
+      [platformChoice, platform],
+    ])
+    notify(placed(presetId))
   })
 
 export const chooseName = (name: string): void =>
-  withChoosing((module) =>
-    applyPatch(keepDefaultPreset(module.withReleaseName(current().config, name)), {
-      undoGroup: 'release.name',
-    }),
+  withChoosing(({ withReleaseName }) =>
+    applyPatch(withReleaseName(current().config, name), { undoGroup: 'release.name' }),
   )
 
 /** A patch is merged, so it must name the answers that it removes. */

@@ -232,6 +232,12 @@ export const preview = (patch: Patch): View => viewAt(apply(current().config, pa
 /** Derives the view of another config with the same chart version. */
 export const viewAt = (config: Config): View => viewOf(config, current().catalog)
 
+/** The objects of another config. A chart from a package renders in a worker, so its present objects stand in. */
+export function manifestsAt(config: Config): View['manifests'] {
+  if (isPackageId(config.chart)) return current().view.manifests
+  return engine?.version.catalog.minor === config.chart ? viewAt(config).manifests : []
+}
+
 /** Undoes the last step, if there is one. */
 export function undo(): void {
   const { past, future, config, pendingConfig } = current()

@@ -32,6 +32,12 @@ export function describeCluster({ platform, kubeVersion, nodes, zones }: Cluster
   return parts.join(' · ') || t`not specified`
 }
 
-/** Whether two configurations are equal. Both are plain JSON, which their interface does not express. */
-export const isSameConfig = (a: Config, b: Config): boolean =>
-  equals(a as unknown as Json, b as unknown as Json)
+/** Earlier answers count only if they have values to bring back. A config is plain JSON, which its interface does not express. */
+const contentOf = (config: Config): Json =>
+  ({
+    ...config,
+    aside: config.aside.filter(({ plain, wanted }) => !equals(plain, wanted)),
+  }) as unknown as Json
+
+/** Whether two configurations are equal. */
+export const isSameConfig = (a: Config, b: Config): boolean => equals(contentOf(a), contentOf(b))

@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef } from 'react'
 import { translate } from '../../../i18n/index.ts'
 import { steps } from '../../../wizard/index.ts'
 import { markInUse } from '../state/field-in-use.ts'
+import { rememberChoice } from '../state/last-choice.ts'
 
 const product = 'vCluster Wizard'
 
@@ -20,7 +21,10 @@ export function useStepTitle(id: string, own?: string): React.RefObject<HTMLHead
     const arrives = document.title !== product && document.title !== title
     document.title = title
     if (arrives) heading.current?.focus()
-    return () => markInUse(null)
+    return () => {
+      markInUse(null)
+      rememberChoice(null)
+    }
   }, [title])
   return heading
 }

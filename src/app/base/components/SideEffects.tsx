@@ -1,0 +1,51 @@
+import { useMemo, useState } from 'react'
+import { deriveValues, type Finding } from '../../../core/index.ts'
+import { sideEffects } from '../../../wizard/choose/side-effects.ts'
+import { fieldPlacesOf } from '../../../wizard/pages.ts'
+import type { LastChoice } from '../state/last-choice.ts'
+import { useDeepSelector, useWizard } from '../state/store.ts'
+import { FindingCard, findingKey } from './FindingCard.tsx'
+import styles from './SideEffects.module.css'
+
+const isFault = ({ severity, isOpen }: Finding): boolean => severity !== 'info' && !isOpen
+
+/** The sentence about an answer, and the errors and warnings that it has caused on other steps. */
+export default function SideEffects({
+  last,
+  step,
+}: {
+  readonly last: LastChoice
+  readonly step: string
+}): React.JSX.Element {
+  const { control, before, after } = last
+  const catalog = useWizard((state) => state.catalog)
+  const result = useMemo(
+    () => ({ config: after, catalog, view: deriveValues(after, catalog) }),
+    [after, catalog],
+  )
+  const text = useWizard((now) => sideEffects(control, step, before, result, now))
+  const caused = useDeepSelector(({ view }) =>
+    view.findings.filter(
+      (finding) =>
+        isFault(finding) &&
+        before.ready &&
+        !before.view.findings.some(({ rule }) => rule === finding.rule) &&
+        finding.paths.length > 0 &&
+        !finding.paths.flatMap(fieldPlacesOf).some((place) => place.step === step),
+    ),
+  )
+  // What is typed later may cause faults of its own, which are not those of this answer.
+  const isLatest = useWizard(({ config }) => config === after)
+  const [own, setOwn] = useState(caused)
+  if (isLatest && own !== caused) setOwn(caused)
+  return (
+    <>
+      {text !== '' && <output className={styles['note']}>{text}</output>}
+      {caused
+        .filter(({ rule }) => own.some((one) => one.rule === rule))
+        .map((finding) => (
+          <FindingCard key={findingKey(finding)} finding={finding} isBrief />
+        ))}
+    </>
+  )
+}
