@@ -4,6 +4,7 @@ import {
   isObject,
   type Json,
   type JsonObject,
+  type Path,
   quantityOf,
   set,
   type View,
@@ -150,8 +151,8 @@ export const roomFor = (share: ReadonlyMap<QuotaKey, number>): JsonObject =>
 
 const etcd = 'controlPlane.backingStore.etcd.deploy'
 
-/** Limits for the control plane and etcd, which would otherwise get those that are meant for workloads. */
-export function ownLimits(values: JsonObject): JsonObject {
+/** Limits for the control plane and etcd, which would otherwise get those that are meant for workloads. A limit that is set is among them only if it has the same value and `isOurs`. */
+export function ownLimits(values: JsonObject, isOurs: (path: Path) => boolean = () => false): JsonObject {
   const ofEtcd = [
     [`${etcd}.statefulSet`, 'cpu', '1'],
     [`${etcd}.statefulSet`, 'memory', '2Gi'],
@@ -162,8 +163,11 @@ export function ownLimits(values: JsonObject): JsonObject {
   ]
   return wanted.reduce<JsonObject>((all, [pod, resource, least]) => {
     const path = `${pod}.resources.limits.${resource}`
-    if (valueAt(values, path) !== undefined) return all
     const request = valueAt(values, `${pod}.resources.requests.${resource}`) ?? least
-    return set(all, path.split('.'), amount(request) > amount(least) ? request : least)
+    const limit = amount(request) > amount(least) ? request : least
+    const own = valueAt(values, path)
+    return own === undefined || (own === limit && isOurs(path.split('.')))
+      ? set(all, path.split('.'), limit)
+      : all
   }, {})
 }

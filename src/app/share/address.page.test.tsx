@@ -22,7 +22,9 @@ test.each([
   expect(main.textContent).toContain('The effect on the running cluster is unknown.')
   expect(main.textContent).not.toContain('changes nothing')
   for (const step of [/^Changes/, /^Apply/]) {
-    await user.click(screen.getAllByRole('link', { name: step })[0])
+    await user.click(
+      within(screen.getByRole('navigation', { name: 'Steps' })).getByRole('link', { name: step }),
+    )
     await screen.findByRole('heading', { level: 1, name: step })
     await within(screen.getByRole('main')).findByRole('button', { name: 'Paste the running values' })
     expect(screen.getByRole('main').textContent).not.toMatch(/No changes|Nothing to do/)

@@ -8,14 +8,15 @@ import {
   equals,
   get,
   type JsonObject,
+  type Path,
   type PathChange,
   toEdit,
   type View,
 } from '../../core/index.ts'
-import { isSyncing } from '../field.ts'
 import { networkNeeds, withItems } from '../isolation-network.ts'
 import { nodeShare, ownLimits, ownShare, portShare, roomFor } from '../isolation-quota.ts'
 import { hasLimits, hasNetworkIsolation, hasQuota } from '../isolation.ts'
+import { isOwn } from '../presets/choose.ts'
 import type { Charts } from './choice.ts'
 
 const viewOf = (config: Config, { catalogOf }: Charts): View => deriveValues(config, catalogOf(config.chart))
@@ -24,9 +25,7 @@ function listsOf(config: Config, charts: Charts): ReturnType<typeof networkNeeds
   const { chart, cluster, release } = config
   const view = viewOf(config, charts)
   const ground = { chart, platform: cluster.platform, namespace: release.namespace }
-  return hasNetworkIsolation(config, view) && isSyncing(config, view)
-    ? networkNeeds(ground, view.effective)
-    : []
+  return hasNetworkIsolation(config, view) ? networkNeeds(ground, view.effective) : []
 }
 
 /** The exceptions of the network policy. Those for another chart leave the keys that this one lacks. */
@@ -39,9 +38,11 @@ function followLists(before: Config, after: Config, charts: Charts): JsonObject 
   }, after.overrides)
 }
 
+/** In an opened file, every limit is the user's own. */
 function limitsOf(config: Config, charts: Charts): JsonObject {
   const view = viewOf(config, charts)
-  return hasLimits(config, view) ? ownLimits(view.effective) : {}
+  const isOurs = (path: Path): boolean => config.start.card !== null && isOwn(config, [path])
+  return hasLimits(config, view) ? ownLimits(view.effective, isOurs) : {}
 }
 
 /** Room in the quota for what the virtual cluster itself takes. That for its pods is null if they cannot be rendered. */
@@ -72,13 +73,11 @@ const withChanges = (config: Config, changes: readonly PathChange[]): Config =>
 
 /**
  * Lets the needs of the quota, the default limits and network isolation follow a change, so that it does not matter which came first. Only
- * needs that the change affects are written. Limits are never removed, because they may be the user's own.
+ * needs that the change affects are written.
  */
 export function followNeeds(before: Config, after: Config, charts: Charts): Config {
-  if (after.overrides['policies'] === undefined) return after
-  const limits = diff(limitsOf(before, charts), limitsOf(after, charts)).filter(
-    (one) => one.after !== undefined,
-  )
+  if ([before, after].every(({ overrides }) => overrides['policies'] === undefined)) return after
+  const limits = diff(limitsOf(before, charts), limitsOf(after, charts))
   const next = withChanges(apply(after, { overrides: followLists(before, after, charts) }), limits)
   const [was, is] = [roomOf(before, charts), roomOf(next, charts)]
   return withChanges(next, [

@@ -166,7 +166,13 @@ const rules: readonly Rule[] = [
       const [path, kinds] = [namespaceSwitch(context.values), limitKinds(context).join(', ')]
       if (!path || kinds === '') return []
       const message = t`Workloads in synced namespaces are outside of your limits (${kinds}). Create these in each namespace of the host cluster.`
-      return [{ paths: [path], message }]
+      return [
+        {
+          paths: [path],
+          message,
+          fix: fix.confirm(t`Keep workloads in one namespace`, editFix.unset(path.slice(0, -1))),
+        },
+      ]
     },
     examples: {
       bad: [
