@@ -152,15 +152,17 @@ export function changeAddress({ effective }: Pick<View, 'effective'>, address: s
 export function changeAccessMethod({ effective }: Pick<View, 'effective'>, id: string): readonly Edit[] {
   const before = accessMethodIn(effective)
   const next = accessMethods.find((method) => method.id === id)
-  if (next === before) return []
+  // A file can have several.
+  const left = accessMethods.filter((one) => one !== next && valueAt(effective, one.sign[0]) === one.sign[1])
+  if (next === before && left.length === 0) return []
   const old = addressAt(effective, before)
   const { host = '' } = old ?? {}
   const fits = next && host !== '' && !(next.host && isIp(host))
   return [
-    ...(before ? [before.sign[0], before.host ?? [], before.others ?? []].flat() : []).map((path) =>
-      put(path, undefined),
-    ),
-    ...(before?.id === 'load-balancer' ? clearScheme(effective) : []),
+    ...left
+      .flatMap(({ sign, host: own = [], others = [] }) => [sign[0], own, others].flat())
+      .map((path) => put(path, undefined)),
+    ...(left.some((one) => one.id === 'load-balancer') ? clearScheme(effective) : []),
     ...(next ? [put(...next.sign)] : []),
     ...writeAddress(effective, next, old, fits ? { host, port: null } : null),
   ]

@@ -6,6 +6,8 @@ import {
   isAtLeast,
   type Json,
   type JsonObject,
+  set,
+  unset,
 } from '../core/index.ts'
 import type { ConfigTest } from './step.ts'
 
@@ -140,6 +142,10 @@ export const before =
 
 /** The value at a dotted path, or undefined if a key is missing. */
 export const valueAt = (values: JsonObject, path: string): Json | undefined => get(values, path.split('.'))
+
+/** The values with another one at a dotted path; undefined removes it. */
+export const withValue = (values: JsonObject, path: string, value: Json | undefined): JsonObject =>
+  value === undefined ? unset(values, path.split('.')) : set(values, path.split('.'), value)
 
 /** Holds if the value at a path is true, by default or set by the user. */
 export const isOn =

@@ -1,5 +1,5 @@
-import { type Edit, isObject, type JsonObject, type Platform } from '../core/index.ts'
-import { valueAt } from './choices.ts'
+import { applyEdit, type Edit, isObject, type JsonObject, type Platform } from '../core/index.ts'
+import { valueAt, withValue } from './choices.ts'
 
 export type Scheme = 'public' | 'internal'
 
@@ -39,6 +39,10 @@ const clouds: readonly Cloud[] = [
 ]
 
 const dotted = 'controlPlane.service.annotations'
+
+/** The ranges of RFC 1918, which keep a load balancer private where no annotation is known. */
+export const privateNetworks = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
+
 export const serviceAnnotations = dotted.split('.')
 
 const cloudOf = (platform: Platform | null): Cloud | undefined =>
@@ -63,7 +67,7 @@ function annotationsOf({ internal, older }: Cloud, values: JsonObject) {
 export const hasSchemes = (platform: Platform | null): boolean => cloudOf(platform) !== undefined
 
 /** Who reaches the load balancer according to the annotations of a platform; null if there are none. */
-export function statedScheme(values: JsonObject, platform: Platform | null): Scheme | null {
+function statedScheme(values: JsonObject, platform: Platform | null): Scheme | null {
   const cloud = cloudOf(platform)
   const [first] = cloud ? annotationsOf(cloud, values) : []
   return first ? (first.isInternal ? 'internal' : 'public') : null
@@ -100,3 +104,14 @@ export const changeScheme = (
     value,
   })),
 ]
+
+const sourceRanges = 'controlPlane.service.spec.loadBalancerSourceRanges'
+
+/** The values of a load balancer for another platform, on which an internal one stays private. */
+export function movedToPlatform(values: JsonObject, from: Platform | null, to: Platform | null): JsonObject {
+  const scheme = internalElsewhere(values, to) ? 'internal' : statedScheme(values, from)
+  if (scheme === null || to === null) return values
+  const moved = changeScheme(values, to, scheme).reduce(applyEdit, values)
+  const isOpen = scheme === 'internal' && !hasSchemes(to) && valueAt(values, sourceRanges) === undefined
+  return isOpen ? withValue(moved, sourceRanges, privateNetworks) : moved
+}

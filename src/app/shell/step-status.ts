@@ -1,6 +1,8 @@
 import { rowsOf } from '../../core/cluster/changes/index.ts'
+import { t } from '../../i18n/index.ts'
 import { steps } from '../../wizard/index.ts'
 import { fieldPlaceOf } from '../../wizard/pages.ts'
+import { isEdited } from '../../wizard/presets/choose.ts'
 import { summaryOf } from '../../wizard/summaries.ts'
 import { listedFindings } from '../base/state/readiness.ts'
 import { changedText } from '../base/state/running-values.ts'
@@ -15,7 +17,7 @@ export interface StepStatus {
 }
 
 /** Status of each step by its id. For a running cluster, the summary is what the step changes. */
-export function stepStatusesIn({ view, config }: WizardState): Readonly<Record<string, StepStatus>> {
+export function stepStatusesIn({ view, config, catalog }: WizardState): Readonly<Record<string, StepStatus>> {
   const homes = listedFindings(view).map((finding) => `${stepOfFinding(finding)} ${finding.severity}`)
   const count = (home: string): number => homes.filter((one) => one === home).length
   const { changes } = view
@@ -25,7 +27,15 @@ export function stepStatusesIn({ view, config }: WizardState): Readonly<Record<s
       const changed = rows.filter(({ path }) => path && fieldPlaceOf(path)?.step === id)
       const summary =
         changes && changed.length > 0 ? changedText(changes, changed) : summaryOf(id, view, config)
-      return [id, { summary, errors: count(`${id} error`), warnings: count(`${id} warning`) }]
+      const isMarked = id === 'start' && config.start.card !== null && isEdited(config, catalog)
+      return [
+        id,
+        {
+          summary: isMarked ? t`Edited: ${summary}` : summary,
+          errors: count(`${id} error`),
+          warnings: count(`${id} warning`),
+        },
+      ]
     }),
   )
 }

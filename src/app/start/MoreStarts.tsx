@@ -5,7 +5,8 @@ import { openField } from '../base/routing/open-field.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import Purpose from '../base/components/Purpose.tsx'
 import { useWizard } from '../base/state/store.ts'
-import { isMissing, Needs, Radio, usePendingChoice } from './Presets.tsx'
+import { useIsEdited } from '../base/state/starting-point.ts'
+import { Edited, isMissing, Needs, Radio, usePendingChoice } from './Presets.tsx'
 import { messages } from './messages.ts'
 import styles from './Options.module.css'
 
@@ -14,6 +15,7 @@ export default function MoreStarts(): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const { chart, chosen } = usePendingChoice(config)
   const own = others.find(({ id }) => id === chosen)
+  const isEdited = useIsEdited()
   const blank = own?.blank
   return (
     <>
@@ -27,7 +29,7 @@ export default function MoreStarts(): React.JSX.Element {
                 {isMissing(point, chart) ? messages.from(point.from ?? '') : translate(point.summary)}
               </small>
             </span>
-            <Needs of={point.needs} />
+            {isEdited && point === own ? <Edited /> : <Needs of={point.needs} />}
           </label>
         ))}
         {own && <ChoiceNote control="preset" step="start" />}

@@ -3,7 +3,7 @@ import { translate } from '../../i18n/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { RichText } from '../../ui/Text.tsx'
 import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard/presets/presets.ts'
-import { choosePreset } from '../base/state/starting-point.ts'
+import { choosePreset, useIsEdited } from '../base/state/starting-point.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './Presets.module.css'
 import { messages } from './messages.ts'
@@ -77,6 +77,9 @@ export function Needs({ of: { disk, nodes } }: { readonly of: Point['needs'] }):
   )
 }
 
+/** In place of the figures, which may no longer be true. */
+export const Edited = (): React.JSX.Element => <span className={styles['needs']}>{messages.edited()}</span>
+
 export interface ChoiceProps {
   readonly point: Point
   readonly chosen: string | null
@@ -100,7 +103,8 @@ export function Radio({ point, chosen, chart }: ChoiceProps): React.JSX.Element 
 }
 
 function Preset(props: ChoiceProps): React.JSX.Element {
-  const { point } = props
+  const { point, chosen } = props
+  const isEdited = useIsEdited() && point.id === chosen
   return (
     <label className={styles['card']}>
       <Radio {...props} />
@@ -109,8 +113,10 @@ function Preset(props: ChoiceProps): React.JSX.Element {
         <Icon name="check" size={12} />
       </span>
       <b>{translate(point.title)}</b>
-      <span className={styles['summary']}>{translate(point.summary)}</span>
-      {!point.deploymentMode && <Needs of={point.needs} />}
+      <span className={styles['summary']}>
+        {isEdited ? messages.changedValues() : translate(point.summary)}
+      </span>
+      {isEdited ? <Edited /> : !point.deploymentMode && <Needs of={point.needs} />}
     </label>
   )
 }

@@ -28,6 +28,8 @@ export const messages = {
   roles: (controlPlanes: number, workers: number) => t`Control plane: ${controlPlanes}, workers: ${workers}`,
   needsThree: () => t`With fewer than 3, only one runs the control plane.`,
   thisComputer: () => 'kind, minikube, Docker Desktop',
+  edited: () => t`edited`,
+  changedValues: () => t`You started from here, and changed its values.`,
   need: () => t`What do you need?`,
   needs: (nodes: number, storageClass: string | null) => {
     const disk = storageClass === '' ? t`a default storage class` : t`the storage class ${storageClass ?? ''}`

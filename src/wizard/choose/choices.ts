@@ -8,10 +8,11 @@ import {
   type JsonObject,
   type Patch,
   type Platform,
+  platformIds,
   type Store,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { changeScheme, hasSchemes, internalElsewhere, schemeIn, statedScheme } from '../load-balancer.ts'
+import { changeScheme, movedToPlatform, schemeIn } from '../load-balancer.ts'
 import {
   follow,
   withDefaultPreset,
@@ -106,20 +107,18 @@ export const schemeChoice: FormChoice = {
 /** The preset that a platform suggests. */
 export const usualPreset = (platform: Platform | null): string => (platform === 'kind' ? 'try-out' : 'ha')
 
-/** An internal load balancer stays one. On a platform whose annotations are unknown, those of the last one stay. */
-function schemeOn({ overrides, cluster: { platform } }: Config, former: Platform | null): readonly Edit[] {
-  const scheme = internalElsewhere(overrides, platform) ? 'internal' : statedScheme(overrides, former)
-  return scheme && hasSchemes(platform) ? changeScheme(overrides, platform, scheme) : []
-}
-
+/** The empty answer stands for an unknown platform. */
 export const platformChoice: FormChoice = {
   id: 'platform',
-  read: ({ config }) => config.cluster.platform,
+  read: ({ config }) => config.cluster.platform ?? '',
   write: ({ config }, answer) => {
-    const platform = answer as Platform
+    const platform = platformIds.find((id) => id === answer) ?? null
     const placed = apply(config, withHostCluster(config, { platform }))
     const next = apply(placed, withDefaultPreset(placed, usualPreset(platform)))
-    return patchTo(apply(next, { edits: schemeOn(next, config.cluster.platform) }))
+    const move = (values: JsonObject): JsonObject =>
+      movedToPlatform(values, config.cluster.platform, platform)
+    const aside = next.aside.map((one) => ({ ...one, wanted: move(one.wanted) }))
+    return patchTo({ ...next, overrides: move(next.overrides), aside })
   },
 }
 

@@ -168,3 +168,57 @@ test('a draft has no password that was set aside', () => {
   expect(JSON.stringify(left)).toContain('hunter2')
   expect(JSON.stringify(redactConfig(left).config)).not.toContain('hunter2')
 })
+
+test('there is one access method, also with a starting point that brings its own', () => {
+  const nodes = clicked(firstVisit(), 'api-access: ingress', 'preset: own-nodes')
+  expect(at(nodes, 'controlPlane.ingress')).toBeUndefined()
+  const both = typed(nodes, 'controlPlane.ingress.enabled', true)
+  expect(
+    ['service', 'ingress'].map((key) => at(clicked(both, 'api-access: host'), `controlPlane.${key}`)),
+  ).toEqual([undefined, undefined])
+})
+
+test.each(['preset: ha', 'store: deployed-etcd'])(
+  'etcd runs on the nodes of the control plane after %s',
+  (click) => {
+    const small = typed(
+      clicked(firstVisit(), 'preset: try-out'),
+      'controlPlane.statefulSet.scheduling.nodeSelector',
+      { pool: 'cp' },
+    )
+    expect(at(clicked(small, click), `${etcdPods}.scheduling.nodeSelector`)).toEqual({ pool: 'cp' })
+  },
+)
+
+test('an internal load balancer stays private on another platform, also while it is set aside', () => {
+  const internal = clicked(firstVisit(), 'platform: eks', 'api-access: load-balancer', 'scheme: internal')
+  const later = clicked(internal, 'api-access: ingress', 'platform: aks', 'api-access: load-balancer')
+  expect(resultOf(later)).toEqual(resultOf(clicked(internal, 'platform: aks')))
+  expect([later, clicked(internal, 'platform: bare-metal')].flatMap(faultsOf)).toEqual([])
+})
+
+test('a typed class outlasts a platform that would have written it', () => {
+  const path = `${etcdPods}.persistence.volumeClaim.storageClass`
+  expect(at(clicked(typed(firstVisit(), path, 'gp3'), 'platform: eks', 'platform: other'), path)).toBe('gp3')
+})
+
+test('settings that an older chart lacks are set aside', () => {
+  const json = typed(firstVisit(), 'logging.encoding', 'json')
+  expect(viewOf(clicked(json, 'distro: k0s')).rejections).toEqual([])
+  expect(
+    at(clicked(json, 'distro: k0s', 'chart: 0.24', 'distro: k8s', 'chart: 0.37'), 'logging.encoding'),
+  ).toBe('json')
+})
+
+test('without disruption budgets, etcd gets none either', () => {
+  const config = clicked(
+    firstVisit(),
+    'store: embedded-etcd',
+    'disruption-budgets: off',
+    'store: deployed-etcd',
+  )
+  expect(viewOf(config).valuesYaml).not.toMatch(/DisruptionBudget/i)
+})
+
+test('the first line does not call SQLite highly available', () =>
+  expect(viewOf(clicked(firstVisit(), 'store: sqlite')).valuesYaml).toMatch(/^# For vCluster /))

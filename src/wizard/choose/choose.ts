@@ -94,5 +94,5 @@ export function choose(config: Config, choice: FormChoice, answer: string, chart
       answer: one.answer,
       ...differenceOf(write(next, one.answer), one.wanted),
     }))
-  return apply(next, { aside: [...aside, ...config.aside.filter((one) => one.choice !== choice.id)] })
+  return apply(next, { aside: [...aside, ...next.aside.filter((one) => one.choice !== choice.id)] })
 }

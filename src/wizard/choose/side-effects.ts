@@ -66,7 +66,7 @@ function asideSentence({ config: before }: ChoiceInput, { config }: ChoiceInput)
   // An answer that cannot be chosen again is not remembered.
   if (!left || before.aside.some(({ choice, answer }) => choice === left.choice && answer === left.answer))
     return []
-  const count = diff({}, left.wanted).length
+  const count = diff(config.overrides, left.wanted).filter(({ after }) => after !== undefined).length
   if (count === 0) return []
   return [
     count === 1

@@ -1,5 +1,15 @@
 import { moveToChart } from '../../core/cluster/changes/index.ts'
-import { apply, type Config, isAtLeast } from '../../core/index.ts'
+import {
+  apply,
+  applyEdit,
+  type Catalog,
+  type Config,
+  describe,
+  diff,
+  isAtLeast,
+  type JsonObject,
+  toEdit,
+} from '../../core/index.ts'
 import { distroIn, distros } from '../choices.ts'
 import { distribution } from '../distro.ts'
 import { follow } from '../presets/choose.ts'
@@ -14,6 +24,20 @@ function partsOf(answer: string): { readonly distro: string; readonly chart: str
   return { distro, chart: chart.join('@') }
 }
 
+/** Without these, it would be another kind of cluster, so their error stays. */
+const defining =
+  /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
+
+/** The values without the settings that an older chart does not have yet. */
+const withoutNewer = (values: JsonObject, from: Catalog, to: Catalog): JsonObject =>
+  diff(values, {})
+    .filter(
+      ({ path }) =>
+        describe(from, path) !== null && describe(to, path) === null && !defining.test(path.join('.')),
+    )
+    .map(toEdit)
+    .reduce(applyEdit, values)
+
 /** Distribution and chart version are one choice, because k3s and k0s need an older chart: `k3s@0.32`. */
 export const versionChoice: FormChoice = {
   id: 'version',
@@ -26,7 +50,11 @@ export const versionChoice: FormChoice = {
     const next = apply(switched, follow(switched, { chart }))
     if (chart === config.chart) return patchTo(next)
     const overrides = moveToChart(next.overrides, catalog, catalogOf(chart), config.cluster.previous?.values)
-    return patchTo({ ...next, overrides })
+    const isOlder = config.cluster.previous === null && !isAtLeast(chart, config.chart)
+    return patchTo({
+      ...next,
+      overrides: isOlder ? withoutNewer(overrides, catalog, catalogOf(chart)) : overrides,
+    })
   },
 }
 

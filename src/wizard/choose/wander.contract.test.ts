@@ -101,7 +101,7 @@ test('the volume and high availability follow the store, also past one that has 
 
 /** Controls that decide the same settings. */
 const related = [
-  /^(?:preset|store|volume)$/,
+  /^(?:preset|store|volume|disruption-budgets)$/,
   /^(?:preset|nodes-.*|zones-.*|api-access|scheme)$/,
   /^(?:platform|scheme|api-access)$/,
   /^(?:distro|chart|kubernetes-minor)$/,

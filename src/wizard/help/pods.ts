@@ -214,6 +214,7 @@ export const availabilitySettings: Help = {
     help: 'Maximum memory of each CoreDNS pod. Above it, the container is restarted. Large virtual clusters with many Services need more.',
   },
   'controlPlane.advanced.podDisruptionBudget.enabled': {
+    title: 'Control-plane disruption budget',
     help: 'Creates a disruption budget for the control-plane pods. Also set one of the two numbers below: a budget without a number blocks every drain.',
   },
   'controlPlane.advanced.podDisruptionBudget.maxUnavailable': {

@@ -1,8 +1,8 @@
 import { fileComments, isAtLeast, type JsonObject } from '../../core/index.ts'
+import { controlPlaneBudget } from '../budgets.ts'
 import {
   type Layer,
   budgetManifests,
-  controlPlaneBudget,
   deployedEtcd,
   dnsReplicas,
   fastClaim,

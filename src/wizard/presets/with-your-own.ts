@@ -1,10 +1,10 @@
 import { controlPlaneMemory, fileComments, type JsonObject } from '../../core/index.ts'
-import { internalAnnotations } from '../load-balancer.ts'
+import { controlPlaneBudget } from '../budgets.ts'
+import { internalAnnotations, privateNetworks } from '../load-balancer.ts'
 import {
   type PresetInput,
   type Layer,
   budgetManifests,
-  controlPlaneBudget,
   dnsReplicas,
   fastClaim,
   memberComments,
@@ -16,10 +16,9 @@ import {
 /** A load balancer for private networks: an internal one on the clouds, elsewhere one for the ranges of RFC 1918. */
 function privateService({ platform }: PresetInput): JsonObject {
   const annotations = internalAnnotations(platform)
-  const loadBalancerSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
   return annotations
     ? { spec: { type: 'LoadBalancer' }, annotations }
-    : { spec: { type: 'LoadBalancer', loadBalancerSourceRanges } }
+    : { spec: { type: 'LoadBalancer', loadBalancerSourceRanges: privateNetworks } }
 }
 
 export const ownNodes: Layer = {
@@ -92,7 +91,7 @@ export const ownDatabase: Layer = {
 }
 
 /** The settings of an external etcd, and the mount of its client certificate. */
-export const externalEtcd = ({ name }: PresetInput) => ({
+export const externalEtcdParts = ({ name }: PresetInput) => ({
   persistence: mounted('etcd-client', `${name}-etcd-client`, certificates.etcd),
   backingStore: {
     etcd: {
@@ -110,7 +109,7 @@ export const externalEtcd = ({ name }: PresetInput) => ({
 
 export const ownEtcd: Layer = {
   values: (ground) => {
-    const { persistence, backingStore } = externalEtcd(ground)
+    const { persistence, backingStore } = externalEtcdParts(ground)
     return onStoreOfYourOwn(ground, persistence, backingStore)
   },
   comments: [...replicaComments, fileComments.ownEtcd, fileComments.etcdSecret],

@@ -11,6 +11,7 @@ import {
   mergeAll,
   type Path,
   type Platform,
+  revisedHeading,
   startingClass,
   type Store,
   unset,
@@ -175,6 +176,7 @@ export function writeStartingPoint(
   const composed = compose(choice, ground, decided)
   const { values, asks } = composed
   if (Object.keys(values).length === 0) return { values, text: '' }
-  const text = heading(choice, ground) + yamlOf(values, commentsFor(composed))
+  const head = heading(choice, ground).replace(/^.+/, (line) => revisedHeading(line, values) ?? line)
+  const text = head + yamlOf(values, commentsFor(composed))
   return { values, text: markValuesToFill(text, values, asks) }
 }

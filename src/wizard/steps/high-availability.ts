@@ -1,5 +1,6 @@
 import { takeOver } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import { disruptionBudgets } from '../budgets.ts'
 import { valueAt, allOf, always, hasEtcdPods, isOn, not } from '../choices.ts'
 import { amounts } from '../fields.ts'
 import { mayFail, replicasOf } from '../parts.ts'
@@ -219,13 +220,7 @@ export const highAvailabilityStep: Step = {
       decisions: [
         {
           title: 'Pod disruption budgets',
-          entries: [
-            {
-              path: `${budget}.enabled`,
-              title: 'Pod disruption budgets',
-              help: 'A node drain evicts one control-plane pod at a time.',
-            },
-          ],
+          entries: [disruptionBudgets],
           note: ({ cluster: { nodes } }, { effective }) => {
             const count = replicasOf(effective, 'controlPlane')
             return nodes !== null && count > 1 && nodes <= count

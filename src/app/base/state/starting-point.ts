@@ -11,7 +11,7 @@ import { allPresets, presetOptions } from '../../../wizard/presets/presets.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { type Notice, notify } from './notices.ts'
 import { afterFirstPaint } from '../loading/first-paint.tsx'
-import { applyPatch, targetConfig, current } from './store.ts'
+import { applyPatch, targetConfig, current, useWizard } from './store.ts'
 import { startMessages as messages } from '../messages.ts'
 import { newConfig } from './support.ts'
 
@@ -36,6 +36,10 @@ function withChoosing(act: (module: Choosing) => void): void {
   if (choosing) act(choosing)
   else loading().then(act).catch(reportLoadFailure)
 }
+
+/** Whether the values differ from those of the starting point. False until the page is ready. */
+export const useIsEdited = (): boolean =>
+  useWizard(({ config, catalog, ready }) => ready && choosing?.isEdited(config, catalog) === true)
 
 const titleOf = (
   list: readonly { readonly id: string; readonly title: string }[],
@@ -76,10 +80,10 @@ export const choosePresetOption = (option: string, isTicked: boolean): void =>
 /** Saves facts about the host cluster and updates the values of the starting point that depend on them. */
 export const chooseHost = (cluster: Partial<Cluster>, options: { readonly undoGroup?: string } = {}): void =>
   withChoosing(({ makeChoice, platformChoice, withHostCluster }) => {
-    if (!cluster.platform) return applyPatch(withHostCluster(current().config, cluster), options)
-    makeChoice(platformChoice, cluster.platform)
+    if (cluster.platform === undefined) return applyPatch(withHostCluster(current().config, cluster), options)
+    makeChoice(platformChoice, cluster.platform ?? '')
     const { card } = current().config.start
-    if (card !== null) notify(placed(card))
+    if (card !== null && cluster.platform) notify(placed(card))
   })
 
 export const platformOfMode = { docker: 'kind', standalone: 'bare-metal' } as const satisfies Record<
