@@ -42,6 +42,15 @@ test('shows the first step for an address that cannot be decoded', async () => {
   expect(heading()).toBe('Set up a virtual cluster')
 })
 
+test('Undo still works after a reload', async () => {
+  const { config } = await visitPage()
+  const before = config().overrides
+  setSecret()
+  await reopen('this tab')
+  act(undo)
+  expect(config().overrides).toEqual(before)
+})
+
 test('a reload restores secrets, which are in no draft', async () => {
   const { user } = await visitPage('backing-store')
   await user.click(screen.getByRole('radio', { name: /^External database/ }))

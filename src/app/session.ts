@@ -52,6 +52,8 @@ function foreignLink(): string | null {
 interface Opening {
   /** The user's own work; null if there is none. */
   readonly work: Config | null
+  /** What Undo takes back. */
+  readonly past?: readonly Config[]
   /** A share link to show in front of it. */
   readonly link: string | null
   /** Set if the work is the state of the tab, or the draft of another tab that the address led to. */
@@ -64,8 +66,10 @@ async function findOpening(draftId: string): Promise<Opening> {
   const own = state?.config === undefined ? null : await openTabConfig(state.config)
   const isRestored = state !== null && (own !== null || state.config === undefined)
   restoreInputs(isRestored && foreign === null ? state.inputs : {})
-  if (isRestored && foreign === null)
-    return { work: own, link: fragment === '' ? null : state.link, source: 'tab' }
+  if (isRestored && foreign === null) {
+    const past = (await Promise.all(state.past.map(openTabConfig))).filter((one) => one !== null)
+    return { work: own, past, link: fragment === '' ? null : state.link, source: 'tab' }
+  }
   const work = own ?? (foreign === null ? await openDraft(draftId) : null)
   if (work || !isLink(fragment)) return { work, link: foreign }
   const found = await openDraftAt(fragment)
@@ -79,9 +83,9 @@ async function findOpening(draftId: string): Promise<Opening> {
 export async function startSession(): Promise<() => void> {
   const end = new AbortController()
   const tab = await identifyTab()
-  const { work, link, source } = await findOpening(tab.from)
+  const { work, past = [], link, source } = await findOpening(tab.from)
   await giveFirstStart()
-  await start(work ?? newConfig)
+  await start(work ?? newConfig, { past, future: [] })
   const isReloaded = source === 'tab' && tab.id === tab.from
   keepDrafts(tab.id, isReloaded && work !== null && link === null, end.signal)
   const fragment = location.hash.slice(1)

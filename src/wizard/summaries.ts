@@ -44,7 +44,8 @@ const partsOf = (effective: JsonObject, chart: string): readonly ('controlPlane'
 
 /** The component whose volumes store the state; null if none does. */
 function keeper(view: View, config: Config): 'etcd' | 'controlPlane' | null {
-  if (topologyOf(view.effective, config.chart).etcd) return 'etcd'
+  if (topologyOf(view.effective, config.chart).etcd)
+    return valueAt(view.effective, `${etcd}.persistence.volumeClaim.enabled`) === false ? null : 'etcd'
   return claimsDisks(config, view) ? 'controlPlane' : null
 }
 

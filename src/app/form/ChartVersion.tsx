@@ -5,7 +5,7 @@ import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { changeChart } from '../base/state/change-chart.ts'
+import { changeChart, useComingChart } from '../base/state/change-chart.ts'
 import { afterFirstPaint } from '../base/loading/first-paint.tsx'
 import { messages as packageMessages, useOffered } from '../base/loading/offered-charts.ts'
 import { applyPatch, current, useWizard } from '../base/state/store.ts'
@@ -52,8 +52,7 @@ function versionTitle(minor: string, loaded: Catalog, config: Config): string {
 
 function VersionToInstall(): React.JSX.Element {
   const id = useId()
-  const isComing = useWizard(({ pendingConfig }) => pendingConfig !== null)
-  const chart = useWizard(({ pendingConfig, config }) => (pendingConfig ?? config).chart)
+  const coming = useComingChart()
   const loaded = useWizard((state) => state.catalog)
   const config = useWizard((state) => state.config)
   const offered = useOffered()
@@ -76,12 +75,12 @@ function VersionToInstall(): React.JSX.Element {
     >
       <SelectInput
         id={id}
-        aria-busy={isComing}
+        aria-busy={coming !== null}
         options={[
           ...offered.map(({ id: value, title }) => ({ value, label: title })),
           ...minors.map((minor) => ({ value: minor, label: versionTitle(minor, loaded, config) })),
         ]}
-        value={chart}
+        value={coming ?? config.chart}
         onChange={(event) => void changeChart(event.target.value)}
       />
     </LabelledRow>

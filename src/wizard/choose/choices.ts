@@ -23,11 +23,11 @@ import {
 } from '../presets/choose.ts'
 import { allPresets } from '../presets/presets.ts'
 import { withStore } from '../presets/with-store.ts'
-import { presetInputOf } from '../presets/write.ts'
+import { presetInputOf, writeStartingPoint } from '../presets/write.ts'
 import type { ChoiceAnswer, ChoiceEntry, ChoiceInput } from '../step.ts'
 import { storeIn } from '../stores.ts'
 import type { FormChoice } from './choice.ts'
-import { hasValuesAside } from './choose.ts'
+import { choose, hasValuesAside } from './choose.ts'
 
 /** Stands for values that match no answer of a question. */
 const customAnswer = 'custom'
@@ -133,8 +133,10 @@ function inModeOf(config: Config, card: string): Config {
 export const presetChoice: FormChoice = {
   id: 'preset',
   read: ({ config }) => config.start.card,
-  write: ({ config }, card) => {
-    const from = inModeOf(config, card)
+  write: ({ config }, card, charts) => {
+    // The settings of the old store then also return with that store.
+    const store = storeIn(writeStartingPoint({ card, boxes: [] }, config).values)
+    const from = choose(inModeOf(config, card), backingStoreChoice, store, charts)
     return patchTo(apply(from, withPreset(from, card)))
   },
 }

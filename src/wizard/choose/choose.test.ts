@@ -222,3 +222,12 @@ test('without disruption budgets, etcd gets none either', () => {
 
 test('the first line does not call SQLite highly available', () =>
   expect(viewOf(clicked(firstVisit(), 'store: sqlite')).valuesYaml).toMatch(/^# For vCluster /))
+
+test.each(['store: external-database', 'preset: own-database'])(
+  'the connection string of a file outlasts a starting point, until %s',
+  (click) => {
+    const overrides = database({ external: { enabled: true, dataSource: 'postgres://db.example.com/x' } })
+    const back = clicked({ ...defaultConfig, start: noStart, overrides }, 'preset: try-out', click)
+    expect(back.overrides).toMatchObject(overrides)
+  },
+)

@@ -2,6 +2,7 @@ import { diff, formatPath, groupBy, type Path, topologyOf } from '../../core/ind
 import { t, translate } from '../../i18n/index.ts'
 import { steps } from '../index.ts'
 import { type FieldPlace, fieldPlacesOf } from '../pages.ts'
+import { allPresets } from '../presets/presets.ts'
 import type { ChoiceInput } from '../step.ts'
 import { summaryOf } from '../summaries.ts'
 
@@ -75,6 +76,25 @@ function asideSentence({ config: before }: ChoiceInput, { config }: ChoiceInput)
   ]
 }
 
+/** A starting point is expected to change every step, unless another control chose it, or it replaces values that no answer brings back. */
+function startSentences(control: string, before: ChoiceInput, after: ChoiceInput): readonly string[] {
+  const preset = allPresets.find(({ id }) => id === after.config.start.card)
+  if (control !== 'preset' && preset)
+    return [
+      t`The starting point is now ${translate(preset.title)}.`,
+      translate(preset.summary),
+      ...asideSentence(before, after),
+    ]
+  if (before.config.start.card !== null) return asideSentence(before, after)
+  const count = diff(before.view.minimal, after.view.minimal).filter((one) => one.before !== undefined).length
+  if (count === 0) return []
+  return [
+    count === 1
+      ? t`This replaces 1 of your settings. Undo brings it back.`
+      : t`This replaces ${count} of your settings. Undo brings them back.`,
+  ]
+}
+
 /** What an answer has changed on other steps, and what it has set aside; empty if there is nothing to say. Figures are those of `now`. */
 export function sideEffects(
   control: string,
@@ -84,13 +104,11 @@ export function sideEffects(
   now = after,
 ): string {
   const isStore = control === 'store'
-  // A starting point is expected to change every step.
-  const isNewStart = before.config.start.card !== after.config.start.card
+  if (before.config.start.card !== after.config.start.card)
+    return startSentences(control, before, after).join(' ')
   return [
     ...(isStore ? storeSentences(before, after, now) : []),
-    ...(isNewStart
-      ? []
-      : elsewhereSentence(changedSettings(before, after, [step, ...(isStore ? ofStore : [])]))),
+    ...elsewhereSentence(changedSettings(before, after, [step, ...(isStore ? ofStore : [])])),
     ...asideSentence(before, after),
   ].join(' ')
 }

@@ -35,6 +35,12 @@ const withClaim = (values: JsonObject, claim: string | undefined, from: Json | u
     ? values
     : claimKeys.reduce((all, key) => withValue(all, `${claim}.${key}`, get(from ?? null, [key])), values)
 
+/** A volume that was claimed only for the data goes with it. */
+function withoutClaim(values: JsonObject, from: string | undefined, to: string | undefined): JsonObject {
+  const isClaimed = from !== to && valueAt(values, `${from}.enabled`) === true
+  return withClaim(isClaimed ? withValue(values, `${from}.enabled`, undefined) : values, from, {})
+}
+
 /** The claim that a starting point would write. */
 function usualClaim(isRedundant: boolean, ground: PresetInput): Json | undefined {
   if (isRedundant) return fastClaim('10Gi', ground)['volumeClaim']
@@ -106,13 +112,9 @@ export function withStore(values: JsonObject, store: Store, ground: PresetInput)
   const isRedundant = Number(valueAt(values, replicas) ?? 1) > 1
   const [from, to] = [dataClaims[old], dataClaims[store]]
   const claim = from ? valueAt(values, from) : usualClaim(isRedundant && store !== 'sqlite', ground)
-  const keepsClaim = valueAt(values, `${dataClaims.sqlite}.enabled`) === true && from === dataClaims.sqlite
   const cleared = stores
     .filter(({ id }) => id !== store)
-    .reduce(
-      (all, { path }) => withValue(all, path, undefined),
-      keepsClaim ? values : withClaim(values, from, {}),
-    )
+    .reduce((all, { path }) => withValue(all, path, undefined), withoutClaim(values, from, to))
   const rest = withoutCertificates(
     old === 'deployed-etcd' ? withBudget(cleared, 'vcluster-etcd', false) : cleared,
     old,

@@ -1,11 +1,20 @@
+import { create } from 'zustand'
 import type { Config, Patch } from '../../../core/index.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
-import { targetConfig, current, whenState } from './store.ts'
+import { targetConfig, current, useWizard, whenState } from './store.ts'
 
 type Versions = typeof import('../../../wizard/choose/version.ts')
 
 let latest = 0
+
+const requested = create<string | null>()(() => null)
+
+/** The chart version that was chosen and is not in use yet, because its files are loading; else null. */
+export function useComingChart(): string | null {
+  const pending = useWizard(({ pendingConfig }) => pendingConfig?.chart ?? null)
+  return requested() ?? pending
+}
 
 /** Loads the charts that an answer needs, and gives it as one undo step. */
 async function changeVersion(
@@ -29,12 +38,16 @@ async function changeVersion(
     await whenState(({ pendingConfig }) => pendingConfig === null)
   } catch (error) {
     reportLoadFailure(error)
+  } finally {
+    if (turn === latest) requested.setState(null, true)
   }
 }
 
 /** Changes the target version and moves the settings that it has under other names. `also` is part of that step. */
-export const changeChart = (minor: string, also: Pick<Patch, 'cluster'> = {}): Promise<void> =>
-  changeVersion('chart', ({ answerForChart }, config) => answerForChart(config, minor), also)
+export function changeChart(minor: string, also: Pick<Patch, 'cluster'> = {}): Promise<void> {
+  requested.setState(minor, true)
+  return changeVersion('chart', ({ answerForChart }, config) => answerForChart(config, minor), also)
+}
 
 /** Changes the distribution, and the chart if it lacks that one or was chosen for the last one. */
 export const changeDistro = (distro: string): Promise<void> =>

@@ -10,10 +10,15 @@ import { unfinishedInputs } from './unfinished.ts'
 /** index.html reads this key too. */
 const tabStateKey = 'vcluster-wizard.work'
 
+/** Steps of the history that outlast a reload. */
+const savedSteps = 20
+
 /** What a reload restores. Unlike a draft, it has the secrets, and no other tab can read it. */
 interface TabState {
   /** The user's own configuration, not validated yet; undefined if there is none. */
   readonly config: Json | undefined
+  /** The latest steps that Undo takes back, not validated yet. */
+  readonly past: readonly Json[]
   /** The share link that is shown without edits, in front of that configuration. */
   readonly link: string | null
   /** Invalid input by the names of its fields. */
@@ -25,8 +30,13 @@ export function readTabState(): TabState | null {
   try {
     const stored = JSON.parse(readInTab(tabStateKey) ?? 'null') as Json
     if (!isObject(stored)) return null
-    const { config, link, inputs } = stored
-    return { config, link: typeof link === 'string' ? link : null, inputs: isObject(inputs) ? inputs : {} }
+    const { config, past, link, inputs } = stored
+    return {
+      config,
+      past: Array.isArray(past) ? (past as readonly Json[]) : [],
+      link: typeof link === 'string' ? link : null,
+      inputs: isObject(inputs) ? inputs : {},
+    }
   } catch {
     return null
   }
@@ -40,7 +50,14 @@ export function saveTabState(): boolean {
   const config = own && !isSameConfig(own, newConfig) ? own : undefined
   const typed = unfinishedInputs()
   const inputs = typed.size > 0 ? Object.fromEntries(typed) : undefined
-  if (storeInTab(tabStateKey, JSON.stringify({ config, link, inputs }))) return true
+  const recent = link === undefined && past.length > 0 ? past.slice(-savedSteps) : undefined
+  // The work matters more than its history.
+  if (
+    [recent, undefined].some((steps) =>
+      storeInTab(tabStateKey, JSON.stringify({ config, past: steps, link, inputs })),
+    )
+  )
+    return true
   // An outdated state would hide the newer draft.
   storeInTab(tabStateKey, null)
   return !config && !inputs
