@@ -36,12 +36,12 @@ const patches: readonly (readonly [what: string, patch: Patch])[] = [
 test.each(patches)('a view derived from another one is equal to a new one: %s', (_, patch) => {
   const known = { config: start, view: derive(start, version) }
   const config = apply(start, patch)
-  expect(deriveFrom([known], config, version)).toEqual(derive(config, version))
+  expect(deriveFrom(known, config, version)).toEqual(derive(config, version))
 })
 
 test('if only the text differs, everything else is reused', () => {
   const known = { config: start, view: derive(start, version) }
-  const after = deriveFrom([known], apply(start, typed(`${start.text}# more\n`)), version)
+  const after = deriveFrom(known, apply(start, typed(`${start.text}# more\n`)), version)
   expect(after.manifests).toBe(known.view.manifests)
   expect(after.findings).toBe(known.view.findings)
   expect(after.valuesYaml).toContain('# more')

@@ -150,7 +150,7 @@ export function derive(
 const meaning = ['chart', 'release', 'cluster', 'host', 'overrides', 'mutes', 'ticks'] as const
 
 /** A config and its derived view. */
-export interface Derived {
+interface Derived {
   readonly config: Config
   readonly view: View
 }
@@ -160,16 +160,15 @@ export interface Derived {
  * the text is computed again.
  */
 export function deriveFrom(
-  known: readonly Derived[],
+  last: Derived | null,
   config: Config,
   version: LoadedChart,
   surroundings: DeriveEnvironment = {},
 ): View {
   // With a team, comments in the text accept findings. For a running cluster, they say which values an address left out.
-  const readsText =
-    surroundings.team || known.some(({ view }) => view.changes?.isUnknown) || isEffectUnknown(config)
+  const readsText = surroundings.team || last?.view.changes?.isUnknown || isEffectUnknown(config)
   const fields = readsText ? ([...meaning, 'text'] as const) : meaning
-  const alike = known.find((one) => fields.every((field) => one.config[field] === config[field]))
+  const alike = last && fields.every((field) => last.config[field] === config[field]) ? last : null
   if (!alike) return derive(config, version, surroundings)
   const text = fileText(config, version.catalog, alike.view.minimal)
   if (text === alike.view.valuesYaml) return alike.view

@@ -1,6 +1,6 @@
 import { noStart, patchOfText, type Config, type Patch } from '../../../core/index.ts'
 import { afterFrame, yieldToMain } from '../loading/first-paint.tsx'
-import { applyPatch, current, precompute } from './store.ts'
+import { applyPatch, current } from './store.ts'
 
 /** Pause after which typing starts a new undo step, in milliseconds. */
 const pause = 1000
@@ -40,11 +40,9 @@ function patchOf(typed: string): Patch {
   return patch
 }
 
-/** Parses a long text, derives the results and displays them in three separate tasks, so that none delays a frame. */
+/** Parses a long text and applies it in separate tasks, so that neither delays a frame. */
 async function workThrough(): Promise<void> {
   if (waiting !== null) patchOf(waiting)
-  await yieldToMain()
-  if (waiting !== null) precompute(patchOf(waiting))
   await yieldToMain()
   settleValues()
 }

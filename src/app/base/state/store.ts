@@ -10,7 +10,6 @@ import {
   deriveValues,
   type Catalog,
   type Config,
-  type Derived,
   type Patch,
   type DeriveEnvironment,
   type LoadedChart,
@@ -71,14 +70,11 @@ export const onLoadFailure = (report: typeof reportLoadFailure): void => {
 type Steps = Pick<WizardState, 'past' | 'future'>
 type History = Steps & Pick<WizardState, 'before'>
 
-/** Precomputed result of an edit that is about to be applied. */
-let precomputed: Derived | null = null
-
 /** Derives everything, or only what needs no rules and templates if they are not loaded yet. */
 function viewOf(config: Config, catalog: Catalog): View {
   if (engine?.version.catalog.minor !== config.chart) return deriveValues(config, catalog)
   const state = store.getState()
-  const known = [precomputed, state?.ready ? (state.complete ?? state) : null].filter((one) => one !== null)
+  const known = state?.ready ? (state.complete ?? state) : null
   return engine.deriveFrom(known, config, engine.version, pageEnvironment())
 }
 
@@ -94,7 +90,6 @@ function show(config: Config, catalog: Catalog, history: History, pendingConfig:
     { config, pendingConfig, catalog: installed, view, ready, past, future, before, complete: null },
     true,
   )
-  precomputed = null
   first ??= current()
 }
 
@@ -137,7 +132,7 @@ function rederive(): void {
   const state = current()
   const { config } = state
   if (!engine || !state.ready || engine.version.catalog.minor !== config.chart) return
-  const view = engine.deriveFrom([], config, engine.version, pageEnvironment())
+  const view = engine.deriveFrom(null, config, engine.version, pageEnvironment())
   store.setState({ ...state, view, complete: null }, true)
 }
 onRendered(rederive)
@@ -217,14 +212,6 @@ async function changeChart(config: Config, steps: Steps, fallback: Config): Prom
 
 /** The config that is being loaded, or the current one. */
 export const targetConfig = ({ pendingConfig, config }: WizardState): Config => pendingConfig ?? config
-
-/** Precomputes the result of a patch, so that `applyPatch` with the same patch is faster. For edits that are applied in a later task. */
-export function precompute(patch: Patch): void {
-  const { config: shown, catalog, ready } = current()
-  if (!ready) return
-  const config = apply(shown, patch)
-  precomputed = { config, view: viewOf(config, catalog) }
-}
 
 /** Derives the result of a patch without applying it. */
 export const preview = (patch: Patch): View => viewAt(apply(current().config, patch))
