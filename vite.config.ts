@@ -93,6 +93,8 @@ const afterPaintChunks = [
     priority: 2,
     test: /src\/core\/checks\/(kubernetes\/validate|startup-validation\/index)\.ts$/,
   },
+  // Half of the rules, because linking all of them at once is a long task.
+  { name: 'rules', priority: 2, test: /src\/core\/checks\/rules\/(?!example|findings)[a-h][\w-]*\.ts$/ },
   {
     name: 'engine',
     priority: 1,

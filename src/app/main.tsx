@@ -1,5 +1,5 @@
 import { StrictMode, startTransition } from 'react'
-import { preloadOrder } from '../core/preload-order.ts'
+import { preloadOrder, preloadValues } from '../core/preload-order.ts'
 import { localeReady } from '../i18n/languages.ts'
 import '../ui/base.css'
 import '../ui/tokens.css'
@@ -9,7 +9,7 @@ import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { startLanguage, startTheme } from './base/state/preferences.ts'
 import { startSession } from './session.ts'
 import { App } from './shell/App.tsx'
-import { afterFirstPaint, yieldToMain } from './base/loading/first-paint.tsx'
+import { afterFirstPaint, beforeOtherLoads, yieldToMain } from './base/loading/first-paint.tsx'
 import { onLoadFailure, startEngine } from './base/state/store.ts'
 import { startTeam } from './base/loading/start-team.ts'
 
@@ -19,10 +19,10 @@ function startPage(): void {
   onLoadFailure(reportLoadFailure)
   const root = document.getElementById('root')
   if (!root) throw new Error('index.html has no #root')
+  beforeOtherLoads(() => preloadSharedModules().catch(reportLoadFailure))
   void showFirstView(root)
 
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
-  void afterFirstPaint().then(preloadSharedModules).catch(reportLoadFailure)
   void afterFirstPaint().then(startRules).catch(reportLoadFailure)
   void afterFirstPaint().then(FormStep.preload).catch(reportLoadFailure)
   if (import.meta.env.PROD) void afterFirstPaint().then(enableOffline)
@@ -57,14 +57,16 @@ async function showFirstView(root: HTMLElement): Promise<void> {
   })
 }
 
-/** Several parts of the page need these, so they come first. */
-function preloadSharedModules(): Promise<unknown> {
-  return Promise.all([...preloadOrder, () => import('../wizard/pages.ts')].map((load) => load()))
+/** Most parts of the page need these. Whichever came first would evaluate both in one long task. */
+async function preloadSharedModules(): Promise<void> {
+  await preloadValues()
+  await yieldToMain()
+  await import('../wizard/pages.ts')
 }
 
 /** Loads the translations, the rules and templates, and then the team's rules. They occupy the main thread, so the form is shown first. */
 async function startRules(): Promise<void> {
-  await localeReady().catch(reportLoadFailure)
+  await Promise.all([localeReady().catch(reportLoadFailure), ...preloadOrder.map((load) => load())])
   await startEngine()
   await startTeam()
 }

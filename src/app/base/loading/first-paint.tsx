@@ -41,9 +41,14 @@ const firstPaint = new Promise<void>((done) => {
 /** Resolves after the first paint, for each caller in its own task: requesting many files at once blocks a slow phone. */
 export const afterFirstPaint = (): Promise<void> => firstPaint.then(yieldToMain)
 
+let preloadFirst = async (): Promise<void> => {}
+
+/** Sets what loads between the first paint and everything that waits for it. It must not fail. */
+export const beforeOtherLoads = (load: () => Promise<void>): void => void (preloadFirst = load)
+
 /** Called once the first page is in the document. The browser paints it in the next frame. */
 export function reportFirstPaint(): void {
-  requestAnimationFrame(() => setTimeout(report, 0))
+  requestAnimationFrame(() => setTimeout(() => void preloadFirst().then(report), 0))
 }
 
 /** Placeholder for content that is loading. */
