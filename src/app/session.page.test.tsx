@@ -42,6 +42,16 @@ test('shows the first step for an address that cannot be decoded', async () => {
   expect(heading()).toBe('Set up a virtual cluster')
 })
 
+test('tells a visitor who returns which work this is, and starts over', async () => {
+  await visitPage()
+  expect(screen.queryByText(/^You are continuing/)).toBeNull()
+  act(() => applyPatch({ release: { name: 'team-a' } }))
+  const { user, config } = await reopen('this tab')
+  expect(screen.getByText(/^You are continuing/).textContent).toBe('You are continuing team-a.')
+  await user.click(screen.getByRole('button', { name: 'Start over' }))
+  expect([config().release.name, screen.queryByText(/^You are continuing/)]).toEqual(['my-vcluster', null])
+})
+
 test('Undo still works after a reload', async () => {
   const { config } = await visitPage()
   const before = config().overrides

@@ -7,6 +7,7 @@ import { isLink } from './base/routing/link-fragment.ts'
 import { currentEntry, go, replaceAddress } from './base/routing/route.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { notify } from './base/state/notices.ts'
+import { setResumed } from './base/state/resumed.ts'
 import { openTab } from './base/state/output-view.ts'
 import { draftAddressKey, draftKey, draftPrefix, readStored, storedKeys } from './base/state/storage.ts'
 import { start, startEngine, whenReady } from './base/state/store.ts'
@@ -38,6 +39,11 @@ async function openDraftAt(fragment: string): Promise<Config | null> {
   if (!storedKeys(draftPrefix).some((key) => isAt(key.slice(draftPrefix.length)))) return null
   return withChart((await loadDrafts()).recentDrafts().find(({ id }) => isAt(id))?.config)
 }
+
+/** When the draft of some work was saved; null if it has none. */
+const lastSaved = async ({ release }: Config): Promise<number | null> =>
+  (await loadDrafts()).recentDrafts().find(({ config }) => config.release.name === release.name)?.saved ??
+  null
 
 const showLink = (fragment: string): Promise<void> =>
   import('./open-link.ts').then(({ openLink }) => openLink(fragment))
@@ -85,6 +91,7 @@ export async function startSession(): Promise<() => void> {
   const tab = await identifyTab()
   const { work, past = [], link, source } = await findOpening(tab.from)
   await giveFirstStart()
+  setResumed(work && { saved: await lastSaved(work) })
   await start(work ?? newConfig, { past, future: [] })
   const isReloaded = source === 'tab' && tab.id === tab.from
   keepDrafts(tab.id, isReloaded && work !== null && link === null, end.signal)

@@ -41,7 +41,7 @@ const clouds: readonly Cloud[] = [
 const dotted = 'controlPlane.service.annotations'
 
 /** The ranges of RFC 1918, which keep a load balancer private where no annotation is known. */
-export const privateNetworks = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
+export const privateSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
 
 export const serviceAnnotations = dotted.split('.')
 
@@ -113,5 +113,5 @@ export function movedToPlatform(values: JsonObject, from: Platform | null, to: P
   if (scheme === null || to === null) return values
   const moved = changeScheme(values, to, scheme).reduce(applyEdit, values)
   const isOpen = scheme === 'internal' && !hasSchemes(to) && valueAt(values, sourceRanges) === undefined
-  return isOpen ? withValue(moved, sourceRanges, privateNetworks) : moved
+  return isOpen ? withValue(moved, sourceRanges, privateSourceRanges) : moved
 }

@@ -13,6 +13,7 @@ import {
   storeInTab,
   type WriteResult,
 } from '../base/state/storage.ts'
+import { setResumed } from '../base/state/resumed.ts'
 import { current, whenState } from '../base/state/store.ts'
 import { saveTabState } from '../base/state/tab-state.ts'
 import { uniqueId } from '../base/components/unique-id.ts'
@@ -32,6 +33,7 @@ let keep = (): void => {}
 /** Leaves the work in its draft. The next edit begins another one. */
 export function beginDraft(): void {
   keep()
+  setResumed(null)
   draft = uniqueId()
   storeInTab(tabIdKey, draft)
   if ('locks' in navigator) void hold(draft)

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { installWith, toolFor } from '../../core/index.ts'
+import { type Finding, installWith, toolFor } from '../../core/index.ts'
 import { isDeploymentMode, targets } from '../../core/exchange/targets/targets.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
@@ -8,9 +8,10 @@ import { Panel, VerdictLine } from '../../ui/Panel.tsx'
 import { RichText } from '../../ui/Text.tsx'
 import { busy, lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { openField } from '../base/routing/open-field.ts'
-import { useReadiness } from '../base/state/readiness.ts'
+import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
+import { listedFindings, useReadiness } from '../base/state/readiness.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
-import { applyPatch, targetConfig, current, useWizard } from '../base/state/store.ts'
+import { applyPatch, targetConfig, current, useDeepSelector, useWizard } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { SecretsChoice } from '../export/SaveDialog.tsx'
 import { fromValues, useSecrets } from '../export/use-secrets.ts'
@@ -61,19 +62,27 @@ export default function Install(): React.JSX.Element {
   )
 }
 
-/** Says why the steps will not lead to a working virtual cluster. */
+/** The open errors and warnings with their fixes. Much of what they are about cannot be changed after the installation. */
 function Faults(): React.JSX.Element | null {
   const { state, tone, title, detail, isInstallable } = useReadiness()
-  if (isInstallable || state === 'loading' || state === 'unfilled') return null
+  const faults = useDeepSelector(({ view }) =>
+    listedFindings(view).filter(({ severity }) => severity !== 'info'),
+  )
+  const isBlocked = !isInstallable && state !== 'loading' && state !== 'unfilled'
+  if (!isBlocked && faults.length === 0) return null
   return (
-    <Panel className={styles['notice']}>
-      <VerdictLine tone={tone}>{title}</VerdictLine>
-      <p>
-        {detail} <a href="#findings">{messages.showFindings()}</a>
-      </p>
-    </Panel>
+    <section className={styles['faults']} aria-label={messages.openFaults()}>
+      {isBlocked && <VerdictLine tone={tone}>{title}</VerdictLine>}
+      {isBlocked && !faults.some(({ message }) => message === detail) && detail && <p>{detail}</p>}
+      {faults.map((finding) => (
+        <FindingCard key={findingKey(finding)} finding={finding} links={linksTo(finding)} />
+      ))}
+    </section>
   )
 }
+
+const linksTo = ({ paths: [path] }: Finding) =>
+  path ? [{ title: messages.toSetting(), onClick: () => openField(path) }] : []
 
 /** Values that only the user knows, each with a link to its field. */
 function OpenValues(): React.JSX.Element | null {

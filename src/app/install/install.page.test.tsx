@@ -87,15 +87,14 @@ test('shows the commands without any question, and offers to read the cluster', 
   expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
   expect(steps().textContent).toMatch(/a storage class marked.*helm install.*cannot be changed later/s)
   expect((await copyButton()).hasAttribute('disabled')).toBe(false)
-  await user.click(screen.getByRole('button', { name: 'Read your cluster instead' }))
+  await user.click(screen.getByRole('button', { name: 'Check the host cluster' }))
   await screen.findByRole('dialog')
 })
 
 test('with an error, shows the steps below the status', async () => {
   await openInstall({ ...named, overrides: { noSuchSetting: true } })
-  const link = await screen.findByRole('link', { name: 'Show findings' })
-  expect(link.getAttribute('href')).toBe('#findings')
-  expect(link.closest('div')?.textContent).toContain('Helm rejects this file')
+  const faults = await screen.findByRole('region', { name: 'Open errors and warnings' })
+  expect(faults.textContent).toMatch(/^Helm rejects this file.*noSuchSetting/)
   expect(steps().textContent).toContain('helm install')
   expect(steps().textContent).not.toContain('0 pods')
 })

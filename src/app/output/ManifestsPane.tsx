@@ -8,6 +8,7 @@ import { useWizard } from '../base/state/store.ts'
 import { useOffer } from './FileActions.tsx'
 import {
   groupObjects,
+  isControlPlane,
   type ListedObject,
   listObjects,
   type ManifestChange,
@@ -32,7 +33,7 @@ interface Visit {
   readonly object?: ListedObject | undefined
 }
 
-/** The objects that Helm would create, as YAML. It follows the form to the lines that changed. */
+/** The objects that Helm would create, as YAML. It opens at the control plane, and follows the form to the lines that changed. */
 export default function ManifestsPane(): React.JSX.Element {
   const { manifests, rejections } = useWizard((state) => state.view)
   const before = useWizard((state) => state.before?.manifests)
@@ -46,12 +47,13 @@ export default function ManifestsPane(): React.JSX.Element {
   const visit = last?.since === changes ? last : null
   const index = visit?.change ?? 0
   const change = changes[index]
-  const shown = visit?.object ?? objects.find(({ id }) => id === change?.object)
-  const line = visit?.object?.line ?? change?.lines[0]
+  const controlPlane = useMemo(() => objects.find(isControlPlane), [objects])
+  const target = visit?.object ?? (change ? undefined : controlPlane)
+  const shown = target ?? objects.find(({ id }) => id === change?.object)
+  const line = target?.line ?? change?.lines[0]
   const reveal = useMemo(
-    () =>
-      line === undefined ? null : { line, place: visit?.object ? ('top' as const) : ('middle' as const) },
-    [line, visit],
+    () => (line === undefined ? null : { line, place: target ? ('top' as const) : ('middle' as const) }),
+    [line, target],
   )
   const changed = useMemo(
     () => (visit?.object ? [] : changes.flatMap(({ lines }) => lines)),

@@ -54,6 +54,9 @@ export function listObjects(manifests: readonly Manifest[]): readonly ListedObje
   })
 }
 
+export const isControlPlane = ({ kind, text }: ListedObject): boolean =>
+  (kind === 'StatefulSet' || kind === 'Deployment') && text.includes('name: syncer')
+
 const groups: readonly (readonly [kinds: RegExp, title: () => string])[] = [
   [/^(Deployment|StatefulSet|DaemonSet|Job|CronJob|Pod)$/, () => t`Pods`],
   [/^(Service|Ingress|NetworkPolicy|\w+Route)$/, () => t`Network`],

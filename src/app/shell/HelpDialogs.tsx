@@ -24,9 +24,6 @@ export function AboutDialog({ onClose }: { readonly onClose: () => void }): Reac
         <p>{messages.terms()}</p>
         <p>{messages.privacy()}</p>
         <p>
-          {messages.commandLine()} <code>{messages.command()}</code>
-        </p>
-        <p>
           <RichText text={messages.licences()} marks={marks} />
         </p>
       </div>

@@ -34,39 +34,52 @@ function Status(): React.JSX.Element {
   )
 }
 
-/** The step after a view; undefined if that is the last step, which has a button of its own. */
-function useNext(view: string): { readonly href: string; readonly title: string } | undefined {
-  const steps = useSteps(view)
-  const index = steps.findIndex(({ id }) => id === view)
-  const next = index < 0 ? undefined : steps.slice(0, -1)[index + 1]
-  return next && { href: `#${next.id}`, title: translate(next.title) }
+interface Neighbour {
+  readonly href: string
+  readonly title: string
 }
 
-/** Bottom bar of a step: the status, the next step, and a link to the commands. */
+/** The steps before and after a view. A view that is no step leads to the last one. */
+function useNeighbours(view: string): {
+  readonly back?: Neighbour
+  readonly next?: Neighbour
+  readonly last: Neighbour
+} {
+  const steps = useSteps(view)
+  const isRunning = useWizard((state) => targetConfig(state).cluster.previous !== null)
+  const last = {
+    href: '#install',
+    title: isRunning ? messages.apply() : translate(steps.at(-1)?.title ?? ''),
+  }
+  const all = [
+    ...steps.slice(0, -1).map(({ id, title }) => ({ href: `#${id}`, title: translate(title) })),
+    last,
+  ]
+  const index = steps.findIndex(({ id }) => id === view)
+  const [back, next] = index < 0 ? [undefined, last] : [all[index - 1], all[index + 1]]
+  return { ...(back && { back }), ...(next && { next }), last }
+}
+
+/** The blue button. The last step has an action of its own. */
+const Onward = ({ next }: { readonly next: Neighbour | undefined }): React.JSX.Element =>
+  next ? (
+    <ButtonLink href={next.href} variant="primary">
+      {messages.next(next.title)}
+    </ButtonLink>
+  ) : (
+    <InstallFoot />
+  )
+
+/** Bottom bar of a step: the status, the way back and the way on. */
 export function StepFoot({ view }: { readonly view: string }): React.JSX.Element {
-  const next = useNext(view)
+  const { back, next, last } = useNeighbours(view)
   return (
     <>
       <Status />
-      {next && (
-        <ButtonLink href={next.href}>
-          {next.title}
-          <Icon name="arrow-right" size={14} />
-        </ButtonLink>
-      )}
-      {view === 'install' ? <InstallFoot /> : <InstallLink />}
+      {view === 'start' && <ButtonLink href={last.href}>{messages.skipTo(last.title)}</ButtonLink>}
+      {back && <ButtonLink href={back.href}>{messages.back()}</ButtonLink>}
+      <Onward next={next} />
     </>
-  )
-}
-
-/** Leads to commands and files, from everywhere at the same place. Plain if they would not work. */
-function InstallLink(): React.JSX.Element {
-  const isRunning = useWizard((state) => targetConfig(state).cluster.previous !== null)
-  const { state, isInstallable } = useReadiness()
-  return (
-    <ButtonLink href="#install" variant={isInstallable || state === 'loading' ? 'primary' : 'plain'}>
-      {isRunning ? messages.toApply() : messages.toInstall()}
-    </ButtonLink>
   )
 }
 
@@ -76,10 +89,10 @@ interface PhoneBarProps {
   readonly step: string
 }
 
-/** Bottom bar on phones: the output with the status, or a button to leave it, and the next step. */
+/** Bottom bar on phones: the output with the status, or a button to leave it, and the neighbouring steps. */
 export function PhoneBar({ view, step }: PhoneBarProps): React.JSX.Element {
   const { short, tone } = useReadiness()
-  const next = useNext(view)
+  const { back, next } = useNeighbours(view)
   return (
     <nav aria-label={messages.views()} className={styles['bar']}>
       {view === 'output' ? (
@@ -94,12 +107,12 @@ export function PhoneBar({ view, step }: PhoneBarProps): React.JSX.Element {
           </VerdictLine>
         </ButtonLink>
       )}
-      {next && (
-        <ButtonLink href={next.href} variant="primary">
-          {messages.next(next.title)}
+      {back && (
+        <ButtonLink href={back.href} aria-label={messages.back()}>
+          <Icon name="arrow-left" />
         </ButtonLink>
       )}
-      {view === 'install' ? <InstallFoot /> : !next && <InstallLink />}
+      <Onward next={next} />
     </nav>
   )
 }

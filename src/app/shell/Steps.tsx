@@ -142,7 +142,11 @@ function Host(): React.ReactNode {
       <li>
         <button type="button" aria-haspopup="dialog" onClick={() => openDialog({ name: 'host' })}>
           <span>{messages.host()}</span>{' '}
-          {host ? <HostCorner host={host} /> : <span className={styles['aside']}>{messages.notRead()}</span>}
+          {host ? (
+            <HostCorner host={host} />
+          ) : (
+            <span className={styles['aside']}>{messages.notChecked()}</span>
+          )}
         </button>
       </li>
     )

@@ -14,8 +14,8 @@ export const messages = {
   fromTo: (name: string, from: string, to: string) =>
     from === to ? t`${name}, ${from}` : t`${name}, ${from} to ${to}`,
   next: (step: string) => t`Next: ${step}`,
-  toInstall: () => t`Steps to install`,
-  toApply: () => t`Steps to apply`,
+  back: () => t`Back`,
+  skipTo: (step: string) => t`Skip to ${step}`,
   skip: () => t`Skip to the form`,
   output: () => t`Output`,
   outputWidth: () => t`Output width`,
@@ -30,7 +30,7 @@ export const messages = {
   stepOf: (title: string, number: number, count: number) => t`${title}, step ${number} of ${count}`,
   allSettings: () => t`All settings`,
   host: () => t`Host cluster`,
-  notRead: () => t`not read`,
+  notChecked: () => t`not checked`,
   errors: (count: number) => t`${count} error${plural(count)}`,
   warnings: (count: number) => t`${count} warning${plural(count)}`,
 
@@ -66,15 +66,13 @@ export const moreMessages = {
 export const aboutMessages = {
   title: () => t`About vCluster Wizard`,
   purpose: () =>
-    t`Turns your choices into a correct vcluster.yaml, shows the manifests that Helm creates from it, and finds what would break.`,
+    t`Turns your choices into a correct values file (vCluster calls it vcluster.yaml), shows the manifests that Helm creates from it, and finds what would break.`,
   covers: (first: string, last: string) =>
     t`Supports the vCluster charts ${first} to ${last}. This project is independent of the makers of vCluster, who own the trademark.`,
   terms: () =>
     t`vCluster's documentation calls a virtual cluster "tenant cluster", and a host cluster "control plane cluster".`,
   privacy: () =>
     t`Everything runs in your browser. Nothing you enter is sent anywhere, and drafts leave out the secrets that the wizard detects.`,
-  commandLine: () => t`The same checks run in a terminal, in CI and in editors, with the command line:`,
-  command: () => 'vcluster-wizard lint values.yaml',
   licences: () =>
     t`Open source under Apache-2.0. Includes <file>third-party software</file> under the licences listed there.`,
 }

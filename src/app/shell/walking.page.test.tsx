@@ -1,5 +1,6 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
+import { defaultConfig } from '../../core/index.ts'
 import { steps } from '../../wizard/index.ts'
 import { notify } from '../base/state/notices.ts'
 import { openPage } from '../page.fixture.tsx'
@@ -12,14 +13,32 @@ const announcements = (): (string | null)[] =>
 test('links each step to the next, updates the title and focuses the heading', async () => {
   const { user } = await openPage()
   expect(document.title).toBe('Start - vCluster Wizard')
-  for (const { id, title } of steps.slice(1)) {
+  for (const { title } of steps.slice(1)) {
     const main = document.querySelector<HTMLElement>('main') as HTMLElement
-    const name = id === 'install' ? 'Steps to install' : title
+    const name = `Next: ${title}`
     await user.click(within(main).getByRole('link', { name }))
     await waitFor(() => expect(heading()?.textContent).toBe(title))
     expect(document.activeElement).toBe(heading())
     expect(document.title).toBe(`${title} - vCluster Wizard`)
   }
+})
+
+test('leads back, and from Start straight to Install', async () => {
+  const { user } = await openPage({ at: 'distro' })
+  await user.click(within(screen.getByRole('main')).getByRole('link', { name: 'Back' }))
+  await user.click(await screen.findByRole('link', { name: 'Skip to Install' }))
+  await waitFor(() => expect(heading()?.textContent).toBe('Install'))
+})
+
+test('Install begins with the open warnings and their fixes', async () => {
+  const etcd = { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 4 } } } }
+  const { user, values } = await openPage({
+    at: 'install',
+    config: { ...defaultConfig, overrides: { controlPlane: { backingStore: { etcd } } } },
+  })
+  const faults = within(await screen.findByRole('region', { name: 'Open errors and warnings' }))
+  await user.click(faults.getByRole('button', { name: 'Use 3 etcd members' }))
+  await waitFor(() => expect(values()).toContain('replicas: 3'))
 })
 
 test('switches output tabs with the arrow keys', async () => {

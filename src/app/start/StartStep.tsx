@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type Config, deploymentModeOf } from '../../core/index.ts'
+import { deploymentModeOf } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
@@ -12,10 +12,13 @@ import { NameField } from '../base/components/NameField.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { openMore, useMore } from '../base/routing/open-fact.ts'
 import { useNarrow } from '../base/state/output-view.ts'
+import { useReceivedLink } from '../base/routing/received-link.ts'
+import { useResumed } from '../base/state/resumed.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { classNeeded, nodesNeeded } from '../host/needs.ts'
+import { Continuing } from './Continuing.tsx'
 import { Presets } from './Presets.tsx'
 import { messages } from './messages.ts'
 import { PlaceQuestion } from './PlaceQuestion.tsx'
@@ -48,29 +51,36 @@ function HostNeeds(): React.JSX.Element {
 const titles = (list: readonly { readonly title: string }[]): string =>
   list.map(({ title }) => translate(title)).join(', ')
 
-/** What few people need. */
-function Folds({ config: { start } }: { readonly config: Config }): React.JSX.Element {
-  const hasMore = useMore()
-  const [hasRestrictions, showRestrictions] = useState(false)
-  const chosen = others.filter(({ id }) => id === start.card)
-  const ticked = presetOptions.filter(({ id }) => start.boxes.includes(id))
+/** The starting points that few people need. */
+function MoreFold({ card }: { readonly card: string | null }): React.JSX.Element {
+  const isOpen = useMore()
+  const chosen = others.filter(({ id }) => id === card)
   return (
     <Panel className={styles['folds']}>
       <Fold
         title={messages.others()}
         value={titles(chosen) || `${titles(others.slice(0, 3))}, …`}
         isSet={chosen.length > 0}
-        open={hasMore}
-        onToggle={() => openMore(!hasMore)}
+        open={isOpen}
+        onToggle={() => openMore(!isOpen)}
       >
         <MoreStarts />
       </Fold>
+    </Panel>
+  )
+}
+
+function RestrictionsFold({ boxes }: { readonly boxes: readonly string[] }): React.JSX.Element {
+  const [isOpen, setOpen] = useState(false)
+  const ticked = presetOptions.filter(({ id }) => boxes.includes(id))
+  return (
+    <Panel className={styles['folds']}>
       <Fold
         title={messages.restrictions()}
         value={titles(ticked) || messages.none()}
         isSet={ticked.length > 0}
-        open={hasRestrictions}
-        onToggle={() => showRestrictions(!hasRestrictions)}
+        open={isOpen}
+        onToggle={() => setOpen(!isOpen)}
       >
         <Restrictions />
       </Fold>
@@ -82,6 +92,8 @@ function Folds({ config: { start } }: { readonly config: Config }): React.JSX.El
 export function StartStep(): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const deploymentMode = deploymentModeOf(config)
+  const resumed = useResumed()
+  const isShared = useReceivedLink() !== null
   const teamFile = useTeamFile()
   // Elsewhere, the diagram is beside the questions.
   const isPhone = useNarrow(true)
@@ -91,14 +103,13 @@ export function StartStep(): React.JSX.Element {
       <h1 ref={heading} tabIndex={-1}>
         {messages.title()}
       </h1>
-      <p className={styles['lead']}>
-        {deploymentMode ? messages.leadWithoutHost() : messages.lead()}{' '}
-        <a href="#open">{messages.openExisting()}</a>
-      </p>
+      <p className={styles['lead']}>{messages.lead()}</p>
+      {resumed && !isShared && <Continuing saved={resumed.saved} />}
       <PlaceQuestion config={config} />
       <ChoiceNote control="platform" step="start" />
       <Presets config={config} />
       {!others.some(({ id }) => id === config.start.card) && <ChoiceNote control="preset" step="start" />}
+      {deploymentMode === null && <MoreFold card={config.start.card} />}
       {deploymentMode === null && <HostNeeds />}
       {deploymentMode === 'standalone' && <MachineCount config={config} />}
       {teamFile && <TeamStarts file={teamFile} />}
@@ -116,7 +127,7 @@ export function StartStep(): React.JSX.Element {
           {deploymentMode === null ? <NameField of="namespace" id="release-namespace" /> : <Purpose />}
         </Panel>
       </fieldset>
-      {deploymentMode === null && <Folds config={config} />}
+      {deploymentMode === null && <RestrictionsFold boxes={config.start.boxes} />}
       <LazyPart quiet>
         <Problems />
       </LazyPart>

@@ -4,9 +4,11 @@ import { t } from '../../i18n/index.ts'
 /** Messages of the first step. The starting points have their own texts. */
 export const messages = {
   title: () => t`Set up a virtual cluster`,
-  lead: () => t`It runs as a few pods in a Kubernetes cluster that you have.`,
-  leadWithoutHost: () => t`It runs without a Kubernetes cluster below it.`,
-  openExisting: () => t`Open an existing one`,
+  lead: () => t`Get a values file for vCluster, and see what would break before you install it.`,
+  continuing: (name: string, day: string | null) =>
+    day === null ? t`You are continuing <b>${name}</b>.` : t`You are continuing <b>${name}</b> from ${day}.`,
+  yesterday: () => t`yesterday`,
+  startOver: () => t`Start over`,
   where: () => t`Where will it run?`,
   places: {
     kind: () => t`This computer`,
@@ -35,13 +37,13 @@ export const messages = {
     const disk = storageClass === '' ? t`a default storage class` : t`the storage class ${storageClass ?? ''}`
     if (storageClass === null)
       return nodes === 1
-        ? t`Your cluster needs 1 node, and no storage class.`
-        : t`Your cluster needs ${nodes} nodes or more.`
+        ? t`The host cluster needs 1 node, and no storage class.`
+        : t`The host cluster needs ${nodes} nodes or more.`
     return nodes === 1
-      ? t`Your cluster needs ${disk}.`
-      : t`Your cluster needs ${nodes} nodes or more, and ${disk}.`
+      ? t`The host cluster needs ${disk}.`
+      : t`The host cluster needs ${nodes} nodes or more, and ${disk}.`
   },
-  check: () => t`Check your cluster`,
+  check: () => t`Check the host cluster`,
   called: () => t`What is it called?`,
   restrictions: () => t`Restrictions of your cluster`,
   none: () => t`none`,

@@ -33,12 +33,11 @@ test('starts new visitors with a highly available cluster, and a small one on th
 
 test('says in one sentence what the host cluster must have', async () => {
   const { user } = await visitPage()
-  expect(screen.getByRole('link', { name: 'Open an existing one' }).getAttribute('href')).toBe('#open')
-  screen.getByText('Your cluster needs 3 nodes or more, and a default storage class.')
+  screen.getByText('The host cluster needs 3 nodes or more, and a default storage class.')
   await user.click(radio('Amazon EKS'))
-  await screen.findByText('Your cluster needs 3 nodes or more, and the storage class gp3.')
+  await screen.findByText('The host cluster needs 3 nodes or more, and the storage class gp3.')
   await user.click(radio(/^Throw-away/))
-  await screen.findByText('Your cluster needs 1 node, and no storage class.')
+  await screen.findByText('The host cluster needs 1 node, and no storage class.')
   expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
 })
 
@@ -130,7 +129,7 @@ test('leads from two bare servers to the commands of Standalone', async () => {
   await user.click(await screen.findByRole('radio', { name: '2' }))
   expect(values()).toContain('standalone:\n    enabled: true')
   await waitFor(() => expect(screen.queryByRole('link', { name: /^Scheduling/ })).toBeNull())
-  await user.click(within(screen.getByRole('main')).getByRole('link', { name: 'Steps to install' }))
+  await user.click(within(screen.getByRole('main')).getByRole('link', { name: 'Skip to Install' }))
   await screen.findByText(/install-standalone\.sh/)
   screen.getByRole('heading', { name: /^Add the worker/ })
 })

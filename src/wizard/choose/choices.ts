@@ -23,7 +23,7 @@ import {
 } from '../presets/choose.ts'
 import { allPresets } from '../presets/presets.ts'
 import { withStore } from '../presets/with-store.ts'
-import { presetInputOf, writeStartingPoint } from '../presets/write.ts'
+import { presetInputOf, startingValues } from '../presets/write.ts'
 import type { ChoiceAnswer, ChoiceEntry, ChoiceInput } from '../step.ts'
 import { storeIn } from '../stores.ts'
 import type { FormChoice } from './choice.ts'
@@ -135,7 +135,7 @@ export const presetChoice: FormChoice = {
   read: ({ config }) => config.start.card,
   write: ({ config }, card, charts) => {
     // The settings of the old store then also return with that store.
-    const store = storeIn(writeStartingPoint({ card, boxes: [] }, config).values)
+    const store = storeIn(startingValues({ card, boxes: [] }, config))
     const from = choose(inModeOf(config, card), backingStoreChoice, store, charts)
     return patchTo(apply(from, withPreset(from, card)))
   },

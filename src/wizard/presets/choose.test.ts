@@ -38,7 +38,11 @@ const memory = 'controlPlane.statefulSet.resources.requests.memory'
 const etcdClass = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.storageClass'
 const registry = 'controlPlane.advanced.defaultImageRegistry'
 
-test('a preset leaves nothing of the last one', () => expect(onPreset(ha, 'try-out')).toEqual(defaultConfig))
+test('a preset without values says what applies, and leaves nothing of the last one', () => {
+  const { overrides, text } = onPreset(ha, 'try-out')
+  expect(overrides).toEqual({})
+  expect(text).toMatch(/^# Small, vCluster 0\.38\n# Chart defaults: 1 replica, SQLite/)
+})
 
 test('a preset wins over the settings that it writes', () => {
   const next = onPreset(

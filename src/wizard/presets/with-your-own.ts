@@ -1,6 +1,6 @@
 import { controlPlaneMemory, fileComments, type JsonObject } from '../../core/index.ts'
 import { controlPlaneBudget } from '../budgets.ts'
-import { internalAnnotations, privateNetworks } from '../load-balancer.ts'
+import { internalAnnotations, privateSourceRanges } from '../load-balancer.ts'
 import {
   type PresetInput,
   type Layer,
@@ -18,7 +18,7 @@ function privateService({ platform }: PresetInput): JsonObject {
   const annotations = internalAnnotations(platform)
   return annotations
     ? { spec: { type: 'LoadBalancer' }, annotations }
-    : { spec: { type: 'LoadBalancer', loadBalancerSourceRanges: privateNetworks } }
+    : { spec: { type: 'LoadBalancer', loadBalancerSourceRanges: privateSourceRanges } }
 }
 
 export const ownNodes: Layer = {

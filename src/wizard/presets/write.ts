@@ -166,7 +166,15 @@ function yamlOf(values: JsonObject, comments: Readonly<Record<string, string>>, 
     .join('')
 }
 
-/** The values of a choice and their file, which is empty if the chart defaults are enough. */
+/** In a file without values. It stays true whatever is added below. */
+const aboutDefaults =
+  '# Chart defaults: 1 replica, SQLite, a 5 Gi volume.\n# What you change appears below.\n'
+
+/** The values of a choice. Writing their file takes much longer. */
+export const startingValues = (choice: StartChoice, config: Config, decided: Decided = {}): JsonObject =>
+  compose(choice, presetInputOf(config), decided).values
+
+/** The values of a choice and their file. */
 export function writeStartingPoint(
   choice: StartChoice,
   config: Config,
@@ -175,8 +183,8 @@ export function writeStartingPoint(
   const ground = presetInputOf(config)
   const composed = compose(choice, ground, decided)
   const { values, asks } = composed
-  if (Object.keys(values).length === 0) return { values, text: '' }
   const head = heading(choice, ground).replace(/^.+/, (line) => revisedHeading(line, values) ?? line)
+  if (Object.keys(values).length === 0) return { values, text: head && head + aboutDefaults }
   const text = head + yamlOf(values, commentsFor(composed))
   return { values, text: markValuesToFill(text, values, asks) }
 }

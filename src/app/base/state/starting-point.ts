@@ -13,6 +13,7 @@ import { type Notice, notify } from './notices.ts'
 import { afterFirstPaint } from '../loading/first-paint.tsx'
 import { applyPatch, targetConfig, current, useWizard } from './store.ts'
 import { startMessages as messages } from '../messages.ts'
+import { setResumed } from './resumed.ts'
 import { newConfig } from './support.ts'
 
 /** Applying a choice needs the YAML writer, which is loaded after the first paint. */
@@ -119,6 +120,7 @@ const cleared = (part: object): object => Object.fromEntries(Object.keys(part).m
 /** Returns to the configuration of a first visit, as one undo step. */
 export function startOver(): void {
   const { release, cluster } = targetConfig(current())
+  setResumed(null)
   applyPatch({
     ...newConfig,
     release: { ...cleared(release), ...newConfig.release },
