@@ -87,7 +87,7 @@ test('shows the commands without any question, and offers to read the cluster', 
   expect(within(screen.getByRole('main')).queryByRole('checkbox')).toBeNull()
   expect(steps().textContent).toMatch(/a storage class marked.*helm install.*cannot be changed later/s)
   expect((await copyButton()).hasAttribute('disabled')).toBe(false)
-  await user.click(screen.getByRole('button', { name: 'Check the host cluster' }))
+  await user.click(screen.getByRole('button', { name: 'Check it here' }))
   await screen.findByRole('dialog')
 })
 

@@ -91,7 +91,7 @@ interface PhoneBarProps {
 
 /** Bottom bar on phones: the output with the status, or a button to leave it, and the neighbouring steps. */
 export function PhoneBar({ view, step }: PhoneBarProps): React.JSX.Element {
-  const { short, tone } = useReadiness()
+  const { short, tone, errors, warnings } = useReadiness()
   const { back, next } = useNeighbours(view)
   return (
     <nav aria-label={messages.views()} className={styles['bar']}>
@@ -107,12 +107,18 @@ export function PhoneBar({ view, step }: PhoneBarProps): React.JSX.Element {
           </VerdictLine>
         </ButtonLink>
       )}
-      {back && (
+      {back && next && (
         <ButtonLink href={back.href} aria-label={messages.back()}>
           <Icon name="arrow-left" />
         </ButtonLink>
       )}
-      <Onward next={next} />
+      {view === 'output' && errors + warnings > 0 ? (
+        <ButtonLink href="#findings">
+          <VerdictLine tone={tone}>{short}</VerdictLine>
+        </ButtonLink>
+      ) : (
+        <Onward next={next} />
+      )}
     </nav>
   )
 }
