@@ -20,7 +20,13 @@ export function DiffLines({ label, before, after }: DiffLinesProps): React.JSX.E
         {parts.map((part, index) => (
           // Diff parts have no other identity than their position.
           // oxlint-disable-next-line react/no-array-index-key
-          <Part key={index} sign={part.added ? '+' : part.removed ? '-' : ' '} text={part.value} />
+          <Part
+            key={index}
+            sign={part.added ? '+' : part.removed ? '-' : ' '}
+            text={part.value}
+            isFirst={index === 0}
+            isLast={index === parts.length - 1}
+          />
         ))}
       </pre>
     </section>
@@ -32,10 +38,14 @@ const kinds = { '+': 'added', '-': 'removed', ' ': 'same' } as const
 interface PartProps {
   readonly sign: '+' | '-' | ' '
   readonly text: string
+  readonly isFirst: boolean
+  readonly isLast: boolean
 }
 
-function Part({ sign, text }: PartProps): React.JSX.Element {
+function Part({ sign, text, isFirst, isLast }: PartProps): React.JSX.Element {
   const lines = text.replace(/\n$/, '').split('\n')
-  const shown = sign === ' ' && lines.length > 6 ? [...lines.slice(0, 3), '…', ...lines.slice(-3)] : lines
+  // Only lines next to a change are context.
+  const context = [...(isFirst ? [] : lines.slice(0, 3)), '…', ...(isLast ? [] : lines.slice(-3))]
+  const shown = sign === ' ' && lines.length > context.length ? context : lines
   return <span className={styles[kinds[sign]]}>{shown.map((line) => `${sign} ${line}\n`).join('')}</span>
 }

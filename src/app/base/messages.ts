@@ -16,7 +16,7 @@ export const startMessages = {
 
 /** Preview of a fix. */
 export const fixMessages = {
-  lead: () => t`This changes several settings or removes something you entered. Undo brings it back.`,
+  lead: () => t`This fix removes or replaces some of your settings. You can undo it.`,
   changes: () => t`Changes to the values file`,
   cancel: () => t`Cancel`,
   apply: () => t`Apply`,

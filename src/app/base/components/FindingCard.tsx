@@ -7,7 +7,8 @@ import { Icon, type IconName } from '../../../ui/Icon.tsx'
 import { Note, FactSources, Tag } from '../../../ui/Text.tsx'
 import { keepingFocus } from './keep-focus.ts'
 import { needsPreview } from '../state/needs-preview.ts'
-import { applyPatch } from '../state/store.ts'
+import { changeChart } from '../state/change-chart.ts'
+import { applyPatch, current } from '../state/store.ts'
 import { lazyWithPreload } from '../loading/first-paint.tsx'
 import styles from './FindingCard.module.css'
 
@@ -102,14 +103,16 @@ interface FindingCardProps {
   readonly isBrief?: boolean
 }
 
-/** A finding with its fixes. Those that their title describes completely apply immediately; others show a preview first. */
+/** A finding with its fixes. Those that remove or replace settings show a preview first. */
 export function FindingCard({ finding, links = [], isBrief = false }: FindingCardProps): React.JSX.Element {
   const [asking, setAsking] = useState<Fix | null>(null)
   const { severity, title, message, team, why, docs, fix, alternatives = [] } = finding
-  const apply = (chosen: Fix): void => {
+  const apply = ({ patch }: Fix): void => {
     keepingFocus(() => {
       setAsking(null)
-      applyPatch(chosen.patch)
+      // Another version may have settings under other names.
+      if (patch.chart !== undefined && Object.keys(patch).length === 1) void changeChart(patch.chart)
+      else applyPatch(patch)
     })
   }
   const fixes = [fix, ...alternatives]
@@ -117,7 +120,7 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
     .map((one) => ({
       title: one.title,
       ...(isBrief && one.short && { short: one.short }),
-      onClick: () => (needsPreview(one) ? setAsking(one) : apply(one)),
+      onClick: () => (needsPreview(one, current().config) ? setAsking(one) : apply(one)),
     }))
   return (
     <>
