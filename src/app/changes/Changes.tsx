@@ -38,7 +38,7 @@ import { openTab } from '../base/state/output-view.ts'
 import { go } from '../base/routing/route.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { applyPatch, targetConfig, current, useWizard } from '../base/state/store.ts'
-import { advisedUpgrade, chartSupportText } from '../base/state/support.ts'
+import { advisedChart, chartSupportText, upgradeCaveat } from '../base/state/support.ts'
 import styles from './Changes.module.css'
 import { settingName } from '../base/text/setting-name.ts'
 import { messages, toolName } from './messages.ts'
@@ -179,7 +179,8 @@ function Versions(): React.JSX.Element | null {
   if (!previous) return null
   const { installer, version = previous.chart } = previous
   const own = isPackageId(chart) ? [{ value: chart, label: chartTitle(chart) }] : []
-  const advised = advisedUpgrade(config)
+  const advised = advisedChart(config)
+  const caveat = upgradeCaveat(config)
   const isBehind = !isPackageId(chart) && compareMinors(advised, chart) > 0
   const choose = (value: string): void => {
     const isPatched = value === latestPatch
@@ -218,6 +219,7 @@ function Versions(): React.JSX.Element | null {
           {messages.upgradeTo(advised)}
         </Button>
       )}
+      {caveat !== '' && <p>{caveat}</p>}
     </div>
   )
 }

@@ -26,8 +26,9 @@ test(
     await user.paste(running)
     await screen.findByRole('heading', { name: 'Changes to team' })
     await screen.findByText('No changes to the running cluster')
-    await user.click(screen.getByRole('button', { name: 'Upgrade to 0.37' }))
-    await waitFor(() => expect(config().chart).toBe('0.37'))
+    await user.click(screen.getByRole('button', { name: 'Upgrade to 0.38' }))
+    await waitFor(() => expect(config().chart).toBe('0.38'))
+    screen.getByText(/recommends 0.38 only for new virtual clusters/)
     expect(config().release).toMatchObject({ name: 'team', namespace: 'tenants' })
 
     const { applyPatch } = await import('../base/state/store.ts')

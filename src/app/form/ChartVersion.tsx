@@ -8,13 +8,15 @@ import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { changeChart, useComingChart } from '../base/state/change-chart.ts'
 import { afterFirstPaint } from '../base/loading/first-paint.tsx'
 import { messages as packageMessages, useOffered } from '../base/loading/offered-charts.ts'
-import { applyPatch, current, useWizard } from '../base/state/store.ts'
-import { adviceText, chartSupportText } from '../base/state/support.ts'
+import { applyPatch, current, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { advisedChart, chartSupportText, upgradeCaveat } from '../base/state/support.ts'
+import { FindingCards } from './FieldFindings.tsx'
 
 const messages = {
   chart: () => t`vCluster version`,
   runs: () => t`Running version`,
   runsHelp: () => t`"helm list" shows it.`,
+  advised: (minor: string) => t`Version ${minor} is recommended.`,
   candidate: (version: string) => t`${version}, release candidate`,
 }
 
@@ -56,6 +58,10 @@ function VersionToInstall(): React.JSX.Element {
   const loaded = useWizard((state) => state.catalog)
   const config = useWizard((state) => state.config)
   const offered = useOffered()
+  const advised = advisedChart(config)
+  const findings = useDeepSelector(({ view }) =>
+    view.findings.filter(({ rule, severity }) => rule === 'version-eol' && severity !== 'info'),
+  )
   useEffect(() => {
     void afterFirstPaint()
       .then(() => import('../base/loading/packages.ts'))
@@ -66,15 +72,22 @@ function VersionToInstall(): React.JSX.Element {
       wide
       title={messages.chart()}
       htmlFor={id}
-      below={<ChoiceNote control="chart" step="distro" />}
+      data-finding={findings[0]?.severity}
+      below={
+        <>
+          <ChoiceNote control="chart" step="distro" />
+          <FindingCards id={`${id}-findings`} findings={findings} />
+        </>
+      }
       note={
         <>
-          {adviceText(config)} <OpenChart />
+          {advised !== config.chart && messages.advised(advised)} {upgradeCaveat(config)} <OpenChart />
         </>
       }
     >
       <SelectInput
         id={id}
+        aria-describedby={`${id}-findings`}
         aria-busy={coming !== null}
         options={[
           ...offered.map(({ id: value, title }) => ({ value, label: title })),

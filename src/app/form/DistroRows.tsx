@@ -8,15 +8,15 @@ import { keepingFocus } from '../base/components/keep-focus.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { changeChart, changeDistro } from '../base/state/change-chart.ts'
 import { useWizard } from '../base/state/store.ts'
-import { hasEnded } from '../base/state/support.ts'
 import { useFindingsAt } from './FieldFindings.tsx'
 import { RadioRows } from './RadioRows.tsx'
 
 const messages = {
   upstream: () => t`Upstream Kubernetes, in every vCluster version.`,
   upTo: (last: string) => t`Exists only up to vCluster ${last}.`,
-  switches: (last: string, distro: string) => t`Switches to vCluster ${last}, the last with ${distro}.`,
-  ended: () => t`No longer supported.`,
+  switches: (last: string, distro: string) =>
+    t`Switches to vCluster ${last}, the last version with ${distro}.`,
+  older: () => t`Older versions only`,
   downgrade: () => t`A running cluster cannot be downgraded.`,
   'no-host': () => t`Needs a host cluster.`,
   toUpstream: () => t`Use k8s`,
@@ -52,11 +52,11 @@ export function DistroRows(): React.JSX.Element {
     const switches = id !== chosen && chartFor(id, catalog) !== undefined
     const obstacle = switches ? obstacleTo(to, config) : null
     const fact = switches && !obstacle ? messages.switches(to, id) : messages.upTo(to)
-    const ended = hasEnded(to, config) ? messages.ended() : ''
     return {
       id,
       title: id,
-      help: `${fact} ${obstacle ? messages[obstacle]() : ended}`,
+      section: messages.older(),
+      help: obstacle ? `${fact} ${messages[obstacle]()}` : fact,
       isDisabled: obstacle !== null,
     }
   })

@@ -7,6 +7,8 @@ interface RadioRow {
   readonly title: string
   readonly help: string
   readonly isDisabled?: boolean
+  /** A heading above the first of the rows that have it. */
+  readonly section?: string
 }
 
 interface RadioRowsProps {
@@ -32,8 +34,9 @@ export function RadioRows({
   const name = useId()
   return (
     <Panel role="radiogroup" aria-label={label} data-path={anchor}>
-      {rows.map(({ id, title, help, isDisabled }) => (
+      {rows.map(({ id, title, help, isDisabled, section }, index) => (
         <div key={id} className={styles['row']}>
+          {section !== undefined && section !== rows[index - 1]?.section && <h3>{section}</h3>}
           <label>
             <input
               type="radio"

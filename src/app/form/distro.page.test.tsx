@@ -26,6 +26,14 @@ test.each([
   await waitFor(() => expect(config()).toEqual(before), slow)
 })
 
+test('a new cluster on a version without fixes gets a warning, whose fix is the recommended version', async () => {
+  const { user, config } = await openPage({ at: 'distro', config: { ...defaultConfig, chart: '0.30' } })
+  form().getByRole('option', { name: /^0\.38.*, recommended, supported until/ })
+  await user.click(await form().findByRole('button', { name: 'Use vCluster 0.38' }))
+  await waitFor(() => expect(config().chart).toBe('0.38'), slow)
+  expect(form().queryByText('This version is no longer supported')).toBeNull()
+})
+
 const withK3s: Config = {
   ...defaultConfig,
   overrides: { controlPlane: { distro: { k3s: { enabled: true } } } },

@@ -29,6 +29,8 @@ export interface RuleEnvironment {
   readonly hasPlatform?: boolean
   /** Whether a running cluster is changed by the steps of the plan, which skip no version. */
   readonly hasPlan?: boolean
+  /** Whether the page asks, where the version is chosen from a list. */
+  readonly isPage?: boolean
   /** The distribution of the chart before 0.20 whose values were converted; null for current values. */
   readonly convertedFrom?: string | null
 }
@@ -37,7 +39,17 @@ export interface RuleEnvironment {
 export function buildRuleInput(
   config: Config,
   version: LoadedChart,
-  { today, codec, kubernetes, hasPlatform, hasPlan, convertedFrom, written, file }: RuleEnvironment = {},
+  {
+    today,
+    codec,
+    kubernetes,
+    hasPlatform,
+    hasPlan,
+    isPage,
+    convertedFrom,
+    written,
+    file,
+  }: RuleEnvironment = {},
   rendered: Rendered = renderedOf(config, version, codec),
 ): RuleInput {
   const { catalog, minimal, effective, rejections, result } = rendered
@@ -65,6 +77,7 @@ export function buildRuleInput(
     ...(today === undefined ? {} : { today }),
     ...(kubernetes && { kubernetes }),
     ...(hasPlatform === true && { hasPlatform }),
+    ...(isPage === true && { isPage }),
     ...(convertedFrom && { convertedFrom }),
     ...(result && { rendering: renderingOf(result) }),
     ...(host &&

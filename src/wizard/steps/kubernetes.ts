@@ -37,31 +37,37 @@ const minorChoice: ChoiceEntry = {
   write: (_, value) => (value === 'own' ? [] : [{ op: 'set', path: tag.split('.'), value }]),
 }
 
+const exactVersion: FieldSet = {
+  title: 'Exact Kubernetes version',
+  when: allOf(usesK8s, since('0.25')),
+  summarise: (_, { effective }) =>
+    textWords(valueAt(effective, `${k8s}.version`), '') || textWords(valueAt(effective, tag), ''),
+  entries: [
+    {
+      path: tag,
+      title: 'Kubernetes image tag',
+      help: 'Upgrade one minor version at a time. No downgrades.',
+      example: 'v1.36.0',
+      format: 'image-tag',
+      suggestions: shipped,
+    },
+    {
+      path: `${k8s}.version`,
+      title: 'Kubernetes version (older key)',
+      help: 'Overrides the version above while it is set.',
+      example: 'v1.36.0',
+      format: 'image-tag',
+      suggestions: shipped,
+      rare: true,
+    },
+  ],
+}
+
 const versions: readonly Decision[] = [
   {
     title: 'Kubernetes version',
     entries: [minorChoice],
     when: allOf(usesK8s, since('0.25')),
-    more: [
-      {
-        path: tag,
-        title: 'Kubernetes image tag',
-        help: 'Upgrade one minor version at a time. No downgrades.',
-        example: 'v1.36.0',
-        format: 'image-tag',
-        suggestions: shipped,
-      },
-      {
-        path: `${k8s}.version`,
-        title: 'Kubernetes version (older key)',
-        help: 'Overrides the version above while it is set.',
-        example: 'v1.36.0',
-        format: 'image-tag',
-        suggestions: shipped,
-        when: since('0.25'),
-        rare: true,
-      },
-    ],
   },
   {
     title: 'Kubernetes version',
@@ -226,6 +232,7 @@ export const kubernetesStep: Step = {
       title: 'Rarely needed',
       isPlain: true,
       folds: [
+        exactVersion,
         monitoring,
         ...ownNodeFolds,
         {

@@ -52,7 +52,12 @@ let engine: Engine | null = null
 let team: TeamCheck | undefined
 
 /** What the rules need to know besides the config. */
-export const pageEnvironment = (): DeriveEnvironment => ({ today: today(), team, hasPlan: true })
+export const pageEnvironment = (): DeriveEnvironment => ({
+  today: today(),
+  team,
+  hasPlan: true,
+  isPage: true,
+})
 
 /** Sets the rules of a team, and what accepts findings. */
 export function setTeam(next: TeamCheck | undefined): void {

@@ -4,6 +4,7 @@ import {
   type Config,
   defaultConfig,
   get,
+  isForNewOnly,
   type Support,
   supportOf,
   toolFor,
@@ -58,26 +59,18 @@ function describe({ state, until }: Support): string {
 /** The support of a chart minor version in a few words; null for a chart without known dates. */
 export function chartSupportText(minor: string, config: Config): string | null {
   const support = supportOf(minor, askerOf(config))
-  return support && describe(support)
+  if (!support) return null
+  return minor === advisedChart(config) ? t`recommended, ${describe(support)}` : describe(support)
 }
 
-/** Whether a chart minor version gets no fixes at all. */
-export const hasEnded = (minor: string, config: Config): boolean =>
-  supportOf(minor, askerOf(config))?.state === 'ended'
+/** The one version that the page recommends today. */
+export const advisedChart = (config: Config): string => adviseVersion(askerOf(config)).minor
 
-/** The version to which a running cluster should be upgraded today. */
-export const advisedUpgrade = (config: Config): string => adviseVersion(askerOf(config), false).minor
-
-/** Which version to use today and why, in one line; empty if it is the chosen one and there is nothing to add. */
-export function adviceText(config: Config): string {
-  const asker = askerOf(config)
-  const isNew = config.cluster.previous === null
-  const { minor, support, only } = adviseVersion(asker, isNew)
-  const words = minor === config.chart ? '' : t`Version ${minor} is recommended: ${describe(support)}.`
-  if (support.state === 'security' || support.state === 'ended')
-    return `${words} ${t`No later version is known here.`}`.trim()
-  if (only !== 'new') return words
-  const other = adviseVersion({ ...asker, hasPlatform: true }, isNew)
-  const date = dateText(other.support.until)
-  return `${words} ${t`With vCluster Platform, use ${other.minor}, which is supported until ${date}.`}`.trim()
+/** What to know before a running cluster is upgraded to the recommended version; empty if there is nothing. */
+export function upgradeCaveat(config: Config): string {
+  const minor = advisedChart(config)
+  const { previous } = config.cluster
+  return previous && previous.chart !== minor && isForNewOnly(minor)
+    ? t`The vCluster documentation recommends ${minor} only for new virtual clusters: test the upgrade on a copy first.`
+    : ''
 }

@@ -3,6 +3,7 @@ import { adviseVersion, type Support, supportAsOf, supportOf } from '../../chart
 import { patchSettings } from '../../chart/facts/patch-settings.ts'
 import { isAtLeast, minorOf, patchOf } from '../../text/formats/minor.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
+import { editFix } from './fixes.ts'
 import { isConnected } from './licence.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 
@@ -13,23 +14,33 @@ const askerOf = (context: RuleContext) => ({
   hasPlatform: isConnected(context) || ['free', 'paid'].includes(context.cluster.licence ?? ''),
 })
 
-/** The version to use instead; null if the chart is already the best choice. */
+const isNewCluster = ({ deployed, release }: RuleContext): boolean => deployed === null && !release.isUpgrade
+
+/** The version to use instead; null if the chart is already the best choice. The page recommends the same one for every cluster. */
 function betterOf(context: RuleContext): string | null {
-  const isNew = context.deployed === null && !context.release.isUpgrade
-  const { minor } = adviseVersion(askerOf(context), isNew)
+  const { minor } = adviseVersion(askerOf(context), context.isPage === true || isNewCluster(context))
   return isAtLeast(context.catalog.minor, minor) ? null : minor
 }
 
 const nextStep = (context: RuleContext, better: string | null): string =>
   better === null
     ? t`Upgrade when the next version is available.`
-    : context.deployed || context.release.isUpgrade
-      ? t`Upgrade to ${better}.`
-      : t`Use ${better} for new virtual clusters.`
+    : isNewCluster(context)
+      ? t`Use ${better} for new virtual clusters.`
+      : t`Upgrade to ${better}.`
 
 /** A running cluster is upgraded in steps, so only a new one can change its version at once. */
 function fixOf(context: RuleContext, better: string | null): { readonly fix?: Fix } {
-  if (better === null || context.deployed || context.release.isUpgrade) return {}
+  if (better === null || !isNewCluster(context)) return {}
+  // No supported version has another distribution.
+  const edits = ['k3s', 'k0s']
+    .map((distro) => pathOf(`controlPlane.distro.${distro}`))
+    .filter((path) => get(context.overrides, [...path, 'enabled']) === true)
+    .map((path) => editFix.unset(path))
+  if (edits.length > 0)
+    return {
+      fix: { kind: 'confirm', title: t`Use k8s on vCluster ${better}`, patch: { chart: better, edits } },
+    }
   return { fix: { kind: 'confirm', title: t`Use vCluster ${better}`, patch: { chart: better } } }
 }
 
@@ -54,14 +65,25 @@ export const support: readonly Rule[] = [
       if (found?.state !== 'security' && found?.state !== 'ended') return []
       const better = betterOf(context)
       const message = `${supportSentence(minor, found)} ${nextStep(context, better)}`
-      return [{ paths: [], field: 'chart', message, ...fixOf(context, better) }]
+      const { fix } = fixOf(context, better)
+      // In a pipeline, a warning that appears with the date would fail a build in which nothing has changed.
+      const isWarning = context.isPage === true && found.state === 'ended' && fix !== undefined
+      return [
+        {
+          paths: [],
+          field: 'chart',
+          message,
+          ...(fix && { fix }),
+          ...(isWarning && { severity: 'warning' as const }),
+        },
+      ]
     },
     examples: { bad: [{ chart: '0.24' }, { chart: '0.36' }], good: [{ chart: '0.38' }] },
   },
   {
     id: 'version-support-ends',
     severity: 'info',
-    title: 'Support of this version ends soon',
+    title: 'Support for this version ends soon',
     why: 'After that date, it gets only critical security fixes.',
     docs,
     check(context) {
