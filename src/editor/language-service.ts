@@ -41,7 +41,7 @@ function completionItem(
   const { label, detail, documentation, pro, deprecated } = completion
   const quote = /^['"]/.exec(typed)?.[0] ?? ''
   return {
-    label: { label, description: [detail, pro && 'Pro'].filter(Boolean).join(' · ') },
+    label: { label, description: [detail, pro && 'Platform'].filter(Boolean).join(' · ') },
     kind: kinds[completion.kind],
     filterText: `${quote}${label}`,
     sortText: String(index).padStart(4, '0'),

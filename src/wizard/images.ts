@@ -43,7 +43,7 @@ const imageWords =
 
 export const vclusterImageFields = imageEntries(statefulSet, 'vCluster', {
   repository: {
-    help: 'The open-source build exits if a Pro feature is enabled.',
+    help: 'The open-source build has no Platform features.',
     suggestions: vclusterBuilds,
   },
   tag: { help: 'Leave empty to use the version tested with the chart.' },

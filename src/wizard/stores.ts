@@ -8,7 +8,8 @@ export interface StoreInfo {
   readonly description: string
   /** Whether the API survives a node failure, with three replicas if the store supports them. */
   readonly mayFail: 'yes' | 'no' | 'depends'
-  readonly needs: string
+  /** Unset if it needs a licence. */
+  readonly needs?: string
   /** What to know before choosing it. */
   readonly help: string
   /** Dotted path of the switch. The chart uses SQLite if all switches are off. */
@@ -57,7 +58,6 @@ export const stores: readonly StoreInfo[] = [
     title: 'Embedded etcd',
     description: 'etcd inside the control plane',
     mayFail: 'yes',
-    needs: 'vCluster Platform',
     help: 'Each control-plane replica is an etcd member.',
     enabled: 'controlPlane.backingStore.etcd.embedded.enabled',
     path: 'controlPlane.backingStore.etcd.embedded',
@@ -83,7 +83,6 @@ export const stores: readonly StoreInfo[] = [
     title: 'External database',
     description: 'Your own MySQL or PostgreSQL',
     mayFail: 'depends',
-    needs: 'a paid licence',
     help: 'API latency depends on the database.',
     enabled: 'controlPlane.backingStore.database.external.enabled',
     path: 'controlPlane.backingStore.database.external',

@@ -141,9 +141,12 @@ export const storageClasses: Suggest = ({ cluster, host }) => {
 export const vclusterBuilds: Suggest = ({ chart }) => [
   {
     value: 'loft-sh/vcluster-pro',
-    note: t`Default. All features; Pro features need a platform connection.`,
+    note: t`Default. Includes the features that need vCluster Platform.`,
   },
-  { value: 'loft-sh/vcluster-oss', note: t`Open-source features only. Exits if a Pro feature is enabled.` },
+  {
+    value: 'loft-sh/vcluster-oss',
+    note: t`Open-source features only. Exits if a Platform feature is enabled.`,
+  },
   {
     value: 'loft-sh/vcluster',
     note: isAtLeast(chart, '0.25')

@@ -11,7 +11,7 @@ import { Consequences, type InUse } from './Consequences.tsx'
 import { FindingCards, StepContext, useFindingsAt } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
 import { holdPlace } from './hold-place.ts'
-import { LicenceTag } from './LicenceTag.tsx'
+import { HasLicenceTag, LicenceTag, tierText } from './LicenceTag.tsx'
 import { FormFrame } from './shown.ts'
 
 interface FieldFrameProps {
@@ -53,11 +53,14 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   const isAlone = use(StepContext) === 'settings'
   const findings = useFindingsAt(anchors)
   const tier = useWizard(({ catalog }) => proFeatureAbove(path, catalog.minor)?.tier)
+  const isTagged = use(HasLicenceTag)
   const licence = tier && (
-    <span id={ids.licence}>
-      <LicenceTag tiers={[tier]} />
+    <span id={ids.licence} hidden={isTagged} title={tierText(tier)}>
+      <LicenceTag isFree={tier === 'free'} />
     </span>
   )
+  // Fields below a switch need what the switch needs.
+  const paidTier = tier && tier !== 'free' && path.at(-1) === 'enabled' && tierText(tier)
   const [hasFocus, setFocus] = useState(false)
   // A button that is removed while it has the focus causes no blur event.
   const isInUse = useFieldInUse(({ anchor }) => anchor === anchors[0]) && hasFocus
@@ -142,7 +145,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
       actions={isInUse && !isAlone && buttons}
       titleId={ids.title}
       htmlFor={group ? undefined : id}
-      note={[help, note === help ? null : note, was].filter(Boolean).join(' ')}
+      note={[help, paidTier, note === help ? null : note, was].filter(Boolean).join(' ')}
       noteId={ids.help}
       wide={wide}
       below={

@@ -1,11 +1,15 @@
+import { createContext } from 'react'
 import { type Tier, tierNames } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Tag } from '../../ui/Text.tsx'
 
-/** Marks features that need a licence, with their tier if all have the same. */
-export function LicenceTag({ tiers }: { readonly tiers: readonly [Tier, ...Tier[]] }): React.JSX.Element {
-  const [tier] = tiers
-  return (
-    <Tag tone="pro">{tiers.every((one) => one === tier) ? t`${tierNames[tier]} licence` : t`Licence`}</Tag>
-  )
+/** Whether the fold around a field already has its tag. */
+export const HasLicenceTag = createContext(false)
+
+/** The tier that a feature needs, for its help. */
+export const tierText = (tier: Tier): string => t`Needs vCluster Platform, ${tierNames[tier]} tier or higher.`
+
+/** Marks features that need vCluster Platform. */
+export function LicenceTag({ isFree }: { readonly isFree: boolean }): React.JSX.Element {
+  return <Tag tone="pro">{isFree ? t`Platform, free` : t`Platform, paid`}</Tag>
 }

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { type Path, proFeatureAround, type Tier } from '../../core/index.ts'
+import { type Path, proFeatureAround } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Fold } from '../../ui/Group.tsx'
 import { anchorOf, questionId } from '../../wizard/pages.ts'
@@ -7,10 +7,10 @@ import type { Decision, FieldGroup, FieldSet, StepEntry } from '../../wizard/ste
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { setFold, useOpened } from '../base/routing/open-field.ts'
 import { withWas } from '../base/state/running-values.ts'
-import { current, useDeepSelector, useWizard, type WizardState } from '../base/state/store.ts'
+import { current, useWizard, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, useFindingsAt } from './FieldFindings.tsx'
-import { LicenceTag } from './LicenceTag.tsx'
+import { HasLicenceTag, LicenceTag } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
 import styles from './Questions.module.css'
 import { FormFrame, isAsked, isEntrySet, isEntryShown } from './shown.ts'
@@ -68,17 +68,17 @@ function useFirstVisit(id: string, entries: readonly StepEntry[], isSet: boolean
 const countSet = (entries: readonly StepEntry[], state: WizardState): number =>
   entries.filter((entry) => isEntrySet(entry, state) && isEntryShown(entry, state)).length
 
-/** The tiers that the visible fields need; empty if one of them needs no licence. */
-function tiersOf(entries: readonly StepEntry[], state: WizardState): readonly Tier[] {
-  const tiers: Tier[] = []
-  for (const entry of entries) {
-    if (!isEntryShown(entry, state)) continue
-    // A choice can list the paths of several chart versions.
-    const [feature] = pathsOf(entry).flatMap((path) => proFeatureAround(path, state.catalog.minor) ?? [])
-    if (!feature) return []
-    tiers.push(feature.tier)
-  }
-  return tiers
+/** The kind of licence that all visible fields need; null if they differ, or need none. */
+function licenceOf(entries: readonly StepEntry[], state: WizardState): 'free' | 'paid' | null {
+  const [first = null, ...others] = entries
+    .filter((entry) => isEntryShown(entry, state))
+    .map((entry) => {
+      // A choice can list the paths of several chart versions.
+      const [feature] = pathsOf(entry).flatMap((path) => proFeatureAround(path, state.catalog.minor) ?? [])
+      if (!feature) return null
+      return feature.tier === 'free' ? 'free' : 'paid'
+    })
+  return others.every((one) => one === first) ? first : null
 }
 
 interface FoldRowProps {
@@ -104,7 +104,7 @@ export function FoldRow({ group, fold, children }: FoldRowProps): React.JSX.Elem
   )
   const open = useOpened((state) => state.folds.has(id))
   const isWrong = useFindingsAt(anchors).length > 0
-  const [tier, ...tiers] = useDeepSelector((state) => tiersOf(entries, state))
+  const licence = useWizard((state) => licenceOf(entries, state))
   useFirstVisit(id, entries, isSet && !children)
   useEffect(() => {
     if (isWrong) setFold(id, true)
@@ -113,14 +113,14 @@ export function FoldRow({ group, fold, children }: FoldRowProps): React.JSX.Elem
   return (
     <Fold
       title={translate(fold.title)}
-      mark={tier && <LicenceTag tiers={[tier, ...tiers]} />}
+      mark={licence && <LicenceTag isFree={licence === 'free'} />}
       value={value}
       isSet={isSet}
       open={open}
       onToggle={() => setFold(id, !open)}
       whileClosed={isWrong && <FieldFindings anchors={anchors} />}
     >
-      {children ?? <Entries entries={entries} />}
+      <HasLicenceTag value={licence !== null}>{children ?? <Entries entries={entries} />}</HasLicenceTag>
     </Fold>
   )
 }

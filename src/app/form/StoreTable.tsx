@@ -11,6 +11,7 @@ import { makeChoice, previewChoice } from '../base/state/make-choice.ts'
 import { useDeepSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { FieldFindings } from './FieldFindings.tsx'
+import { LicenceTag } from './LicenceTag.tsx'
 import styles from './StoreTable.module.css'
 
 const messages = {
@@ -83,7 +84,7 @@ interface StoreRowProps {
 }
 
 function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
-  const { title, description, mayFail, needs, enabled, from } = store
+  const { title, description, mayFail, needs, licence, enabled, from } = store
   const { replicas = 1, members = 1 } =
     useDeepSelector((state) => sizesOf(state)[stores.indexOf(store)]) ?? {}
   const hasHost = useDeploymentMode() === null
@@ -119,11 +120,15 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
       cells={{
         mayFail: isTooSmall && mayFail !== 'no' ? messages.ifRedundant() : translate(mayFail),
         needs:
-          isMissing && from
-            ? messages.from(from)
-            : store.id === 'deployed-etcd'
-              ? messages.pods(members)
-              : translate(needs),
+          isMissing && from ? (
+            messages.from(from)
+          ) : store.id === 'deployed-etcd' ? (
+            messages.pods(members)
+          ) : needs === undefined ? (
+            <LicenceTag isFree={licence === 'free'} />
+          ) : (
+            translate(needs)
+          ),
       }}
       below={hasNote && <ChoiceNote control={backingStoreChoice.id} step="backing-store" />}
       isChosen={isChosen}

@@ -15,6 +15,7 @@ import type { InUse } from './Consequences.tsx'
 import { StepContext, useFindingsAt } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { ruleAndPath } from './findings-at.ts'
+import { tierText } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
 import { FormFrame, isEntrySet } from './shown.ts'
 import styles from './ValueField.module.css'
@@ -25,21 +26,15 @@ const TemplateNote = lazyWithPreload(
   null,
 )
 
-/** Explains the licence mark of a setting, and tags those that the chart itself marks. */
+/** The licence that a setting needs, and whether it is deprecated. */
 function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element {
   const tier = useWizard(({ catalog }) => proFeatureAbove(facts.path, catalog.minor)?.tier)
-  const isPro = facts.pro && !tier
   return (
     <>
-      {tier && <p>{messages.needs[tier === 'free' ? 'free' : 'paid']()}.</p>}
-      {(isPro || facts.deprecated) && (
+      {(tier !== undefined || facts.pro) && <p>{tier ? tierText(tier) : messages.needsPlatform()}</p>}
+      {facts.deprecated && (
         <span className={styles['tags']}>
-          {isPro && (
-            <Tag tone="pro" title={messages.needsLicensedImage()}>
-              {messages.pro()}
-            </Tag>
-          )}
-          {facts.deprecated && <Tag tone="deprecated">{messages.deprecated()}</Tag>}
+          <Tag tone="deprecated">{messages.deprecated()}</Tag>
         </span>
       )}
     </>

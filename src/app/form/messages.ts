@@ -25,12 +25,7 @@ export const formMessages = {
   templates: () => t`Helm evaluates {{ }} in this field`,
   templateSupport: () =>
     t`The manifest preview evaluates it as well, with .Values, .Release, .Chart, .Capabilities, conditions, ranges, variables, definitions, and the functions below. Any other function stops the preview with an error, although Helm itself may support it.`,
-  pro: () => t`Pro`,
-  needsLicensedImage: () => t`Needs the Pro control-plane image`,
-  needs: {
-    free: () => t`Needs the Pro image and a platform connection; the free tier is enough`,
-    paid: () => t`Needs the Pro image and a paid licence`,
-  },
+  needsPlatform: () => t`Needs vCluster Platform.`,
   deprecated: () => t`deprecated`,
 }
 

@@ -22,7 +22,7 @@ test('opens the table at a kind, switches it, and says what that allows', async 
   expect(config().overrides).toEqual({ sync: { toHost: { gatewayApi: { tlsRoutes: { enabled: true } } } } })
   expect(fold().textContent).toContain('9 kinds')
   await within(row('TLSRoutes')).findByText(/^Lets vCluster write TLSRoutes/, {}, { timeout: 10_000 })
-  within(row('DeviceClasses')).getByText('Free licence')
+  within(row('DeviceClasses')).getByText('Platform, free')
 
   await pause()
   expect(permissionsOf).toHaveBeenCalled()

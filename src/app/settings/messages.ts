@@ -58,13 +58,13 @@ export const settingsMessages = {
 export const filterNames = {
   all: () => t`All`,
   changed: () => t`Changed`,
-  pro: () => t`Needs a licence`,
+  pro: () => t`Needs Platform`,
   deprecated: () => t`Deprecated`,
 }
 
 export const markMessages = {
-  pro: () => t`Pro`,
-  proHint: () => t`Needs the Pro control-plane image`,
+  pro: () => t`Platform`,
+  proHint: () => t`Needs vCluster Platform.`,
   rejected: () => t`rejected`,
   rejectedHint: () => t`The chart fails to render if this is set`,
   deprecated: () => t`deprecated`,

@@ -109,7 +109,7 @@ test('shows type, default, allowed values, versions and step of a setting', asyn
     expect(text).toContain(fact)
   expect(setting().getByRole('link', { name: 'Scheduling' }).getAttribute('href')).toBe('#scheduling')
   await openAt('controlPlane.backingStore.etcd.embedded.enabled')
-  expect(article().textContent).toContain('Pro')
+  expect(article().textContent).toContain('Platform')
 })
 
 test.each([
@@ -218,8 +218,8 @@ test('filters changed, licensed and deprecated settings', async () => {
   await screen.findByText('No changes yet')
   await user.click(setting().getByRole('switch'))
   await waitFor(() => expect(items()).toHaveLength(2))
-  await user.click(screen.getByRole('radio', { name: 'Needs a licence' }))
-  expect(row('controlPlane.backingStore.etcd.embedded').textContent).toContain('Pro')
+  await user.click(screen.getByRole('radio', { name: 'Needs Platform' }))
+  expect(row('controlPlane.backingStore.etcd.embedded').textContent).toContain('Platform')
   expect(() => row('serviceCIDR')).toThrow('The tree shows no serviceCIDR')
   await user.click(screen.getByRole('radio', { name: 'Deprecated' }))
   expect(row('serviceCIDR').textContent).toContain('deprecated')

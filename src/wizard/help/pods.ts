@@ -16,7 +16,7 @@ export const podSettings: Help = under('controlPlane', {
     help: 'Registry host of the control-plane image. The registry for all images overrides it.',
   },
   'statefulSet.image.repository': {
-    help: 'Path of the control-plane image, without the registry host. The Pro build has every feature; the open-source build exits if a Pro feature is on.',
+    help: 'Path of the control-plane image, without the registry host. The default build has every feature; the open-source build exits if a Platform feature is on.',
   },
   'statefulSet.image.tag': {
     help: 'Version of the control plane, without a leading v. Leave it empty to use the chart version, which it is tested with.',

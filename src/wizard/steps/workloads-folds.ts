@@ -76,18 +76,10 @@ const secretStores = (when: ConfigTest, own: string, ofHost: string): readonly F
 
 const importsGateways = isOn('sync.fromHost.gateways.enabled')
 
-const operators: FieldSet = {
-  title: 'cert-manager and other operators of the host',
+const gateways: FieldSet = {
+  title: 'Gateway API',
   when: isSyncing,
   entries: [
-    certManagerSwitch,
-    field(
-      'integrations.certManager.sync.fromHost.clusterIssuers.selector.labels',
-      'ClusterIssuers',
-      'Only those with these labels. Default: all.',
-      'tenants: allowed',
-      certManagerSwitch.isActive,
-    ),
     gatewaySwitch,
     field(
       'sync.fromHost.gateways',
@@ -102,11 +94,13 @@ const operators: FieldSet = {
       undefined,
       allOf(importsGateways, not(gatewaySwitch.isActive)),
     ),
-    externalSecretsSwitch,
-    ...secretStores(since('0.27'), 'toHost.stores', 'fromHost.clusterStores'),
-    ...secretStores(before('0.27'), 'stores', 'clusterStores'),
-    istioSwitch,
-    kubeVirtSwitch,
+  ],
+}
+
+const customResources: FieldSet = {
+  title: 'Custom resources (CRDs)',
+  when: isSyncing,
+  entries: [
     field(
       'sync.toHost.customResources',
       'Custom resources to the host',
@@ -120,12 +114,30 @@ const operators: FieldSet = {
       'clusterissuers.cert-manager.io:\n  enabled: true\n  scope: Cluster',
     ),
   ],
+}
+
+const operators: FieldSet = {
+  title: 'cert-manager, External Secrets, Istio, KubeVirt',
+  when: isSyncing,
+  entries: [
+    certManagerSwitch,
+    field(
+      'integrations.certManager.sync.fromHost.clusterIssuers.selector.labels',
+      'ClusterIssuers',
+      'Only those with these labels. Default: all.',
+      'tenants: allowed',
+      certManagerSwitch.isActive,
+    ),
+    externalSecretsSwitch,
+    ...secretStores(since('0.27'), 'toHost.stores', 'fromHost.clusterStores'),
+    ...secretStores(before('0.27'), 'stores', 'clusterStores'),
+    istioSwitch,
+    kubeVirtSwitch,
+  ],
   summarise: (config, view) => {
-    const names = [certManagerSwitch, gatewaySwitch, externalSecretsSwitch, istioSwitch, kubeVirtSwitch]
-      .filter((one) => one.isActive(config, view) || (one === gatewaySwitch && importsGateways(config, view)))
+    const names = [certManagerSwitch, externalSecretsSwitch, istioSwitch, kubeVirtSwitch]
+      .filter((one) => one.isActive(config, view))
       .map(({ title }) => translate(title))
-    if (['toHost', 'fromHost'].some((side) => isInFile(`sync.${side}.customResources`)(config, view)))
-      names.push(t`custom resources`)
     const [first = t`off`, ...others] = names
     return others.length > 0 ? t`${first}, ${others.length} more` : first
   },
@@ -259,7 +271,9 @@ const network: FieldSet = {
 
 export const workloadFolds: readonly FieldSet[] = [
   install,
+  gateways,
   operators,
+  customResources,
   sleepFold,
   storage,
   syncOptions,
