@@ -50,8 +50,8 @@ const edited = (...edits: readonly Edit[]): Config => apply(startingPoint('ha'),
 
 test.each<[string, Edit, string, readonly string[]]>([
   ['4 members', members(4), 'warning: Even number of etcd members', ['Use 3', 'Use 5']],
-  ['st1', onClass('st1'), 'warning: HDD storage for etcd', ['Use the default class']],
-  ['standard', onClass('standard'), 'warning: HDD storage for etcd', ['Use the default class']],
+  ['st1', onClass('st1'), 'warning: HDD storage for etcd', ['Use gp3']],
+  ['standard', onClass('standard'), 'warning: HDD storage for etcd', ['Use premium-rwo']],
   ['no affinity', noAffinity, 'warning: No anti-affinity', ['Require different nodes']],
   ['SQLite', sqlite, 'error: SQLite allows one replica', ['Use 1 replica']],
   ['an existing claim', claim, 'error: Replicas cannot share one volume', ['Keep it, with 1 replica']],

@@ -100,7 +100,12 @@ const byPlatform: Readonly<Record<Platform, () => readonly Suggestion[]>> = {
     { value: 'standard', note: t`The default class of kind: a directory on the node.` },
     { value: 'hostpath', note: t`The same in Docker Desktop.` },
   ],
-  other: anywhere,
+  other: () => [
+    { value: 'gp3', note: t`SSD on AWS.` },
+    { value: 'premium-rwo', note: t`SSD on Google Cloud.` },
+    { value: 'managed-csi-premium', note: t`SSD on Azure.` },
+    ...anywhere(),
+  ],
 }
 
 /** Classes on hard disks, so that people recognise them. `standard` is a hard disk only on GKE. */
@@ -120,7 +125,7 @@ function hardDisks(platform: Platform): readonly Suggestion[] {
   return classes.map((one) => ({ ...one, isPoor: true }))
 }
 
-/** Suggests the storage classes of the host cluster. If they were not read: those of its platform, or of self-managed clusters. */
+/** Suggests the storage classes of the host cluster. If they were not read: those of its platform, or those of the clouds and of self-managed clusters. */
 export const storageClasses: Suggest = ({ cluster, host }) => {
   const { platform, kubeVersion } = cluster
   return host?.storageClasses

@@ -177,3 +177,17 @@ export function classifyStorageClass(name: string, platform: Platform | null): S
   const guess = patterns.find(([pattern]) => pattern.test(name.toLowerCase()))
   return guess ? { kind: guess[1], confidence: 'low', note: 'A guess from the name' } : null
 }
+
+/** Hard disks whose name belongs to one cloud, with an SSD class of that cloud. Of the clouds, only GKE has a class `standard`. */
+const ssds: ReadonlyMap<string, string> = new Map([
+  ['st1', 'gp3'],
+  ['sc1', 'gp3'],
+  ['standard', 'premium-rwo'],
+  ['pd-standard', 'premium-rwo'],
+  ['standard-hdd', 'managed-csi-premium'],
+  ['standard-csi', 'ssd-csi'],
+  ['alicloud-disk-efficiency', 'alicloud-disk-essd'],
+])
+
+/** The SSD class of the cloud that has this hard disk; undefined if the name does not tell the cloud. */
+export const ssdInsteadOf = (hardDisk: string): string | undefined => ssds.get(hardDisk)

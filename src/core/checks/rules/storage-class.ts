@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { type ClaimClass, storageClassesOf } from '../../cluster/topology/volumes.ts'
 import type { Cluster } from '../../config.ts'
 import { platformFacts } from '../../chart/facts/platform.ts'
-import type { StorageKind } from '../../chart/facts/storage-classes.ts'
+import { ssdInsteadOf, type StorageKind } from '../../chart/facts/storage-classes.ts'
 import { betterText, replaceClass, usedClassesOf } from './used-classes.ts'
 import { componentText } from './limits.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
@@ -37,11 +37,15 @@ function hardDisks(context: RuleContext) {
   })
 }
 
-/** Without a platform, no faster class is known by name. */
-const fasterClass = (used: ClaimClass, context: RuleContext): Pick<Problem, 'fix'> =>
-  context.cluster.platform === null && !context.host?.storageClasses
-    ? { fix: fix.confirm(t`Use the default class`, editFix.unset(used.path)) }
-    : replaceClass(used, context)
+/** Without a platform, only the name of the hard disk can tell the cloud. */
+function fasterClass(used: ClaimClass, context: RuleContext): Pick<Problem, 'fix'> {
+  const known = replaceClass(used, context)
+  const { platform } = context.cluster
+  if (context.host?.storageClasses || (platform !== null && platform !== 'other')) return known
+  const ssd = ssdInsteadOf(used.name)
+  if (ssd !== undefined) return { fix: fix.confirm(t`Use ${ssd}`, editFix.set(used.path, ssd)) }
+  return platform === null ? { fix: fix.confirm(t`Use the default class`, editFix.unset(used.path)) } : known
+}
 
 const holdsEtcd = ({ topology }: RuleContext, { claim }: ClaimClass): boolean =>
   claim.name === 'etcd' || topology.store === 'embedded-etcd'
@@ -123,7 +127,7 @@ export const storageClass: readonly Rule[] = [
     check: (context) =>
       ofKind(context, 'net-block').map(({ used }) => ({
         paths: [used.path],
-        message: t`${used.name} replicates over the network: measure its fsync latency before ${componentText(used.claim)} depends on it.`,
+        message: t`Measure the fsync latency of ${used.name} before ${componentText(used.claim)} depends on it.`,
       })),
     examples: { bad: [etcdOn('longhorn')], good: [etcdOn('gp3')] },
   },
@@ -137,9 +141,9 @@ export const storageClass: readonly Rule[] = [
       ofKind(context, 'net-file', 'object').map(({ used, isSure }) => ({
         paths: [used.path],
         message: isSure
-          ? t`${used.name} is not block storage: the database of ${componentText(used.claim)} may get corrupted.` +
+          ? t`${used.name} is not block storage, which ${componentText(used.claim)} needs for reliable locks and writes.` +
             betterText(context, used.name)
-          : t`If ${used.name} is a network file system, the database of ${componentText(used.claim)} may get corrupted.`,
+          : t`Judging by its name, ${used.name} is not block storage, which ${componentText(used.claim)} needs for reliable locks and writes.`,
         ...replaceClass(used, context),
       })),
     examples: {
@@ -157,8 +161,8 @@ export const storageClass: readonly Rule[] = [
       ofKind(context, 'local').map(({ used, isSure }) => ({
         paths: [used.path],
         message: isSure
-          ? t`${used.name} ties ${componentText(used.claim)} to one node.`
-          : t`${used.name} appears to use local disks, which tie ${componentText(used.claim)} to one node.`,
+          ? t`${used.name} uses local disks: if a node is lost, ${componentText(used.claim)} loses the data on it.`
+          : t`${used.name} appears to use local disks: if a node is lost, ${componentText(used.claim)} loses the data on it.`,
       })),
     examples: {
       bad: [sqliteOn('local-path'), sqliteOn('standard', { platform: 'kind' })],
@@ -196,7 +200,7 @@ export const storageClass: readonly Rule[] = [
             .filter(({ name }) => name === 'standard' || name === 'default')
             .map((used) => ({
               paths: [used.path],
-              message: t`The type of storage behind "${used.name}" depends on the platform.`,
+              message: t`"${used.name}" may be a hard disk, an SSD or a directory on the node.`,
             })),
     examples: { bad: [etcdOn('standard')], good: [etcdOn('standard', { platform: 'gke' })] },
   },
@@ -218,7 +222,7 @@ export const storageClass: readonly Rule[] = [
         .filter(({ name }) => name === '')
         .map((used) => ({
           paths: [used.path],
-          message: t`No storage class for ${componentText(used.claim)}: without a default class on the host cluster, its pod stays Pending.`,
+          message: t`Unless the host cluster has a default class, ${componentText(used.claim)} will stay Pending.`,
           ...(platform === null ? { fact: 'platform' as const } : replaceClass(used, context)),
         }))
     },
