@@ -15,7 +15,10 @@ const schedules = 'Replaces the host scheduler. Needs synced host nodes.'
 
 /** Switch, flags and command of each Kubernetes component in the control plane. */
 export const processFields: readonly FieldEntry[] = [
-  field(`${api}.enabled`, 'API server', 'Serves the API. The control plane exits without it.'),
+  {
+    ...field(`${api}.enabled`, 'API server', 'Serves the API. The control plane exits without it.'),
+    rare: true,
+  },
   field(
     `${api}.extraArgs`,
     'API server flags',

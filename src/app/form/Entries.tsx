@@ -1,5 +1,5 @@
 import { use, useId, useMemo } from 'react'
-import { t, translate } from '../../i18n/index.ts'
+import { translate } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { fieldIds, SelectInput } from '../../ui/Field.tsx'
 import { Switch } from '../../ui/ListInput.tsx'
@@ -34,11 +34,8 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
     was: wasText(state, (one) => questionText({ entries: [entry] }, one)),
   }))
   const isSelect = cell !== null && !cell.isInline
-  // "Auto" already says that the chart decides.
-  const options = answers.map(({ value, title }) => ({
-    value,
-    label: isSelect && value === usual && value !== 'auto' ? t`${title} (default)` : title,
-  }))
+  // No answer is marked as the default: that of the chart is often the one that gets a warning.
+  const options = answers.map(({ value, title }) => ({ value, label: title }))
   const choose = (value: string): void => makeChoice(entryChoice(entry), value)
   return (
     <FieldFrame

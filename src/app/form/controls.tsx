@@ -42,6 +42,8 @@ function optionsOf(entry: FieldEntry, fallback: string, content: string) {
     return index < 0 ? values.length : index
   }
   const all = values
+    // If the chart has a default, leaving the value out means that one.
+    .filter((value) => value !== '' || fallback === '' || content === '')
     .toSorted((one, other) => order(one) - order(other))
     .map((value) => ({ value, label: optionText(value, entry) }))
   return all.filter(({ label }, index) => all.findIndex((one) => one.label === label) === index)
@@ -200,21 +202,18 @@ interface BoxFieldProps extends ControlProps {
   readonly codec: ControlCodec<string>
 }
 
-/** A text area at full width. While it is empty, it shows the default or an example, and offers to start from that. */
+/** A text area at full width. While it is empty, it shows the default, and offers to start from that or from an example. */
 export function PresetOptionField({ facts, entry, ids, codec }: BoxFieldProps): React.JSX.Element {
   const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
   const reading = error === null ? null : codec.read(content)
   const fallback = printDefault(facts.default) === printDefault(undefined) ? '' : codec.write(facts.default)
   const start = fallback || entry.example
-  const usual = { object: 'key: value', array: '- …' }[facts.type as string] ?? t`not set`
   return (
     <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} wide isBox>
       <YamlInput
         id={ids.control}
         value={content}
-        placeholder={
-          fallback ? `${messages.defaultComment()}\n${fallback}` : start ? `${t`# example`}\n${start}` : usual
-        }
+        placeholder={fallback ? `${messages.defaultComment()}\n${fallback}` : t`not set`}
         errorLine={reading?.ok === false ? (reading.line ?? 1) : null}
         aria-describedby={ids.describedBy(error !== null)}
         onChange={(event) => change(event.target.value)}

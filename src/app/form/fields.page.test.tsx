@@ -115,7 +115,7 @@ test('writes the values behind an answer, and warns about missing anti-affinity 
   await user.selectOptions(field, 'Required')
   expect(values()).toMatch(/app: vcluster$/m)
   expect(descriptionOf(field)).not.toContain('No anti-affinity')
-  await user.selectOptions(field, 'None (default)')
+  await user.selectOptions(field, 'None')
   await waitFor(() => expect(descriptionOf(field)).toContain('No anti-affinity'))
 })
 

@@ -239,11 +239,19 @@ function valueOf({ field, text }: SettingDoc, { view }: WizardState): Json | und
   return part.lens.read(get(view.effective, part.path.split('.'))) ?? part.lens.usual
 }
 
+/** Counts items and keys, but not the empty sections that a chart has as placeholders. */
+const countEntries = (value: Json): number =>
+  isObject(value)
+    ? Object.values(value).filter((one) => countEntries(one) > 0).length
+    : Array.isArray(value)
+      ? value.length
+      : Number(value !== null && value !== '')
+
 /** Formats a value in a few words. */
 function valueText(value: Json | undefined): string {
   if (value === undefined || value === null || value === '') return messages.notSet()
   if (typeof value === 'boolean') return value ? messages.on() : messages.off()
   if (typeof value !== 'object') return String(value).slice(0, 40)
-  const count = isObject(value) ? Object.keys(value).length : value.length
+  const count = countEntries(value)
   return count === 0 ? messages.notSet() : messages.entries(count)
 }

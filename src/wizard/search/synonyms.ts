@@ -46,6 +46,7 @@ export const synonyms: Readonly<Record<string, string>> = {
   'controlPlane.statefulSet.highAvailability.renewDeadline': 'leader election failover time',
   'controlPlane.statefulSet.highAvailability.replicas': 'ha high availability scale',
   'controlPlane.statefulSet.highAvailability.retryPeriod': 'leader election failover time',
+  'controlPlane.statefulSet.image.repository': 'oss open source build',
   'controlPlane.statefulSet.persistence.addVolumes':
     'mount configmap secret file extra volume custom ca trust',
   'controlPlane.statefulSet.persistence.dataVolume':

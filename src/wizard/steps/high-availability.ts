@@ -82,21 +82,19 @@ interface Part {
   readonly id: 'controlPlane' | 'etcd' | 'coredns'
   readonly title: string
   readonly when?: ConfigTest
-  readonly note: NonNullable<ComponentRow['note']>
   readonly replicas: FieldEntry
   readonly resources: string
   /** The word for one of its pods. */
   readonly each: 'pod' | 'member'
 }
 
-const rowOf = ({ id, title, when, note, replicas, resources, each }: Part): ComponentRow => ({
+const rowOf = ({ id, title, when, replicas, resources, each }: Part): ComponentRow => ({
   id,
   title,
   ...(when && { when }),
-  note,
+  note: (config, view) => t`${mayFail(config, view, id)} of ${replicasOf(view.effective, id)} may fail`,
   cells: {
     replicas: { entries: [replicas] },
-    mayFail: (config, view) => String(mayFail(config, view, id)),
     cpu: {
       entries: amounts(
         resources,
@@ -126,10 +124,6 @@ const parts: readonly ComponentRow[] = [
   rowOf({
     id: 'controlPlane',
     title: 'Control plane',
-    note: (_, { effective }) =>
-      valueAt(effective, 'controlPlane.backingStore.etcd.embedded.enabled') === true
-        ? t`stores the state`
-        : t`serves the API`,
     replicas: {
       path: `${statefulSet}.highAvailability.replicas`,
       title: 'Control-plane replicas',
@@ -144,7 +138,6 @@ const parts: readonly ComponentRow[] = [
     id: 'etcd',
     title: 'etcd',
     when: hasEtcdPods,
-    note: () => t`stores the state`,
     replicas: {
       path: `${etcd}.highAvailability.replicas`,
       title: 'etcd members',
@@ -159,7 +152,6 @@ const parts: readonly ComponentRow[] = [
     id: 'coredns',
     title: 'CoreDNS',
     when: runsDnsPods,
-    note: () => t`resolves names`,
     replicas: {
       path: `${coredns}.deployment.replicas`,
       title: 'CoreDNS replicas',
@@ -189,7 +181,6 @@ export const highAvailabilityStep: Step = {
         rowTitle: 'Component',
         columns: [
           { id: 'replicas', title: 'Replicas', narrow: 'main' },
-          { id: 'mayFail', title: 'Can fail', narrow: 'main' },
           { id: 'cpu', title: 'CPU', note: 'request, limit' },
           { id: 'memory', title: 'Memory', note: 'request, limit' },
         ],
@@ -215,8 +206,7 @@ export const highAvailabilityStep: Step = {
       ],
     },
     {
-      title: 'Drains and more',
-      isPlain: true,
+      title: 'Node drains',
       decisions: [
         {
           title: 'Pod disruption budgets',
@@ -229,6 +219,64 @@ export const highAvailabilityStep: Step = {
           },
         },
       ],
+      folds: [
+        {
+          title: 'Budget of the control plane',
+          when: isOn(`${budget}.enabled`),
+          summarise: (_, { effective }) => {
+            const stay = textWords(valueAt(effective, `${budget}.minAvailable`), '')
+            const away = textWords(valueAt(effective, `${budget}.maxUnavailable`), '')
+            if (stay !== '') return t`at least ${stay} available`
+            return away === '' ? t`not set` : t`at most ${away} unavailable`
+          },
+          entries: [
+            {
+              path: `${budget}.maxUnavailable`,
+              title: 'Maximum unavailable',
+              help: 'Use 1. A value of 0 blocks every drain.',
+              example: '1',
+            },
+            {
+              path: `${budget}.minAvailable`,
+              title: 'Minimum available',
+              help: 'The full number of replicas blocks every drain.',
+              example: '2',
+            },
+            {
+              path: `${budget}.unhealthyPodEvictionPolicy`,
+              title: 'Evict unhealthy pods',
+              help: 'Always: a crashing pod does not block a drain.',
+              options: ['', 'IfHealthyBudget', 'AlwaysAllow'],
+              names: { '': 'within budget', IfHealthyBudget: 'within budget', AlwaysAllow: 'always' },
+            },
+          ],
+        },
+        {
+          title: 'Other budgets and extra host manifests',
+          summarise: (_, { effective }) => {
+            const text = textWords(valueAt(effective, manifests), '')
+            if (text.trim() === '') return t`none`
+            const kinds = [...text.matchAll(/^kind:\s*(\S+)/gm)].map(([, kind]) => kind)
+            if (kinds.length === 0) return t`set`
+            return kinds.every((kind) => kind === 'PodDisruptionBudget')
+              ? t`disruption budgets`
+              : t`${kinds.length} objects`
+          },
+          entries: [
+            {
+              path: manifests,
+              title: 'Extra manifests',
+              help: 'Created and deleted with the release.',
+              example: yamlExamples.etcdBudget,
+              templated: always,
+            },
+          ],
+        },
+      ],
+    },
+    {
+      title: 'Rarely needed',
+      isPlain: true,
       folds: [
         {
           title: 'Ephemeral storage',
@@ -272,58 +320,6 @@ export const highAvailabilityStep: Step = {
               path: `${coredns}.overwriteConfig`,
               title: 'Custom Corefile',
               help: 'Replaces the generated Corefile. Keep port 1053.',
-            },
-          ],
-        },
-        {
-          title: 'Limits of the disruption budget',
-          when: isOn(`${budget}.enabled`),
-          summarise: (_, { effective }) => {
-            const stay = textWords(valueAt(effective, `${budget}.minAvailable`), '')
-            const away = textWords(valueAt(effective, `${budget}.maxUnavailable`), '')
-            if (stay !== '') return t`at least ${stay} available`
-            return away === '' ? t`not set` : t`at most ${away} unavailable`
-          },
-          entries: [
-            {
-              path: `${budget}.maxUnavailable`,
-              title: 'Maximum unavailable',
-              help: 'Use 1. A value of 0 blocks every drain.',
-              example: '1',
-            },
-            {
-              path: `${budget}.minAvailable`,
-              title: 'Minimum available',
-              help: 'The full number of replicas blocks every drain.',
-              example: '2',
-            },
-            {
-              path: `${budget}.unhealthyPodEvictionPolicy`,
-              title: 'Evict unhealthy pods',
-              help: 'Always: a crashing pod does not block a drain.',
-              options: ['', 'IfHealthyBudget', 'AlwaysAllow'],
-              names: { '': 'within budget', IfHealthyBudget: 'within budget', AlwaysAllow: 'always' },
-            },
-          ],
-        },
-        {
-          title: 'Extra host manifests',
-          summarise: (_, { effective }) => {
-            const text = textWords(valueAt(effective, manifests), '')
-            if (text.trim() === '') return t`none`
-            const kinds = [...text.matchAll(/^kind:\s*(\S+)/gm)].map(([, kind]) => kind)
-            if (kinds.length === 0) return t`set`
-            return kinds.every((kind) => kind === 'PodDisruptionBudget')
-              ? t`disruption budgets`
-              : t`${kinds.length} objects`
-          },
-          entries: [
-            {
-              path: manifests,
-              title: 'Extra manifests',
-              help: 'Created and deleted with the release.',
-              example: yamlExamples.etcdBudget,
-              templated: always,
             },
           ],
         },

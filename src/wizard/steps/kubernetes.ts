@@ -172,10 +172,8 @@ const limits: readonly FieldEntry[] = [
   ),
 ]
 
-const monitor = 'controlPlane.serviceMonitor'
-
-const monitoring: FieldSet = {
-  title: 'Telemetry, logs and metrics',
+const telemetry: FieldSet = {
+  title: 'Telemetry and log format',
   entries: [
     field('telemetry.enabled', 'Send usage data', 'To the makers of vCluster.'),
     {
@@ -184,20 +182,6 @@ const monitoring: FieldSet = {
       help: 'Log collectors usually need json.',
       options: ['console', 'json'],
     },
-    field(
-      `${monitor}.enabled`,
-      'Create a ServiceMonitor',
-      'The host cluster needs the Prometheus Operator.',
-      undefined,
-      (config) => deploymentModeOf(config) === null,
-    ),
-    field(
-      `${monitor}.labels`,
-      'ServiceMonitor labels',
-      'Those that your Prometheus selects.',
-      'release: prometheus',
-      isOn(`${monitor}.enabled`),
-    ),
   ],
 }
 
@@ -233,7 +217,7 @@ export const kubernetesStep: Step = {
       isPlain: true,
       folds: [
         exactVersion,
-        monitoring,
+        telemetry,
         ...ownNodeFolds,
         {
           title: 'API server rate limits',

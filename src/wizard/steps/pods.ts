@@ -216,6 +216,22 @@ const containers: FieldSet = {
   ],
 }
 
+const monitor = 'controlPlane.serviceMonitor'
+
+const serviceMonitor: FieldSet = {
+  title: 'ServiceMonitor for Prometheus',
+  entries: [
+    field(`${monitor}.enabled`, 'Create a ServiceMonitor', 'The host cluster needs the Prometheus Operator.'),
+    field(
+      `${monitor}.labels`,
+      'ServiceMonitor labels',
+      'Must match the selector of your Prometheus.',
+      'release: prometheus',
+      isOn(`${monitor}.enabled`),
+    ),
+  ],
+}
+
 const runtimeClass: FieldEntry = {
   path: `${statefulSet}.runtimeClassName`,
   title: 'Runtime class',
@@ -321,6 +337,7 @@ export const podsAndImageStep: Step = {
         dns,
         containers,
         { title: 'Runtime class', entries: [runtimeClass] },
+        serviceMonitor,
       ],
     },
     { title: 'Probes', table: probes },
