@@ -46,7 +46,7 @@ export const accessMethods: readonly AccessMethod[] = [
   {
     id: 'load-balancer',
     title: () => t`Load balancer`,
-    help: () => t`Gets an address of its own`,
+    help: () => t`Gets its own address`,
     sign: [serviceType, 'LoadBalancer'],
     addressHelp: () => t`Enter a DNS name for the load balancer, or leave it empty.`,
     others: [ranges, loadBalancerPorts, fixedIp, nodePort],
@@ -57,7 +57,7 @@ export const accessMethods: readonly AccessMethod[] = [
     help: () => t`Shares the address of your Ingress controller`,
     sign: ['controlPlane.ingress.enabled', true],
     host: 'controlPlane.ingress.host',
-    addressHelp: () => t`The DNS name that leads to your Ingress controller, without https://`,
+    addressHelp: () => t`The DNS name that points to your Ingress controller, without https://`,
     isCertified: true,
     others: ['controlPlane.ingress'],
   },
@@ -67,7 +67,7 @@ export const accessMethods: readonly AccessMethod[] = [
     help: () => t`Shares the address of a Gateway`,
     sign: ['controlPlane.tlsRoute.enabled', true],
     host: 'controlPlane.tlsRoute.host',
-    addressHelp: () => t`The DNS name that leads to your Gateway, without https://`,
+    addressHelp: () => t`The DNS name that points to your Gateway, without https://`,
     others: ['controlPlane.tlsRoute.parentRefs', 'controlPlane.tlsRoute'],
   },
   {
@@ -75,7 +75,7 @@ export const accessMethods: readonly AccessMethod[] = [
     title: () => t`Node port`,
     help: () => t`Opens a port on every node`,
     sign: [serviceType, 'NodePort'],
-    addressHelp: () => t`The name or IP address of a node; with a fixed port, such as node-1:31443.`,
+    addressHelp: () => t`A node’s name or IP address. Add a port to pin it, such as node-1:31443.`,
     others: [nodePort, kubeletPort],
   },
 ]

@@ -8,7 +8,7 @@ type Direction = keyof typeof directions
 
 /** The texts of the table that no chart decides. */
 export const syncedWords = {
-  title: 'Everything that is synced',
+  title: 'All synced resources',
   rowTitle: 'Kind',
   columns: Object.entries(directions).map(([id, title]) => ({ id, title })),
 } as const

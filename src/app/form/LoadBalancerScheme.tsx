@@ -13,7 +13,7 @@ import { useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 
 const messages = {
-  title: () => t`Type of load balancer`,
+  title: () => t`Load balancer type`,
   options: () => [
     { value: 'public', label: t`Public` },
     { value: 'internal', label: t`Internal` },

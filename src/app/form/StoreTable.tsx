@@ -24,7 +24,7 @@ const messages = {
   ifRedundant: () => t`only with 3 pods`,
   pods: (count: number) => (count === 1 ? t`1 more pod` : t`${count} more pods`),
   from: (minor: string) => t`vCluster ${minor}`,
-  immutable: () => t`It cannot be changed later, except from deployed to embedded etcd.`,
+  immutable: () => t`The store cannot be changed later, except from deployed to embedded etcd.`,
 }
 
 /** Anchor of the table, used by links and findings about the store switches. */

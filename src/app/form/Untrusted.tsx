@@ -11,10 +11,10 @@ import { makeChoices } from '../base/state/make-choice.ts'
 import { current, useWizard, whenReady } from '../base/state/store.ts'
 
 const messages = {
-  title: () => t`Users you do not trust`,
-  help: () => t`Switches on the quota, default limits, Baseline and network isolation.`,
-  apply: () => t`Apply`,
-  applied: () => t`Applied`,
+  title: () => t`Untrusted tenants`,
+  help: () => t`Turns on the quota, default limits, Baseline Pod Security and network isolation.`,
+  apply: () => t`Turn on all`,
+  applied: () => t`All are on`,
 }
 
 const control = 'untrusted'

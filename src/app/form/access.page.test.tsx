@@ -86,7 +86,7 @@ test('a node port stays when an address without a port is entered', async () => 
   const { user, values } = await openPage({ at: 'access' })
   await user.click(radio(/^Node port/))
   await user.click(screen.getByRole('button', { name: /^Service annotations and ports/ }))
-  await user.type(await screen.findByRole('textbox', { name: 'Node port of the API' }), '31443')
+  await user.type(await screen.findByRole('textbox', { name: 'API node port' }), '31443')
   await user.type(screen.getByRole('textbox', { name: 'Address of the API' }), 'node-1')
   await waitFor(() => expect(values()).toContain('- node-1'))
   expect(service()).toMatchObject({ httpsNodePort: 31443 })

@@ -46,7 +46,7 @@ test('warns about an even number of etcd members after one click, and fixes it w
 test('always shows the help, and the path and Reset only with the focus', async () => {
   const { user, values } = await openPage({ at: 'high-availability' })
   const path = 'controlPlane.statefulSet.highAvailability.leaseDuration'
-  screen.getByText('How long a leader leads without renewing.')
+  screen.getByText('How long the lease is valid without renewal.')
   expect(screen.queryByText(path)).toBeNull()
   const field = screen.getByRole('textbox', { name: 'Lease duration' })
   await user.type(field, '70')
@@ -151,7 +151,7 @@ test('shows the error of a component whose tab is closed, and opens the tab of a
 
 test('opens a section that gets an error, and counts what is set in it', async () => {
   await openPage({ at: 'persistence' })
-  const section = screen.getByRole('button', { name: /^More volumes and mounts/ })
+  const section = screen.getByRole('button', { name: /^Extra volumes and mounts/ })
   expect(section.textContent).toContain('defaults')
   const path = 'controlPlane.statefulSet.persistence.addVolumeMounts'.split('.')
   act(() => applyPatch({ edits: [{ op: 'set', path, value: [{ name: 'missing', mountPath: '/a' }] }] }))

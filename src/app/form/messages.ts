@@ -33,21 +33,21 @@ export const formMessages = {
 export const pageMessages = {
   /** What a step asks, below its title. */
   asks: {
-    distro: () => t`Which Kubernetes do tenants get?`,
+    distro: () => t`Which Kubernetes does the virtual cluster run?`,
     access: () => t`How do people and tools reach the API?`,
-    'backing-store': () => t`Where is its data stored?`,
-    'high-availability': () => t`What may fail without stopping the API?`,
-    scheduling: () => t`Which nodes may it use?`,
-    persistence: () => t`Which disks hold the data?`,
-    'pods-and-image': () => t`Where do its images come from?`,
-    workloads: () => t`What may tenants use from the host cluster?`,
-    isolation: () => t`What must tenants not do?`,
+    'backing-store': () => t`Where does the virtual cluster keep its objects?`,
+    'high-availability': () => t`How many failures should the API survive?`,
+    scheduling: () => t`Which nodes should the control plane run on?`,
+    persistence: () => t`Which volumes hold the data?`,
+    'pods-and-image': () => t`Which images and pod settings does the control plane use?`,
+    workloads: () => t`Which features of the host cluster can tenants use?`,
+    isolation: () => t`Which limits apply to tenants?`,
   } as Readonly<Record<string, () => string>>,
 }
 
 /** The number of nodes, if some are missing. */
 export const nodeMessages = {
-  title: () => t`Nodes that can run it`,
+  title: () => t`Available nodes`,
   change: () => t`Host cluster…`,
   missing: nodesMissing,
   firstStep: (count: number) =>

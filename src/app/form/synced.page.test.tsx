@@ -9,7 +9,7 @@ import { permissionsOf } from './permissions-of.ts'
 vi.mock('./permissions-of.ts', { spy: true })
 
 const pause = (): Promise<void> => act(() => new Promise<void>((done) => setTimeout(done, 500)))
-const fold = (): HTMLElement => screen.getByRole('button', { name: /^Everything that is synced/ })
+const fold = (): HTMLElement => screen.getByRole('button', { name: /^All synced resources/ })
 const row = (kind: string): HTMLElement => document.querySelector(`[data-part="${kind}"]`) as HTMLElement
 
 test('opens the table at a kind, switches it, and says what that allows', async () => {
@@ -43,7 +43,7 @@ test('has no table with private nodes', async () => {
     at: 'workloads',
     config: { ...defaultConfig, overrides: { privateNodes: { enabled: true } } },
   })
-  expect(screen.queryByText('Everything that is synced')).toBeNull()
+  expect(screen.queryByText('All synced resources')).toBeNull()
 })
 
 test('opens the table for a finding, and shows it at its kind', async () => {

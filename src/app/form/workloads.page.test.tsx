@@ -55,14 +55,8 @@ test.each<JsonObject>([
   { experimental: { docker: { nodes: [{ name: 'a' }] } } },
 ])('offers nothing of a host cluster with %j', async (overrides) => {
   await open(overrides)
-  for (const text of [
-    'Real nodes',
-    'Add Service',
-    'Sleep when idle',
-    'Sync options',
-    'Everything that is synced',
-  ])
+  for (const text of ['Real nodes', 'Add Service', 'Sleep when idle', 'Sync options', 'All synced resources'])
     expect(screen.queryByText(text)).toBeNull()
-  expect(screen.getByText('Charts and manifests to install at the start')).toBeTruthy()
+  expect(screen.getByText('Charts and manifests to install at startup')).toBeTruthy()
   expect(screen.getByRole('switch', { name: 'Flannel' })).toBeTruthy()
 })

@@ -40,14 +40,14 @@ const serviceFold: FieldSet = {
     field(`${service}.labels`, 'Service labels', '', yamlExamples.labels),
     {
       path: `${service}.httpsNodePort`,
-      title: 'Node port of the API',
+      title: 'API node port',
       help: 'Usually 30000 to 32767. With 0, Kubernetes assigns one.',
       format: 'natural',
       when: asksNodePort,
     },
     {
       path: `${service}.kubeletNodePort`,
-      title: 'Node port of the kubelet proxy',
+      title: 'Kubelet proxy node port',
       help: 'Usually 30000 to 32767. With 0, Kubernetes assigns one.',
       format: 'natural',
       when: isNodePort,
@@ -157,7 +157,7 @@ const kubeconfigFold: FieldSet = {
     ),
     {
       path: 'exportKubeConfig.secret.name',
-      title: 'Name of an additional Secret',
+      title: 'Additional Secret name',
       help: 'A copy of the kubeconfig under this name.',
       format: 'dns-subdomain',
       when: usesOneSecret,
@@ -185,14 +185,14 @@ const kubeconfigFold: FieldSet = {
     },
     {
       path: `${account}.namespace`,
-      title: 'Namespace of the service account',
+      title: 'Service account namespace',
       help: 'Empty: kube-system.',
       format: 'dns-label',
       when: hasAccount,
     },
     field(
       `${account}.clusterRole`,
-      'ClusterRole of the service account',
+      'Service account ClusterRole',
       'What the token may do in the virtual cluster.',
       'view',
       hasAccount,
@@ -208,12 +208,7 @@ const permissionsFold: FieldSet = {
   title: 'Permissions on the host cluster (RBAC)',
   entries: [
     field('rbac.role.enabled', 'Create the Role', 'If off, you must grant its permissions yourself.'),
-    field(
-      'rbac.role.extraRules',
-      'Extra rules of the Role',
-      'For the control plane, in its namespace.',
-      rules,
-    ),
+    field('rbac.role.extraRules', 'Extra Role rules', 'For the control plane, in its namespace.', rules),
     {
       path: 'rbac.clusterRole.enabled',
       title: 'Create the ClusterRole',
@@ -222,21 +217,21 @@ const permissionsFold: FieldSet = {
     },
     field(
       'rbac.clusterRole.extraRules',
-      'Extra rules of the ClusterRole',
+      'Extra ClusterRole rules',
       'For the control plane, in the whole host cluster.',
       rules,
     ),
     {
       path: 'rbac.enableVolumeSnapshotRules.enabled',
       title: 'Permissions for volume snapshots',
-      help: 'They need a ClusterRole.',
+      help: 'Requires a ClusterRole.',
       // Some charts have the setting without a default.
       options: ['', ...automatic],
     },
     {
       path: `${hostAccount}.name`,
-      title: 'Service account of the control plane',
-      help: 'Empty: vc- and the release name.',
+      title: 'Control-plane service account',
+      help: 'Empty: vc- followed by the release name.',
       format: 'dns-subdomain',
     },
     field(

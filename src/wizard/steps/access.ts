@@ -31,12 +31,12 @@ const ingressClass: FieldEntry = {
 const accessFields: readonly StepEntry[] = [
   address(
     'controlPlane.ingress.host',
-    'Also for the certificate and the kubeconfig.',
+    'Also used in the certificate and the kubeconfig.',
     isOn('controlPlane.ingress.enabled'),
   ),
   address(
     'controlPlane.tlsRoute.host',
-    'Also for the certificate and the kubeconfig.',
+    'Also used in the certificate and the kubeconfig.',
     isOn('controlPlane.tlsRoute.enabled'),
   ),
   address('exportKubeConfig.server', 'The server in the exported kubeconfig.', isOnlyExported),

@@ -30,7 +30,7 @@ const services: FieldSet = {
     field(
       `${deploy}.headlessService.annotations`,
       'Headless Service annotations',
-      'For the Service that gives the members their names.',
+      'For the Service that gives each member a DNS name.',
       yamlExamples.annotations,
     ),
   ],
@@ -91,7 +91,7 @@ export const backingStoreStep: Step = {
             {
               path: `${embedded}.snapshotCount`,
               title: 'Snapshot count',
-              help: 'Lower values save memory, higher ones disk writes.',
+              help: 'Lower values use less memory, but write to disk more often.',
               unit: 'writes',
               example: '10000',
               format: 'positive',
@@ -201,6 +201,6 @@ export const backingStoreStep: Step = {
         },
       ],
     },
-    { title: 'Set by you', folds: [unusual] },
+    { title: 'Other settings in your file', folds: [unusual] },
   ],
 }

@@ -54,7 +54,7 @@ function answer(value: string, { leaseDuration, retryPeriod }: LeaseTimes): Choi
 const failover: ChoiceEntry = {
   choice: 'take-over',
   paths: keys.map((key) => `${place}.${key}`),
-  title: 'A new leader takes over',
+  title: 'Failover time',
   help: '',
   answers: ({ catalog }) => [answer('usual', timesIn(catalog.defaults)), answer('fast', fast)],
   read: ({ view, catalog }) => {
@@ -105,7 +105,10 @@ const rowOf = ({ id, title, when, replicas, resources, each }: Part): ComponentR
         },
         {
           title: 'CPU limit',
-          help: each === 'pod' ? 'Above it, the pod is throttled.' : 'Above it, the member is throttled.',
+          help:
+            each === 'pod'
+              ? 'The pod is throttled above this limit.'
+              : 'The member is throttled above this limit.',
         },
       ),
     },
@@ -114,7 +117,7 @@ const rowOf = ({ id, title, when, replicas, resources, each }: Part): ComponentR
         resources,
         'memory',
         { title: 'Memory request', help: 'If too low, the pod is evicted first on full nodes.' },
-        { title: 'Memory limit', help: 'Above it, the container is killed and restarted.' },
+        { title: 'Memory limit', help: 'The container is killed if it exceeds this limit.' },
       ),
     },
   },
@@ -127,7 +130,7 @@ const parts: readonly ComponentRow[] = [
     replicas: {
       path: `${statefulSet}.highAvailability.replicas`,
       title: 'Control-plane replicas',
-      help: 'All serve the API, one leads. SQLite supports only one.',
+      help: 'All replicas serve the API. SQLite supports only one.',
       format: 'natural',
       hasStepper: true,
     },
@@ -141,7 +144,7 @@ const parts: readonly ComponentRow[] = [
     replicas: {
       path: `${etcd}.highAvailability.replicas`,
       title: 'etcd members',
-      help: 'More than half must run. Cannot be changed later.',
+      help: 'A majority must be running. Cannot be changed later.',
       format: 'positive',
       hasStepper: true,
     },
@@ -195,12 +198,16 @@ export const highAvailabilityStep: Step = {
           entries: [failover],
           note: (_, { effective }) =>
             replicasOf(effective, 'controlPlane') > 1
-              ? t`During a failover, new pods wait to be created.`
+              ? t`No new pods are created during a failover.`
               : t`Applies only with more than one replica.`,
           more: [
-            seconds('leaseDuration', 'Lease duration', 'How long a leader leads without renewing.'),
-            seconds('renewDeadline', 'Renew deadline', 'How long it tries to renew before it steps down.'),
-            seconds('retryPeriod', 'Retry period', 'The pause between two attempts.'),
+            seconds('leaseDuration', 'Lease duration', 'How long the lease is valid without renewal.'),
+            seconds(
+              'renewDeadline',
+              'Renew deadline',
+              'How long the leader tries to renew before stepping down.',
+            ),
+            seconds('retryPeriod', 'Retry period', 'The time between attempts.'),
           ],
         },
       ],
@@ -221,7 +228,7 @@ export const highAvailabilityStep: Step = {
       ],
       folds: [
         {
-          title: 'Budget of the control plane',
+          title: 'Control-plane budget',
           when: isOn(`${budget}.enabled`),
           summarise: (_, { effective }) => {
             const stay = textWords(valueAt(effective, `${budget}.minAvailable`), '')
@@ -239,7 +246,7 @@ export const highAvailabilityStep: Step = {
             {
               path: `${budget}.minAvailable`,
               title: 'Minimum available',
-              help: 'The full number of replicas blocks every drain.',
+              help: 'Keep it below the replica count, or drains are blocked.',
               example: '2',
             },
             {
@@ -287,7 +294,7 @@ export const highAvailabilityStep: Step = {
               title: 'Ephemeral storage request',
               help: 'If too low, the pod is evicted when the disk fills up.',
             },
-            { title: 'Ephemeral storage limit', help: 'Above it, the pod is evicted.' },
+            { title: 'Ephemeral storage limit', help: 'The pod is evicted if it exceeds this limit.' },
           ),
         },
         {

@@ -75,7 +75,7 @@ const quota: Decision = {
     {
       choice: 'quota',
       title: 'Quota',
-      help: 'The sum of all requests.',
+      help: 'Caps the total requests of all pods.',
       policy: quotaPolicy,
       isOn: hasQuota,
       turn: switchQuota,
@@ -93,7 +93,7 @@ const quota: Decision = {
     const share = ownShare(view)
     const cpu = rounded(share.get('requests.cpu') ?? 0)
     const memory = rounded((share.get('requests.memory') ?? 0) / 2 ** 30)
-    return t`The control plane takes ${cpu} CPU, ${memory} Gi and ${share.get('count/pods') ?? 0} pods of it.`
+    return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${share.get('count/pods') ?? 0} pods of this quota.`
   },
 }
 
@@ -163,7 +163,7 @@ const network = policyRow(
   {
     choice: 'network-isolation',
     title: 'Network isolation',
-    help: 'Closes other namespaces, not the internet.',
+    help: 'Blocks other namespaces, but not the internet.',
     policy: networkPolicy,
     isOn: hasNetworkIsolation,
     turn: switchNetwork,
@@ -196,13 +196,13 @@ const pool: Decision = {
   title: 'Node pool',
   when: isSyncing,
   entries: [
-    field(poolLabels, 'Node pool', 'Their pods run only on nodes with these labels.', 'pool: team-a'),
+    field(poolLabels, 'Node pool', 'Tenant pods run only on nodes with these labels.', 'pool: team-a'),
   ],
   more: [
     field(
       poolTolerations,
       'Enforced tolerations',
-      'Added to each pod, for the taints of the pool.',
+      'Added to every pod, to tolerate the pool’s taints.',
       '- pool=team-a:NoSchedule',
     ),
   ],
@@ -224,7 +224,7 @@ export function distrust(view: View): readonly (readonly [ChoiceEntry, string])[
 export const isolationStep: Step = {
   id: 'isolation',
   groups: [
-    { title: 'Users you do not trust', isPlain: true, block: 'untrusted', when: isSyncing },
+    { title: 'Untrusted tenants', isPlain: true, block: 'untrusted', when: isSyncing },
     {
       title: 'Limits',
       isPlain: true,

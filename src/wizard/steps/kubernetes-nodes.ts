@@ -19,9 +19,9 @@ export const ownNodeFolds: readonly FieldSet[] = [
         'Each is a container that joins the cluster.',
         '- name: worker-1',
       ),
-      field(`${docker}.ports`, 'Published ports', 'Of the control-plane container.', "- '8080:80'"),
-      field(`${docker}.volumes`, 'Mounted volumes', 'Of the control-plane container.', '- /srv/data:/data'),
-      field(`${docker}.env`, 'Environment variables', 'Of the control-plane container.', '- TZ=UTC'),
+      field(`${docker}.ports`, 'Published ports', 'For the control-plane container.', "- '8080:80'"),
+      field(`${docker}.volumes`, 'Mounted volumes', 'For the control-plane container.', '- /srv/data:/data'),
+      field(`${docker}.env`, 'Environment variables', 'For the control-plane container.', '- TZ=UTC'),
     ],
   },
   {
@@ -30,7 +30,7 @@ export const ownNodeFolds: readonly FieldSet[] = [
       field(
         'privateNodes.enabled',
         'Use private nodes',
-        'Machines join as nodes. Cannot be changed later.',
+        'Runs workloads on dedicated nodes. Cannot be changed later.',
         undefined,
         hasHost,
       ),

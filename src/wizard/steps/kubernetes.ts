@@ -168,14 +168,14 @@ const limits: readonly FieldEntry[] = [
     '--max-mutating-requests-inflight',
     200,
     'Max mutating requests in flight',
-    'Concurrent writes. A higher limit loads the store.',
+    'Concurrent writes. A higher limit adds load on the store.',
   ),
 ]
 
 const telemetry: FieldSet = {
   title: 'Telemetry and log format',
   entries: [
-    field('telemetry.enabled', 'Send usage data', 'To the makers of vCluster.'),
+    field('telemetry.enabled', 'Send usage data', 'Sent to vCluster Labs.'),
     {
       path: 'logging.encoding',
       title: 'Log format',
@@ -205,7 +205,7 @@ export const kubernetesStep: Step = {
             field(
               endpoint,
               'Address of the API',
-              'Host and port at which all machines reach it.',
+              'The host and port that all machines connect to.',
               'api.example.com:8443',
             ),
           ],
@@ -230,7 +230,7 @@ export const kubernetesStep: Step = {
           },
           entries: limits,
         },
-        { title: 'Flags and commands of the components', when: usesK8s, entries: processFields },
+        { title: 'Component flags and commands', when: usesK8s, entries: processFields },
         ...processImages.map((fold) => ({ ...fold, when: allOf(usesK8s, before('0.25')) })),
         { title: 'Environment variables and init container', when: usesK8s, entries: environment(k8s) },
         otherDistro(

@@ -33,7 +33,7 @@ const claim = (persistence: string, when: ConfigTest): Decision => ({
     {
       path: `${persistence}.volumeClaim.retentionPolicy`,
       title: 'Retention policy',
-      help: 'Whether the data outlives an uninstall.',
+      help: 'Whether the data is kept after an uninstall.',
       options: ['Retain', 'Delete'],
     },
   ],
@@ -97,11 +97,11 @@ const volumeDecision: Decision = {
   title: 'Persistent volume',
   entries: [volume],
   note: (config, view) => {
-    if (claimsDisks(config, view)) return t`Each replica gets a volume of its own.`
+    if (claimsDisks(config, view)) return t`Each replica gets its own volume.`
     if (usesClaim(config, view)) return t`One claim serves only one replica.`
     return volumeAnswer(view.effective) === 'auto'
-      ? t`This backing store needs none.`
-      : t`Its files are lost with the pod.`
+      ? t`This backing store does not need one.`
+      : t`Its files are lost when the pod is deleted.`
   },
   more: [
     {
@@ -208,14 +208,14 @@ export const persistenceStep: Step = {
             accessModes(
               controlPlane,
               'Control-plane access modes',
-              'Shared modes are slower and bring no benefit.',
+              'Shared modes are slower and have no benefit here.',
             ),
             templates(etcd, 'etcd claim templates', hasEtcdPods),
             templates(controlPlane, 'Control-plane claim templates'),
           ],
         },
         {
-          title: 'More volumes and mounts',
+          title: 'Extra volumes and mounts',
           entries: [
             ...moreVolumes,
             {

@@ -91,7 +91,7 @@ const metadata: FieldSet = {
   entries: [
     field(
       'controlPlane.advanced.globalMetadata.annotations',
-      'Annotations of all objects',
+      'Annotations for all objects',
       'On nearly every object that the chart creates.',
       yamlExamples.annotations,
     ),
@@ -180,7 +180,7 @@ const dns: FieldSet = {
     field(
       `${statefulSet}.hostAliases`,
       'Host aliases',
-      'For names that no DNS server knows.',
+      'For names that are not in DNS.',
       yamlExamples.hostAliases,
     ),
     field(
@@ -235,15 +235,15 @@ const serviceMonitor: FieldSet = {
 const runtimeClass: FieldEntry = {
   path: `${statefulSet}.runtimeClassName`,
   title: 'Runtime class',
-  help: 'Must exist, or no pod starts.',
+  help: 'Must exist, or the pods will not start.',
   example: 'gvisor',
   format: 'dns-subdomain',
   suggestions: classesOfHost('runtimeClasses'),
 }
 
 const timing = [
-  ['failureThreshold', 'Failure threshold', 'Failed checks in a row before the probe acts.'],
-  ['periodSeconds', 'Period (s)', 'Seconds between two checks.'],
+  ['failureThreshold', 'Failure threshold', 'Consecutive failed checks before the probe fails.'],
+  ['periodSeconds', 'Period (s)', 'Seconds between checks.'],
   ['timeoutSeconds', 'Timeout (s)', 'Seconds until a check counts as failed.'],
 ] as const
 

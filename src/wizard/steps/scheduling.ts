@@ -79,7 +79,7 @@ const apart = ({ id, title, when, app, scheduling }: Part): ComponentRow => ({
 const managementPolicy = (scheduling: string): FieldEntry => ({
   path: `${scheduling}.podManagementPolicy`,
   title: 'Pod management policy',
-  help: 'Whether replicas start together or in turn.',
+  help: 'Whether replicas start together or one at a time.',
   options: ['Parallel', 'OrderedReady'],
 })
 
@@ -102,7 +102,7 @@ const placement = ({ id, title, when, scheduling, priority }: Part): ComponentTa
     {
       path: priority,
       title: 'Priority class',
-      help: 'Higher: evicted later when nodes are full.',
+      help: 'Pods with a higher priority are evicted last.',
       example: 'high-priority',
       format: 'dns-subdomain',
       suggestions: classesOfHost('priorityClasses'),

@@ -11,7 +11,7 @@ const allNodes = 'sync.fromHost.nodes.selector.all'
 export const ingressSwitch = featureSwitch({
   choice: 'ingresses',
   title: 'Ingresses',
-  help: 'The host’s Ingress controller serves them.',
+  help: 'Served by the host’s Ingress controller.',
   needs: 'Needs an Ingress controller on the host.',
   on: { 'sync.toHost.ingresses.enabled': true },
 })
@@ -37,7 +37,7 @@ const syncsHostClasses: ConfigTest = (config, view) => {
 export const storageClassSwitch = featureSwitch({
   choice: 'storage-classes',
   title: 'Storage classes',
-  help: 'Tenants see the host’s classes and can enlarge volumes.',
+  help: 'Tenants see the host’s classes and can expand volumes.',
   on: { [hostClasses]: true },
   options: ['sync.fromHost.storageClasses.selector'],
   isActive: syncsHostClasses,
@@ -50,8 +50,8 @@ export const storageClassSwitch = featureSwitch({
 
 export const volumeSwitch = featureSwitch({
   choice: 'own-volumes',
-  title: 'Own PersistentVolumes',
-  help: 'With own storage classes, unless the host’s are synced.',
+  title: 'Tenant PersistentVolumes',
+  help: 'Also their storage classes, unless the host’s are synced.',
   on: { [volumes]: true },
   options: [ownClasses],
   also: (isWanted, config, view) =>
@@ -62,7 +62,7 @@ export const volumeSwitch = featureSwitch({
 export const nodeSwitch = featureSwitch({
   choice: 'real-nodes',
   title: 'Real nodes',
-  help: 'Tenants see the host’s nodes instead of stand-ins.',
+  help: 'Tenants see the host’s nodes instead of pseudo nodes.',
   on: { 'sync.fromHost.nodes.enabled': true, 'sync.fromHost.nodes.clearImageStatus': true },
   options: [allNodes, 'sync.fromHost.nodes.syncBackChanges'],
 })
@@ -78,7 +78,7 @@ export const visibleNodes: ChoiceEntry = {
   when: (config, view) =>
     nodeSwitch.isActive(config, view) && (!hasNodePool(config, view) || isOn(allNodes)(config, view)),
   answers: () => [
-    { value: 'used', title: t`Those that run its pods` },
+    { value: 'used', title: t`Nodes with tenant pods` },
     { value: 'all', title: t`All nodes` },
   ],
   read: ({ config, view }) => (isOn(allNodes)(config, view) ? 'all' : 'used'),
@@ -88,7 +88,7 @@ export const visibleNodes: ChoiceEntry = {
 export const metricsSwitch = featureSwitch({
   choice: 'metrics',
   title: 'Metrics',
-  help: 'Makes kubectl top and autoscalers work.',
+  help: 'Needed for kubectl top and autoscalers.',
   needs: 'Needs a metrics server on the host.',
   on: { 'integrations.metricsServer.enabled': true },
   options: ['integrations.metricsServer'],
@@ -147,7 +147,7 @@ export const gatewaySwitch = featureSwitch({
 export const externalSecretsSwitch = featureSwitch({
   choice: 'external-secrets',
   title: 'External Secrets',
-  help: 'The host’s operator fills tenants’ ExternalSecrets.',
+  help: 'The host’s operator resolves tenants’ ExternalSecrets.',
   needs: 'Needs the External Secrets Operator on the host.',
   on: { 'integrations.externalSecrets.enabled': true },
   options: ['integrations.externalSecrets'],

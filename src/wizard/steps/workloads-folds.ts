@@ -36,7 +36,7 @@ const chartExample = `- chart:
 const namespaceExample = 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop'
 
 const install: FieldSet = {
-  title: 'Charts and manifests to install at the start',
+  title: 'Charts and manifests to install at startup',
   entries: [
     {
       ...field(`${inside}.helm`, 'Helm charts', 'A chart that you remove later is uninstalled.'),
@@ -66,10 +66,14 @@ const install: FieldSet = {
 const secretStores = (when: ConfigTest, own: string, ofHost: string): readonly FieldEntry[] =>
   only(
     allOf(externalSecretsSwitch.isActive, when),
-    field(`integrations.externalSecrets.sync.${own}.enabled`, 'Own SecretStores', 'Tenants create them.'),
+    field(
+      `integrations.externalSecrets.sync.${own}.enabled`,
+      'Tenant SecretStores',
+      'Tenants can create their own.',
+    ),
     field(
       `integrations.externalSecrets.sync.${ofHost}.enabled`,
-      'ClusterSecretStores of the host',
+      'Host ClusterSecretStores',
       'Tenants can read everything that these stores can.',
     ),
   )
@@ -83,7 +87,7 @@ const gateways: FieldSet = {
     gatewaySwitch,
     field(
       'sync.fromHost.gateways',
-      'Gateways of the host',
+      'Host Gateways',
       'Tenants attach routes to them.',
       'enabled: true\nmappings:\n  byName:\n    gateways/public: default/public',
     ),
@@ -177,20 +181,20 @@ const syncOptions: FieldSet = {
   title: 'Sync options',
   when: isSyncing,
   entries: [
-    field('sync.toHost.secrets.all', 'All Secrets to the host', 'Also those that no synced object uses.'),
+    field('sync.toHost.secrets.all', 'All Secrets to the host', 'Includes those that no synced object uses.'),
     field(
       'sync.toHost.configMaps.all',
       'All ConfigMaps to the host',
-      'Also those that no synced object uses.',
+      'Includes those that no synced object uses.',
     ),
     {
-      ...field(`${pods}.runtimeClassName`, 'Runtime class of all pods', 'Must exist on the host.', 'gvisor'),
+      ...field(`${pods}.runtimeClassName`, 'Runtime class for all pods', 'Must exist on the host.', 'gvisor'),
       format: 'dns-subdomain',
     },
     {
       ...field(
         `${pods}.priorityClassName`,
-        'Priority class of all pods',
+        'Priority class for all pods',
         'Must exist on the host.',
         'tenants',
       ),
@@ -199,7 +203,7 @@ const syncOptions: FieldSet = {
     field(
       `${pods}.translateImage`,
       'Replace images',
-      'The key is the image in a pod, the value its replacement.',
+      'Maps each original image to its replacement.',
       'nginx: registry.example.com/nginx',
     ),
     field(
@@ -214,18 +218,22 @@ const syncOptions: FieldSet = {
     ),
     ...only(
       nodeSwitch.isActive,
-      field('sync.fromHost.nodes.clearImageStatus', 'Hide images of nodes', 'They reveal what others run.'),
+      field(
+        'sync.fromHost.nodes.clearImageStatus',
+        'Hide node images',
+        'The image list reveals what other tenants run.',
+      ),
       field(
         'sync.fromHost.nodes.syncBackChanges',
         'Writable nodes',
-        'Tenants change labels and taints of the host’s nodes.',
+        'Tenants can change labels and taints on host nodes.',
       ),
     ),
     ...only(
       metricsSwitch.isActive,
-      field(`${metricsService}.name`, 'Service of the metrics server', '', 'metrics-server'),
-      field(`${metricsService}.namespace`, 'Namespace of the metrics server', '', 'kube-system'),
-      { ...field(`${metricsService}.port`, 'Port of the metrics server', '', '443'), format: 'positive' },
+      field(`${metricsService}.name`, 'Metrics server Service', '', 'metrics-server'),
+      field(`${metricsService}.namespace`, 'Metrics server namespace', '', 'kube-system'),
+      { ...field(`${metricsService}.port`, 'Metrics server port', '', '443'), format: 'positive' },
     ),
   ],
 }
@@ -247,7 +255,7 @@ const network: FieldSet = {
       field(
         'networking.resolveDNS',
         'DNS rules',
-        'Need embedded CoreDNS.',
+        'Requires embedded CoreDNS.',
         '- hostname: db.example.com\n  target:\n    hostService: shared/postgres',
       ),
       field(
@@ -263,7 +271,7 @@ const network: FieldSet = {
     ),
     ...only(
       not(isSyncing),
-      field('networking.podCIDR', 'Pod CIDR', 'Must not overlap the network of the nodes.'),
+      field('networking.podCIDR', 'Pod CIDR', 'Must not overlap the node network.'),
       field('networking.serviceCIDR', 'Service CIDR', 'Must not overlap the pod CIDR.', '10.96.0.0/12'),
     ),
   ],

@@ -47,7 +47,7 @@ export const workloadsStep: Step = {
           field(
             'networking.replicateServices',
             'Services',
-            'Reach a Service on the other side, as NAMESPACE/NAME.',
+            'Replicated from or to the host, as NAMESPACE/NAME.',
             'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
           ),
         ),
@@ -56,10 +56,10 @@ export const workloadsStep: Step = {
       ],
     },
     {
-      title: 'Install on its own nodes',
+      title: 'Install on the cluster’s own nodes',
       when: not(isSyncing),
       decisions: [
-        field('deploy.metricsServer.enabled', 'Metrics server', 'Makes kubectl top and autoscalers work.'),
+        field('deploy.metricsServer.enabled', 'Metrics server', 'Needed for kubectl top and autoscalers.'),
         field('deploy.localPathProvisioner.enabled', 'Local volumes', 'A storage class on the nodes’ disks.'),
         field('deploy.cni.flannel.enabled', 'Flannel', 'The pod network. Switch it off to install your own.'),
         field('deploy.kubeProxy.enabled', 'kube-proxy', 'Routes Services, unless your network plugin does.'),
