@@ -158,7 +158,6 @@ test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizar
   await visitor.follow('Findings')
   await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toBeVisible()
   await visitor.click('Use deployed etcd with 3 members')
-  await visitor.click('Apply')
   await expect(page.getByRole('main').getByText('It will not start')).toHaveCount(0)
   expect(await visitor.download()).toContain('replicas: 3')
 })

@@ -16,7 +16,7 @@ export const startMessages = {
 
 /** Preview of a fix. */
 export const fixMessages = {
-  lead: () => t`This fix removes or replaces some of your settings. You can undo it.`,
+  lead: () => t`Review the changes before you apply them. You can undo them later.`,
   changes: () => t`Changes to the values file`,
   cancel: () => t`Cancel`,
   apply: () => t`Apply`,

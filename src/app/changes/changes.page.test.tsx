@@ -49,7 +49,7 @@ test(
 
     const download = within(screen.getByRole('main')).getByRole('button', { name: 'Download the files' })
     const own = await savedBy(() => user.click(download))
-    expect(await own.text()).toBe(running.replace('0.36.1', '0.37.7'))
+    expect(await own.text()).toBe(running.replace('0.36.1', '0.38.0'))
   },
 )
 

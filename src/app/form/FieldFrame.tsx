@@ -59,7 +59,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
       <LicenceTag isFree={tier === 'free'} />
     </span>
   )
-  // Fields below a switch need what the switch needs.
+  // The tier is named once for each feature, at its switch.
   const paidTier = tier && tier !== 'free' && path.at(-1) === 'enabled' && tierText(tier)
   const [hasFocus, setFocus] = useState(false)
   // A button that is removed while it has the focus causes no blur event.

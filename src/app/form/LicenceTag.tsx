@@ -7,7 +7,7 @@ import { Tag } from '../../ui/Text.tsx'
 export const HasLicenceTag = createContext(false)
 
 /** The tier that a feature needs, for its help. */
-export const tierText = (tier: Tier): string => t`Needs vCluster Platform, ${tierNames[tier]} tier or higher.`
+export const tierText = (tier: Tier): string => t`Platform tier: ${tierNames[tier]} or higher.`
 
 /** Marks features that need vCluster Platform. */
 export function LicenceTag({ isFree }: { readonly isFree: boolean }): React.JSX.Element {

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { describe, topologyOf } from '../../core/index.ts'
+import { describe, proFeatureAbove, topologyOf } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { PartsRow, PartsTable } from '../../ui/DataTable.tsx'
 import { backingStoreChoice } from '../../wizard/choose/choices.ts'
@@ -11,7 +11,7 @@ import { makeChoice, previewChoice } from '../base/state/make-choice.ts'
 import { useDeepSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { FieldFindings } from './FieldFindings.tsx'
-import { LicenceTag } from './LicenceTag.tsx'
+import { LicenceTag, tierText } from './LicenceTag.tsx'
 import styles from './StoreTable.module.css'
 
 const messages = {
@@ -56,7 +56,8 @@ function sizesOf({ config, view }: WizardState): readonly Size[] {
 export function StoreTable(): React.JSX.Element {
   const name = useId()
   const chosen = useWizard(({ view, catalog }) => topologyOf(view.effective, catalog.minor).store)
-  const help = stores.find(({ id }) => id === chosen)?.help ?? ''
+  const { help = '', enabled = '' } = stores.find(({ id }) => id === chosen) ?? {}
+  const tier = useWizard(({ catalog }) => proFeatureAbove(enabled.split('.'), catalog.minor)?.tier)
   const hasHost = useDeploymentMode() === null
   const offered = stores.filter(({ id }) => hasHost || id === chosen || withoutHost.includes(id))
   return (
@@ -69,7 +70,7 @@ export function StoreTable(): React.JSX.Element {
       <div className={styles['below']}>
         <FieldFindings anchors={anchors} />
         <p id={name}>
-          {translate(help)} {messages.immutable()}
+          {translate(help)} {tier && tierText(tier)} {messages.immutable()}
         </p>
       </div>
     </div>

@@ -51,15 +51,6 @@ const exactVersion: FieldSet = {
       format: 'image-tag',
       suggestions: shipped,
     },
-    {
-      path: `${k8s}.version`,
-      title: 'Kubernetes version (older key)',
-      help: 'Overrides the version above while it is set.',
-      example: 'v1.36.0',
-      format: 'image-tag',
-      suggestions: shipped,
-      rare: true,
-    },
   ],
 }
 
@@ -68,6 +59,18 @@ const versions: readonly Decision[] = [
     title: 'Kubernetes version',
     entries: [minorChoice],
     when: allOf(usesK8s, since('0.25')),
+    more: [
+      {
+        path: `${k8s}.version`,
+        title: 'Kubernetes version (older key)',
+        help: 'Overrides the version above while it is set.',
+        example: 'v1.36.0',
+        format: 'image-tag',
+        suggestions: shipped,
+        when: since('0.25'),
+        rare: true,
+      },
+    ],
   },
   {
     title: 'Kubernetes version',
