@@ -48,6 +48,15 @@ test('a distro that the version lacks stays chosen, with both fixes', async () =
   expect(radio(/^k3s/).checked).toBe(true)
 })
 
+test('the fix for the old version of k3s also changes the distro, after a preview', async () => {
+  const { user, config } = await openPage({ at: 'distro', config: { ...withK3s, chart: '0.32' } })
+  await user.click(await form().findByRole('button', { name: 'Use k8s on vCluster 0.38' }))
+  const dialog = await screen.findByRole('dialog')
+  expect(dialog.textContent).toMatch(/- +k3s:/)
+  await user.click(within(dialog).getByRole('button', { name: 'Apply' }))
+  await waitFor(() => expect([config().chart, config().overrides]).toEqual(['0.38', {}]), slow)
+})
+
 test('offers no downgrade of a running cluster', async () => {
   const config = { ...withK3s, release: { ...withK3s.release, isUpgrade: true } }
   await openPage({ at: 'distro', config })
