@@ -5,6 +5,7 @@ import type { CodePaneProps, EditorMarker } from '../../editor/CodePane.tsx'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { toEditor } from '../../editor/text.ts'
 import { settleValues, startStep } from '../base/state/edit-values.ts'
+import { needsPreview } from '../base/state/needs-preview.ts'
 import { findMarkers } from '../base/routing/place-finding.ts'
 import { applyPatch, current, useStable, useWizard } from '../base/state/store.ts'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
@@ -61,14 +62,13 @@ function quickFix(offered: OfferedFix, isFirst: boolean, onAsk: (fix: Fix) => vo
     return { title: offered.title, isPreferred: isFirst, run }
   }
   const { fix } = offered
+  const asks = needsPreview(fix, current().config)
   const run = (): void => {
     settleValues()
-    if (fix.kind === 'safe') applyPatch(fix.patch)
-    else onAsk(fix)
+    if (asks) onAsk(fix)
+    else applyPatch(fix.patch)
   }
-  return fix.kind === 'safe'
-    ? { title: fix.title, isPreferred: isFirst, run }
-    : { title: `${fix.title}…`, isPreferred: false, run }
+  return { title: asks ? `${fix.title}…` : fix.title, isPreferred: isFirst && fix.kind === 'safe', run }
 }
 
 const FixDialog = lazyWithPreload(

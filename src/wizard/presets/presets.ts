@@ -91,7 +91,7 @@ export const others: readonly Preset[] = [
   {
     id: 'own-database',
     title: 'Own database',
-    summary: 'PostgreSQL or MySQL stores the state. Needs a paid licence.',
+    summary: 'PostgreSQL or MySQL stores the state. Needs vCluster Platform, paid.',
     needs: { disk: 0, nodes: 3 },
     blank: {
       path: 'controlPlane.backingStore.database.external.dataSource',
@@ -129,7 +129,7 @@ export const hostlessPresets: readonly Preset[] = [
     id: 'standalone-ha',
     deploymentMode: 'standalone',
     title: 'Three control planes',
-    summary: 'Keeps running when a machine fails. Needs a free licence and a load balancer.',
+    summary: 'Keeps running when a machine fails. Needs vCluster Platform and a load balancer.',
     from: '0.29',
     needs: { disk: 0, nodes: 3 },
   },
