@@ -279,7 +279,7 @@ describe('--fix', () => {
     const inGit = await lint(args, helmRelease('0.36.1', `{${values}}`))
     expect(inGit.out).toContain('memory: 1Gi')
     expect(inGit.out).not.toContain('size:')
-    expect(inGit.err).toMatch(/size-small .* manual steps, which "plan" lists/)
+    expect(inGit.err).toMatch(/size-small .* manual steps: see the upgrade plan/)
   })
 
   it('names an old k0s release that has no upgrade path to a supported chart', async () => {

@@ -155,7 +155,7 @@ export const budgetEffect: readonly Rule[] = [
       const edits = isNative
         ? [editFix.set(enabled, true), editFix.unset(min), editFix.set(max, 1)]
         : [addHostManifest(values, budgetManifest('vcluster'))]
-      const message = t`Node drains can evict all ${topology.replicas} control-plane replicas at once.`
+      const message = t`The ${topology.replicas} control-plane replicas have no disruption budget, so the API may go down during maintenance.`
       return [{ paths: [paths.replicas], message, fix: fix.safe(t`Add a disruption budget`, ...edits) }]
     },
     examples: {

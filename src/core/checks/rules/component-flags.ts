@@ -210,7 +210,7 @@ export const componentFlags: readonly Rule[] = [
   {
     id: 'inflight-ratio',
     severity: 'info',
-    title: 'More write than read requests are allowed',
+    title: 'API request limits may be swapped',
     why: 'Clusters read far more than they write, so the defaults allow twice as many read requests. The two numbers may be swapped.',
     docs: [options],
     check(context) {

@@ -136,7 +136,7 @@ export const componentRules: readonly Rule[] = [
         .filter((path) => read.list(values, path).length > 0)
         .map((path) => ({
           paths: [path],
-          message: t`The command replaces all generated flags of ${path.at(-2) ?? ''}.`,
+          message: t`${path.at(-2) ?? ''} starts without the addresses and certificates that vCluster normally passes to it.`,
           fix: fix.confirm(t`Remove the command`, editFix.unset(path)),
         })),
     examples: {
@@ -158,7 +158,7 @@ export const componentRules: readonly Rule[] = [
       return [
         {
           paths: [list, [...hybrid, 'enabled']],
-          message: t`Hybrid scheduling has no effect without hostSchedulers.`,
+          message: t`hostSchedulers is empty, so no pod is handed to a scheduler of the host cluster.`,
         },
       ]
     },
@@ -257,7 +257,7 @@ export const componentRules: readonly Rule[] = [
       return [
         {
           paths: [schedulerArgs],
-          message: t`The virtual scheduler is disabled, so its flags have no effect.`,
+          message: t`The virtual scheduler is disabled: enable it, or remove its flags.`,
           fix: fix.safe(t`Remove the flags`, editFix.unset(schedulerArgs)),
         },
       ]

@@ -85,7 +85,7 @@ export const corednsRules: readonly Rule[] = [
         ? [
             {
               paths: [deployment],
-              message: t`Embedded CoreDNS ignores the deployment settings.`,
+              message: t`CoreDNS runs inside the control-plane pods, so coredns.deployment has no effect.`,
               fix: fix.safe(t`Remove the settings`, editFix.unset(deployment)),
             },
           ]
@@ -103,7 +103,12 @@ export const corednsRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check: ({ values }) =>
       read.flag(values, fallback)
-        ? [{ paths: [fallback], message: t`Workloads can resolve Services of the host cluster.` }]
+        ? [
+            {
+              paths: [fallback],
+              message: t`CoreDNS forwards unknown names to the host cluster, so tenants can discover its Services.`,
+            },
+          ]
         : [],
     examples: {
       bad: [{ overrides: { networking: { advanced: { fallbackHostCluster: true } } } }],

@@ -160,7 +160,7 @@ export const dataVolume: readonly Rule[] = [
     check({ topology }) {
       const { data, replicas, store } = topology
       if (data !== 'volume' || replicas <= 1 || store === 'embedded-etcd') return []
-      const message = t`${replicas} replicas would share one volume.`
+      const message = t`All ${replicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`
       return [
         {
           paths: [paths.dataVolume, paths.replicas],

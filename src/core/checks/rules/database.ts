@@ -34,7 +34,7 @@ export const databaseSecurity: readonly Rule[] = [
     id: 'db-backup',
     severity: 'info',
     needs: 'store',
-    title: 'You operate this database',
+    title: 'This database is not managed by vCluster',
     why: 'The virtual cluster is only as available as its database.',
     docs,
     check: (context) =>
@@ -70,24 +70,6 @@ export const databaseSecurity: readonly Rule[] = [
     },
   },
   {
-    id: 'db-password-in-logs',
-    severity: 'warning',
-    needs: 'store',
-    title: 'The log contains the database password',
-    why: 'The control plane logs the full kine command, which the process list shows too. Restrict access to the log, and rotate the password.',
-    docs: ['loft-sh/vcluster pkg/util/command/command.go@v0.36.1'],
-    check: (context) =>
-      externalSource(context)?.password
-        ? [
-            {
-              paths: [paths.dataSource],
-              message: t`The control plane writes the database password to its log.`,
-            },
-          ]
-        : [],
-    examples: { bad: [withDatabase(withPassword)], good: [withDatabase(withoutPassword)] },
-  },
-  {
     id: 'db-placeholder',
     severity: 'error',
     needs: 'store',
@@ -118,14 +100,18 @@ export const databaseSecurity: readonly Rule[] = [
     severity: 'warning',
     needs: 'store',
     title: 'Database password in plain text',
-    why: 'Anyone who can read the values can read it, and two Secrets on the host cluster contain it too. A data source cannot reference a Secret: use a values file that is not committed, a connector or an identity provider.',
-    docs: ['loft-sh/vcluster issue 1755', 'loft-sh/vcluster chart/templates/config-secret.yaml@v0.36.1'],
+    why: 'The control plane logs the full kine command, and two Secrets on the host cluster contain the password too. A data source cannot reference a Secret: use a connector or an identity provider, or keep the values file out of Git and restrict access to the log.',
+    docs: [
+      'loft-sh/vcluster issue 1755',
+      'loft-sh/vcluster pkg/util/command/command.go@v0.36.1',
+      'loft-sh/vcluster chart/templates/config-secret.yaml@v0.36.1',
+    ],
     check: (context) =>
       externalSource(context)?.password
         ? [
             {
               paths: [paths.dataSource],
-              message: t`The data source contains the database password in plain text.`,
+              message: t`Anyone who can read this file or the log of the control plane can read the password.`,
             },
           ]
         : [],

@@ -56,7 +56,7 @@ export const dnsForwarding: readonly Rule[] = [
   {
     id: 'netpol-fallback-dns',
     severity: 'info',
-    title: 'A public DNS server may get your queries',
+    title: 'Queries may leak to a public DNS server',
     why: 'With network policies, CoreDNS asks the server in fallbackDns if the DNS of the host cluster does not answer. The default is a public server of Google.',
     docs: [template, 'loft-sh/vcluster issue 1406'],
     check(context) {

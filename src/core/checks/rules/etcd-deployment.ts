@@ -279,7 +279,7 @@ export const etcdNoPdb: Rule = {
   check({ topology, values }) {
     const members = topology.etcdReplicas
     if (topology.store !== 'deployed-etcd' || members < 3 || hasHostBudget(values, 'vcluster-etcd')) return []
-    const message = t`Node drains can evict several of the ${members} etcd members at once.`
+    const message = t`The ${members} etcd members have no disruption budget, so etcd may lose its quorum during maintenance.`
     const budget = addHostManifest(values, budgetManifest('vcluster-etcd'))
     return [
       { paths: [paths.etcdReplicas], message, fix: fix.safe(t`Add a disruption budget for etcd`, budget) },

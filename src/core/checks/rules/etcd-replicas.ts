@@ -23,10 +23,10 @@ const embedded = (replicas: number, cluster: Example['cluster'] = {}): Example =
 /** An even number of members tolerates as many failures as one less. */
 function evenText(members: number): string {
   const [quorum, failures, odd] = [members / 2 + 1, members / 2 - 1, members - 1]
-  if (failures === 0) return t`2 members need a quorum of 2: they tolerate no failure, like 1.`
+  if (failures === 0) return t`2 members need a quorum of 2, so etcd stops if either one fails.`
   return failures === 1
-    ? t`4 members need a quorum of 3: they tolerate 1 failure, like 3.`
-    : t`${members} members need a quorum of ${quorum}: they tolerate ${failures} failures, like ${odd}.`
+    ? t`4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.`
+    : t`${members} members need a quorum of ${quorum}, so they tolerate ${failures} failures: no more than ${odd} members do.`
 }
 
 /**
@@ -86,7 +86,12 @@ export const embeddedEtcd: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs deploy/control-plane/sizing-and-performance.mdx'],
     check: ({ topology, deployed }) =>
       topology.store === 'embedded-etcd' && topology.replicas > 1 && !deployed
-        ? [{ paths: [path], message: t`Install with 1 replica first, then scale to ${topology.replicas}.` }]
+        ? [
+            {
+              paths: [path],
+              message: t`${topology.replicas} embedded etcd members that start together may not form one cluster: install with 1, then scale up.`,
+            },
+          ]
         : [],
     examples: {
       bad: [embedded(3)],
@@ -105,7 +110,7 @@ export const embeddedEtcd: readonly Rule[] = [
         ? [
             {
               paths: [path],
-              message: t`The only etcd member has the only copy of the data.`,
+              message: t`Embedded etcd keeps a single copy of the data, and cannot fail over.`,
               ...(topology.data === 'volume'
                 ? {}
                 : { fix: fix.safe(t`Use 3 replicas`, editFix.set(path, 3)) }),
@@ -159,7 +164,7 @@ export const etcdReplicas: readonly Rule[] = [
     id: 'etcd-replicas-many',
     severity: 'warning',
     needs: 'store',
-    title: 'Many etcd members slow down writes',
+    title: 'Too many etcd members',
     why: 'Every write waits for a quorum. Five members are usually enough.',
     docs: [faq, 'loft-sh/vcluster pkg/setup/initialize.go@v0.24.2'],
     check: ({ topology }) =>

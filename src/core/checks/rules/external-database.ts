@@ -60,7 +60,7 @@ export const externalDatabase: readonly Rule[] = [
         ? [
             {
               paths: [paths.dataSource, paths.externalDatabaseEnabled],
-              message: t`The external database is enabled, but has no address.`,
+              message: t`The external database is enabled, but has neither a data source nor a connector.`,
             },
           ]
         : [],
@@ -224,7 +224,7 @@ export const externalDatabase: readonly Rule[] = [
       const message =
         replicas > 1
           ? t`Each of the ${replicas} replicas would keep its own SQLite file.`
-          : t`The SQLite file is lost with the pod.`
+          : t`The data source is a SQLite file inside the control-plane pod: if the pod is replaced, the virtual cluster starts empty.`
       const embedded = [editFix.unset(paths.externalDatabase), editFix.set(paths.replicas, 1)]
       return [
         {

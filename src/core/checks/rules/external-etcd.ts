@@ -41,7 +41,7 @@ export const externalEtcd: readonly Rule[] = [
     severity: 'info',
     versions: { from: '0.25' },
     needs: 'store',
-    title: 'You operate this etcd',
+    title: 'This etcd is not managed by vCluster',
     why: 'The usual recommendations for etcd apply: 3 or 5 members on SSDs, and regular snapshots.',
     docs: ['etcd-io/website content/en/docs/v3.6/op-guide/hardware.md'],
     check: (context) =>
@@ -198,7 +198,7 @@ export const externalEtcd: readonly Rule[] = [
         editFix.set(paths.deployedEtcdEnabled, true),
       )
       const upgrade = { kind: 'confirm', title: t`Use vCluster 0.36`, patch: { chart: '0.36' } } as const
-      const message = t`External etcd needs vCluster 0.25 or later.`
+      const message = t`This chart has no backingStore.etcd.external, so Helm rejects the file.`
       const isComplete = tls.every((path) => read.text(overrides, path) !== '')
       return [
         {

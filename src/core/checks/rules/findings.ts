@@ -1,12 +1,15 @@
-import { translate } from '../../../i18n/index.ts'
+import { t, translate } from '../../../i18n/index.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import { bySeverity, type Severity } from '../../cluster/topology/severity.ts'
+import { paths as places } from '../../cluster/topology/paths.ts'
 import { topologyOf } from '../../cluster/topology/topology.ts'
 import { impliedValues } from '../../cluster/topology/without-host.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import { coalesce } from '../../text/values/coalesce.ts'
+import { groupBy } from '../../text/values/group-by.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { placeholdersIn, withoutPlaceholders } from '../../text/values/placeholders.ts'
+import { isPrefix } from '../../text/values/tree.ts'
 import { rules } from './index.ts'
 import { withoutRedundant } from './redundant.ts'
 import type { Finding, Fix, Deployed, Problem, Rule, RuleContext, RuleInput } from './rule.ts'
@@ -126,12 +129,32 @@ function findingsOf(rule: Rule, context: RuleContext): readonly Finding[] {
     severity === 'warning' && context.assumed?.includes('purpose') === true
       ? withoutPurpose(rule, context)
       : null
-  return problems.map((problem, index) => ({
+  return withComponents(problems).map((problem, index) => ({
     ...(index < maxFixes ? problem : withFixes(problem, [])),
     ...common,
     ...(problem.title !== undefined && { title: problem.title }),
     severity: usual ? (usual.get(JSON.stringify(problem.paths)) ?? 'info') : (problem.severity ?? severity),
   }))
+}
+
+/** Names the component in messages that would otherwise be the same for several of them. */
+function withComponents(problems: readonly Problem[]): readonly Problem[] {
+  if (problems.length < 2) return problems
+  const ambiguous = new Set(
+    [...groupBy(problems, ({ message }) => message)]
+      .filter(([, same]) => new Set(same.map(componentOf)).size > 1)
+      .map(([message]) => message),
+  )
+  return problems.map((problem) => {
+    const component = ambiguous.has(problem.message) ? componentOf(problem) : null
+    return component === null ? problem : { ...problem, message: `${component}: ${problem.message}` }
+  })
+}
+
+function componentOf({ paths: [path = []] }: Problem): string | null {
+  if (isPrefix(places.etcd, path)) return 'etcd'
+  if (isPrefix(places.coredns, path)) return 'CoreDNS'
+  return isPrefix(places.controlPlane, path) ? t`Control plane` : null
 }
 
 const severityOf = ({ severity }: Rule, context: RuleContext): Severity =>

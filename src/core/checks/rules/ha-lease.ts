@@ -149,7 +149,7 @@ export const haLease: readonly Rule[] = [
   {
     id: 'ha-lease-unused',
     severity: 'info',
-    title: 'Leader election times have no effect',
+    title: 'Leader election timings have no effect',
     why: 'A single replica does not elect a leader.',
     docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
     check({ values, topology }) {

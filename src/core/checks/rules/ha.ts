@@ -101,7 +101,7 @@ export const haReplicas: readonly Rule[] = [
   {
     id: 'ha-replicas-many',
     severity: 'info',
-    title: 'More replicas add little',
+    title: 'Extra replicas bring little benefit',
     why: 'All replicas serve the API, but only one runs the controllers and the syncer. Beyond three, they mainly use memory.',
     docs,
     check: ({ topology }) =>
@@ -169,7 +169,7 @@ export const haSafety: readonly Rule[] = [
   {
     id: 'ha-probes-off',
     severity: 'warning',
-    title: 'Hanging replicas keep receiving requests',
+    title: 'Unresponsive replicas keep receiving requests',
     why: 'Without probes, Kubernetes does not notice them, and a rolling update continues before the new pod works.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check({ values, topology }) {

@@ -172,7 +172,7 @@ export const hints: readonly Rule[] = [
     id: 'store-by-variable',
     severity: 'info',
     versions: { to: '0.32' },
-    title: 'The chart does not know the store',
+    title: 'The store is configured outside backingStore',
     why: 'Only k3s reads this variable or flag. The chart still creates a volume for SQLite.',
     docs: ['loft-sh/vcluster issue 2475'],
     check({ values }) {

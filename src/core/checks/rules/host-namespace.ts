@@ -54,7 +54,7 @@ export const hostNamespace: readonly Rule[] = [
     severity: 'error',
     needs: 'store',
     facts: ['quotas'],
-    title: 'The quota of the namespace is used up',
+    title: 'The namespace quota is used up',
     why: 'Kubernetes rejects pods and volumes that exceed the quota.',
     docs: ['https://kubernetes.io/docs/concepts/policy/resource-quotas/'],
     check(context) {

@@ -40,7 +40,7 @@ export const airGapped: readonly Rule[] = [
         ? [
             {
               paths: [telemetry],
-              message: t`Telemetry is enabled, but needs internet access.`,
+              message: t`The control plane will try to send usage data, which fails on an air-gapped host cluster.`,
               fix: fix.safe(t`Disable telemetry`, editFix.set(telemetry, false)),
             },
           ]
@@ -274,7 +274,7 @@ export const imageRules: readonly Rule[] = [
     id: 'registry-example',
     severity: 'warning',
     hides: ['pull-secrets', 'registry-flatten'],
-    title: 'This registry is an example',
+    title: 'Placeholder registry',
     why: 'Names that end in .example are reserved for documentation and never exist (RFC 2606).',
     docs: ['https://www.rfc-editor.org/rfc/rfc2606'],
     check({ values }) {
@@ -297,7 +297,7 @@ export const imageRules: readonly Rule[] = [
     severity: 'info',
     title: 'All images come from this registry',
     why: 'It replaces the registry of every image and keeps the rest of its name. Registries of individual images have no effect.',
-    docs: [helper, 'loft-sh/vcluster-docs deploy/control-plane/air-gapped.mdx'],
+    docs: [helper, 'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/air-gapped.mdx'],
     check({ values }) {
       const registry = read.text(values, registryPath)
       if (registry === '') return []

@@ -103,7 +103,7 @@ const chartRepoRepeatsName: Rule = {
   // The first part of the path is often an organization with a chart of its own name: oci://public.ecr.aws/karpenter.
   severity: (context) =>
     repeatingCharts(context).some(({ repo }) => repo.split('/').length > 4) ? 'warning' : 'info',
-  title: 'The repository ends with the chart name',
+  title: 'The repository URL includes the chart name',
   why: 'For oci://, the control plane appends the name to the repository. If the chart is not there, neither it nor any later chart is installed.',
   docs: [helmSource],
   check: (context) =>

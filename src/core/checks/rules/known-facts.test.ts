@@ -25,13 +25,28 @@ const etcd = (replicas: number): JsonObject => ({
 })
 
 test.each<[number, number | null, string, readonly string[]]>([
-  [4, 5, '4 members need a quorum of 3: they tolerate 1 failure, like 3.', ['Use 3', 'Use 5']],
-  [4, 4, '4 members need a quorum of 3: they tolerate 1 failure, like 3.', ['Use 3']],
-  [4, null, '4 members need a quorum of 3: they tolerate 1 failure, like 3.', ['Use 3', 'Use 5']],
-  [6, 7, '6 members need a quorum of 4: they tolerate 2 failures, like 5.', ['Use 5', 'Use 7']],
-  [2, 3, '2 members need a quorum of 2: they tolerate no failure, like 1.', ['Use 3']],
-  [2, null, '2 members need a quorum of 2: they tolerate no failure, like 1.', ['Use 3']],
-  [2, 2, '2 members need a quorum of 2: they tolerate no failure, like 1.', ['Use 1']],
+  [
+    4,
+    5,
+    '4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.',
+    ['Use 3', 'Use 5'],
+  ],
+  [4, 4, '4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.', ['Use 3']],
+  [
+    4,
+    null,
+    '4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.',
+    ['Use 3', 'Use 5'],
+  ],
+  [
+    6,
+    7,
+    '6 members need a quorum of 4, so they tolerate 2 failures: no more than 5 members do.',
+    ['Use 5', 'Use 7'],
+  ],
+  [2, 3, '2 members need a quorum of 2, so etcd stops if either one fails.', ['Use 3']],
+  [2, null, '2 members need a quorum of 2, so etcd stops if either one fails.', ['Use 3']],
+  [2, 2, '2 members need a quorum of 2, so etcd stops if either one fails.', ['Use 1']],
 ])('%i etcd members on %s nodes', (members, nodes, message, fixes) => {
   const found = finding('etcd-replicas-even', { overrides: etcd(members), cluster: { nodes } })
   expect(found.message).toBe(message)
@@ -101,7 +116,7 @@ test('GKE rejects a system priority class if no quota can allow it', () => {
       host: { quotas: [] },
       ...example,
     }).message
-  expect(on({})).toBe('GKE rejects system-node-critical in blue: no quota there allows it.')
+  expect(on({})).toBe('GKE rejects the control-plane pods: no quota in blue allows system-node-critical.')
   const matchExpressions = [{ scopeName: 'PriorityClass', operator: 'In', values: ['system-node-critical'] }]
   for (const open of [
     { host: {} },

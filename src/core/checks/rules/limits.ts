@@ -196,12 +196,12 @@ export const resourceUnits: readonly Rule[] = [
       const suspects = configuredAmounts(context).filter(({ resource, configured: text, amount }) =>
         isSuspicious(resource, text, amount),
       )
-      return suspects.map(({ path, configured: text, resource, container }) => {
+      return suspects.map(({ path, configured: text, kind, resource, container }) => {
         const message =
           resource !== 'cpu'
-            ? t`No container starts with ${shown(text)} of memory.`
+            ? t`${shown(text)} is less than 16Mi of memory, far too little for ${componentText(container)}. Check the unit.`
             : isPlainNumber(text)
-              ? t`${shown(text)} without a unit means ${shown(text)} CPU cores.`
+              ? t`Without a unit, ${kind}.cpu gives ${componentText(container)} ${shown(text)} whole cores.`
               : t`No node has ${shown(text)} CPU cores, so the pod stays Pending.`
         // Request and limit must change together, or the limit could end up below the request.
         const alike = suspects.filter((other) => other.container === container && other.resource === resource)
@@ -220,6 +220,7 @@ export const resourceUnits: readonly Rule[] = [
     examples: {
       bad: [
         withResources({ requests: { memory: '512m' } }),
+        withResources({ requests: { memory: 512 } }),
         withResources({ requests: { cpu: 500 }, limits: { cpu: 500 } }),
         withResources({ requests: { cpu: '500M' } }),
         withResources({ requests: { cpu: '2Gi' } }),
@@ -240,7 +241,9 @@ const isPlainNumber = (text: Json | undefined): boolean => /^\d+$/.test(shown(te
 /** The amount with the unit that was probably meant; null if unclear. */
 function meantUnit(resource: string, text: string): string | null {
   if (resource === 'cpu') return /^\d+M?$/.test(text) ? `${Number.parseInt(text)}m` : null
-  return /^\d+m$/.test(text) ? `${text.slice(0, -1)}Mi` : null
+  const [, digits] = /^(\d+)m?$/.exec(text) ?? []
+  // 4 probably means 4Gi, and 1000000 is a number of bytes: only the usual range of mebibytes is clear.
+  return digits !== undefined && Number(digits) >= 16 && Number(digits) <= 65_536 ? `${digits}Mi` : null
 }
 
 const { quota: quotaSwitch } = quotaSwitches
@@ -273,7 +276,7 @@ function missingAmounts(context: RuleContext): readonly Problem[] {
     return [
       {
         paths: [first.path, limitSwitch],
-        message: t`The quota rejects the pod: ${componentText(container)} has no ${names}.`,
+        message: t`No pod is created: ${componentText(container)} has no ${names}, which the quota requires.`,
         fix: fix.confirm(t`Enable the LimitRange`, editFix.set(limitSwitch, true)),
       },
     ]

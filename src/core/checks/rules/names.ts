@@ -130,7 +130,7 @@ export const namespace: readonly Rule[] = [
     check: ({ release }) =>
       shared.includes(release.namespace)
         ? problem(
-            t`The virtual cluster would share the namespace "${release.namespace}" with the host cluster.`,
+            t`The control plane could change all pods and Secrets in "${release.namespace}": give it a namespace of its own.`,
             shortened(slug(`vcluster-${release.name}`), nameLimits.namespace),
           )
         : [],

@@ -56,8 +56,8 @@ function admits(rule: Json, port: number | null): boolean {
 function cutOff(isEtcd: boolean, port: number | null): string {
   if (port === null) return t`The network policy blocks the connection to the database.`
   return isEtcd
-    ? t`The network policy blocks port ${port} to etcd.`
-    : t`The network policy blocks port ${port} to the database.`
+    ? t`The network policy blocks port ${port}, so the control plane cannot reach etcd.`
+    : t`The network policy blocks port ${port}, so the control plane cannot reach the database.`
 }
 
 const policy = (port: number): string => `apiVersion: networking.k8s.io/v1
@@ -263,7 +263,12 @@ export const networkPolicyRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check: (context) =>
       isOn(context) && isPublicOnly(context)
-        ? [{ paths: [enabled], message: t`Workloads can reach the internet, but not private networks.` }]
+        ? [
+            {
+              paths: [enabled],
+              message: t`The network policy allows egress to the internet, but blocks private ranges such as 10.0.0.0/8.`,
+            },
+          ]
         : [],
     examples: {
       bad: [plain],
@@ -302,7 +307,7 @@ export const networkPolicyRules: readonly Rule[] = [
         ? [
             {
               paths: [enabled, ['privateNodes', 'enabled']],
-              message: t`The policies do not cover workloads on private nodes.`,
+              message: t`These network policies apply only on the host cluster, so they do not isolate pods on private nodes.`,
             },
           ]
         : [],

@@ -67,7 +67,7 @@ export const ownRouting: readonly Rule[] = [
   {
     id: 'service-selector',
     severity: 'warning',
-    title: 'The Service finds no pods',
+    title: 'The Service selects no pods',
     why: 'A selector of your own replaces that of the chart. If no pod of the virtual cluster has its labels, the Service has no endpoints, and every connection fails.',
     docs: [serviceTemplate],
     check: (context) =>
@@ -103,7 +103,7 @@ export const ownRouting: readonly Rule[] = [
   {
     id: 'service-ports',
     severity: 'warning',
-    title: 'The Service does not lead to the API',
+    title: 'The Service does not route to the API',
     why: 'Ports of your own replace those of the chart. The API server listens on port 8443 of the pods.',
     docs: [serviceTemplate],
     check({ values }) {
@@ -130,7 +130,7 @@ export const ownRouting: readonly Rule[] = [
   {
     id: 'ingress-rules',
     severity: 'warning',
-    title: 'The Ingress does not lead to the API',
+    title: 'The Ingress does not route to the API',
     why: 'Rules of your own replace that of the chart, which sends the host to the Service of the control plane.',
     docs: ['loft-sh/vcluster chart/templates/ingress.yaml@v0.36.1'],
     check(context) {

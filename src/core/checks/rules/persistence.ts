@@ -258,15 +258,15 @@ export const volumeSnapshotRules: readonly Rule[] = [
     id: 'volume-snapshot-pair',
     severity: 'error',
     versions: { from: '0.21', to: '0.35' },
-    title: 'Sync volume snapshots together with their contents',
+    title: 'Incomplete sync of volume snapshots',
     why: 'If only one of them is synced, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.35.3'],
     check({ values }) {
       const on = read.flag(values, snapshots)
       if (on === read.flag(values, contents)) return []
       const message = on
-        ? t`Volume snapshots are synced, but their contents are not.`
-        : t`Contents of volume snapshots are synced, but the snapshots are not.`
+        ? t`Volume snapshots are synced without their contents, so the control plane will not start.`
+        : t`Snapshot contents are synced without their volume snapshots, so the control plane will not start.`
       return [
         {
           paths: [contents, snapshots],

@@ -42,7 +42,7 @@ export const privateNetworks: Rule = {
     return [
       {
         paths: [podCidr, serviceCidr],
-        message: t`The pod range (${pods}) overlaps the Service range (${services}).`,
+        message: t`Pods (${pods}) and Services (${services}) may get the same address: use separate ranges.`,
         fix: fix.confirm(t`Use the default ranges`, editFix.unset(podCidr), editFix.unset(serviceCidr)),
       },
     ]

@@ -121,7 +121,7 @@ const withNodes = (nodes: number, amounts: JsonObject = {}): Example => ({
 const quotaEatenByNodeServices: Rule = {
   id: 'quota-eaten-by-node-services',
   severity: 'warning',
-  title: 'Nodes use up the quota of Services',
+  title: 'Nodes use up the Service quota',
   why: 'To reach each kubelet by IP address, vCluster creates one Service for each visible node. These count against the quota.',
   docs: ['loft-sh/vcluster pkg/controllers/resources/nodes/nodeservice/node_service.go@v0.36.1'],
   check(context) {

@@ -78,7 +78,7 @@ function invalidReference(path: Path, text: string, counts: readonly number[]): 
   return [
     {
       paths: [path],
-      message: t`"${text}" cannot name a Service, so nothing is replicated. Use ${form}, with only lowercase letters, digits and hyphens.`,
+      message: t`"${text}" in "${path.at(-1) ?? ''}" is not a Service name, so nothing is replicated. Use ${form}, with only lowercase letters, digits and hyphens.`,
       ...(fits(meant) &&
         isReference(meant) && { fix: fix.confirm(t`Use ${meant}`, editFix.set(path, meant)) }),
     },
@@ -146,7 +146,7 @@ const rules: readonly Rule[] = [
   {
     id: 'replicate-not-a-name',
     severity: 'error',
-    title: 'Not the name of a Service',
+    title: 'Invalid Service name',
     why: 'The control plane looks for exactly this namespace and name. It does not understand DNS names, ports or wildcards, and starts all the same.',
     docs: [register],
     check: (context) =>

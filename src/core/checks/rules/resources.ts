@@ -227,7 +227,9 @@ export const resourceRules: readonly Rule[] = [
           return [
             {
               paths: [path],
-              message: isEtcd ? t`etcd has no memory limit.` : t`The control plane has no memory limit.`,
+              message: isEtcd
+                ? t`etcd may use all the memory of its node.`
+                : t`The control plane may use all the memory of its node.`,
               ...cure,
             },
           ]

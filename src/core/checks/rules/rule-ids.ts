@@ -49,7 +49,6 @@ export const ruleIds = [
   'db-mysql-format',
   'db-name-case',
   'db-name-missing',
-  'db-password-in-logs',
   'db-placeholder',
   'db-plaintext-password',
   'db-postgres-format',

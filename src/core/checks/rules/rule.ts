@@ -137,7 +137,7 @@ export interface Problem {
   readonly severity?: Severity
   /** Replaces the title of the rule where that would be wrong. */
   readonly title?: string
-  /** One or two sentences with the actual values and names: `4 members need a quorum of 3: they tolerate 1 failure, like 3.` */
+  /** One or two sentences that add to the title, with the component and the actual values: `1Gi is too small for etcd: use 2Gi or more.` */
   readonly message: string
   readonly fix?: Fix
   readonly alternatives?: readonly Fix[]

@@ -194,6 +194,29 @@ function faultsOfFix(rule: Rule, config: Config, finding: Finding, fix: Fix): re
 const isPlain = (message: string): boolean =>
   /^["\w-].*[.?]$/s.test(message) && !/undefined|NaN|\[object/.test(message)
 
+const fillers = new Set(
+  `a an and are as at be but by can do does for from has have in is it its may no not of on or so than that the there this to will with
+  would`.split(/\s+/),
+)
+
+/** The words that carry meaning, without their endings. Numbers do not count: "3 members" says no more than "members". */
+const stemsOf = (text: string): ReadonlySet<string> =>
+  new Set(
+    (text.toLowerCase().match(/\p{L}+(?:[./-][\p{L}\d]+)*/gu) ?? [])
+      .filter((word) => !fillers.has(word))
+      .map((word) => word.replace(/(?:ing|ed|es|e|s)$/, '')),
+  )
+
+/** Whether the message has three quarters of the words of the title, and fewer than three of its own. */
+function repeatsTitle({ title, message }: Finding): boolean {
+  const known = stemsOf(title)
+  const words = [...stemsOf(message)]
+  const repeated = words.filter((word) => known.has(word)).length
+  return repeated >= known.size * 0.75 && words.length - repeated < 3
+}
+
+const textOf = ({ title, message }: Finding): string => `${title}: ${message}`
+
 const isRule = (value: unknown): value is Rule =>
   typeof value === 'object' && value !== null && 'check' in value && 'examples' in value
 
@@ -243,6 +266,13 @@ suite.each(rules.map((rule) => [rule.id, rule] as const))('%s', (_id, rule) => {
       messages.filter((message) => !isPlain(message)),
       'A message starts with a word, ends with "." or "?", and contains no undefined, NaN or [object',
     ).toEqual([])
+  })
+
+  test('has messages that add to the title, and differ from each other', () => {
+    const found = bad.map((config) => own(rule, config))
+    expect([...new Set(found.flat().filter(repeatsTitle).map(textOf))], 'Repeats its title').toEqual([])
+    const twice = found.flatMap((some) => some.map(textOf).filter((text, at, all) => all.indexOf(text) < at))
+    expect(twice, 'Name the component or the setting').toEqual([])
   })
 
   test('contains no command that deletes', () => {

@@ -156,7 +156,7 @@ const sources: readonly Source[] = [
   {
     id: 'address-lost',
     effects: ['address-lost'],
-    title: 'The load balancer and its address would be deleted',
+    title: 'The API would lose its external address',
     why: 'Kubeconfigs that use this address stop working.',
     docs: ['kubernetes/website content/en/docs/concepts/services-networking/service.md'],
     bad: [change({ 'controlPlane.service.spec.type': 'LoadBalancer' }, {})],
@@ -172,7 +172,7 @@ const sources: readonly Source[] = [
   {
     id: 'etcd-downgrade',
     effects: ['etcd-back'],
-    title: 'An older etcd cannot read the data',
+    title: 'etcd would be downgraded',
     why: 'Unless you enable the downgrade in etcd first, the older version will not start.',
     docs: ['etcd-io/website content/en/docs/v3.6/downgrades/downgrade_3_6.md'],
     bad: [change(deployed, deployed, '0.29', '0.28')],
@@ -274,7 +274,7 @@ const sources: readonly Source[] = [
   {
     id: 'rootless-switch',
     effects: ['files-of-another-user'],
-    title: 'The new user usually cannot access existing files',
+    title: 'The control plane would run as a different user',
     why: 'They belong to the old user. With fsGroup, the kubelet makes them readable and writable for the new one when it mounts the volume.',
     docs: ['kubernetes/website content/en/docs/tasks/configure-pod-container/security-context.md'],
     bad: [change({}, { [`${pods}.security.containerSecurityContext.runAsUser`]: 12_345 })],

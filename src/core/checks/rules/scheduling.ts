@@ -129,22 +129,20 @@ const system = ['system-cluster-critical', 'system-node-critical']
 const effects: readonly Json[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 
 /** Priority classes by workload. That of CoreDNS is not part of its deployment settings. */
-function prioritiesOf(context: RuleContext): readonly { path: Path; name: string }[] {
+function prioritiesOf(context: RuleContext): readonly { path: Path; name: string; pods: string }[] {
   return workloadsOf(context)
-    .map((workload) =>
-      workload.name === 'CoreDNS'
-        ? [...paths.coredns, 'priorityClassName']
-        : [...workload.scheduling, 'priorityClassName'],
-    )
-    .map((path) => ({ path, name: read.text(context.values, path) }))
+    .map(({ name, scheduling, pods }) => {
+      const path = [...(name === 'CoreDNS' ? paths.coredns : scheduling), 'priorityClassName']
+      return { path, name: read.text(context.values, path), pods }
+    })
     .filter(({ name }) => name !== '')
 }
 
-function tolerationsOf(context: RuleContext): readonly { path: Path; item: Json }[] {
-  return workloadsOf(context).flatMap(({ scheduling }) =>
+function tolerationsOf(context: RuleContext): readonly { path: Path; item: Json; pods: string }[] {
+  return workloadsOf(context).flatMap(({ scheduling, pods }) =>
     read
       .list(context.values, [...scheduling, 'tolerations'])
-      .map((item, index) => ({ path: [...scheduling, 'tolerations', String(index)], item })),
+      .map((item, index) => ({ path: [...scheduling, 'tolerations', String(index)], item, pods })),
   )
 }
 
@@ -229,21 +227,21 @@ export const scheduling: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check({ values, topology, release }) {
       const apps = [
-        [paths.controlPlane, 'vcluster'],
-        ...(topology.etcd ? ([[paths.etcd, 'vcluster-etcd']] as const) : []),
+        [paths.controlPlane, 'vcluster', t`control-plane pods`],
+        ...(topology.etcd ? ([[paths.etcd, 'vcluster-etcd', t`etcd members`]] as const) : []),
       ] as const
       return apps
-        .flatMap(([base, app]) =>
+        .flatMap(([base, app, pods]) =>
           Object.entries({ app, release: release.name }).map(([key, own]) => ({
             path: [...base, 'pods', 'labels', key],
             own,
+            pods,
           })),
         )
         .filter(({ path, own }) => ![undefined, own].includes(get(values, path) as string | undefined))
-        .map(({ path }) => path)
-        .map((path) => ({
+        .map(({ path, pods }) => ({
           paths: [path],
-          message: t`The pod label "${path.at(-1) ?? ''}" is reserved for the chart.`,
+          message: t`The chart selects the ${pods} by the label "${path.at(-1) ?? ''}", so you cannot override it.`,
           fix: fix.safe(t`Remove the label`, editFix.unset(path)),
         }))
     },
@@ -258,9 +256,9 @@ export const scheduling: readonly Rule[] = [
     check: (context) =>
       prioritiesOf(context)
         .filter(({ name }) => !system.includes(name))
-        .map(({ path, name }) => ({
+        .map(({ path, name, pods }) => ({
           paths: [path],
-          message: t`The priority class ${name} must exist on the host cluster.`,
+          message: t`The ${pods} are not created until the priority class ${name} exists.`,
         })),
     examples: {
       bad: [scheduled({ priorityClassName: 'tenants' })],
@@ -285,16 +283,27 @@ export const scheduling: readonly Rule[] = [
         context.host?.quotas?.every((quota) => quota.namespace !== namespace) &&
         read.list(context.values, ['policies', 'resourceQuota', 'scopeSelector', 'matchExpressions'])
           .length === 0
-      return found.map(({ path, name }) => ({
+      return found.map(({ path, name, pods }) => ({
         paths: [path],
         message: isRejected
-          ? t`GKE rejects ${name} in ${namespace}: no quota there allows it.`
-          : t`${name} is meant for the host cluster itself, and may be rejected in ${namespace}.`,
+          ? t`GKE rejects the ${pods}: no quota in ${namespace} allows ${name}.`
+          : t`${name} is meant for the host cluster itself, so the ${pods} may be rejected in ${namespace}.`,
         fix: drop,
       }))
     },
     examples: {
-      bad: [scheduled({ priorityClassName: 'system-cluster-critical' })],
+      bad: [
+        scheduled({ priorityClassName: 'system-cluster-critical' }),
+        {
+          chart: '0.36',
+          overrides: {
+            controlPlane: {
+              statefulSet: { scheduling: { priorityClassName: 'system-cluster-critical' } },
+              coredns: { priorityClassName: 'system-cluster-critical' },
+            },
+          },
+        },
+      ],
       good: [
         scheduled({ priorityClassName: 'tenants' }),
         scheduled({ priorityClassName: 'system-cluster-critical' }, { namespace: 'kube-system' }),
@@ -340,9 +349,9 @@ export const scheduling: readonly Rule[] = [
     check: (context) =>
       tolerationsOf(context)
         .filter(({ item }) => read.text(item, ['operator']) === 'Exists' && read.text(item, ['key']) === '')
-        .map(({ path }) => ({
+        .map(({ path, pods }) => ({
           paths: [path],
-          message: t`This toleration keeps pods on failed nodes: add a key.`,
+          message: t`This toleration matches every taint, so the ${pods} stay on a failed node: add a key.`,
         })),
     examples: {
       bad: [scheduled({ tolerations: [{ operator: 'Exists' }] })],

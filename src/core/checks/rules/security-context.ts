@@ -13,7 +13,7 @@ const etcdPod = [...paths.etcd, 'security', 'podSecurityContext']
 const etcdContainer = [...paths.etcd, 'security', 'containerSecurityContext']
 const standard = pathOf('policies.podSecurityStandard')
 const statefulSet = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
-const rootlessDocs = 'loft-sh/vcluster-docs deploy/security/rootless-mode.mdx'
+const rootlessDocs = 'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/rootless-mode.mdx'
 
 const extraRules = pathOf('rbac.role.extraRules')
 const endpointsRule = { apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] }
@@ -50,7 +50,7 @@ export const securityContext: readonly Rule[] = [
     severity: 'warning',
     title: 'OpenShift rejects the control plane',
     why: 'It forbids root, which is the default user, and requires an additional permission for endpoints (endpoints/restricted).',
-    docs: ['loft-sh/vcluster-docs deploy/control-plane/environment/openshift.mdx'],
+    docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/environment/openshift.mdx'],
     check(context) {
       if (context.cluster.platform !== 'openshift') return []
       const user = [...container, 'runAsUser']
@@ -100,7 +100,7 @@ export const securityContext: readonly Rule[] = [
       return [
         {
           paths: [standard],
-          message: t`"${shown(configured)}" is not a valid pod security standard.`,
+          message: t`The control plane exits with "${shown(configured)}": use privileged, baseline or restricted.`,
           fix: fix.confirm(t`Use baseline`, editFix.set(standard, 'baseline')),
         },
       ]

@@ -157,7 +157,7 @@ export const serviceRules: readonly Rule[] = [
   {
     id: 'nodeport-wrong-type',
     severity: 'error',
-    title: 'Service type has no node ports',
+    title: 'Node port needs a different Service type',
     why: 'Only the types NodePort and LoadBalancer have them.',
     docs: [template],
     check(context) {
@@ -184,7 +184,7 @@ export const serviceRules: readonly Rule[] = [
   {
     id: 'proxy-port',
     severity: 'error',
-    title: 'The port of the API cannot be changed',
+    title: 'The API port cannot be changed',
     why: 'The Service, probes and network policies of the chart all use 8443.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1', template],
     check({ values }) {

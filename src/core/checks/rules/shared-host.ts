@@ -117,7 +117,7 @@ const rules: readonly Rule[] = [
   {
     id: 'nodes-writable',
     severity: 'warning',
-    title: 'Nodes of the host cluster can be changed',
+    title: 'Tenants can modify host nodes',
     why: 'The control plane applies changes to a node in the virtual cluster to the real node.',
     docs: ['loft-sh/vcluster pkg/server/server.go@v0.36.1'],
     check({ values }) {
@@ -134,7 +134,7 @@ const rules: readonly Rule[] = [
   {
     id: 'priority-over-other-tenants',
     severity: 'warning',
-    title: 'Workloads can preempt the pods of others',
+    title: 'Workloads can preempt other pods on the host cluster',
     why: 'Priority classes keep their value on the host cluster, up to one billion. From 0.26, you can offer selected classes of the host cluster instead, with sync.fromHost.priorityClasses.selector.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/priorityclasses/translate.go@v0.36.1'],
     check: (context) =>

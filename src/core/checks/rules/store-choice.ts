@@ -295,7 +295,7 @@ export const distroRules: readonly Rule[] = [
     check({ values, overrides }) {
       if (enabledDistros(values).length > 0) return []
       const path = switchOf('k8s')
-      const message = t`No distribution is enabled, so k8s runs.`
+      const message = t`No distribution is enabled, so the control plane runs standard Kubernetes (k8s).`
       return get(overrides, path) === undefined
         ? [{ paths: [path], message }]
         : [{ paths: [path], message, fix: fix.safe(t`Remove the setting`, editFix.unset(path)) }]

@@ -62,7 +62,7 @@ const tolerationNoPod: Rule = {
 const basicSyncOff: Rule = {
   id: 'basic-sync-off',
   severity: 'warning',
-  title: 'Pods need a sync that is disabled',
+  title: 'Pods depend on a resource that is not synced',
   why: 'Synced pods use the DNS Service and mount the ConfigMap kube-root-ca.crt, so both must exist in the host cluster.',
   docs: ['loft-sh/vcluster pkg/controllers/resources/pods/translate.go@v0.36.1'],
   check: ({ values }) =>
@@ -163,7 +163,7 @@ const customResourceKey: Rule = {
   id: 'custom-resource-key',
   severity: 'error',
   versions: { from: '0.21' },
-  title: 'Invalid name of a custom resource',
+  title: 'Invalid custom resource name',
   why: 'The chart splits the key at its first dot into resource and API group. With any other form, it grants the wrong permissions and nothing is synced.',
   docs: ['loft-sh/vcluster chart/templates/_rbac.tpl@v0.36.1'],
   check: ({ values, minor }) =>

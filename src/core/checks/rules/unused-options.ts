@@ -54,7 +54,7 @@ const quota = { 'requests.cpu': 4 }
 export const optionsWithoutSwitch = unlessPrivateNodes({
   id: 'options-without-switch',
   severity: 'warning',
-  title: 'Settings of a feature that is not enabled',
+  title: 'Settings for a disabled feature',
   why: 'Setting the options of a feature does not enable it. To keep them for later, set enabled to false.',
   docs: [
     'loft-sh/vcluster pkg/controllers/resources/register.go@v0.36.1',

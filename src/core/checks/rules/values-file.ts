@@ -259,7 +259,7 @@ export const filledLater: Rule = {
 export const valueToFillIn: Rule = {
   id: 'value-to-fill-in',
   severity: 'warning',
-  title: 'A value is still to fill in',
+  title: 'A value must be filled in',
   why: 'Only you know it, so the file has a comment in its place. Without the value, the chart default applies.',
   docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
   check: ({ marked = [] }) =>

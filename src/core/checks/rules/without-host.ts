@@ -13,7 +13,7 @@ import type { RuleId } from './rule-ids.ts'
 import type { Example, Problem, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
-const manual = 'loft-sh/vcluster-docs version-0.38.0/deploy/control-plane/binary'
+const manual = 'loft-sh/vcluster-docs deploy/control-plane/binary'
 const driver = 'loft-sh/vcluster pkg/cli/create_docker.go@v0.37.0-rc.1'
 
 const alone = (controlPlane: JsonObject = {}): Example => ({
@@ -96,7 +96,7 @@ const noEffect: Rule = {
   versions: { from: '0.26' },
   title: 'No effect without a host cluster',
   why: 'These settings describe pods and other objects on a host cluster. For one address, put a load balancer in front of port 8443. For high availability, join more control-plane machines.',
-  docs: ['loft-sh/vcluster-docs version-0.38.0/configure/vcluster-yaml'],
+  docs: ['loft-sh/vcluster-docs configure/vcluster-yaml'],
   check: ({ deploymentMode, overrides }) =>
     deploymentMode
       ? hostSettingsIn(overrides).map((path) => ({
@@ -187,7 +187,7 @@ const workerNames: Rule = {
   id: 'docker-worker-name',
   severity: 'error',
   versions: { from: '0.31' },
-  title: 'Invalid name of a Docker worker',
+  title: 'Invalid Docker worker name',
   why: 'Each worker needs a name of its own. The CLI stops otherwise, and during an upgrade it has already stopped the cluster by then.',
   docs: [driver],
   check({ deploymentMode, values, release }) {
