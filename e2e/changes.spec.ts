@@ -35,7 +35,7 @@ test('paste a running configuration, revert a harmful change and copy the plan, 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.evaluate((text) => navigator.clipboard.writeText(text), running(3))
   await page.keyboard.press('ControlOrMeta+V')
-  await expect(wizard.heading).toHaveText('Changes to team')
+  await expect(wizard.heading).toHaveText('Changes to "team"')
   await expect(wizard.heading).toBeFocused()
   const target = page.getByRole('combobox', { name: 'Target version' })
   await expect(target).toHaveValue('0.35')

@@ -49,7 +49,7 @@ test('imports files dropped anywhere, but not text of the page or drops onto a d
   await drag(wizard, 'dragover', { file })
   await drag(wizard, 'drop', { file })
   await expect(hint).toBeHidden()
-  await expect(wizard.heading).toHaveText('Changes to team-b-vc')
+  await expect(wizard.heading).toHaveText('Changes to "team-b-vc"')
 
   await drag(wizard, 'drop', { text: read('helm-get-values.txt') })
   await expect(page.getByRole('textbox', { name: 'Running version' })).toHaveValue('')

@@ -94,7 +94,7 @@ metadata: {name: team, namespace: tenants}
 spec: {chart: {spec: {chart: vcluster, version: 0.35.3}}}
 `
   await page.getByRole('textbox', { name: 'Running configuration' }).fill(running)
-  await expect(wizard.heading).toHaveText('Changes to team')
+  await expect(wizard.heading).toHaveText('Changes to "team"')
   await drop(page, 'vcluster-0.99.0.tgz', small())
   await expect(page.getByRole('combobox', { name: 'Target version' })).toHaveValue(/^0\.99\.0@/)
   await expect(page.getByRole('region', { name: /^(Rejected|Restarts|Revert)$/ }).first()).toContainText(

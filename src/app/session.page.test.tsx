@@ -125,7 +125,7 @@ test('the own address finds its draft in a new tab, and is a link in another bro
   expect(get(config().overrides, dataSource)).toContain('REPLACE-ME')
   localStorage.clear()
   await reopen('new tab')
-  expect(heading()).toMatch(/^Opened from an address/)
+  expect(heading()).toMatch(/^Opened from a URL/)
 })
 
 test.each([null, '{"config":{"chart":', '{"config":{"chart":7}}'])(

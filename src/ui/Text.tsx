@@ -148,26 +148,48 @@ export function PathCode({ path }: { readonly path: string }): React.JSX.Element
   )
 }
 
-const isAddress = (source: string): boolean => /^https:\/\/[^\s]+$/.test(source)
-
-/** Sources of a fact: public URLs as links, everything else as text. */
+/** Sources of a fact, as links wherever they have an address. */
 export function FactSources({ docs }: { readonly docs: readonly string[] }): React.JSX.Element | null {
   if (docs.length === 0) return null
   return (
     <ul className={styles['sources']} aria-label={messages.sources()}>
-      {docs.map((source) => (
-        <li key={source}>
-          {isAddress(source) ? (
-            <a href={source} target="_blank" rel="noreferrer">
-              {source.replace('https://', '')}
-            </a>
-          ) : (
-            source
-          )}
-        </li>
-      ))}
+      {docs.map((source) => {
+        const address = addressOf(source)
+        return (
+          <li key={source}>
+            {address === null ? (
+              source
+            ) : (
+              <a href={address} target="_blank" rel="noreferrer">
+                {source.replace('https://', '')}
+              </a>
+            )}
+          </li>
+        )
+      })}
     </ul>
   )
+}
+
+/** The address of a URL, of `owner/repository issue 1` or of `owner/repository path@tag`; null for other text. */
+function addressOf(source: string): string | null {
+  if (/^https:\/\/\S+$/.test(source)) return source
+  const [, repository, rest = ''] = /^(\w[\w-]*\/\w[\w.-]*) (.+)$/.exec(source) ?? []
+  if (repository === undefined) return null
+  const [, kind, number] = /^(issues?|PR|pull request) (\d+)/.exec(rest) ?? []
+  if (kind !== undefined)
+    return `https://github.com/${repository}/${kind.startsWith('issue') ? 'issues' : 'pull'}/${number}`
+  const [, path, tag, branch] =
+    /^([\w.-]*[./][\w./-]+)(?:@([\w.-]+))?(?: \(branch ([\w.-]+)\))?/.exec(rest) ?? []
+  if (path === undefined) return null
+  const folder = repository === 'loft-sh/vcluster-docs' ? docsFolderOf(path) : ''
+  return `https://github.com/${repository}/blob/${tag ?? branch ?? 'HEAD'}/${folder}${path}`
+}
+
+/** Pages of the vCluster documentation are cited without the folder that they are in. */
+function docsFolderOf(path: string): string {
+  if (/^(?:docs|static)\//.test(path)) return ''
+  return path.startsWith('version-') ? 'vcluster_versioned_docs/' : 'vcluster/'
 }
 
 /** Announces changes politely to screen readers. It must be on the page before its text changes, so keep it mounted while empty. */

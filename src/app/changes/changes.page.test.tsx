@@ -24,7 +24,7 @@ test(
     const box = await screen.findByRole('textbox', { name: 'Running configuration' })
     await user.click(box)
     await user.paste(running)
-    await screen.findByRole('heading', { name: 'Changes to team' })
+    await screen.findByRole('heading', { name: 'Changes to "team"' })
     await screen.findByText('No changes to the running cluster')
     await user.click(screen.getByRole('button', { name: 'Upgrade to 0.38' }))
     await waitFor(() => expect(config().chart).toBe('0.38'))
@@ -72,7 +72,7 @@ test('the file for each version is the one from Flux, with its comments', { time
     release: { name: 'team', isUpgrade: true },
     cluster: { previous },
   })
-  await screen.findByRole('heading', { name: 'Changes to team' })
+  await screen.findByRole('heading', { name: 'Changes to "team"' })
   await step(/^Apply/)
   const save = await screen.findByRole('button', { name: 'Files for each version (zip)' })
   const zip = await savedBy(() => user.click(save))

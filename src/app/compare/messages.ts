@@ -5,7 +5,7 @@ export const messages = {
   yours: () => t`Your version`,
   link: () => t`Shared version`,
   chartDefaults: () => t`Chart defaults`,
-  runs: (chart: string) => t`What runs (${chart})`,
+  runs: (chart: string) => t`Running cluster (${chart})`,
   chart: (minor: string) => t`Chart ${minor}`,
 
   part: () => t`Part`,

@@ -21,7 +21,7 @@ export const messages = {
   },
   anyway: () => t`Download anyway`,
   noUse: {
-    refused: () => t`Helm rejects this file until that is fixed.`,
+    refused: () => t`Helm will reject this file until you fix that.`,
     broken: () => t`Helm would install it, but it would not work.`,
     running: () => t`Follow the steps first.`,
   },

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import { type Finding, formatPath, locator, severities } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -102,9 +102,12 @@ function Row({ finding, line }: RowProps): React.JSX.Element {
   const isReadable = useWizard((state) => state.config.unread === null)
   const hasField = finding.paths.length === 0 || finding.paths.some((path) => fieldPlaceOf(path) !== null)
   const step = steps.find(({ id }) => hasField && id === stepOfFinding(finding))
+  const isRunning = useWizard((state) => state.config.cluster.previous !== null)
+  const stepTitle =
+    step && ((isRunning ? messages.stepsOfRunning[step.id]?.() : undefined) ?? translate(step.title))
   const links = [
     {
-      title: messages.goTo(step ? translate(step.title) : messages.allSettings()),
+      title: messages.goTo(stepTitle ?? messages.allSettings()),
       onClick: () => jumpTo(finding),
     },
     ...(line === undefined ? [] : [{ title: messages.line(line), onClick: () => revealLine(line) }]),
@@ -151,10 +154,11 @@ function OpenValues(): React.JSX.Element | null {
 /** Applies several fixes as one undo step, after a preview. */
 function FixSeveral(): React.JSX.Element | null {
   const [isAsking, setAsking] = useState(false)
+  const id = useId()
   const view = useWizard((state) => state.view)
   const several = useMemo(() => fixSeveral(current().config, view, viewAt), [view])
   if (!several) return null
-  const { patch, fixed, all } = several
+  const { patch, fixed, all, titles } = several
   const title = messages.fixSeveral(fixed, all)
   const apply = (): void =>
     keepingFocus(() => {
@@ -163,7 +167,16 @@ function FixSeveral(): React.JSX.Element | null {
     })
   return (
     <>
-      <Button size="small" onClick={() => setAsking(true)}>{`${title}…`}</Button>
+      <Button
+        size="small"
+        aria-describedby={fixed < all ? id : undefined}
+        onClick={() => setAsking(true)}
+      >{`${title}…`}</Button>
+      {fixed < all && (
+        <p id={id} className={styles['fixed']}>
+          {messages.fixes(titles.join(' · '))}
+        </p>
+      )}
       {isAsking && (
         <FixDialog fix={{ kind: 'safe', title, patch }} onApply={apply} onClose={() => setAsking(false)} />
       )}

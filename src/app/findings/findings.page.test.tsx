@@ -94,9 +94,28 @@ test('the button for several fixes removes as many findings as it says, after a 
   expect(values()).toBe(before)
 })
 
+test('the button for several fixes names the findings that it removes, and no others', async () => {
+  const path = ['controlPlane', 'statefulSet', 'scheduling', 'priorityClassName']
+  const { user } = await openFindings(
+    apply(fourMembers, { edits: [{ op: 'set', path, value: 'system-node-critical' }] }),
+  )
+  const warned = (): string[] =>
+    current()
+      .view.findings.filter(({ severity }) => severity === 'warning')
+      .map(({ title }) => title)
+  const before = warned()
+  const named = screen
+    .getByText(/^This fixes: /)
+    .textContent.slice('This fixes: '.length)
+    .split(' · ')
+  await user.click(screen.getByRole('button', { name: /^Fix \d of/ }))
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Apply' }))
+  expect(named).toEqual(before.filter((title) => !warned().includes(title)))
+})
+
 test('links to the dialog about the host cluster', async () => {
   const { user } = await openFindings()
-  await user.click(screen.getByRole('button', { name: 'What the host cluster needs' }))
+  await user.click(within(screen.getByRole('main')).getByRole('button', { name: 'Check the host cluster' }))
   expect(await screen.findByRole('dialog', { name: 'Host cluster' })).toBeTruthy()
 })
 

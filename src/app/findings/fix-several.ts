@@ -5,6 +5,8 @@ interface SeveralFixes {
   /** How many errors and warnings it removes, and how many there are. */
   readonly fixed: number
   readonly all: number
+  /** The titles of those that it removes, each once. */
+  readonly titles: readonly string[]
 }
 
 const problemsIn = (view: View): readonly Finding[] =>
@@ -28,5 +30,8 @@ export function fixSeveral(start: Config, view: View, viewAt: (config: Config) =
   }))
   const { overrides, release, cluster } = config
   const fixed = problems.length - findings.length
-  return fixed < 2 ? null : { patch: { overrides, release, cluster }, fixed, all: problems.length }
+  if (fixed < 2) return null
+  const left = new Set(findings.map(placeOf))
+  const titles = new Set(problems.filter((one) => !left.has(placeOf(one))).map(({ title }) => title))
+  return { patch: { overrides, release, cluster }, fixed, all: problems.length, titles: [...titles] }
 }

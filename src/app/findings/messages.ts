@@ -12,17 +12,22 @@ export const panelMessages = {
   goTo: (step: string) => t`Go to ${step}`,
   line: (line: number) => t`Line ${line}`,
   fixSeveral: (fixed: number, all: number) => t`Fix ${fixed} of ${all}`,
+  fixes: (titles: string) => t`This fixes: ${titles}`,
+  /** The steps that have another title for a running virtual cluster. */
+  stepsOfRunning: { start: () => t`Changes`, install: () => t`Apply` } as Readonly<
+    Partial<Record<string, () => string>>
+  >,
   checked: (chart: string, own: number) =>
     own === 0
       ? t`All rules for chart ${chart} were checked.`
       : t`All rules for chart ${chart} and ${own} of your team were checked.`,
-  host: () => t`What the host cluster needs`,
+  host: () => t`Check the host cluster`,
 }
 
 export const acceptMessages = {
   accept: () => t`Accept…`,
   title: (finding: string) => t`Accept: ${finding}`,
-  lead: () => t`This writes a comment into the values file, so that everybody sees the reason.`,
+  lead: () => t`The reason is saved as a comment in the values file.`,
   reason: () => t`Reason`,
   until: () => t`Until (optional)`,
   cancel: () => t`Cancel`,

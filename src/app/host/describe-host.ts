@@ -63,7 +63,7 @@ const units = [
   ['minute', minute],
 ] as const
 
-/** `read 5 minutes ago` */
+/** `checked 5 minutes ago` */
 export function describeAge(age: number): string {
   const [unit, length] = units.find(([, one]) => age >= one) ?? []
   if (!unit) return messages.justNow()

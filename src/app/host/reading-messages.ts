@@ -4,27 +4,27 @@ import { t } from '../../i18n/index.ts'
 /** Messages of what is loaded when somebody reads a cluster. */
 export const readingMessages = {
   title: () => t`Host cluster`,
-  titleOfRunning: () => t`Read your cluster`,
+  titleOfRunning: () => t`Check the host cluster`,
   done: () => t`Done`,
-  lead: () => t`This command only reads. It changes nothing.`,
-  leadOfTwo: () => t`These commands only read. They change nothing.`,
+  lead: () => t`This command is read-only.`,
+  leadOfTwo: () => t`These commands are read-only.`,
   readsRunning: () =>
     t`The commands read nodes, classes and namespaces, and the pods and volume claims of virtual clusters. No Secrets.`,
-  run: () => t`Run this where kubectl works`,
+  run: () => t`Run this against the host cluster`,
   showAll: () => t`Show the whole command`,
   showLess: () => t`Show less`,
   paste: () => t`Paste the output`,
   stays: () => t`The output stays in your browser.`,
   reads: () =>
     t`The command reads nodes, storage, priority, ingress and runtime classes, disk drivers, and namespaces with their quotas and limits. No Secrets, no pods.`,
-  readText: () => t`Read`,
+  readText: () => t`Check the host cluster`,
   isVirtual: () =>
     t`These are the nodes of a virtual cluster, not those of its host. Run "vcluster disconnect", then run the command again.`,
   noConnection: () =>
     t`kubectl could not read the cluster. Run the command where "kubectl get nodes" works, and paste its output.`,
   unreadable: () =>
     t`This is not the output of the command, or a part of it is missing. Run the command again, and paste everything that it prints.`,
-  wasRead: (cluster: string) => t`Read: ${cluster}`,
+  wasRead: (cluster: string) => t`Checked: ${cluster}`,
 
   kubernetes: (version: string) => `Kubernetes ${version}`,
   nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
@@ -33,8 +33,8 @@ export const readingMessages = {
     zones === 1 ? t`${nodes} in 1 zone` : t`${nodes} in ${zones} zones`,
   zones: (count: number) => (count === 1 ? t`1 zone` : t`${count} zones`),
   someCluster: () => t`Host cluster`,
-  justNow: () => t`read just now`,
-  read: (when: string) => t`read ${when}`,
+  justNow: () => t`checked just now`,
+  read: (when: string) => t`checked ${when}`,
   notKnown: (facts: string) => t`Not known: ${facts}.`,
   unknown: {
     platform: () => t`host platform`,
@@ -51,12 +51,12 @@ export const readingMessages = {
   },
   ownAnswers: (answers: string) => t`Your own answers are used instead: ${answers}.`,
   forget: () => t`Forget`,
-  forgetAll: () => t`Forget what was read from your cluster`,
+  forgetAll: () => t`Forget the result of the check`,
 }
 
 /** Fields for what the output did not say. */
 export const answerMessages = {
-  title: () => t`Or answer yourself`,
+  title: () => t`Or enter the details yourself`,
   notSure: () => t`Not sure`,
   notKnown: () => t`Not known`,
   facts: {
@@ -64,7 +64,7 @@ export const answerMessages = {
     nodes: () => [t`Nodes`, t`How many can run these pods?`],
     zones: () => [t`Zones`, t`Only zones in the label topology.kubernetes.io/zone count.`],
     kubeVersion: () => [t`Kubernetes version`, t`"kubectl version" shows it.`],
-    licence: () => [t`Licence`, t`Your plan of vCluster Platform.`],
+    licence: () => [t`Licence`, t`Your vCluster Platform plan.`],
   } satisfies Record<Fact, () => readonly [title: string, help: string]>,
   assumed: (version: string) => t`${version}, assumed`,
   sameInside: () => t`The virtual cluster can run the same version.`,
@@ -72,7 +72,7 @@ export const answerMessages = {
 
 /** What the host cluster must have. */
 export const needMessages = {
-  title: () => t`What it must have`,
+  title: () => t`Requirements`,
   nodesOrMore: (count: number) => t`${count} nodes or more`,
   has: (count: number) => (count === 1 ? t`It has 1 node` : t`It has ${count} nodes`),
   notChecked: () => t`Not checked`,

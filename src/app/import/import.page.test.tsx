@@ -58,7 +58,7 @@ test('a pasted cluster opens at once, on its own version', async () => {
   const page = await openReader(withReplicas)
   await page.user.click(field())
   await page.user.paste(release)
-  await screen.findByRole('heading', { level: 1, name: 'Changes to team' })
+  await screen.findByRole('heading', { level: 1, name: 'Changes to "team"' })
   await waitFor(() => expect(page.config().chart).toBe('0.36'))
   expect(page.config().cluster).toMatchObject({
     previous: { chart: '0.36', version: '0.36.1' },
@@ -88,7 +88,7 @@ test('the metadata of a release does not open without its values', async () => {
   await expectText('"helm get values blue --namespace sky"')
   expect(page.config()).toEqual(defaultConfig)
   await page.user.paste(caseText('helm-get-values.txt'))
-  await screen.findByRole('heading', { level: 1, name: 'Changes to blue' })
+  await screen.findByRole('heading', { level: 1, name: 'Changes to "blue"' })
 })
 
 test('the output of helm list fills the names into the next commands', async () => {

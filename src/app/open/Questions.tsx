@@ -49,6 +49,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
   const question = (of: keyof typeof typed): React.JSX.Element => (
     <Question
       title={messages[of]()}
+      isRequired={of === 'version'}
       value={typed[of]}
       error={isTried || of !== 'version' ? errors[of] : null}
       onChange={(text) => {
@@ -127,21 +128,26 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
 
 interface QuestionProps {
   readonly title: string
+  readonly isRequired: boolean
   readonly value: string
   readonly error: string | null
   readonly onChange: (text: string) => void
 }
 
-function Question({ title, value, error, onChange }: QuestionProps): React.JSX.Element {
+function Question({ title, isRequired, value, error, onChange }: QuestionProps): React.JSX.Element {
   const id = useId()
   return (
     <div>
-      <label htmlFor={id}>{title}</label>
+      <label htmlFor={id}>
+        {title}
+        {isRequired && <span aria-hidden="true"> ({messages.required()})</span>}
+      </label>
       <TextInput
         id={id}
         mono
         value={value}
         invalid={error !== null}
+        aria-required={isRequired}
         aria-describedby={error === null ? undefined : `${id}-error`}
         onChange={({ target }) => onChange(target.value)}
       />

@@ -2,11 +2,10 @@ import { t } from '../../i18n/index.ts'
 
 export const messages = {
   title: () => t`Open an existing virtual cluster`,
-  lead: () => t`To check it, change it or upgrade it. Nothing leaves your browser.`,
+  lead: () => t`Check, change or upgrade it. Nothing leaves your browser.`,
   toList: (count: number) => (count === 1 ? t`1 cluster` : t`${count} clusters`),
   text: () => t`Running configuration`,
-  paste: () =>
-    t`Paste values, a HelmRelease, an Application, or the output of the commands below. It opens at once.`,
+  paste: () => t`Paste values, a HelmRelease, an Application, or the output of the commands below.`,
   chooseFiles: () => t`Choose files`,
   chooseFolder: () => t`Choose a folder`,
   orDrop: () => t`or drop them anywhere. A whole Git repository works too.`,
@@ -27,15 +26,16 @@ export const messages = {
   found: (name: string, version: string) => t`${name} runs vCluster ${version}`,
   read: (title: string, settings: string) => t`${title}, ${settings}`,
   version: () => t`Running version`,
-  versionHelp: () => t`The column CHART shows the running version:`,
+  required: () => t`required`,
+  versionHelp: () => t`The CHART column shows the running version:`,
   badVersion: (oldest: string, newest: string) =>
-    t`Enter the running version, such as ${newest}.0. Versions ${oldest} to ${newest} are known here.`,
+    t`Enter the running version, such as ${newest}.0. The wizard supports ${oldest} to ${newest}.`,
   name: () => t`Name`,
   namespace: () => t`Namespace`,
   withoutNames: () => t`Without name and namespace, the commands have placeholders.`,
   installedBy: () => t`Installed with`,
   tooOld: () =>
-    t`This page cannot plan an upgrade from a version before 0.20. Use "plan" of the command line tool.`,
+    t`This page cannot plan an upgrade from a version before 0.20. Upgrade to 0.20 first, or start a new cluster from these values.`,
   open: () => t`Open`,
   startAnew: () => t`Start a new cluster from it`,
 

@@ -16,7 +16,7 @@ test.each([
   ['new', addressOf({}, withEnv)],
 ])('the effect is unknown if an address lacks %s values', async (_, address) => {
   const { user } = await visitPage(address)
-  await screen.findByRole('heading', { name: /^Opened from an address/ })
+  await screen.findByRole('heading', { name: /^Opened from a URL/ })
   await screen.findAllByText('Effect unknown')
   const main = screen.getByRole('main')
   expect(main.textContent).toContain('The effect on the running cluster is unknown.')

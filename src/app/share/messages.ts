@@ -7,7 +7,7 @@ export const messages = {
   notCopied: () => t`The browser did not allow copying`,
   tooLarge: () => t`Too large for a link`,
   close: () => t`Close`,
-  lead: () => t`Readers get a copy of their own.`,
+  lead: () => t`Anyone who opens the link gets their own copy.`,
   checkFirst: () => t`Check before you copy`,
   readable: () => t`Anyone with the link can read this text. Look for passwords.`,
   textInLink: () => t`Text in the link`,
@@ -19,7 +19,9 @@ export const messages = {
     t`The text in the values editor is not valid yet. The link contains the last valid values.`,
   note: () => t`Add a note`,
   withComments: (count: number) =>
-    count === 1 ? t`With 1 comment of the values file` : t`With ${count} comments of the values file`,
+    count === 1
+      ? t`Include 1 comment from the values file`
+      : t`Include ${count} comments from the values file`,
   copyLink: () => t`Copy link`,
   copyWithNote: () => t`Copy with note`,
   passFileOn: () => t`Download the values file and send that instead.`,

@@ -92,7 +92,7 @@ test.each<[string, Config]>([
 test('leaves comments out if the sender wants it, and shows what is replaced in a note', async () => {
   const page = await openPage({ at: 'access', config: { ...plain, text: '# Ask Ana first\n' } })
   const note = within(await share(page))
-  await page.user.click(note.getByRole('checkbox', { name: 'With 1 comment of the values file' }))
+  await page.user.click(note.getByRole('checkbox', { name: 'Include 1 comment from the values file' }))
   expect(note.queryByText(/Ask Ana/)).toBeNull()
   await page.user.click(note.getByRole('textbox', { name: 'Add a note' }))
   await page.user.paste('Try mysql://u:hunter2@h/d')

@@ -45,7 +45,7 @@ test('a warning counts in its step, in Findings and in the status, until "Start 
   await user.click(bar().getByRole('button', { name: 'More' }))
   await user.click(screen.getByRole('menuitem', { name: 'Start over' }))
   await waitFor(() => expect(values()).toBe(first))
-  await user.click(await screen.findByRole('button', { name: /host not checked$/ }))
+  await user.click(await screen.findByRole('button', { name: /No warnings$/ }))
   await screen.findByRole('dialog', { name: /cluster$/ })
 })
 

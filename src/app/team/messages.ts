@@ -13,7 +13,7 @@ export const messages = {
   line: (line: number, message: string) => t`Line ${line}: ${message}`,
   used: (name: string, rules: number) =>
     rules === 1 ? t`1 rule from ${name} is checked.` : t`${rules} rules from ${name} are checked.`,
-  docs: () => t`Documentation of your team`,
+  docs: () => t`Team documentation`,
   content: (name: string) => t`Content of ${name}`,
   unreadable: () => t`This file cannot be read.`,
 }

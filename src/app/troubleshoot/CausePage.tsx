@@ -20,7 +20,7 @@ import {
   useDiagnosisState,
 } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
-import { AnswerTitle, Conflict, EditButton, ExcerptText, NameFields, Never, SeenList } from './parts.tsx'
+import { AnswerTitle, Conflict, BackButton, ExcerptText, NameFields, Never, SeenList } from './parts.tsx'
 import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
 
@@ -30,7 +30,7 @@ interface CausePageProps {
   readonly at: number
 }
 
-/** A cause: the setting behind it, a command that makes sure, and the steps that fix it. */
+/** A cause: the setting behind it, a command that confirms it, and the steps that fix it. */
 export function CausePage({ found, answer, at }: CausePageProps): React.JSX.Element {
   const output = useDiagnosisState((state) => state.output)
   const id = useId()
@@ -42,20 +42,18 @@ export function CausePage({ found, answer, at }: CausePageProps): React.JSX.Elem
       <p className={styles['lead']}>{means}</p>
       <div className={styles['quote']}>
         <ExcerptText {...excerpt} />
-        <EditButton />
+        <BackButton />
       </div>
       <Conflict text={conflict} />
       {[...notes.filter((note) => note !== conflict), ...(condition ? [condition.text] : [])].map((text) => (
-        <p key={text} className={styles['remark']}>
-          {text}
-        </p>
+        <Remark key={text} text={text} />
       ))}
       <NameFields commands={[check.command, ...steps.flatMap(({ commands }) => commands)]} />
       <Panel>
         {setting && <FaultySetting setting={setting} isOther={conflict !== null} />}
         <div className={styles['check']}>
           <p id={id}>
-            <b>{messages.makeSure()}</b> {check.expected}
+            <b>{messages.confirm()}</b> {check.expected !== null && messages.expected(check.expected)}
           </p>
           <CommandBlock text={check.command} look="picture" />
           <PasteField
@@ -81,6 +79,19 @@ export function CausePage({ found, answer, at }: CausePageProps): React.JSX.Elem
       <ToDo answer={answer} never={never} isOther={conflict !== null} />
       <SeenList title={messages.also()} all={also} />
     </>
+  )
+}
+
+const commandAtEnd = /(?<=: )(?=(?:kubectl|docker|journalctl|sudo) )/
+
+/** A note about the answer. A command at its end is set as one, so that it can be copied. */
+function Remark({ text }: { readonly text: string }): React.JSX.Element {
+  const at = text.search(commandAtEnd)
+  return (
+    <div className={styles['remark']}>
+      <p>{at < 0 ? text : text.slice(0, at)}</p>
+      {at >= 0 && <CommandBlock text={text.slice(at)} look="picture" />}
+    </div>
   )
 }
 

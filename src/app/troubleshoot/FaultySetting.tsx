@@ -1,4 +1,4 @@
-import { isPrefix } from '../../core/index.ts'
+import { isPrefix, listedFindings } from '../../core/index.ts'
 import type { Setting } from '../../core/operate/diagnose/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PathCode } from '../../ui/Text.tsx'
@@ -23,12 +23,14 @@ export function FaultySetting({ setting, isOther }: SettingRowProps): React.JSX.
   const { path, value, versions } = setting
   const isOpen = isFileOpen() && !isOther
   const findings = useDeepSelector(({ view }) =>
-    view.findings
+    listedFindings(view)
       .filter(({ paths }) => paths.some((one) => isPrefix(path, one)))
       .map(({ message }) => message),
   )
   const dotted = path.join('.')
-  const name = settingName(path) === dotted ? messages.setting() : settingName(path)
+  // The fields of a list of flags are each about one flag, so none of their titles names the list.
+  const hasName = settingName(path) !== dotted && path.at(-1) !== 'extraArgs'
+  const name = hasName ? settingName(path) : messages.setting()
   const show = (): void => {
     if (fieldPlaceOf(path)) return openField(path)
     // Helm rejects unknown names, which have no field.

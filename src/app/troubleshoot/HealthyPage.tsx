@@ -2,7 +2,7 @@ import type { Healthy } from '../../core/operate/diagnose/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import styles from './Troubleshoot.module.css'
 import { messages } from './messages.ts'
-import { AnswerTitle, EditButton, SeenList } from './parts.tsx'
+import { AnswerTitle, BackButton, SeenList } from './parts.tsx'
 import { Symptoms } from './Symptoms.tsx'
 
 /** Says why the text shows a healthy cluster, and asks for a symptom if the reader sees something else. */
@@ -22,7 +22,7 @@ export function HealthyPage({ healthy }: { readonly healthy: Healthy }): React.J
             <li key={text}>{text}</li>
           ))}
         </ul>
-        <EditButton />
+        <BackButton />
       </div>
       <SeenList title={messages.harmless()} all={harmless} />
       <Symptoms title={messages.seeElse()} />

@@ -6,7 +6,7 @@ import { Panel } from '../../ui/Panel.tsx'
 import styles from './Troubleshoot.module.css'
 import { questionAbout, readMore, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
-import { AnswerTitle, Conflict, EditButton, ExcerptText, NameFields, Never, SeenList } from './parts.tsx'
+import { AnswerTitle, Conflict, BackButton, ExcerptText, NameFields, Never, SeenList } from './parts.tsx'
 import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
 import { Symptoms } from './Symptoms.tsx'
@@ -105,7 +105,7 @@ function Quote(): React.JSX.Element {
           </small>
         </div>
       )}
-      <EditButton />
+      <BackButton />
     </div>
   )
 }

@@ -1,4 +1,5 @@
 import { useEffect, useId } from 'react'
+import { isNameAssumed } from '../../core/index.ts'
 import { readDropped, takeHanded } from '../base/state/dropped.ts'
 import { useWizard } from '../base/state/store.ts'
 import { CausePage } from './CausePage.tsx'
@@ -53,12 +54,16 @@ function useAddress(stage: string): void {
 
 function Ask(): React.JSX.Element {
   const text = useDiagnosisState((state) => state.text)
-  const name = useWizard(({ config }) => config.release.name)
+  const name = useWizard(({ config }) => (isNameAssumed(config) ? null : config.release.name))
   const hint = useId()
   return (
     <>
       <h1 tabIndex={-1}>{messages.title()}</h1>
-      {isFileOpen() && <p className={styles['lead']}>{messages.comparedWith(name)}</p>}
+      {isFileOpen() && (
+        <p className={styles['lead']}>
+          {name === null ? messages.comparedWithValues() : messages.comparedWith(name)}
+        </p>
+      )}
       <div className={styles['label']}>
         <span aria-hidden="true">{messages.paste()}</span>
         <small id={hint}>{messages.stays()}</small>
@@ -72,9 +77,6 @@ function Ask(): React.JSX.Element {
         onRead={findCause}
       />
       <Symptoms title={messages.orChoose()} />
-      <p className={styles['terminal']}>
-        {messages.inTerminal()} <code>{messages.terminalCommand()}</code>
-      </p>
     </>
   )
 }

@@ -9,14 +9,13 @@ export const messages = {
   examples: () => t`Pods, events, a log line, or an error from Helm, Flux, Argo CD or kubectl`,
   find: () => t`Find the cause`,
   orChoose: () => t`Or choose a symptom`,
-  inTerminal: () => t`In a terminal:`,
-  terminalCommand: () => 'kubectl describe pod POD | vcluster-wizard diagnose',
 
   comparedWith: (name: string) => t`Answers also use the settings of ${name}, which is open in Configure.`,
 
+  comparedWithValues: () => t`Answers also use the values that are open in Configure.`,
   chooseFile: () => t`Choose a file`,
   reading: () => t`Reading the text…`,
-  longText: (count: string) => t`A text with ${count} characters`,
+  longText: (count: string) => t`${count} characters of text`,
   remove: () => t`Remove`,
   problems: {
     'too-long': () => t`The text is longer than 20 MiB. Use only its end.`,
@@ -28,15 +27,15 @@ export const messages = {
 
   healthy: () => t`Healthy`,
   harmless: () => t`Harmless lines`,
-  seeElse: () => t`You see something else?`,
+  seeElse: () => t`Seeing something else?`,
   likely: () => t`Similar to your text`,
   chooseInstead: () => t`Or choose what you see`,
 
-  edit: () => t`Edit`,
-  editText: () => t`Edit the text`,
+  back: () => t`Back to the question`,
   name: () => t`Name of the virtual cluster`,
   namespace: () => t`Namespace`,
-  makeSure: () => t`Make sure:`,
+  expected: (result: string) => t`Expected: ${result}`,
+  confirm: () => t`To confirm, run this command.`,
   somethingElse: () => t`The command shows something else`,
   previous: () => t`Previous cause`,
   never: () => t`What not to do`,

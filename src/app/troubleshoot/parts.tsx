@@ -21,9 +21,9 @@ export function AnswerTitle({ children }: { readonly children: React.ReactNode }
 }
 
 /** Returns to the text and the symptoms. */
-export const EditButton = (): React.JSX.Element => (
-  <Button variant="link" aria-label={messages.editText()} onClick={askAgain}>
-    {messages.edit()}
+export const BackButton = (): React.JSX.Element => (
+  <Button variant="link" onClick={askAgain}>
+    {messages.back()}
   </Button>
 )
 

@@ -188,7 +188,7 @@ test('a text about another cluster says so, and shows neither the open file nor 
   const { user } = await openBroken(withValues(size, 'shop'))
   await user.paste(sizeChanged)
   await title(/^The volume size/)
-  screen.getByText(/^The text is about blue, but the file or option names shop/)
+  screen.getByText(/^The text is about blue, not shop/)
   const { textContent } = screen.getByRole('main')
   expect(textContent).not.toMatch(/kubectl delete|helm upgrade --|20Gi/)
   expect(textContent).toContain('kubectl get')

@@ -78,13 +78,13 @@ test.each<[string, Patch, Partial<Readiness>]>([
     { overrides: three },
     { state: 'warnings', title: expect.stringMatching(/^\d warnings?$/) },
   ],
-  ['defaults', {}, { state: 'unchecked', title: 'No warnings · host not checked', tone: 'plain' }],
+  ['defaults', {}, { state: 'unchecked', title: 'No warnings', tone: 'plain' }],
   ['answers without a read', { cluster: stated, ticks: ['storageclass'] }, { state: 'unchecked' }],
-  ['a read without storage classes', { host: hostOf(nodes) }, { title: 'No warnings · host partly checked' }],
+  ['a read without storage classes', { host: hostOf(nodes) }, { state: 'unchecked', title: 'No warnings' }],
   [
     'a read without the namespace of a Secret',
     { host: { ...hostOf(nodes, classes, fast), namespaces: [{ name: 'default' }] }, overrides: withSecret },
-    { state: 'unchecked', title: 'The host lacks 1 thing', tone: 'warning' },
+    { state: 'unchecked', title: '1 host requirement not met', tone: 'warning' },
   ],
   ['a read with all that is needed', { host: hostOf(nodes, classes, fast) }, { state: 'ready', tone: 'ok' }],
 ])('the status of %s', (_, patch, expected) => {

@@ -22,9 +22,9 @@ export interface Readiness {
     | 'ready'
   /** `ok`, a green tick, only for `ready`. */
   readonly tone: 'plain' | 'ok' | 'warning' | 'error'
-  /** `No warnings · host not checked` */
+  /** `2 warnings · 1 pod waits for a node` */
   readonly title: string
-  /** A short version for narrow places: `No warnings`. */
+  /** A short version for narrow places: `2 warnings`. */
   readonly short: string
   /** The reason, for `refused` and `broken`; else null. */
   readonly detail: string | null
@@ -133,15 +133,14 @@ function advice({ openValues, shortage }: View, warnings: number): Status | null
 /** Only the output of kubectl makes it ready. A tick settles what that output cannot tell, such as a Secret. */
 function hostStatus({ answers, questions }: View, config: Config): Status {
   const { host, ticks } = config
-  const unchecked = { state: 'unchecked', tone: 'plain', short: t`No warnings` } as const
-  if (deploymentModeOf(config)) return { ...unchecked, title: unchecked.short }
-  if (!host || host.isVirtual) return { ...unchecked, title: t`No warnings · host not checked` }
+  const unchecked = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
+  if (deploymentModeOf(config) || !host || host.isVirtual) return unchecked
   const lacking = answers.filter(({ isMet }) => isMet === false).length
   if (lacking > 0) {
-    const title = lacking === 1 ? t`The host lacks 1 thing` : t`The host lacks ${lacking} things`
+    const title = lacking === 1 ? t`1 host requirement not met` : t`${lacking} host requirements not met`
     return { state: 'unchecked', tone: 'warning', title }
   }
   return questions.length > 0 || answers.some(({ id, isMet }) => isMet === null && !ticks.includes(id))
-    ? { ...unchecked, title: t`No warnings · host partly checked` }
+    ? unchecked
     : { state: 'ready', tone: 'ok', title: t`Ready` }
 }

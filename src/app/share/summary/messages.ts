@@ -4,7 +4,7 @@ import { t } from '../../../i18n/index.ts'
 /** Messages of the first view of a link. */
 export const messages = {
   shared: (name: string) => t`Shared with you: ${name}`,
-  fromAddress: (name: string) => t`Opened from an address: ${name}`,
+  fromAddress: (name: string) => t`Opened from a URL: ${name}`,
   showDrafts: () => t`Show your drafts`,
   highlyAvailable: () => t`Highly available`,
   replicas: (count: number) => (count === 1 ? t`One replica` : t`${count} replicas`),
@@ -20,8 +20,8 @@ export const messages = {
     defaults: () => t`It has only the chart defaults.`,
   },
 
-  stopsApi: (lasts: string) => t`With this, a failed node stops the API ${lasts}.`,
-  losesData: () => t`With this, a failed node loses all data.`,
+  stopsApi: (lasts: string) => t`With these settings, a node failure stops the API ${lasts}.`,
+  losesData: () => t`With these settings, all data is lost if a node fails.`,
   effects: { restarts: () => t`one restart`, 'at-once': () => t`at once` } as Readonly<
     Partial<Record<EffectGroup, () => string>>
   >,
@@ -32,7 +32,7 @@ export const messages = {
   changes: () => t`Changes`,
   setting: () => t`Setting`,
   before: {
-    running: () => t`Runs now`,
+    running: () => t`Running now`,
     yours: () => t`Your draft`,
     start: () => t`Starting point`,
     defaults: () => t`Default`,
@@ -43,6 +43,6 @@ export const messages = {
   first: (count: number) => t`Show the first ${count}`,
   all: (count: number) => t`Show all ${count}`,
   loading: () => t`Comparing the configurations`,
-  editable: () => t`You can change anything here. Your first change makes a copy that is yours.`,
+  editable: () => t`You can change anything here. Your first change creates your own copy.`,
   yourCopy: () => t`This is your copy now. Your other work is in the drafts.`,
 }

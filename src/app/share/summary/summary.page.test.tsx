@@ -61,12 +61,12 @@ test('a link of a running cluster opens on the worst change and what it does', a
   saveDraft('another-tab', shop(set(replicas, 2)))
   await visitPage(linkOf(config, {}, { note: 'Frees 1 CPU over Christmas' }))
   await hasHeading(title)
-  screen.getByText(/^With this, a failed node stops the API for \d+ to \d+ minutes\.$/)
+  screen.getByText(/^With these settings, a node failure stops the API for \d+ to \d+ minutes\.$/)
   screen.getByText('Frees 1 CPU over Christmas')
   expect(await rows()).toEqual([
-    'SettingRuns now Proposed Effect',
-    'Control-plane replicasRuns now 3Proposed 1Effect Only one replica remains. If its node fails, no other one takes over.',
-    'Send usage dataRuns now onProposed offEffect one restart',
+    'SettingRunning now Proposed Effect',
+    'Control-plane replicasRunning now 3Proposed 1Effect Only one replica remains. If its node fails, no other one takes over.',
+    'Send usage dataRunning now onProposed offEffect one restart',
   ])
 })
 
@@ -102,7 +102,7 @@ test("the reader's first edit makes a copy, and their own work stays in the draf
   paste(link)
   await hasHeading(title)
   expect(draftReplicas()).toEqual([2])
-  screen.getByText(/Your first change makes a copy/)
+  screen.getByText(/Your first change creates your own copy/)
   await page.step(/^High availability/)
   await page.user.clear(field())
   await page.user.type(field(), '7')

@@ -96,7 +96,7 @@ const kindsByGroup = {
   },
   refused: {
     'chart-refuses': error(() => t`Helm rejects the new values.`, 'fix-values'),
-    'value-invalid': error(() => t`"lint" reports an error for this value.`, 'fix-values'),
+    'value-invalid': error(() => t`This value has an error that must be fixed first.`, 'fix-values'),
     'store-refused': error(() => t`The control plane rejects a different store and exits.`, 'keep-value'),
     'distro-refused': error(
       () => t`The control plane rejects a different distribution and exits.`,
@@ -107,19 +107,19 @@ const kindsByGroup = {
       'one-replica',
     ),
     'claims-grow-by-hand': error(
-      () => t`Can be changed manually.`,
+      () => t`This change needs manual steps.`,
       'expand-claims',
       'orphan-statefulset',
       'upgrade',
     ),
-    'pod-management-fixed': error(() => t`Can be changed manually.`, 'orphan-statefulset', 'upgrade'),
+    'pod-management-fixed': error(() => t`This change needs manual steps.`, 'orphan-statefulset', 'upgrade'),
     'cluster-ip-fixed': error(
-      () => t`Can be changed manually, but the Service gets a new address.`,
+      () => t`This change needs manual steps, and the Service gets a new address.`,
       'orphan-service',
       'upgrade',
     ),
     'load-balancer-class-fixed': error(
-      () => t`Can be changed manually, but the Service gets a new address.`,
+      () => t`This change needs manual steps, and the Service gets a new address.`,
       'orphan-service',
       'upgrade',
     ),

@@ -227,7 +227,11 @@ export const changedDefaults = (from: Side, to: Side): readonly ChangedDefault[]
   diff(from.effective, to.effective)
     .filter(
       ({ path, before, after }) =>
-        before !== undefined && after !== undefined && !isSet(from, path) && !isSet(to, path),
+        before !== undefined &&
+        after !== undefined &&
+        !(isEmpty(before) && isEmpty(after)) &&
+        !isSet(from, path) &&
+        !isSet(to, path),
     )
     .map(({ path, before }) => ({
       path,
@@ -238,6 +242,10 @@ export const changedDefaults = (from: Side, to: Side): readonly ChangedDefault[]
           ? { title: t`Keep the old value`, edits: [{ op: 'set', path, value: before }] }
           : null,
     }))
+
+/** Whether a list or section contains no value. Changing only its shape changes nothing. */
+const isEmpty = (value: Json | undefined): boolean =>
+  Array.isArray(value) ? value.length === 0 : isObject(value) && Object.values(value).every(isEmpty)
 
 interface Place {
   readonly path: Path | null

@@ -172,7 +172,7 @@ describe('the answer fits the cluster', () => {
 
   test('a file of another cluster leads to no command that changes anything', () => {
     const answer = answerTo(sizeChanged, { release: { name: 'green', namespace: 'vc-green' } })
-    expect(answer.notes.join()).toContain('about blue, but the file or option names green')
+    expect(answer.notes.join()).toContain('about blue, not green')
     expect(commandsOf(answer)).toEqual([])
   })
 

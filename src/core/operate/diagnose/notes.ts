@@ -10,7 +10,7 @@ import { logCommand } from '../../exchange/targets/log-command.ts'
 
 /** Says that the text is about another cluster than the file or the options. */
 export const describeConflict = (name: string, { release }: DiagnosisInput): string =>
-  t`The text is about ${name}, but the file or option names ${release?.name ?? ''}. No command that changes anything is shown.`
+  t`The text is about ${name}, not ${release?.name ?? ''}, so only read-only commands are shown.`
 
 /** What to know about an answer: whose object it is, which cluster answered, and which output would prove more. */
 export function notesOn(cause: Cause, proof: Proof, names: CommandNames, one: Case): readonly string[] {
@@ -41,11 +41,11 @@ export function notesOn(cause: Cause, proof: Proof, names: CommandNames, one: Ca
       ? t`The text does not say whether ${subject.name ?? ''} belongs to a virtual cluster. Add the output of: ${labels}`
       : null,
     proof.isAssumed && subject.name === undefined && side === null && !isByTool(one) && lacks(allLabels)
-      ? t`The text does not say whose this is. Add the output of: ${allLabels}`
+      ? t`It is not clear which cluster this message is about. Add the output of: ${allLabels}`
       : null,
     isCause &&
       isHeldBack &&
-      t`The next steps follow when the text proves this cause: add the output of the check.`,
+      t`Add the output of the check: the next steps appear once it confirms this cause.`,
     otherVersions !== null && setting && t`${setting.join('.')} exists ${otherVersions}.`,
     deploymentMode &&
       cause.check !== 'log' &&

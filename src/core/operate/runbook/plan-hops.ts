@@ -45,7 +45,7 @@ export function hopStep(input: PlanInput, stop: Stop): PlanStep {
     blocks: [
       ...stop.effects.map(({ effect }) => write.text(effectSummary(effect))),
       ...(changes.length > 0
-        ? [write.text(t`These values change with the version. The printed files contain them:`)]
+        ? [write.text(t`The values file for this version includes these changes:`)]
         : []),
       ...write.list(changes),
       ...(installerTools[input.installer.tool].upgrade
