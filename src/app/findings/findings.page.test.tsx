@@ -94,15 +94,16 @@ test('the button for several fixes removes as many findings as it says, after a 
   expect(values()).toBe(before)
 })
 
+const warned = (): string[] =>
+  current()
+    .view.findings.filter(({ severity }) => severity === 'warning')
+    .map(({ title }) => title)
+
 test('the button for several fixes names the findings that it removes, and no others', async () => {
   const path = ['controlPlane', 'statefulSet', 'scheduling', 'priorityClassName']
   const { user } = await openFindings(
     apply(fourMembers, { edits: [{ op: 'set', path, value: 'system-node-critical' }] }),
   )
-  const warned = (): string[] =>
-    current()
-      .view.findings.filter(({ severity }) => severity === 'warning')
-      .map(({ title }) => title)
   const before = warned()
   const named = screen
     .getByText(/^This fixes: /)

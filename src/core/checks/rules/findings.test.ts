@@ -258,13 +258,17 @@ describe('a larger volume claim', () => {
   })
 })
 
+const tolerationLeads = async (controlPlane: JsonObject): Promise<readonly string[]> =>
+  (await run({ controlPlane }))
+    .filter(({ rule }) => rule === 'toleration-invalid')
+    .map(({ message }) => message.split(':')[0] ?? '')
+
 test('the same fault in two components names each of them', async () => {
   const scheduling = { tolerations: [{ key: 'a', operator: 'Is' }] }
   const backingStore = { etcd: { deploy: { enabled: true, statefulSet: { scheduling } } } }
-  const starts = async (controlPlane: JsonObject): Promise<readonly string[]> =>
-    (await run({ controlPlane }))
-      .filter(({ rule }) => rule === 'toleration-invalid')
-      .map(({ message }) => message.split(':')[0] ?? '')
-  expect(await starts({ statefulSet: { scheduling }, backingStore })).toEqual(['Control plane', 'etcd'])
-  expect(await starts({ backingStore })).toEqual(['Kubernetes rejects this toleration'])
+  expect(await tolerationLeads({ statefulSet: { scheduling }, backingStore })).toEqual([
+    'Control plane',
+    'etcd',
+  ])
+  expect(await tolerationLeads({ backingStore })).toEqual(['Kubernetes rejects this toleration'])
 })
