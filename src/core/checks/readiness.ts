@@ -39,6 +39,7 @@ type Status = Pick<Readiness, 'state' | 'tone' | 'title'> & Partial<Pick<Readine
 /** Notes that state a fact about a sound configuration, not a fault. The page has these facts at their field or in the runbook. */
 const facts: ReadonlySet<string> = new Set<RuleId>([
   'db-connections',
+  'db-password-in-logs',
   'docker-driver',
   'embedded-helm-bootstrap',
   'ha-even-is-fine',

@@ -70,6 +70,24 @@ export const databaseSecurity: readonly Rule[] = [
     },
   },
   {
+    id: 'db-password-in-logs',
+    severity: 'info',
+    needs: 'store',
+    title: 'The log contains the database password',
+    why: 'The control plane logs the full kine command, which the process list shows too. Restrict access to the log, and rotate the password.',
+    docs: ['loft-sh/vcluster pkg/util/command/command.go@v0.36.1'],
+    check: (context) =>
+      externalSource(context)?.password
+        ? [
+            {
+              paths: [paths.dataSource],
+              message: t`Everyone who may read the logs or processes of the pod sees the whole data source.`,
+            },
+          ]
+        : [],
+    examples: { bad: [withDatabase(withPassword)], good: [withDatabase(withoutPassword)] },
+  },
+  {
     id: 'db-placeholder',
     severity: 'error',
     needs: 'store',

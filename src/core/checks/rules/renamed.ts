@@ -14,7 +14,6 @@ const licence = (at: string): Successor => ({ id: 'image-pro-no-licence', at: pa
 const renamed: Readonly<Record<string, Successor>> = {
   'coredns-embedded-licence': licence('controlPlane.coredns.embedded'),
   'db-licence': licence('controlPlane.backingStore.database.external'),
-  'db-password-in-logs': { id: 'db-plaintext-password', at: [] },
   'embedded-licence': licence('controlPlane.backingStore.etcd.embedded'),
   'private-nodes-licence': licence('privateNodes'),
   'store-migrate-flag-missing': { id: 'store-change-empty', at: [] },

@@ -50,6 +50,7 @@ export const ruleIds = [
   'db-name-case',
   'db-name-missing',
   'db-placeholder',
+  'db-password-in-logs',
   'db-plaintext-password',
   'db-postgres-format',
   'db-scheme',

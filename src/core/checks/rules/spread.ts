@@ -227,11 +227,11 @@ export const spreadConstraints: readonly Rule[] = [
             return [
               {
                 paths: [path],
-                message: t`If the nodes have no zone labels, the ${workload.pods} stay Pending.`,
+                message: t`Without the label topology.kubernetes.io/zone on the nodes, the scheduler cannot place the ${workload.pods}.`,
                 fact: 'zones',
               },
             ]
-          const message = t`The nodes have no zone labels, so the ${workload.pods} stay Pending.`
+          const message = t`No node has the label topology.kubernetes.io/zone, so the scheduler cannot place the ${workload.pods}.`
           return zones > 0
             ? []
             : [{ paths: [path], message, severity: 'error', fix: relax(context, constraint) }]
