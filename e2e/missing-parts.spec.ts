@@ -21,7 +21,7 @@ test('without rules and output, the form still works, and a reload restores them
   const reloaded = page.waitForEvent('load')
   await output.getByRole('button', { name: 'Reload' }).click()
   await reloaded
-  await expect(output).toContainText('A failed node deletes all data')
+  await expect(output).toContainText('If its node fails, all data is lost')
   await expect(output.getByText(says)).toHaveCount(0)
   await expect(small).toBeChecked()
 })

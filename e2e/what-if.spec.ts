@@ -23,13 +23,18 @@ test('switching a node off shows the same results as the table', async ({ wizard
   await wizard.whole()
   await makeHighlyAvailable(wizard)
   const picture = page.getByRole('region', { name: 'What will run' })
-  await expect(picture).toContainText('Survives one failed node')
-  await picture
-    .getByRole('button', { name: 'Zone a · node 1: Control plane, etcd, CoreDNS. Switch off' })
-    .click()
-  await expect(picture.getByRole('status')).toContainText('40 to 75 seconds')
+  await expect(picture).toContainText('The API survives one failed node')
+  const node = { name: 'Zone a · node 1: Control plane, etcd, CoreDNS. Switch off' }
+  await picture.getByRole('button', node).click()
+  await expect(picture).toContainText('Without node 1, the API recovers within 75 s')
+  await picture.getByRole('button', { name: /node 2/ }).click()
+  await expect(picture.getByRole('status')).toHaveText(
+    'etcd has 1 of 3 members, and needs 2. DNS is down too.',
+  )
+  await picture.getByRole('button', { name: 'Restore nodes' }).click()
   await picture.getByRole('button', { name: 'What if…' }).click()
   await expect(wizard.heading).toBeFocused()
+  await page.getByRole('main').getByRole('button', node).click()
   await expect(wizard.heading).toHaveText('If node 1 fails, the API keeps working')
   const answers = page.getByRole('region', { name: 'What still works' })
   await expect(answers).toContainText('Start late, by up to about 2 minutes')
@@ -44,13 +49,13 @@ test('switching a node off shows the same results as the table', async ({ wizard
   await expect(answers).toContainText('Are deleted, possibly with their volumes')
 })
 
-test('in a low window, the diagram leaves out the nodes', async ({ wizard, page }) => {
+test('in a low window, the diagram keeps its nodes and its height', async ({ wizard, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await wizard.open()
   await wizard.whole()
   const picture = page.getByRole('region', { name: 'What will run' })
-  await expect(picture.getByRole('button', { name: 'What if…' })).toBeVisible()
-  await expect.poll(async () => (await picture.boundingBox())?.height).toBe(59)
+  await expect(picture.getByRole('button', { name: /^Node 1/ })).toBeInViewport({ ratio: 1 })
+  await expect.poll(async () => (await picture.boundingBox())?.height).toBe(164)
 })
 
 /** Three etcd members on different nodes, but not necessarily in different zones. */
@@ -95,14 +100,16 @@ test('a zone can be switched off and a scheduling rule added with the keyboard o
   await page.keyboard.press('Tab')
   await expect(page.getByRole('button', { name: /^Zone a · 2 nodes/ })).toBeFocused()
   await page.keyboard.press('Space')
-  await expect(wizard.heading).toHaveText('If zone a fails, the API keeps working')
+  await expect(wizard.heading).toHaveText('If zone a fails, the API stops')
   await expect(page.getByText('No rule keeps the pods in different zones.')).toBeVisible()
   await page.getByRole('button', { name: 'Add a rule' }).focus()
   await page.keyboard.press('Enter')
   await expect(page.getByText('No rule keeps the pods in different zones.')).toHaveCount(0)
   await page.keyboard.press('Escape')
   await expect(opener).toBeFocused()
-  await expect(page.getByRole('region', { name: 'What will run' })).toContainText('Survives one failed node')
+  await expect(page.getByRole('region', { name: 'What will run' })).toContainText(
+    'The API survives one failed node',
+  )
   expect(await wizard.values()).toContain('whenUnsatisfiable: DoNotSchedule')
 })
 

@@ -2,7 +2,8 @@ import { screen, waitFor, within } from '@testing-library/react'
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import { loadVersion } from '../core/chart/load-version.ts'
-import { installationOf } from '../core/cluster/failures/index.ts'
+import { installationOf, worstCaseOf } from '../core/cluster/failures/index.ts'
+import { affinityLists, nodeAntiAffinity } from '../core/cluster/topology/anti-affinity.ts'
 import { derive } from '../core/derive.ts'
 import {
   apply,
@@ -19,7 +20,7 @@ import { writeStartingPoint } from '../wizard/presets/write.ts'
 import type { WizardState } from './base/state/store.ts'
 import { fixSeveral } from './findings/fix-several.ts'
 import { openPage } from './page.fixture.tsx'
-import { headlineOf } from './diagram/headline.ts'
+import { headlineOf, isBlocked } from './diagram/headline.ts'
 import { stepStatusesIn } from './shell/step-status.ts'
 
 beforeAll(() => Promise.all([import('./findings/Findings.tsx'), import('./diagram/WhatIf.tsx')]))
@@ -53,6 +54,12 @@ test.each<[string, Edit, string, readonly string[]]>([
   ['st1', onClass('st1'), 'warning: HDD storage for etcd', ['Use gp3']],
   ['standard', onClass('standard'), 'warning: HDD storage for etcd', ['Use premium-rwo']],
   ['no affinity', noAffinity, 'warning: No anti-affinity', ['Require different nodes']],
+  [
+    'preferred anti-affinity',
+    unset(`${etcd}.scheduling.affinity`),
+    'warning: Anti-affinity of etcd is only preferred',
+    ['Require different nodes'],
+  ],
   ['SQLite', sqlite, 'error: SQLite allows one replica', ['Use 1 replica']],
   ['an existing claim', claim, 'error: Replicas cannot share one volume', ['Keep it, with 1 replica']],
 ])('%s on a first visit is reported by its name', (_, edit, name, fixes) => {
@@ -131,10 +138,74 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     if (status.errors === 0) return
     const installation = installationOf(config, view)
     expect(status.tone).toBe('error')
-    expect(installation ? headlineOf(status, installation).title : status.title).toBe(status.title)
+    expect(installation ? headlineOf(status, worstCaseOf(installation)).title : status.title).toBe(
+      status.title,
+    )
     expect(steps.map(({ summary }) => summary).join()).not.toMatch(/survives/i)
   })
   fc.assert(agree, { numRuns: 8 })
+})
+
+/** The ways to keep the pods of a component apart, sound and unsound. */
+function anyPlacement(home: string, app: string): fc.Arbitrary<readonly Edit[]> {
+  const matchLabels = { app, release: defaultConfig.release.name }
+  const anti = (list: string, weight: number | null, labels = matchLabels): Json => ({
+    podAntiAffinity: { [list]: [nodeAntiAffinity(labels, weight)] },
+  })
+  const affinity = fc.constantFrom<Json>(
+    {},
+    anti(affinityLists.preferred, 100),
+    anti(affinityLists.required, null),
+    anti(affinityLists.required, null, { ...matchLabels, app: 'other' }),
+  )
+  const constraint = fc.record({
+    maxSkew: fc.constantFrom(1, 2),
+    topologyKey: fc.constantFrom('kubernetes.io/hostname', 'topology.kubernetes.io/zone'),
+    whenUnsatisfiable: fc.constantFrom('DoNotSchedule', 'ScheduleAnyway'),
+    nodeTaintsPolicy: fc.constantFrom('Ignore', 'Ignore', 'Honor'),
+    labelSelector: fc.constant({ matchLabels }),
+  })
+  return fc
+    .tuple(affinity, fc.array(constraint, { maxLength: 1 }), fc.constantFrom(1, 2, 3, 3, 3, 4, 5))
+    .map(([terms, spread, count]) => [
+      set(`${home}.scheduling.affinity`, terms),
+      set(
+        `${home}.scheduling.topologySpreadConstraints`,
+        spread.map((one) => ({ ...one })),
+      ),
+      set(`${home}.highAvailability.replicas`, count),
+    ])
+}
+
+const anyScheduling = fc
+  .tuple(
+    fc.record({ nodes: fc.constantFrom(null, null, 1, 2, 3, 5, 9), zones: fc.constantFrom(null, 2, 3) }),
+    anyPlacement(pods, 'vcluster'),
+    fc.oneof(
+      anyPlacement(etcd, 'vcluster-etcd'),
+      fc.constant([set(store, { etcd: { embedded: { enabled: true } } })]),
+    ),
+  )
+  .map(([cluster, ...edits]) => apply(startingPoint('ha', cluster), { edits: edits.flat() }))
+
+test('an amber diagram has a warning with a fix, and crowded pods have one about anti-affinity', () => {
+  const tones = new Set<string>()
+  const agree = fc.property(anyScheduling, (config) => {
+    const view = viewAt(config)
+    const installation = installationOf(config, view)
+    if (!installation || isBlocked(readiness(view, config))) return
+    const { tone, crowded } = worstCaseOf(installation)
+    tones.add(tone)
+    const warnings = listedFindings(view).filter(({ severity }) => severity === 'warning')
+    const fixable = warnings.filter(
+      ({ fix, paths }) => fix && /\.(?:affinity|highAvailability\.replicas)$/.test(paths[0]?.join('.') ?? ''),
+    )
+    const sharing = warnings.filter(({ rule }) => /antiaffinity-(?:missing|soft)|drops-default/.test(rule))
+    expect(tone === 'warning' && fixable.length === 0).toBe(false)
+    expect(sharing.length > 0).toBe(crowded.length > 0)
+  })
+  fc.assert(agree, { numRuns: 150 })
+  expect([...tones].toSorted()).toEqual(['ok', 'plain', 'warning'])
 })
 
 test.each<[string, Config]>([

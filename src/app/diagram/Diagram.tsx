@@ -1,192 +1,116 @@
 import { memo, useEffect, useMemo, useRef, useState } from 'react'
-import {
-  answersTo,
-  type Failure,
-  nodesOff,
-  type PlannedInstallation,
-} from '../../core/cluster/failures/index.ts'
-import { footprint, type Footprint, machinesOf, type Readiness } from '../../core/index.ts'
-import { Button, classNames } from '../../ui/Button.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
-import { useReadiness } from '../base/state/readiness.ts'
-import { memoSelector, useDeferredSelector, type WizardState } from '../base/state/store.ts'
-import { FootprintFigures, figuresOf, shortBytes } from './figures.tsx'
+import { atWorst, type PlannedInstallation, worstCaseOf } from '../../core/cluster/failures/index.ts'
+import { footprint, type Footprint, machinesOf, type Readiness, readiness } from '../../core/index.ts'
+import { Button } from '../../ui/Button.tsx'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
-import { Boxes, isSandbox } from './Boxes.tsx'
+import { memoSelector, useDeferredSelector } from '../base/state/store.ts'
 import { largeView, openWhatIf } from '../base/state/what-if.ts'
-import { headlineOf, isBlocked } from './headline.ts'
-import { answerTitle, takesFocusBack, useFailure, useHere, useInstallation } from './installation.ts'
+import { FootprintFigures, figuresOf } from './figures.tsx'
+import { isFaultyIn } from './file-problem.ts'
+import { headlineOf, isBlocked, withoutNodes } from './headline.ts'
+import { takesFocusBack, useFailure, useHere, useInstallation } from './installation.ts'
 import { MachinesDiagram } from './MachinesDiagram.tsx'
 import { messages } from './messages.ts'
-import styles from './Diagram.module.css'
+import { Picture } from './Picture.tsx'
+import { disksIn, PodGrid } from './PodGrid.tsx'
 
 const FootprintDialog = lazyWithPreload(() => import('./FootprintDialog.tsx'), null)
 
-const acceptedIn = (state: WizardState): boolean => state.view.shortage?.isAccepted === true
-const unreadIn = (state: WizardState): boolean => state.config.unread !== null
 const machinesIn = memoSelector(({ config }) => machinesOf(config))
 const totalIn = memoSelector(({ view }) => footprint(view.manifests, view.effective))
+/** Deferred like the pods, so that a headline is never about other pods than those below it. */
+const statusIn = memoSelector(({ view, config }) => readiness(view, config))
 
-/**
- * Diagram above the values: node failures that the cluster survives, pod placement and required resources. Clicking a box switches it off
- * and shows the effect.
- */
+/** Diagram above the values: the pods in the worst placement that their rules allow, what the API survives, and the footprint. */
 export default function Diagram(): React.JSX.Element {
   const machines = useDeferredSelector(machinesIn)
-  return machines ? <MachinesDiagram machines={machines} /> : <Pods />
-}
-
-function Pods(): React.JSX.Element {
-  return (
-    <Drawn
-      readiness={useReadiness()}
-      isUnread={useDeferredSelector(unreadIn)}
-      isAccepted={useDeferredSelector(acceptedIn)}
-      installation={useInstallation()}
-      total={useDeferredSelector(totalIn)}
-    />
+  const status = useDeferredSelector(statusIn)
+  const isFaulty = useDeferredSelector(isFaultyIn)
+  const installation = useInstallation()
+  const total = useDeferredSelector(totalIn)
+  return machines ? (
+    <MachinesDiagram {...{ machines, status, isFaulty }} />
+  ) : (
+    <Pods {...{ installation, total, status, isFaulty }} />
   )
 }
 
-interface DrawnProps {
-  readonly readiness: Readiness
-  /** The text in the editor is not valid YAML. */
-  readonly isUnread: boolean
-  readonly isAccepted: boolean
+interface PodsProps {
+  readonly status: Readiness
+  readonly isFaulty: boolean
   readonly installation: PlannedInstallation | null
   readonly total: Footprint
 }
 
 /** Memoised because most edits do not change the diagram. */
-const Drawn = memo(function Drawn({
-  readiness,
-  isUnread,
-  isAccepted,
-  installation,
-  total,
-}: DrawnProps): React.JSX.Element {
-  const [tried, setFailure] = useFailure(installation)
-  const canFail = !isBlocked(readiness)
-  const failure = canFail && installation ? tried : null
-  // While Helm rejects the file, the last picture stays.
-  const [last, setLast] = useState(installation && { installation, total })
-  if (installation && (installation !== last?.installation || total !== last.total))
+const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsProps): React.JSX.Element {
+  const [last, setLast] = useState(installation && !isFaulty ? { installation, total } : null)
+  if (installation && !isFaulty && (installation !== last?.installation || total !== last.total))
     setLast({ installation, total })
-  const stale = (isUnread || !installation) && styles['stale']
+  const shown = last?.installation ?? installation
+  const drawn = useMemo(() => shown && { packed: atWorst(shown), worst: worstCaseOf(shown) }, [shown])
+  const [tried, setFailure] = useFailure(installation)
+  const canFail = installation !== null && !isBlocked(status)
+  const failure = canFail && tried && 'nodes' in tried ? tried : null
+  const effect = drawn && failure && withoutNodes(drawn.packed, failure)
+  const headline = effect ?? (drawn && installation ? headlineOf(status, drawn.worst) : status)
+  const isCrowded = canFail && drawn !== null && drawn.worst.crowded.length > 0
   return (
-    <section
-      className={styles['picture']}
-      aria-label={messages.picture()}
-      aria-busy={canFail && !installation}
+    <Picture
+      headline={headline}
+      action={drawn && <Action onRestore={failure ? () => setFailure(null) : null} />}
+      isStale={isFaulty || !installation}
+      isBusy={status.state === 'loading'}
+      effect={effect?.detail ?? ''}
+      foot={
+        isFaulty
+          ? last && messages.lastWorking()
+          : isCrowded
+            ? messages.worst()
+            : installation && <Totals total={total} hint={canFail ? messages.clickNode() : ''} />
+      }
     >
-      {installation ? (
-        <Head installation={installation} failure={failure} readiness={readiness} />
-      ) : (
-        <p className={styles['head']}>
-          <VerdictLine tone={canFail ? 'plain' : readiness.tone}>
-            {canFail ? messages.checking() : readiness.title}
-          </VerdictLine>
-        </p>
+      {drawn && (
+        <PodGrid
+          installation={drawn.packed}
+          failure={failure}
+          onFailure={canFail ? setFailure : undefined}
+          disks={disksIn(last?.total ?? total)}
+          crowded={drawn.worst.crowded}
+        />
       )}
-      {last && (
-        <>
-          <div className={classNames(styles['nodes'], stale)} inert={Boolean(stale)}>
-            <Boxes
-              installation={last.installation}
-              failure={failure}
-              onFailure={canFail ? setFailure : undefined}
-              disks={disksIn(last.total)}
-              isAccepted={isAccepted}
-            />
-          </div>
-          <div className={classNames(stale)} inert={Boolean(stale)}>
-            <Foot {...last} failure={failure} />
-          </div>
-        </>
-      )}
-    </section>
+    </Picture>
   )
 })
 
-/** Volume size per pod by workload name. */
-export const disksIn = ({ workloads }: Footprint): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    workloads
-      .filter(({ claims }) => claims.length > 0)
-      .map(({ name, claims }) => [name, shortBytes(claims.reduce((sum, { size }) => sum + size, 0))]),
-  )
-
-interface PartProps {
-  readonly installation: PlannedInstallation
-  readonly failure: Failure | null
-}
-
-function Head({
-  installation,
-  failure,
-  readiness,
-}: PartProps & Pick<DrawnProps, 'readiness'>): React.JSX.Element {
+/** Opens What if, or restores the nodes that were clicked. One button does both, so that it keeps the focus. */
+function Action({ onRestore }: { readonly onRestore: (() => void) | null }): React.JSX.Element {
   const here = useHere()
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (here !== largeView && takesFocusBack()) button.current?.focus()
   }, [here])
-  const headline = useMemo(() => headlineOf(readiness, installation), [readiness, installation])
-  const [api] = failure ? answersTo(installation, failure) : []
   return (
-    <div className={styles['head']}>
-      <p>
-        {failure ? (
-          <VerdictLine tone={api?.tone ?? 'plain'}>{answerTitle(installation, failure)}</VerdictLine>
-        ) : headline.tone === 'plain' ? (
-          <span>{headline.title}</span>
-        ) : (
-          <VerdictLine tone={headline.tone}>{headline.title}</VerdictLine>
-        )}
-        {!failure && !isBlocked(readiness) && <Assumption installation={installation} />}
-      </p>
-      <Button ref={button} variant="quiet" size="small" icon="maximise" onClick={() => openWhatIf(here)}>
-        {messages.whatIf()}
-      </Button>
-    </div>
+    <Button ref={button} variant="link" onClick={onRestore ?? (() => openWhatIf(here))}>
+      {onRestore ? messages.restoreNodes() : messages.whatIf()}
+    </Button>
   )
 }
 
-/** The assumed number of nodes, if the user has not entered it. */
-function Assumption({ installation }: Pick<PartProps, 'installation'>): React.JSX.Element | null {
-  const { assumed, size, zones } = installation
-  if (assumed.length === 0 || isSandbox(installation)) return null
-  const text = assumed.includes('zones') ? messages.ifZones(size, zones.length) : messages.ifNodes(size)
-  return <span className={styles['assumption']}>{text}</span>
-}
-
-function Foot({
-  installation,
-  failure,
-  total,
-}: PartProps & { readonly total: Footprint }): React.JSX.Element {
+function Totals({ total, hint }: { readonly total: Footprint; readonly hint: string }): React.JSX.Element {
   const [open, setOpen] = useState(false)
-  const isOff = failure !== null && nodesOff(failure).length > 0
-  const answers = answersTo(installation, failure)
-  const [api, last] = [answers[0], answers.at(-1)]
   return (
     <>
-      <output className={styles['said']}>
-        {isOff && `${api?.text}. ${last?.tone === 'error' ? messages.podsDeleted() : messages.podsRunOn()}`}
-      </output>
-      {!isOff && (
-        <div className={styles['foot']}>
-          <FootprintFigures label={messages.footprint()} figures={figuresOf(total)}>
-            <button
-              type="button"
-              aria-label={messages.explain()}
-              aria-haspopup="dialog"
-              title={messages.explain()}
-              onClick={() => setOpen(true)}
-            />
-          </FootprintFigures>
-        </div>
-      )}
+      <span>{hint}</span>
+      <FootprintFigures label={messages.footprint()} figures={figuresOf(total)}>
+        <button
+          type="button"
+          aria-label={messages.explain()}
+          aria-haspopup="dialog"
+          title={messages.explain()}
+          onClick={() => setOpen(true)}
+        />
+      </FootprintFigures>
       {open && <FootprintDialog footprint={total} onClose={() => setOpen(false)} />}
     </>
   )

@@ -1,93 +1,60 @@
 import { useState } from 'react'
 import { answersWithout, machinesVerdict, machineTitle } from '../../core/cluster/failures/index.ts'
-import type { Machine, Machines } from '../../core/index.ts'
+import type { Machine, Machines, Readiness } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { classNames } from '../../ui/Button.tsx'
-import { Icon } from '../../ui/Icon.tsx'
-import { VerdictLine } from '../../ui/Panel.tsx'
-import { useReadiness } from '../base/state/readiness.ts'
-import boxes from './Boxes.module.css'
 import { isBlocked } from './headline.ts'
 import { messages } from './messages.ts'
-import styles from './Diagram.module.css'
+import { type GridCell, type GridColumn, type GridRow, maxGridColumns, NodeGrid } from './NodeGrid.tsx'
+import { Picture } from './Picture.tsx'
 
-/** Further workers are only counted. */
-const maxMachines = 6
-
-const partsOf = ({ isControlPlane, runsWorkloads }: Machine): readonly string[] => [
-  ...(isControlPlane ? [messages.parts.controlPlane()] : []),
-  ...(runsWorkloads ? [t`Workloads`] : []),
+const cellsOf = (machines: readonly Machine[]): readonly GridCell[] => [
+  { count: machines.filter(({ isControlPlane }) => isControlPlane).length },
+  { count: machines.filter(({ runsWorkloads }) => runsWorkloads).length },
 ]
 
+interface MachinesProps {
+  readonly machines: Machines
+  readonly status: Readiness
+  readonly isFaulty: boolean
+}
+
 /** The machines of Standalone, or the containers of a Docker cluster. Clicking one switches it off and shows the effect. */
-export function MachinesDiagram({ machines }: { readonly machines: Machines }): React.JSX.Element {
+export function MachinesDiagram({ machines, status, isFaulty }: MachinesProps): React.JSX.Element {
   const [clicked, setClicked] = useState<readonly string[]>([])
-  const shown = machines.all.slice(0, maxMachines)
-  const readiness = useReadiness()
-  const canFail = !isBlocked(readiness)
+  const { all } = machines
+  const shown = all.length > maxGridColumns ? all.slice(0, maxGridColumns - 1) : all
+  const rest = all.slice(shown.length)
+  const canFail = !isBlocked(status)
   const off = clicked.filter((name) => canFail && shown.some((one) => one.name === name))
-  const { tone, text } = canFail ? machinesVerdict(machines) : { ...readiness, text: readiness.title }
   const toggle = (name: string): void =>
     setClicked(off.includes(name) ? off.filter((one) => one !== name) : [...off, name])
+  const rows: readonly GridRow[] = [
+    { kind: 'controlPlane', title: messages.parts.controlPlane() },
+    { kind: 'workloads', title: t`Workloads` },
+  ]
+  const columns = shown.map((machine): GridColumn => ({
+    kind: 'node',
+    title: machineTitle(machines, machine),
+    name: machineTitle(machines, machine),
+    off: off.includes(machine.name) ? messages.off() : undefined,
+    cells: cellsOf([machine]),
+    onClick: canFail ? () => toggle(machine.name) : undefined,
+  }))
+  if (rest.length > 0) {
+    const title = messages.moreNodes(rest.length)
+    columns.push({ kind: 'rest', title, name: `+${rest.length}`, cells: cellsOf(rest) })
+  }
+  const { tone, text } = machinesVerdict(machines)
+  const [api, workloads] = off.length > 0 ? answersWithout(machines, off) : []
+  const headline = api ? { tone: api.tone, title: `${api.title}: ${api.text}` } : { tone, title: text }
   return (
-    <section className={styles['picture']} aria-label={messages.picture()}>
-      <div className={styles['head']}>
-        <p>
-          {tone === 'ok' || !canFail ? <VerdictLine tone={tone}>{text}</VerdictLine> : <span>{text}</span>}
-        </p>
-      </div>
-      <div className={classNames(boxes['boxes'], styles['nodes'])}>
-        <ul
-          className={boxes['nodes']}
-          style={{ '--count': Math.min(shown.length, 3) } as React.CSSProperties}
-        >
-          {shown.map((machine, index) => {
-            const title = machineTitle(machines, machine)
-            const isOff = off.includes(machine.name)
-            return (
-              // Workers in a faulty file may have the same name.
-              // oxlint-disable-next-line react/no-array-index-key
-              <li key={index}>
-                <button
-                  type="button"
-                  className={boxes['node']}
-                  aria-pressed={isOff}
-                  aria-label={messages.holds(title, partsOf(machine).join(', '))}
-                  disabled={!canFail}
-                  onClick={() => toggle(machine.name)}
-                >
-                  <span className={boxes['where']}>
-                    <span className={boxes['name']}>
-                      <bdi>{title}</bdi>
-                    </span>
-                    {isOff && <b>{messages.off()}</b>}
-                    <Icon name="simulate" size={14} />
-                  </span>
-                  {partsOf(machine).map((part) => (
-                    <span key={part} className={boxes['pod']}>
-                      <span>{part}</span>
-                    </span>
-                  ))}
-                </button>
-              </li>
-            )
-          })}
-        </ul>
-        {machines.all.length > maxMachines && (
-          <p className={boxes['others']}>{t`More workers: ${machines.all.length - maxMachines}`}</p>
-        )}
-      </div>
-      <output className={styles['said']}>
-        {off.length > 0 &&
-          answersWithout(machines, off)
-            .map((answer) => `${answer.title}: ${answer.text}.`)
-            .join(' ')}
-      </output>
-      {canFail && off.length === 0 && (
-        <div className={styles['foot']}>
-          <span className={styles['key']}>{messages.clickNode()}</span>
-        </div>
-      )}
-    </section>
+    <Picture
+      headline={canFail ? headline : status}
+      isStale={isFaulty}
+      effect={workloads ? `${workloads.title}: ${workloads.text}.` : ''}
+      foot={canFail && messages.clickNode()}
+    >
+      <NodeGrid rows={rows} columns={columns} />
+    </Picture>
   )
 }

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react'
 import {
   answersTo,
+  atWorst,
   type Failure,
   type FailureRow,
   failureTable,
@@ -22,11 +23,10 @@ import { useNarrow } from '../base/state/output-view.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { applyPatch, current, useWizard } from '../base/state/store.ts'
 import { useTrial } from '../base/state/what-if.ts'
-import { Boxes } from './Boxes.tsx'
 import { isBlocked } from './headline.ts'
-import { answerTitle, closeWhatIf, useFailure, useInstallation } from './installation.ts'
+import { answerTitle, closeWhatIf, switched, useFailure, useInstallation } from './installation.ts'
 import { messages } from './messages.ts'
-import { disksIn } from './Diagram.tsx'
+import { disksIn, PodGrid } from './PodGrid.tsx'
 import styles from './WhatIf.module.css'
 
 /** Full view of failures: let nodes and zones fail to see what still works and what to do, or compare all failures in a table. */
@@ -36,7 +36,12 @@ export default function WhatIf(): React.JSX.Element {
   const [failure, setFailure] = useFailure(planned)
   // Whoever comes with a node that has really failed has a virtual cluster that ran.
   const isReal = useTrial((trial) => trial.failedNode !== null)
-  const installation = isBlocked(readiness) && !isReal ? null : planned
+  const canFail = isReal || !isBlocked(readiness)
+  // Its pods have their nodes already, and the worst case would usually be wrong about them.
+  const installation = useMemo(
+    () => (planned && canFail ? (isReal ? planned : atWorst(planned)) : null),
+    [planned, canFail, isReal],
+  )
   const rows = useMemo(() => (installation ? failureTable(installation) : []), [installation])
   const present = failure && rows.find(({ covers }) => covers.some((one) => isSameFailure(one, failure)))
   const heading = useRef<HTMLHeadingElement>(null)
@@ -61,7 +66,7 @@ export default function WhatIf(): React.JSX.Element {
               {installation ? answerTitle(installation, failure, present?.title) : messages.title()}
             </h1>
           </div>
-          {installation && <p>{messages.simulation()}</p>}
+          {installation && <p>{isReal ? messages.realSimulation() : messages.simulation()}</p>}
         </div>
         <Button icon="close" onClick={closeWhatIf}>
           {messages.close()}
@@ -103,15 +108,9 @@ function Trial({ installation, failure, onFailure, ...table }: TrialProps): Reac
     <div ref={top} className={styles['parts']}>
       <div className={styles['trial']}>
         <div className={styles['places']}>
-          <Boxes
-            installation={installation}
-            failure={failure}
-            onFailure={onFailure}
-            disks={disks}
-            isAccepted={view.shortage?.isAccepted === true}
-            large
-          />
-          <Advice installation={installation} />
+          <Zones installation={installation} failure={failure} onFailure={onFailure} />
+          <PodGrid installation={installation} failure={failure} onFailure={onFailure} disks={disks} large />
+          <Advice />
         </div>
         <div className={styles['answer']}>
           <Result installation={installation} failure={failure} />
@@ -129,10 +128,38 @@ interface PartProps {
   readonly failure: Failure | null
 }
 
-/** Explains missing scheduling rules and adds them. */
-function Advice({ installation }: Pick<PartProps, 'installation'>): React.JSX.Element | null {
+/** A switch for each zone, unless the zones are single nodes. */
+function Zones({
+  installation: { nodes, zones, size },
+  failure,
+  onFailure,
+}: PartProps & Pick<TableProps, 'onFailure'>): React.JSX.Element | null {
+  if (zones.length < 2 || zones.length === size) return null
+  const off = failure ? nodesOff(failure) : []
+  return (
+    <div className={styles['zones']}>
+      {zones.map((zone) => {
+        const names = nodes.filter((node) => node.zone === zone.name).map(({ name }) => name)
+        return (
+          <Button
+            key={zone.name}
+            size="small"
+            aria-pressed={names.every((name) => off.includes(name))}
+            onClick={() => onFailure(switched(failure, names))}
+          >
+            {messages.zoneAndNodes(zone.name, zone.size)}
+          </Button>
+        )
+      })}
+    </div>
+  )
+}
+
+/** Explains missing scheduling rules and adds them. It judges the probable placement, which shows whether a rule can help. */
+function Advice(): React.JSX.Element | null {
+  const installation = useInstallation()
   const isReal = useTrial((trial) => trial.failedNode !== null)
-  const by = unruled(installation)
+  const by = installation && unruled(installation)
   if (!by) return null
   const { workloads, nodes } = installation
   const hasZoneRule = workloads.some(({ rules }) => rules.some((rule) => rule.isStrict && rule.by === 'zone'))

@@ -24,13 +24,11 @@ async function picture(): Promise<HTMLElement> {
   return screen.findByRole('region', { name: 'What will run' })
 }
 
-test('shows a minimal cluster as one box and explains a node failure', async () => {
+test('shows a minimal cluster as one node and explains a node failure', async () => {
   await openPage()
   const shown = await picture()
-  expect(shown.textContent).toContain('If its node fails, the API is unavailable until you act')
-  expect(
-    within(shown).getByRole('button', { name: /^On one or two of your nodes: Control plane, CoreDNS/ }),
-  ).toBeTruthy()
+  expect(shown.textContent).toContain('If its node fails, the API is down')
+  expect(within(shown).getByRole('button', { name: /^Node 1: Control plane, CoreDNS/ })).toBeTruthy()
 })
 
 test('resets a simulated failure when the step changes and never touches the values', async () => {
@@ -38,7 +36,7 @@ test('resets a simulated failure when the step changes and never touches the val
   const shown = await picture()
   const before = values()
   await user.click(within(shown).getByRole('button', { name: /^Node 2/ }))
-  expect(shown.textContent).toContain('If node 2 fails, the API keeps working')
+  expect(shown.textContent).toContain('Without node 2, the API keeps working')
   expect(
     within(shown)
       .getByRole('button', { name: /^Node 2/ })
@@ -46,15 +44,24 @@ test('resets a simulated failure when the step changes and never touches the val
   ).toBe('true')
   expect(values()).toBe(before)
   await step(/^Persistence/)
-  expect(shown.textContent).toContain('May not survive a failed node')
+  expect(shown.textContent).toContain('The API may not survive a failed node')
 })
 
-test('shows which nodes are empty after an upgrade of all nodes, and how to spread the pods again', async () => {
+test('without anti-affinity, the diagram and What if put all replicas on one node', async () => {
   const { user } = await openPage({ config: threeOfEach })
-  await user.click(within(await picture()).getByRole('button', { name: 'What if…' }))
-  await user.click(await screen.findByRole('button', { name: 'All nodes are upgraded in turn' }))
-  expect(screen.getAllByRole('button', { name: 'Node 3: empty. Switch off' })).not.toEqual([])
-  expect(screen.getByText(/^kubectl delete pod POD/)).toBeTruthy()
+  const shown = await picture()
+  const crowded = { name: /^Node 1: 3 × Control plane, 3 × etcd/ }
+  expect(within(shown).getByRole('button', crowded)).toBeTruthy()
+  expect(shown.textContent).toContain('The worst placement that your rules allow.')
+  await user.click(within(shown).getByRole('button', { name: 'What if…' }))
+  await screen.findByRole('heading', { name: 'What if something fails?' })
+  await user.click(within(screen.getByRole('main')).getByRole('button', crowded))
+  expect(screen.getByRole('heading', { name: 'If node 1 fails, the API stops' })).toBeTruthy()
+})
+
+test('the last column stands for the nodes that do not fit', async () => {
+  await openPage({ config: { ...threeOfEach, cluster: { ...threeOfEach.cluster, nodes: 40 } } })
+  expect(within(await picture()).getByRole('figure', { name: '37 more nodes: empty' })).toBeTruthy()
 })
 
 const output = `NAME        STATUS   ROLES    AGE   VERSION   ZONE
@@ -96,5 +103,6 @@ test('keeps the last picture, with a message, if Helm rejects the values', async
   const shown = await picture()
   applyPatch({ edits: [{ op: 'set', path: ['nonsense'], value: 1 }] })
   expect(await within(shown).findByText('Helm rejects this file')).toBeTruthy()
+  expect((await within(shown).findByRole('alert')).textContent).toMatch(/^Line \d+: .*nonsense/)
   expect(shown.querySelector('[inert]')?.textContent).toContain('Control plane')
 })

@@ -81,7 +81,10 @@ const listed = (names: readonly string[]): string => {
 }
 
 /** The names of the nodes that are off, or of whole zones: `node 1`, `zones a and b`. */
-function namesOff({ nodes, zones }: PlannedInstallation, failure: Failure) {
+export function namesOff(
+  { nodes, zones }: PlannedInstallation,
+  failure: Failure,
+): { readonly count: number; readonly text: string } {
   const gone = nodesOff(failure)
   const off = nodes.map(({ name }) => name).filter((name) => gone.includes(name))
   const whole = zones

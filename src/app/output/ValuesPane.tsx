@@ -1,14 +1,13 @@
-import { lazy, useEffect, useMemo, useState } from 'react'
-import { nestValuesText, readValues } from '../../core/index.ts'
+import { lazy, useMemo } from 'react'
+import { nestValuesText } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { toEditor } from '../../editor/text.ts'
-import { Button } from '../../ui/Button.tsx'
 import { Kbd, RichText } from '../../ui/Text.tsx'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { editValues, settleValues, shownValues } from '../base/state/edit-values.ts'
 import { useNarrow } from '../base/state/output-view.ts'
 import { type FindingMarker, findMarkers } from '../base/routing/place-finding.ts'
-import { applyPatch, current, redo, undo, useWizard, valuesText } from '../base/state/store.ts'
+import { current, redo, undo, useWizard, valuesText } from '../base/state/store.ts'
 import { useOffer } from './FileActions.tsx'
 import { useFollowed } from './follow-form.ts'
 import { messages } from './messages.ts'
@@ -23,48 +22,6 @@ const settled = (step: () => void) => (): void => {
   step()
 }
 const writing = { onEdit: editValues, onUndo: settled(undo), onRedo: settled(redo) }
-
-/** How long a text must stay invalid before the page reports it, in milliseconds. While typing, it is often invalid for a moment. */
-const timeoutMs = 700
-
-interface Problem {
-  readonly message: string
-  /** The text without what copying added to it; null if that is not the cause. */
-  readonly cleaned: string | null
-}
-
-/** Why the text in the pane cannot be parsed; null if it is valid or the error is too recent. */
-function useUnread(): Problem | null {
-  const unread = useWizard((state) => state.config.unread)
-  const [problem, setProblem] = useState<Problem | null>(null)
-  useEffect(() => {
-    let isLatest = true
-    const look = async (): Promise<void> => {
-      const found = unread === null ? null : await problemOf(unread)
-      if (isLatest) setProblem(found)
-    }
-    // Once reported, a problem stays until the text is valid.
-    const timer = setTimeout(() => void look(), unread === null ? 0 : timeoutMs)
-    return () => {
-      isLatest = false
-      clearTimeout(timer)
-    }
-  }, [unread])
-  return unread === null ? null : problem
-}
-
-async function problemOf(unread: string): Promise<Problem | null> {
-  const read = readValues(unread)
-  if (read.ok) return null
-  const { message } = read
-  // Without the network, the parser's message has to do.
-  const copied = await import('../../core/exchange/import/import-text.ts')
-    .then(({ clean }) => clean(unread))
-    .catch(() => null)
-  if (copied?.question) return { message: copied.question.message, cleaned: null }
-  const [damage] = copied?.damage ?? []
-  return damage && copied ? { message: damage.message, cleaned: copied.file } : { message, cleaned: null }
-}
 
 /** The findings to underline on phones. The editor finds its own, together with the problems of the text. */
 function usePhoneMarkers(text: string): readonly FindingMarker[] {
@@ -108,7 +65,6 @@ export default function ValuesPane(): React.JSX.Element {
   const text = useWizard(valuesText)
   // Before that, the text of a link has not been computed yet.
   const ready = useWizard((state) => state.ready)
-  const problem = useUnread()
   const followed = useFollowed()
   const markers = usePhoneMarkers(text)
   useOffer(ready ? wholeFile : null)
@@ -127,21 +83,6 @@ export default function ValuesPane(): React.JSX.Element {
       {ready && text === '' && <p className={styles['note']}>{messages.nothingSet()}</p>}
       <Below />
       <Foot />
-      {problem && (
-        <div className={styles['unread']} role="alert">
-          <p>
-            {problem.message} {messages.keepsLast()}
-          </p>
-          {problem.cleaned !== null && (
-            <Button size="small" onClick={() => editValues(problem.cleaned ?? '')}>
-              {messages.cleanUp()}
-            </Button>
-          )}
-          <Button size="small" onClick={() => applyPatch({ unread: null })}>
-            {messages.goBackToLast()}
-          </Button>
-        </div>
-      )}
     </div>
   )
 }

@@ -15,9 +15,6 @@ export const messages = {
     t`In the file, these values are nested under "${key}", where ${chart} expects them.`,
   edit: () => t`Edit`,
   done: () => t`Done`,
-  keepsLast: () => t`The form and manifests still show the last valid version.`,
-  cleanUp: () => t`Clean up the copied text`,
-  goBackToLast: () => t`Restore it`,
   leaveEditor: () => t`<key>Esc</key>, then <key>Tab</key> leaves the editor`,
 
   manifests: () => t`Manifests`,

@@ -19,7 +19,7 @@ test('edits text on a phone and keeps the last valid values and all input if it 
 
   await user.paste('sync: [\n')
   const alert = await screen.findByRole('alert')
-  expect(alert.textContent).toMatch(/Line \d+, column \d+/i)
+  expect(alert.textContent).toMatch(/^Line \d+: \w/)
   expect(values()).toBe(text)
   expect(config().unread).toBe(`${text}sync: [\n`)
   expect(editor.value).toBe(`${text}sync: [\n`)

@@ -12,7 +12,7 @@ import { FileActions } from '../output/FileActions.tsx'
 import { actionMessages } from '../output/messages.ts'
 import { FirstValues } from '../output/FirstValues.tsx'
 
-/** Has the height of the diagram for the default configuration, to avoid a layout shift. */
+/** Has the height of the diagram, to avoid a layout shift. */
 const frame = <div className={styles['frame']} aria-busy="true" />
 const Diagram = lazyAfterPaint(() => import('../diagram/Diagram.tsx'), frame)
 

@@ -1,49 +1,12 @@
 import { t } from '../../../i18n/index.ts'
-import { affinityLists, nodeAntiAffinity } from '../../cluster/topology/anti-affinity.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import {
-  affinityTermsOf,
-  spreadConstraintsOf,
-  workloadsOf,
-  type WorkloadSettings,
-} from '../../cluster/topology/scheduling.ts'
-import { selects } from '../../cluster/topology/selector.ts'
-import { isObject, type JsonObject } from '../../text/json.ts'
-import { read, get } from '../../text/values/tree.ts'
-import type { Example, Problem, Rule, RuleContext } from './rule.ts'
-import { editFix, fix } from './fixes.ts'
+import { workloadsOf, type WorkloadSettings } from '../../cluster/topology/scheduling.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
+import type { Example, Rule, RuleContext } from './rule.ts'
+import { isHeldApart, keepApartFix, ownPlacementRules } from './keep-apart.ts'
 
 const hostname = 'kubernetes.io/hostname'
-
-/** Fixes that add a term and keep the existing ones. A required term is safe only if there is a node for each replica. */
-function spread(context: RuleContext, workload: WorkloadSettings): Pick<Problem, 'fix' | 'alternatives'> {
-  const { nodes } = context.cluster
-  const add = (list: string, weight: number | null) => {
-    const path = [...workload.scheduling, 'affinity', 'podAntiAffinity', list]
-    return editFix.set(path, [
-      ...read.list(context.values, path),
-      nodeAntiAffinity(workload.selector, weight),
-    ])
-  }
-  const required = [t`Require different nodes`, add(affinityLists.required, null)] as const
-  if ((nodes ?? nodesRequired(context)) >= workload.replicas) return { fix: fix.safe(...required) }
-  return {
-    fix: fix.safe(t`Prefer different nodes`, add(affinityLists.preferred, 100)),
-    alternatives: nodes === null ? [fix.confirm(...required)] : [],
-  }
-}
-
-/** The number of nodes that the required terms need already. */
-const nodesRequired = (context: RuleContext): number =>
-  Math.max(
-    0,
-    ...affinityTermsOf(context)
-      .filter(
-        ({ kind, isRequired, topologyKey }) =>
-          kind === 'podAntiAffinity' && isRequired && topologyKey === hostname,
-      )
-      .map(({ workload }) => workload.replicas),
-  )
 
 const three: Example['overrides'] = {
   controlPlane: {
@@ -76,33 +39,24 @@ export const cpAntiaffinityMissing: Rule = {
     const { topology } = context
     const workload = workloadsOf(context).find(({ name }) => name === 'control plane')
     if (!workload || topology.replicas <= 1) return []
-    const isSpread =
-      affinityTermsOf(context).some(
-        ({ workload: { name }, kind, topologyKey, term }) =>
-          name === workload.name &&
-          kind === 'podAntiAffinity' &&
-          topologyKey === hostname &&
-          selects(isObject(term) ? term['labelSelector'] : undefined, workload.labels),
-      ) ||
-      spreadConstraintsOf(context).some(
-        ({ workload: { name }, topologyKey, item }) =>
-          name === workload.name &&
-          topologyKey === hostname &&
-          selects(get(item, ['labelSelector']), workload.labels),
-      )
-    if (isSpread) return []
+    if (isHeldApart(context, workload)) return []
+    const rules = ownPlacementRules(context, workload).filter(({ by }) => by === 'node')
+    const title = rules.some(({ isStrict }) => isStrict)
+      ? t`Replicas may share a node`
+      : t`Anti-affinity is only preferred`
     const affinity = [...workload.scheduling, 'affinity']
     const { nodes } = context.cluster
     return [
       {
         paths: [affinity, paths.replicas],
+        ...(rules.length > 0 && { title }),
         message:
           nodes === 1
             ? t`All ${topology.replicas} control-plane replicas share the only node.`
             : nodes && nodes < topology.replicas
               ? t`${topology.replicas} control-plane replicas run on ${nodes} nodes, so some share one.`
               : t`All ${topology.replicas} control-plane replicas may run on one node, and fail together.`,
-        ...spread(context, workload),
+        fix: keepApartFix(context, workload),
       },
     ]
   },
@@ -110,7 +64,13 @@ export const cpAntiaffinityMissing: Rule = {
     bad: [
       { overrides: three },
       { overrides: three, cluster: { nodes: 3 } },
+      { overrides: three, cluster: { nodes: 2 } },
       scheduled({ affinity: { nodeAffinity } }),
+      scheduled({
+        topologySpreadConstraints: [
+          { maxSkew: 1, topologyKey: hostname, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: selector },
+        ],
+      }),
       scheduled({
         affinity: {
           podAntiAffinity: {
@@ -134,7 +94,7 @@ export const cpAntiaffinityMissing: Rule = {
       }),
       scheduled({
         topologySpreadConstraints: [
-          { maxSkew: 1, topologyKey: hostname, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: selector },
+          { maxSkew: 1, topologyKey: hostname, whenUnsatisfiable: 'DoNotSchedule', labelSelector: selector },
         ],
       }),
     ],
@@ -170,6 +130,20 @@ function sharingText(members: number, nodes: number | null): string {
     : t`The ${members} etcd members have enough nodes, but after a drain two can share one.`
 }
 
+/** The etcd members if a failed node may cost the quorum, and whether the user's affinity has dropped even the chart's preference. */
+function looseMembers(
+  context: RuleContext,
+): { readonly workload: WorkloadSettings; readonly isDropped: boolean } | null {
+  const { topology, values } = context
+  const workload = workloadsOf(context).find(({ name }) => name === 'etcd')
+  if (!workload || topology.store !== 'deployed-etcd' || topology.etcdReplicas <= 1) return null
+  if (isHeldApart(context, workload)) return null
+  const isDropped =
+    Object.keys(read.map(values, etcdAffinityPath)).length > 0 &&
+    !ownPlacementRules(context, workload).some(({ kind }) => kind === 'apart')
+  return { workload, isDropped }
+}
+
 /** The default anti-affinity of etcd members. */
 export const etcdAffinity: readonly Rule[] = [
   {
@@ -180,24 +154,13 @@ export const etcdAffinity: readonly Rule[] = [
     why: 'The chart spreads etcd members across nodes and zones only if affinity is empty.',
     docs,
     check(context) {
-      const { topology, values } = context
-      const workload = workloadsOf(context).find(({ name }) => name === 'etcd')
-      if (!workload || topology.store !== 'deployed-etcd' || topology.etcdReplicas <= 1) return []
-      if (Object.keys(read.map(values, etcdAffinityPath)).length === 0) return []
-      const isSpread = affinityTermsOf(context).some(
-        ({ workload: { name }, kind, term }) =>
-          name === 'etcd' &&
-          kind === 'podAntiAffinity' &&
-          selects(isObject(term) ? term['labelSelector'] : undefined, workload.labels),
-      )
-      if (isSpread) return []
-      const list = [...etcdAffinityPath, 'podAntiAffinity', affinityLists.preferred]
-      const terms = [...read.list(values, list), nodeAntiAffinity(workload.selector, 100)]
+      const loose = looseMembers(context)
+      if (!loose?.isDropped) return []
       return [
         {
           paths: [etcdAffinityPath, paths.etcdReplicas],
-          message: t`Your affinity replaces the default anti-affinity, so the ${topology.etcdReplicas} etcd members may share a node.`,
-          fix: fix.safe(t`Add node anti-affinity`, editFix.set(list, terms)),
+          message: t`Your affinity replaces the default anti-affinity, so the ${loose.workload.replicas} etcd members may share a node.`,
+          fix: keepApartFix(context, loose.workload),
         },
       ]
     },
@@ -208,27 +171,19 @@ export const etcdAffinity: readonly Rule[] = [
   },
   {
     id: 'etcd-antiaffinity-soft',
-    severity: 'info',
+    severity: 'warning',
     needs: 'store',
     title: 'Anti-affinity of etcd is only preferred',
     why: 'The default anti-affinity is only preferred. If two members share a node, its failure can cost the quorum.',
     docs,
     check(context) {
-      const { topology, values, cluster } = context
-      const workload = workloadsOf(context).find(({ name }) => name === 'etcd')
-      if (!workload || topology.store !== 'deployed-etcd' || topology.etcdReplicas <= 1) return []
-      if (Object.keys(read.map(values, etcdAffinityPath)).length > 0) return []
-      const list = [...etcdAffinityPath, 'podAntiAffinity', affinityLists.required]
-      const isPossible = cluster.nodes !== null && cluster.nodes >= topology.etcdReplicas
-      const require = fix.safe(
-        t`Require different nodes`,
-        editFix.set(list, [nodeAntiAffinity(workload.selector)]),
-      )
+      const loose = looseMembers(context)
+      if (!loose || loose.isDropped) return []
       return [
         {
           paths: [etcdAffinityPath],
-          message: sharingText(topology.etcdReplicas, cluster.nodes),
-          ...(isPossible ? { fix: require } : {}),
+          message: sharingText(loose.workload.replicas, context.cluster.nodes),
+          fix: keepApartFix(context, loose.workload),
         },
       ]
     },

@@ -3,7 +3,7 @@ export { crowdIn } from './crowd.ts'
 export { describedFailure } from './described.ts'
 export { outcomeOf } from './failure.ts'
 export { type Failure, nodesOff, podsHit } from './losses.ts'
-export { outlives, waitsForTainted } from './survival.ts'
+export { outlives, podsNeeded, waitsForTainted } from './survival.ts'
 export { drainAllNodes } from './moves.ts'
 export { type FailureRow, failureTable, isSameFailure } from './failure-table.ts'
 export { installationOf, type PlannedInstallation } from './installation.ts'
@@ -19,5 +19,6 @@ export {
   type Pod,
 } from './placement.ts'
 export { toDoAfter } from './to-do.ts'
+export { atWorst, type WorstCase, worstCaseOf } from './worst-case.ts'
 
 /** Public API for failures: what still works when a pod, node, zone, volume or the host API server fails, and where the pods run. */

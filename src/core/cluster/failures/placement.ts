@@ -35,6 +35,8 @@ export interface PlacedWorkload {
   readonly countsTainted: boolean
   /** Limits evictions during a drain. */
   readonly budget: PodBudget | null
+  /** `place` puts its pods as close together as strict rules allow, not on their probable nodes. */
+  readonly isPacked?: boolean
 }
 
 export interface Pod {
@@ -158,7 +160,29 @@ export function nodeFor(
   return choose(roomFor(workload, own, host).filter(canAttach), workload, own, all)
 }
 
-/** The probable placement of the pods. The host scheduler decides, and also considers other pods. */
+/**
+ * The allowed node with most pods of the workload, or else in the zone with most. Constraints that honour taints do not count: they ignore
+ * drained nodes, and moved pods do not return.
+ */
+function fullestNode(
+  workload: PlacedWorkload,
+  others: readonly Pod[],
+  nodes: readonly SchedulableNode[],
+): SchedulableNode | null {
+  const own = others.filter(hasNode).filter((pod) => pod.workload === workload)
+  const [onNode, inZone] = [tally('node', own), tally('zone', own)]
+  const rules = workload.rules.filter(({ honorsTaints }) => !honorsTaints)
+  const score = ({ name, zone }: SchedulableNode): readonly number[] => [
+    onNode.get(name) ?? 0,
+    inZone.get(zone) ?? 0,
+  ]
+  let best: SchedulableNode | null = null
+  for (const node of roomFor({ ...workload, rules }, own, { nodes, off: noNodes }))
+    if (!best || isLess(score(best), score(node))) best = node
+  return best
+}
+
+/** The probable placement of the pods, or the worst one of packed workloads. The host scheduler decides, and also considers other pods. */
 export function place(
   nodes: readonly SchedulableNode[],
   workloads: readonly PlacedWorkload[],
@@ -167,7 +191,10 @@ export function place(
   for (const workload of workloads)
     for (let index = 0; index < workload.count; index++) {
       const pod = { name: `${workload.name}-${index}`, workload, node: null }
-      pods.push({ ...pod, node: nodeFor(pod, pods, { nodes, off: noNodes }) })
+      const node = workload.isPacked
+        ? fullestNode(workload, pods, nodes)
+        : nodeFor(pod, pods, { nodes, off: noNodes })
+      pods.push({ ...pod, node })
     }
   return pods
 }

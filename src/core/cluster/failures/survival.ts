@@ -37,7 +37,7 @@ export function isLeftToChance(workload: PlacedWorkload, nodes: readonly Schedul
   const sizes = zoneSizes(nodes)
   const evenly = Math.max(...sizes) * Math.ceil(count / nodes.length)
   const together = Math.min(count, evenly, most(workload, 'zone', nodes))
-  return sizes.length > 1 && count - together < needed(workload)
+  return sizes.length > 1 && count - together < podsNeeded(workload)
 }
 
 /** Whether strict rules always leave enough pods when one node or zone fails. */
@@ -46,10 +46,11 @@ export const isKeptApart = (
   by: Domain,
   nodes: readonly SchedulableNode[],
 ): boolean =>
-  workload.count - most(lasting(workload, by, nodes), by, nodes) >= needed(workload) &&
+  workload.count - most(lasting(workload, by, nodes), by, nodes) >= podsNeeded(workload) &&
   !waitsForTainted(workload, nodes)
 
-const needed = ({ count, holdsData }: PlacedWorkload): number => (holdsData ? quorum(count) : 1)
+/** The pods of a workload that the API needs. */
+export const podsNeeded = ({ count, holdsData }: PlacedWorkload): number => (holdsData ? quorum(count) : 1)
 
 /**
  * Without the constraints that an upgrade of the nodes suspends, because moved pods do not return. Some leave out tainted nodes, and so

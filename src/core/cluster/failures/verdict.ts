@@ -12,22 +12,21 @@ export interface FailureVerdict {
   /** `ok` only if all pods run. */
   readonly tone: 'ok' | 'plain' | 'warning' | 'error'
   readonly text: string
-  /** A few words for the diagram and the step list: `Survives one failed node`. */
-  readonly short: string
 }
 
 /** How the failure of a node or zone affects the API, and how certain that is. */
 export function verdictOf(installation: PlannedInstallation): FailureVerdict {
   const node = outlives('node', installation)
-  const found = node === 'no' ? whatIsLost(installation) : whatIsKept(installation, node)
-  return waitingVerdict(installation, found) ?? found
+  return (
+    waitingVerdict(installation) ??
+    (node === 'no' ? whatIsLost(installation) : whatIsKept(installation, node))
+  )
 }
 
 function whatIsKept(installation: PlannedInstallation, node: 'always' | 'as placed'): FailureVerdict {
-  if (node === 'as placed')
-    return { tone: 'warning', text: likelyText(installation), short: t`May not survive a failed node` }
+  if (node === 'as placed') return { tone: 'warning', text: likelyText(installation) }
   const tone = installation.assumed.includes('nodes') ? 'plain' : 'ok'
-  return { tone, text: certainText(installation), short: t`Survives one failed node` }
+  return { tone, text: certainText(installation) }
 }
 
 function certainText(installation: PlannedInstallation): string {
@@ -61,22 +60,22 @@ function isLasting(by: Domain, installation: PlannedInstallation): boolean {
   return outlives(by, installation, drainAllNodes(nodes, place(nodes, workloads)).pods) !== 'no'
 }
 
-/** Pods that cannot be scheduled, or a control plane with 0 replicas. `others`: the verdict about all others. */
-function waitingVerdict(installation: PlannedInstallation, others: FailureVerdict): FailureVerdict | null {
+/** Pods that cannot be scheduled, or a control plane with 0 replicas. */
+function waitingVerdict(installation: PlannedInstallation): FailureVerdict | null {
   const { nodes, workloads } = installation
   if (workloads.some(({ part, count }) => part === 'controlPlane' && count === 0)) {
     const text = t`The control plane has 0 replicas`
-    return { tone: 'warning', text, short: text }
+    return { tone: 'warning', text }
   }
   const { api, pending } = outcomeOf(installation, { nodes: [] }, place(nodes, workloads))
   if (api.state === 'down') {
     const text = t`The API will not start: its pods cannot be scheduled`
-    return { tone: 'error', text, short: t`The API will not start` }
+    return { tone: 'error', text }
   }
   if (pending.length === 0) return null
   const text =
     pending.length === 1 ? t`1 pod cannot be scheduled` : t`${pending.length} pods cannot be scheduled`
-  return { tone: 'warning', text, short: others.short }
+  return { tone: 'warning', text }
 }
 
 /** The node whose failure takes the API down, and for how long. */
@@ -86,22 +85,19 @@ function whatIsLost(installation: PlannedInstallation): FailureVerdict {
     return {
       tone: 'plain',
       text: t`Survives the failure of any node`,
-      short: t`Survives one failed node`,
     }
   const { node, isLost, lasts } = outage
   if (isLost)
     return {
       tone: 'warning',
       text: t`If node ${node} fails, all data is lost: there is no persistent volume`,
-      short: t`A failed node deletes all data`,
     }
   if (installation.workloads.every(({ part, count }) => part === 'coredns' || count === 1)) {
     const text = t`If its node fails, the API is unavailable ${lasts}`
-    return { tone: 'plain', text, short: text }
+    return { tone: 'plain', text }
   }
   return {
     tone: 'warning',
     text: t`If node ${node} fails, the API is unavailable ${lasts}`,
-    short: t`A failed node stops the API`,
   }
 }

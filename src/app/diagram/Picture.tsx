@@ -1,0 +1,85 @@
+import { Button, classNames } from '../../ui/Button.tsx'
+import { VerdictLine } from '../../ui/Panel.tsx'
+import { revealLine } from '../base/routing/place-finding.ts'
+import { editValues } from '../base/state/edit-values.ts'
+import { applyPatch } from '../base/state/store.ts'
+import { type FileProblem, useFileProblem } from './file-problem.ts'
+import type { PictureHeadline } from './headline.ts'
+import { messages } from './messages.ts'
+import styles from './Picture.module.css'
+
+interface PictureProps {
+  readonly headline: PictureHeadline
+  /** A button beside the headline. */
+  readonly action?: React.ReactNode
+  /** The drawing is not that of the present file. */
+  readonly isStale: boolean
+  readonly isBusy?: boolean
+  /** The effect of the nodes that were clicked, which screen readers announce. */
+  readonly effect: string
+  /** The last line while no node is clicked. */
+  readonly foot: React.ReactNode
+  readonly children: React.ReactNode
+}
+
+/** The frame of a diagram: headline, drawing and one line below it, at a fixed height. A problem of the file replaces the headline. */
+export function Picture(props: PictureProps): React.JSX.Element {
+  const { headline, action, isStale, isBusy, effect, foot, children } = props
+  const problem = useFileProblem()
+  return (
+    <section className={styles['picture']} aria-label={messages.picture()} aria-busy={isBusy}>
+      <div className={styles['head']}>
+        {problem ? (
+          <Reason {...problem} />
+        ) : (
+          <p aria-live={effect ? 'polite' : undefined}>
+            {headline.tone === 'plain' ? (
+              headline.title
+            ) : (
+              <VerdictLine tone={headline.tone}>{headline.title}</VerdictLine>
+            )}
+          </p>
+        )}
+        {action}
+      </div>
+      <div className={classNames(isStale && styles['stale'])} inert={isStale}>
+        {children}
+      </div>
+      <div className={styles['foot']}>
+        <output>{effect}</output>
+        {problem?.isUnread ? <Remedies {...problem} /> : effect === '' && foot}
+      </div>
+    </section>
+  )
+}
+
+const Reason = ({ line, reason }: FileProblem): React.JSX.Element => (
+  <p className={styles['reason']} role="alert">
+    <VerdictLine tone="error">
+      {line !== null && (
+        <>
+          <button type="button" onClick={() => revealLine(line)}>
+            {messages.line(line)}
+          </button>
+          {': '}
+        </>
+      )}
+      {reason}
+    </VerdictLine>
+  </p>
+)
+
+const Remedies = ({ cleaned }: FileProblem): React.JSX.Element => (
+  <>
+    {cleaned === undefined ? (
+      <span>{messages.lastWorking()}</span>
+    ) : (
+      <Button variant="link" onClick={() => editValues(cleaned)}>
+        {messages.cleanUp()}
+      </Button>
+    )}
+    <Button variant="link" onClick={() => applyPatch({ unread: null })}>
+      {messages.restoreFile()}
+    </Button>
+  </>
+)

@@ -1,0 +1,68 @@
+import { useEffect, useState } from 'react'
+import { type Finding, listedFindings, locator, readValues, reasonOf } from '../../core/index.ts'
+import { toEditor } from '../../editor/text.ts'
+import { placeFinding } from '../base/routing/place-finding.ts'
+import { current, useWizard, valuesText, type WizardState } from '../base/state/store.ts'
+
+/** Why the file does not work. */
+export interface FileProblem {
+  /** Null if the reason is not in one line. */
+  readonly line: number | null
+  readonly reason: string
+  /** Whether the text cannot be read, so that the page still has the values before it. */
+  readonly isUnread: boolean
+  /** The text without what copying added to it, if that is the cause. */
+  readonly cleaned?: string
+}
+
+/** The first error of the file itself. With a broken team rule or a harmful change to a running cluster, it would still run as drawn. */
+function errorIn({ view }: WizardState): Finding | undefined {
+  if (view.changes && view.rejections.length === 0) return undefined
+  return listedFindings(view).find(({ severity, team }) => severity === 'error' && team === undefined)
+}
+
+/** Whether the text cannot be read, or has values that are rejected or will not start. */
+export const isFaultyIn = (state: WizardState): boolean =>
+  state.config.unread !== null || state.view.rejections.length > 0 || errorIn(state) !== undefined
+
+/** How long a file must stay faulty before the page says why, in milliseconds. While typing, it is often faulty for a moment. */
+const pauseMs = 700
+
+/** The problem of the file; null if it has none, or the user is still typing. Once reported, it stays until the next pause. */
+export function useFileProblem(): FileProblem | null {
+  const faulty = useWizard((state) => (isFaultyIn(state) ? state.config : null))
+  const [problem, setProblem] = useState<FileProblem | null>(null)
+  useEffect(() => {
+    let isLatest = true
+    const look = async (): Promise<void> => {
+      const found = faulty && (faulty.unread === null ? ofValues(current()) : await ofText(faulty.unread))
+      if (isLatest) setProblem(found)
+    }
+    const timer = setTimeout(() => void look(), faulty ? pauseMs : 0)
+    return () => {
+      isLatest = false
+      clearTimeout(timer)
+    }
+  }, [faulty])
+  return faulty && problem
+}
+
+function ofValues(state: WizardState): FileProblem | null {
+  const error = errorIn(state)
+  const line = error && placeFinding(locator(toEditor(valuesText(state))), error)?.startLine
+  return error && line ? { line, reason: error.message, isUnread: false } : null
+}
+
+async function ofText(unread: string): Promise<FileProblem | null> {
+  const read = readValues(unread)
+  if (read.ok) return null
+  // Without the network, the parser's message has to do.
+  const copied = await import('../../core/exchange/import/import-text.ts')
+    .then(({ clean }) => clean(unread))
+    .catch(() => null)
+  if (copied?.question) return { line: null, reason: copied.question.message, isUnread: true }
+  const [damage] = copied?.damage ?? []
+  return damage && copied
+    ? { line: null, reason: damage.message, isUnread: true, cleaned: copied.file }
+    : { line: read.line, reason: reasonOf(read), isUnread: true }
+}
