@@ -136,12 +136,12 @@ function Chips({
         <span className={styles['chip']}>{count}</span>
       </span>
     )
-  const label = fate ?? (count === 1 ? disk : undefined)
+  const label = count === 1 && (fate ?? disk)
   return (
     <span className={className}>
       {Array.from({ length: count }, (_, index) => (
         <span key={index} className={styles['chip']}>
-          {label && index === 0 && (
+          {label && (
             <span className={styles['label']}>
               {!fate && <Icon name="disk" size={11} />}
               {label}

@@ -44,7 +44,7 @@ export function useFileProblem(): FileProblem | null {
       clearTimeout(timer)
     }
   }, [faulty])
-  return faulty && problem
+  return faulty && problem?.isUnread === (faulty.unread !== null) ? problem : null
 }
 
 function ofValues(state: WizardState): FileProblem | null {

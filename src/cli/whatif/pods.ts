@@ -76,7 +76,7 @@ export function podsReport(
     toDo: toDoAfter(installation, failure, namespace),
   })
   return {
-    verdict: verdictOf(installation).text,
+    verdict: verdictOf(installation),
     outlives: outlivesWith(pods),
     pods: placesOf(pods),
     off: off && { nodes: nodesOff(off), ...effects(off), event: off, outcome: outcomeOf(installation, off) },

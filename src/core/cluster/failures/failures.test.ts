@@ -20,6 +20,7 @@ import {
   unruled,
   drainAllNodes,
   verdictOf,
+  worstCaseOf,
 } from './index.ts'
 
 const version = await loadVersion('0.36')
@@ -137,20 +138,52 @@ describe('the installation', () => {
 })
 
 test.each([
-  ['a sandbox', {}, {}, 'plain', 'until you act'],
-  ['a sandbox on one node', {}, { nodes: 1 }, 'plain', 'until the node is back'],
-  ['three without a rule', deployed(3, 3), { nodes: 3 }, 'warning', 'not after nodes are upgraded'],
-  ['three without a rule on six nodes', deployed(3, 3), { nodes: 6 }, 'warning', 'no rule'],
-  ['three replicas before one etcd', deployed(3, 1), { nodes: 3 }, 'warning', 'node 1'],
-  ['three members on two nodes', embedded(3), { nodes: 2 }, 'warning', 'node 1'],
-  ['no control plane', deployed(0, 1), {}, 'warning', '0 replicas'],
-] as const)('the verdict on %s', (_, overrides, cluster, tone, text) => {
-  const verdict = verdictOf(plan(overrides, cluster))
-  expect(verdict.tone).toBe(tone)
-  expect(verdict.text).toContain(text)
+  ['a sandbox', {}, {}, 'until you act'],
+  ['a sandbox on one node', {}, { nodes: 1 }, 'until the node is back'],
+  ['three without a rule', deployed(3, 3), { nodes: 3 }, 'not after nodes are upgraded'],
+  ['three without a rule on six nodes', deployed(3, 3), { nodes: 6 }, 'no rule'],
+  ['three replicas before one etcd', deployed(3, 1), { nodes: 3 }, 'node 1'],
+  ['three members on two nodes', embedded(3), { nodes: 2 }, 'node 1'],
+  ['no control plane', deployed(0, 1), {}, '0 replicas'],
+] as const)('the verdict on %s', (_, overrides, cluster, text) => {
+  expect(verdictOf(plan(overrides, cluster))).toContain(text)
 })
 
-test('the verdict on pods that cannot be scheduled is an error', () => {
+const onePerNode = {
+  affinity: {
+    podAntiAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { labelSelector: { matchLabels: { app: 'vcluster' } }, topologyKey: 'kubernetes.io/hostname' },
+      ],
+    },
+  },
+}
+const embeddedApart = (replicas: number): JsonObject => ({
+  controlPlane: {
+    statefulSet: { highAvailability: { replicas }, scheduling: onePerNode },
+    backingStore: { etcd: { embedded: { enabled: true } } },
+  },
+})
+
+test.each([
+  ['one replica', {}, 'plain', 'If its node fails, the API is down', 0],
+  ['no rule', embedded(3), 'warning', 'The API may not survive a failed node', 3],
+  [
+    'a preference for etcd',
+    deployed(3, 3, onePerNode),
+    'warning',
+    'The API may not survive a failed node',
+    3,
+  ],
+  ['2 members', embeddedApart(2), 'warning', 'The API may not survive a failed node', 0],
+  ['4 members', embeddedApart(4), 'ok', 'The API survives one failed node', 0],
+  ['5 members', embeddedApart(5), 'ok', 'The API survives two failed nodes', 0],
+] as const)('the worst placement with %s', (_, overrides, tone, title, crowded) => {
+  const worst = worstCaseOf(plan(overrides))
+  expect([worst.tone, worst.title, worst.crowded.length]).toEqual([tone, title, crowded])
+})
+
+test('the verdict says if pods cannot be scheduled', () => {
   const topologySpreadConstraints = [
     {
       maxSkew: 1,
@@ -160,7 +193,7 @@ test('the verdict on pods that cannot be scheduled is an error', () => {
     },
   ]
   const overrides = deployed(3, 3, { topologySpreadConstraints })
-  expect(verdictOf(plan(overrides, { nodes: 3, zones: 0 })).tone).toBe('error')
+  expect(verdictOf(plan(overrides, { nodes: 3, zones: 0 }))).toContain('The API will not start')
   expect(plan(overrides, { nodes: 3 }).assumed).toEqual(['zones'])
 })
 

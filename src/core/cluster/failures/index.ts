@@ -10,7 +10,7 @@ export { installationOf, type PlannedInstallation } from './installation.ts'
 export { answersWithout, machineFailures, machinesVerdict, machineTitle, toDoWithout } from './machines.ts'
 export { nodeOutage } from './node-outage.ts'
 export { ruleAgainst, unruled } from './rule-against.ts'
-export { type FailureVerdict, verdictOf } from './verdict.ts'
+export { verdictOf } from './verdict.ts'
 export {
   isPlacementCertain,
   type SchedulableNode,

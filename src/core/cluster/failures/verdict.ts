@@ -7,26 +7,10 @@ import { nodeOutage } from './node-outage.ts'
 import { place } from './placement.ts'
 import { isLeftToChance, outlives, waitsForTainted } from './survival.ts'
 
-/** A summary in one sentence. `plain`: neither good nor bad, such as a sandbox with one pod, or nodes that are not known. */
-export interface FailureVerdict {
-  /** `ok` only if all pods run. */
-  readonly tone: 'ok' | 'plain' | 'warning' | 'error'
-  readonly text: string
-}
-
-/** How the failure of a node or zone affects the API, and how certain that is. */
-export function verdictOf(installation: PlannedInstallation): FailureVerdict {
-  const node = outlives('node', installation)
-  return (
-    waitingVerdict(installation) ??
-    (node === 'no' ? whatIsLost(installation) : whatIsKept(installation, node))
-  )
-}
-
-function whatIsKept(installation: PlannedInstallation, node: 'always' | 'as placed'): FailureVerdict {
-  if (node === 'as placed') return { tone: 'warning', text: likelyText(installation) }
-  const tone = installation.assumed.includes('nodes') ? 'plain' : 'ok'
-  return { tone, text: certainText(installation) }
+/** How the failure of a node or zone affects the API in the probable placement, and how certain that is. */
+export function verdictOf(installation: PlannedInstallation): string {
+  const texts = { always: certainText, 'as placed': likelyText, no: whatIsLost }
+  return waitingVerdict(installation) ?? texts[outlives('node', installation)](installation)
 }
 
 function certainText(installation: PlannedInstallation): string {
@@ -61,43 +45,23 @@ function isLasting(by: Domain, installation: PlannedInstallation): boolean {
 }
 
 /** Pods that cannot be scheduled, or a control plane with 0 replicas. */
-function waitingVerdict(installation: PlannedInstallation): FailureVerdict | null {
+function waitingVerdict(installation: PlannedInstallation): string | null {
   const { nodes, workloads } = installation
-  if (workloads.some(({ part, count }) => part === 'controlPlane' && count === 0)) {
-    const text = t`The control plane has 0 replicas`
-    return { tone: 'warning', text }
-  }
+  if (workloads.some(({ part, count }) => part === 'controlPlane' && count === 0))
+    return t`The control plane has 0 replicas`
   const { api, pending } = outcomeOf(installation, { nodes: [] }, place(nodes, workloads))
-  if (api.state === 'down') {
-    const text = t`The API will not start: its pods cannot be scheduled`
-    return { tone: 'error', text }
-  }
+  if (api.state === 'down') return t`The API will not start: its pods cannot be scheduled`
   if (pending.length === 0) return null
-  const text =
-    pending.length === 1 ? t`1 pod cannot be scheduled` : t`${pending.length} pods cannot be scheduled`
-  return { tone: 'warning', text }
+  return pending.length === 1 ? t`1 pod cannot be scheduled` : t`${pending.length} pods cannot be scheduled`
 }
 
 /** The node whose failure takes the API down, and for how long. */
-function whatIsLost(installation: PlannedInstallation): FailureVerdict {
+function whatIsLost(installation: PlannedInstallation): string {
   const outage = nodeOutage(installation)
-  if (!outage)
-    return {
-      tone: 'plain',
-      text: t`Survives the failure of any node`,
-    }
+  if (!outage) return t`Survives the failure of any node`
   const { node, isLost, lasts } = outage
-  if (isLost)
-    return {
-      tone: 'warning',
-      text: t`If node ${node} fails, all data is lost: there is no persistent volume`,
-    }
-  if (installation.workloads.every(({ part, count }) => part === 'coredns' || count === 1)) {
-    const text = t`If its node fails, the API is unavailable ${lasts}`
-    return { tone: 'plain', text }
-  }
-  return {
-    tone: 'warning',
-    text: t`If node ${node} fails, the API is unavailable ${lasts}`,
-  }
+  if (isLost) return t`If node ${node} fails, all data is lost: there is no persistent volume`
+  if (installation.workloads.every(({ part, count }) => part === 'coredns' || count === 1))
+    return t`If its node fails, the API is unavailable ${lasts}`
+  return t`If node ${node} fails, the API is unavailable ${lasts}`
 }

@@ -159,7 +159,7 @@ export const failures: SectionWriter = ({ config, view }) => {
     title: t`When something fails`,
     blocks: [
       write.text(
-        t`${verdictOf(installation).text}. Times were measured with Kubernetes 1.36 and its default settings.`,
+        t`${verdictOf(installation)}. Times were measured with Kubernetes 1.36 and its default settings.`,
       ),
       write.table(
         [t`What fails`, ...titles],
