@@ -58,7 +58,7 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
   return (
     <Picture
       headline={headline}
-      action={drawn && <Action onRestore={failure ? () => setFailure(null) : null} />}
+      action={drawn && <Action isDown={failure !== null} onRestore={() => setFailure(null)} />}
       isStale={isFaulty || !installation}
       isBusy={status.state === 'loading'}
       effect={effect?.detail ?? ''}
@@ -83,16 +83,26 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
   )
 })
 
+interface ActionProps {
+  readonly isDown: boolean
+  readonly onRestore: () => void
+}
+
 /** Opens What if, or restores the nodes that were clicked. One button does both, so that it keeps the focus. */
-function Action({ onRestore }: { readonly onRestore: (() => void) | null }): React.JSX.Element {
+function Action({ isDown, onRestore }: ActionProps): React.JSX.Element {
   const here = useHere()
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (here !== largeView && takesFocusBack()) button.current?.focus()
   }, [here])
+  const onClick = (): void => {
+    // Also before What if, which would otherwise show a node that was clicked on another step.
+    onRestore()
+    if (!isDown) openWhatIf(here)
+  }
   return (
-    <Button ref={button} variant="link" onClick={onRestore ?? (() => openWhatIf(here))}>
-      {onRestore ? messages.restoreNodes() : messages.whatIf()}
+    <Button ref={button} variant="link" onClick={onClick}>
+      {isDown ? messages.restoreNodes() : messages.whatIf()}
     </Button>
   )
 }
