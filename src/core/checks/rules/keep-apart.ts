@@ -6,6 +6,7 @@ import {
   affinityTermsOf,
   spreadConstraintsOf,
   type WorkloadSettings,
+  workloadsOf,
 } from '../../cluster/topology/scheduling.ts'
 import { selects } from '../../cluster/topology/selector.ts'
 import type { Edit } from '../../config.ts'
@@ -24,12 +25,15 @@ export const ownPlacementRules = (
 /** Whether strict rules leave enough pods when one node fails. */
 export function isHeldApart(context: RuleContext, workload: WorkloadSettings): boolean {
   const { zones } = context.cluster
+  // As in the diagram, unknown numbers are as large as the pods need.
+  const needed = Math.max(...workloadsOf(context).map(({ replicas }) => replicas))
+  const nodes = knownNodes(context) ?? Math.max(needed, zones ?? 0)
   return ownPlacementRules(context, workload).some(
     ({ kind, by, isStrict, skew, minDomains, honorsTaints }) => {
       // A constraint that honours taints ignores a drained node, and the moved pods do not return.
       if (!isStrict || honorsTaints) return false
       if (kind === 'apart') return by === 'node' || zones !== 0
-      const domains = (by === 'node' ? knownNodes(context) : zones) ?? workload.replicas
+      const domains = by === 'node' ? nodes : Math.min(nodes, zones ?? needed)
       const most = domains < minDomains ? skew : mostTogether(workload, domains, skew)
       return most <= mayFail(context, workload)
     },

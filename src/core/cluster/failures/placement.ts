@@ -171,13 +171,17 @@ function fullestNode(
 ): SchedulableNode | null {
   const own = others.filter(hasNode).filter((pod) => pod.workload === workload)
   const [onNode, inZone] = [tally('node', own), tally('zone', own)]
-  const rules = workload.rules.filter(({ honorsTaints }) => !honorsTaints)
-  const score = ({ name, zone }: SchedulableNode): readonly number[] => [
-    onNode.get(name) ?? 0,
-    inZone.get(zone) ?? 0,
-  ]
+  const lasting = { ...workload, rules: workload.rules.filter(({ honorsTaints }) => !honorsTaints) }
+  const first = own[0]?.node.name
+  // A spread constraint lets the first node take another pod only after the emptiest ones have caught up.
+  const canGrow = first !== undefined && (onNode.get(first) ?? 0) < most(lasting, 'node', nodes)
+  const isByZone = lasting.rules.some(({ by, isStrict }) => isStrict && by === 'zone')
+  const score = ({ name, zone }: SchedulableNode): readonly number[] => {
+    const [here, near] = [onNode.get(name) ?? 0, inZone.get(zone) ?? 0]
+    return canGrow ? [Number(name === first), isByZone ? -near : 0, -here] : [here, near]
+  }
   let best: SchedulableNode | null = null
-  for (const node of roomFor({ ...workload, rules }, own, { nodes, off: noNodes }))
+  for (const node of roomFor(lasting, own, { nodes, off: noNodes }))
     if (!best || isLess(score(best), score(node))) best = node
   return best
 }
