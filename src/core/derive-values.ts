@@ -32,6 +32,8 @@ export interface View {
   readonly answers: readonly AnsweredCheck[]
   /** Questions about unknown facts, which replace the findings that depend on them. */
   readonly questions: readonly OpenQuestion[]
+  /** The findings about features that need a licence, as long as nobody has said whether there is one. */
+  readonly unlicensed: readonly Finding[]
   /** Values that only the user knows and that are still missing. The values file has a comment in their place. */
   readonly openValues: readonly ValueToFill[]
   /** Effects on the running virtual cluster; null if there is none, or its chart is not loaded yet. */
@@ -56,6 +58,7 @@ export function deriveValues(config: Config, catalog: Catalog): View {
     checks: [],
     answers: [],
     questions: [],
+    unlicensed: [],
     openValues: [],
     changes: null,
     shortage: null,

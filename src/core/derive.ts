@@ -140,6 +140,7 @@ export function derive(
     checks: answers.filter(isOpenCheck),
     answers,
     questions,
+    unlicensed: all.filter((finding) => finding.fact === 'licence' && !isMuted(finding)),
     openValues,
     changes,
     shortage,

@@ -18,6 +18,7 @@ import { save } from '../export/save.ts'
 import styles from './InstallSteps.module.css'
 import { messages, shellNames } from './messages.ts'
 import type { InstallGuide } from './use-guide.ts'
+import { WithoutLicence } from './WithoutLicence.tsx'
 
 export const notifyCopied = (text: string): void => notify({ tone: 'info', text })
 
@@ -61,6 +62,7 @@ export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.El
           {step.script.shell !== shell && !isLinux && <p>{messages.needsBash()}</p>}
           {step.note && <p>{step.note}</p>}
           {step.remedies && step.remedies.length > 0 && <Remedies remedies={step.remedies} />}
+          {step.id === 'licence' && hasHost && <WithoutLicence />}
           {step === main && <p>{hasHost ? messages.immutable() : messages.immutableWithoutHost()}</p>}
           {step.id === 'see' && (
             <p>

@@ -155,3 +155,15 @@ test('on this computer, first shows how to get the programs and a cluster', asyn
   expect(screen.getByText('kind create cluster').textContent).toBe('kind create cluster')
   expect(steps().textContent).toContain('vcluster create team-a')
 })
+
+test('says that embedded etcd needs vCluster Platform, and offers the free store', async () => {
+  const { user, values } = await openInstall({
+    ...named,
+    overrides: { controlPlane: { backingStore: { etcd: { embedded: { enabled: true } } } } },
+  })
+  await screen.findByRole('link', { name: 'Needs vCluster Platform' })
+  await screen.findByRole('heading', { name: 'Connect it to vCluster Platform' })
+  await user.click(screen.getByRole('button', { name: 'Use deployed etcd' }))
+  expect(values()).toMatch(/deploy:\n +enabled: true/)
+  expect(screen.queryByText(/vCluster Platform/)).toBeNull()
+})

@@ -9,6 +9,7 @@ export const messages = {
   runbook: () => t`Runbook`,
   openFaults: () => t`Open errors and warnings`,
   toSetting: () => t`Go to setting`,
+  noPlatform: () => t`No Platform?`,
   toFillIn: () => t`Fill in before you install:`,
   readCluster: () => t`Check it here`,
   immutable: () => t`Name, namespace, backing store and storage class cannot be changed later.`,

@@ -23,7 +23,11 @@ function resolve(): void {
 function Status(): React.JSX.Element {
   const { state, title, tone } = useReadiness()
   const words = title.split(/(?<=· )/).map((part) => <span key={part}>{part}</span>)
-  const props = { className: styles['status'], children: <VerdictLine tone={tone}>{words}</VerdictLine> }
+  const props = {
+    className: styles['status'],
+    'data-state': state,
+    children: <VerdictLine tone={tone}>{words}</VerdictLine>,
+  }
   if (state === 'loading' || state === 'ready') return <p {...props} />
   if (state === 'unchecked' || state === 'unfilled')
     return <button type="button" onClick={resolve} {...props} />

@@ -1,4 +1,11 @@
-import { type HostCheck, type Fact, severities, type Severity, type LoadedChart } from '../../core/index.ts'
+import {
+  type HostCheck,
+  type Fact,
+  formatPath,
+  severities,
+  type Severity,
+  type LoadedChart,
+} from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import { escapedJson, logText, oneLine } from '../print.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
@@ -75,7 +82,21 @@ function withoutNotes(one: Located, isInFolder: boolean): Located {
   const { found, verdict, find = () => null } = one
   const isShown = ({ finding }: LocatedFinding): boolean =>
     isInFolder ? finding.severity !== 'info' : isProminent(finding, verdict.checks, find)
-  return { ...one, found: found.filter(isShown) }
+  return { ...one, found: [...found.filter(isShown), ...licenceLine(found)] }
+}
+
+/** One note for all settings that need a licence, if nobody has said whether there is one. Most such control planes exit without it. */
+function licenceLine(found: readonly LocatedFinding[]): readonly LocatedFinding[] {
+  const all = found.filter(({ finding }) => finding.fact === 'licence' && finding.severity === 'info')
+  const [first] = all
+  if (!first) return []
+  const settings = all.flatMap(({ finding }) => finding.paths.map(formatPath)).join(', ')
+  return [
+    {
+      ...first,
+      finding: { ...first.finding, message: `Needs a licence from vCluster Platform: ${settings}.` },
+    },
+  ]
 }
 
 /** Escape codes of terminals for red, yellow and blue. */

@@ -18,6 +18,7 @@ export interface Readiness {
     | 'unplaced'
     | 'unfilled'
     | 'warnings'
+    | 'unlicensed'
     | 'unchecked'
     | 'ready'
   /** `ok`, a green tick, only for `ready`. */
@@ -63,13 +64,13 @@ export const isBackgroundNote = ({ rule, severity }: Finding, checks: View['chec
 export const listedFindings = ({ findings, checks }: Pick<View, 'findings' | 'checks'>): readonly Finding[] =>
   findings.filter((finding) => finding.isOpen !== true && !isBackgroundNote(finding, checks))
 
-/** The first status that holds: rejected, broken, unknown effect, pods that cannot run, values to fill in, warnings, host not checked, ready. */
+/** The first status that holds: rejected, broken, unknown effect, pods that cannot run, values to fill in, warnings, licence, host not checked, ready. */
 export function readiness(view: View, config: Config): Readiness {
   const listed = listedFindings(view)
   const errors = listed.filter(({ severity }) => severity === 'error')
   const warnings = listed.filter(({ severity }) => severity === 'warning').length
   const blocked = failure(view, config, errors) ?? obstacle(view)
-  const status = blocked ?? advice(view, warnings) ?? hostStatus(view, config)
+  const status = blocked ?? advice(view, warnings) ?? licenceStatus(view) ?? hostStatus(view, config)
   const counts = { errors: errors.length, warnings }
   return {
     short: status.title,
@@ -130,6 +131,11 @@ function advice({ openValues, shortage }: View, warnings: number): Status | null
   const [short] = parts
   return short === undefined ? null : { state: 'warnings', tone: 'warning', title: parts.join(' · '), short }
 }
+
+const licenceStatus = ({ unlicensed }: View): Status | null =>
+  unlicensed.length > 0
+    ? { state: 'unlicensed', tone: 'plain', title: t`Needs vCluster Platform`, short: t`Needs Platform` }
+    : null
 
 /** Only the output of kubectl makes it ready. A tick settles what that output cannot tell, such as a Secret. */
 function hostStatus({ answers, questions }: View, config: Config): Status {

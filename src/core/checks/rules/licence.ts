@@ -69,7 +69,11 @@ export const licence: readonly Rule[] = [
       const held = context.cluster.licence
       if (held === 'paid' || read.text(context.values, repository).endsWith('vcluster-oss')) return []
       const isFree = held === 'free' || (held === null && isConnected(context))
-      const features = proFeaturesInUse(context).filter(({ tier }) => !isFree || tier !== 'free')
+      // What runs already has its licence.
+      const running = held === null && context.deployed ? proFeaturesInUse(context.deployed) : []
+      const features = proFeaturesInUse(context).filter(
+        ({ tier, name }) => (!isFree || tier !== 'free') && !running.some((one) => one.name === name),
+      )
       return [...new Set(features.map(({ name }) => name))].flatMap((name) => {
         const [feature, ...others] = features.filter((one) => one.name === name)
         if (!feature) return []
@@ -79,6 +83,7 @@ export const licence: readonly Rule[] = [
             paths: [feature.path, ...others.map(({ path }) => path)],
             message: sentence(context, feature),
             ...(held === null && { fact: 'licence' as const }),
+            ...(held === 'none' && feature.isRejected && { severity: 'error' as const }),
             ...(cure && { fix: cure }),
           },
         ]

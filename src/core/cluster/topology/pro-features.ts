@@ -11,7 +11,10 @@ export interface FeatureInUse extends ProFeature {
 }
 
 /** All enabled Pro features, once for each setting that enables them. */
-export function proFeaturesInUse({ values, minor }: Settings): readonly FeatureInUse[] {
+export function proFeaturesInUse({
+  values,
+  minor,
+}: Pick<Settings, 'values' | 'minor'>): readonly FeatureInUse[] {
   const isExempt = (path: Path): boolean => {
     const key = path.join('.')
     if (key.includes('database.external')) return distroOf(values, minor) === 'k3s'

@@ -217,9 +217,33 @@ test.each(['argocd', 'flux'])('%s: several members of embedded etcd are committe
   const config = withValues({
     controlPlane: { backingStore, statefulSet: { highAvailability: { replicas: 3 } } },
   })
-  expect((await stepsOf(target, config)).map(({ id }) => id).slice(1, 4)).toEqual([
+  expect((await stepsOf(target, config)).map(({ id }) => id).slice(2, 5)).toEqual([
     'install',
     'join',
     'commit',
   ])
+})
+
+const licensed = withValues({ integrations: { certManager: { enabled: true } } })
+
+test.each(['helm', 'argocd', 'flux', 'terraform', 'manifests', 'kustomize', 'cluster-api'])(
+  '%s: the licence is there before the first pod, in a namespace that is created once',
+  async (target) => {
+    const steps = await stepsOf(target, licensed)
+    expect(steps[1]).toMatchObject({ id: 'licence', result: 'Needs a licence: The cert-manager integration' })
+    expect(steps[1]?.commands).toMatch(
+      /^kubectl create namespace team\nkubectl create secret generic vcluster-platform-api-key /,
+    )
+    expect(steps.filter(({ commands }) => commands.includes('kubectl create namespace'))).toHaveLength(1)
+  },
+)
+
+test('the vCluster CLI needs only a login, unless the values name the Secret', async () => {
+  expect((await stepsOf('vcluster', licensed))[1]?.commands).toBe('vcluster platform login PLATFORM_URL')
+  const [, own] = await stepsOf(
+    'vcluster',
+    withValues({ platform: { apiKey: { secretName: 'key', namespace: 'loft' } } }),
+  )
+  expect(own?.commands).toMatch(/^kubectl create secret generic key .*--namespace=loft$/s)
+  expect((await stepsOf('platform', licensed)).map(({ id }) => id)).not.toContain('licence')
 })

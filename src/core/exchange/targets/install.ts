@@ -4,12 +4,14 @@ import type { DeploymentMode } from '../../cluster/topology/without-host.ts'
 import type { Config, Release } from '../../config.ts'
 import type { Shortage } from '../../cluster/failures/shortage.ts'
 import { footprint } from '../../cluster/footprint/footprint.ts'
+import { minorOf } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command } from '../../text/shell/command.ts'
 import { readingInput, type Script, scriptOf, type Shell, usingVariable } from '../../text/shell/script.ts'
 import { joiningNodes } from '../../cluster/assumptions/node-plan.ts'
 import { lookAtHost, remediesFor, type Remedy, toConfirm } from './check-host.ts'
 import { connectCommand } from './commands.ts'
+import { type PlatformConnection, platformConnection } from './connect-platform.ts'
 import { describeCommit } from './describe-commit.ts'
 import { dnsRecord } from './dns-record.ts'
 import type { ValuesDelivery } from './given-values.ts'
@@ -19,7 +21,17 @@ import { isDeploymentMode, hostlessInstallSteps } from './hostless-install.ts'
 
 /** One step of a manual installation. */
 export interface InstallStep {
-  readonly id: 'check' | 'nodes' | 'prepare' | 'commit' | 'install' | 'join' | 'see' | 'dns' | 'connect'
+  readonly id:
+    | 'check'
+    | 'nodes'
+    | 'prepare'
+    | 'licence'
+    | 'commit'
+    | 'install'
+    | 'join'
+    | 'see'
+    | 'dns'
+    | 'connect'
   readonly title: string
   readonly script: Script
   /** The expected result, in a few words. */
@@ -34,7 +46,7 @@ export interface InstallStep {
 
 /** An installation for which somebody wants the steps. */
 export interface WantedInstallation extends Omit<InstallPlace, 'values' | 'hasNamespace'> {
-  readonly config: InstallPlace['config'] & Pick<Config, 'ticks'>
+  readonly config: InstallPlace['config'] & Pick<Config, 'chart' | 'ticks'>
   readonly effective: JsonObject
   /** What the host cluster must have. */
   readonly checks: readonly HostCheck[]
@@ -70,9 +82,25 @@ export function installSteps(
   wanted: WantedInstallation,
   shell: Shell = 'posix',
 ): readonly InstallStep[] {
-  if (isDeploymentMode(target)) return stepsWithoutHost(target, wanted, shell)
-  const { config, files, delivery } = wanted
-  const hasNamespace = needsNamespace(wanted)
+  const { config, files, delivery, effective: values } = wanted
+  const platform = platformConnection(target, {
+    values,
+    minor: minorOf(config.chart) ?? 0,
+    release: config.release,
+  })
+  if (isDeploymentMode(target)) {
+    const steps = stepsWithoutHost(target, wanted, shell)
+    return steps.toSpliced(
+      steps.findIndex(({ id }) => id === 'install'),
+      0,
+      ...licenceStep(platform, wanted, shell),
+    )
+  }
+  const hasNamespace = needsNamespace(wanted) || platform?.secret?.namespace === config.release.namespace
+  // The step for the licence creates its Secret, so the one before cannot check it.
+  const checks = wanted.checks.filter(
+    ({ needs }) => needs.kind !== 'Secret' || needs.name !== platform?.secret?.name,
+  )
   const installation: InstallPlace = {
     ...wanted,
     hasNamespace,
@@ -89,9 +117,10 @@ export function installSteps(
   ].map((step) => ({ ...step, readsFiles: delivery ? delivery.inFile !== null : files.length > 0 }))
   return [
     // The second stage is an upgrade, which would change an existing release.
-    checkStep(takesOver(target, config.release) || join !== undefined, wanted, shell),
+    checkStep(takesOver(target, config.release) || join !== undefined, { ...wanted, checks }, shell),
     ...nodesStep(wanted, shell),
-    ...prepareStep(wanted, shell),
+    ...prepareStep({ ...wanted, checks }, shell),
+    ...licenceStep(platform, wanted, shell),
     ...(commit ? withCommit(target, commit, stages) : stages),
     seeStep(target, wanted, shell),
     ...dnsStep(wanted, shell),
@@ -208,6 +237,19 @@ function prepareStep(wanted: WantedInstallation, shell: Shell): readonly Install
   ]
   const step = { id: 'prepare', title: t`Prepare`, note: notes.join(' ') } as const
   return [plainStep(step, [...needed, ...own.map((check) => check.command)], shell)]
+}
+
+function licenceStep(
+  platform: PlatformConnection | null,
+  wanted: WantedInstallation,
+  shell: Shell,
+): readonly InstallStep[] {
+  if (!platform) return []
+  const { title, reason: result, note, commands, secret } = platform
+  const { namespace, isUpgrade } = wanted.config.release
+  const isFirstInNamespace = secret?.namespace === namespace && !isUpgrade && !needsNamespace(wanted)
+  const first = isFirstInNamespace ? [command('kubectl create namespace', namespace)] : []
+  return [plainStep({ id: 'licence', title, result, note }, [...first, ...commands], shell)]
 }
 
 /** Saves the files in the user's repository. */

@@ -5,6 +5,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { command, into, shellQuote } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { connectCommand, toolNames } from '../../exchange/targets/commands.ts'
+import { type PlatformConnection, platformConnection } from '../../exchange/targets/connect-platform.ts'
 import { dnsRecord } from '../../exchange/targets/dns-record.ts'
 import { connects, installStages, usualFiles } from '../../exchange/targets/install-files.ts'
 import { targetFor, terraformFile } from '../../exchange/targets/tool-targets.ts'
@@ -130,6 +131,12 @@ export const connect: SectionWriter = (facts) => {
   }
 }
 
+/** Provides the licence. `first`: commands that must run before. */
+export const platformBlocks = (
+  { reason, note, commands }: PlatformConnection,
+  first: readonly string[] = [],
+): readonly RunbookBlock[] => [write.text(`${reason}. ${note}`), write.command([...first, ...commands])]
+
 /** The first installation; null if the release exists already. */
 export const installSection: SectionWriter = (facts) => {
   const { config, catalog, view } = facts
@@ -138,8 +145,15 @@ export const installSection: SectionWriter = (facts) => {
   const target = targetFor[installer.tool]
   const files = usualFiles(target, config)
   const names = (target === 'terraform' ? [terraformFile, ...files] : files).join(', ')
+  const { release } = config
+  const platform = platformConnection(target, { values: view.effective, minor: facts.minor, release })
+  const hasNamespace = platform?.secret?.namespace === release.namespace
+  const isPrepared = view.checks.some(({ id }) => id === `namespace/${release.namespace}`)
+  const namespace =
+    hasNamespace && !isPrepared ? [command('kubectl create namespace', release.namespace)] : []
   const stages = installStages(target, {
     config,
+    hasNamespace,
     chart: catalog,
     files,
     manifests: view.manifests,
@@ -155,6 +169,7 @@ export const installSection: SectionWriter = (facts) => {
             ? t`Save ${names} in the current directory. After these commands, commit it to the repository that ${toolNames[installer.tool]} watches.`
             : t`Save ${names} in the current directory.`,
       ),
+      ...(platform ? platformBlocks(platform, namespace) : []),
       ...stages.map(({ commands, note }) => write.command(commands, note)),
       ...(connects(target)
         ? [write.command(command('vcluster disconnect'), t`kubectl uses the host cluster again.`)]

@@ -8,14 +8,17 @@ import {
   kubernetesUpgradePath,
   untestedKubernetes,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
-import type { Side } from '../../cluster/changes/side.ts'
+import { minorNumberOf, type Side } from '../../cluster/changes/side.ts'
 import { type Stop, stopsOf } from '../../cluster/changes/stops.ts'
 import { createdOf } from '../../cluster/changes/stores.ts'
 import { dependsOnHost } from '../../cluster/changes/versions.ts'
 import { type HostCheck, checksOf, lacksClusterRole, newChecks } from '../../checks/host-checks.ts'
 import { isTestedWith } from '../../chart/facts/support.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
+import { platformConnection } from '../../exchange/targets/connect-platform.ts'
 import { installerTools } from '../../exchange/targets/tools.ts'
+import { platformBlocks } from './install.ts'
 import type { Journey } from './installers.ts'
 import { withPlaceholders } from './placeholders.ts'
 import { asOptional, editText, hopStep, kubernetesUpgradeStep, valuesFileName } from './plan-hops.ts'
@@ -98,6 +101,7 @@ export function planOf(given: PlanInput): Plan {
       // Without another change, the first stage replaces the correction that keeps the running version.
       ...(isUnchanged ? [] : corrections),
       checkStep(input, from.catalog.own?.version ?? from.catalog.chartVersion),
+      ...licenceStep(input, settled.to),
       ...(conditions.length > 0 ? [checkHost(conditions)] : []),
       ...withBackUp(input, withRollback(input, settled.to, changes)),
       ...(isAsked ? [] : asOptional(stages)),
@@ -140,6 +144,25 @@ function conditionsOf({ config, from, render }: PlanInput, to: Side): readonly H
     ),
     checksOf(known, { ...from, lacksClusterRole: lacksClusterRole(from, objectsWith) }),
   )
+}
+
+/** Provides the licence if the change needs one for features that do not run yet. */
+function licenceStep({ config: { release }, from, installer }: PlanInput, to: Side): readonly PlanStep[] {
+  const [before = [], after = []] = [from, to].map((side) =>
+    proFeaturesInUse({ values: side.effective, minor: minorNumberOf(side) }),
+  )
+  if (after.every(({ name }) => before.some((one) => one.name === name))) return []
+  const platform = platformConnection(installer.tool, {
+    values: to.effective,
+    minor: minorNumberOf(to),
+    release,
+  })
+  if (!platform) return []
+  const blocks =
+    before.length > 0
+      ? [write.text(`${platform.reason}. ${t`Confirm that your licence includes all of these.`}`)]
+      : platformBlocks(platform)
+  return [{ id: 'licence', title: platform.title, blocks }]
 }
 
 const checkHost = (conditions: readonly HostCheck[]): PlanStep => ({

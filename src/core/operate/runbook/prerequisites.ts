@@ -115,11 +115,6 @@ const preparation = ({ view }: RunbookFacts): readonly RunbookBlock[] =>
 
 /** Checks before the installation. */
 export const prerequisites: SectionWriter = (facts) => {
-  const { topology } = facts
-  const needsLicence =
-    topology.store === 'embedded-etcd' ||
-    topology.store === 'external-database' ||
-    read.map(facts.view.effective, ['privateNodes'])['enabled'] === true
   return {
     id: 'prerequisites',
     title: t`Before you start`,
@@ -131,13 +126,6 @@ export const prerequisites: SectionWriter = (facts) => {
         ),
         t`The context of the host cluster. Helm 3.10 or later; a vCluster CLI of the same minor version as the chart.`,
       ),
-      ...(needsLicence
-        ? [
-            write.text(
-              t`This configuration uses a Pro feature: connect to vCluster Platform, or have a licence key ready, before the control plane starts.`,
-            ),
-          ]
-        : []),
       ...rightsBlocks(facts),
       ...preparation(facts),
       ...checkBlocks(facts.view.checks),

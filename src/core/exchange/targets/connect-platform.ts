@@ -1,0 +1,60 @@
+import { t, translate } from '../../../i18n/index.ts'
+import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
+import type { Settings } from '../../cluster/topology/topology.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { command } from '../../text/shell/command.ts'
+import { read } from '../../text/values/tree.ts'
+
+/** How a virtual cluster gets its licence before the control plane starts with the features that need it. */
+export interface PlatformConnection {
+  readonly title: string
+  /** Which features need it. */
+  readonly reason: string
+  readonly commands: readonly string[]
+  readonly note: string
+  /** The Secret that the commands create; null if the tool does. */
+  readonly secret: { readonly name: string; readonly namespace: string } | null
+}
+
+const apiKey = (values: JsonObject, key: string): string =>
+  read.text(values, ['platform', 'apiKey', key]) || read.text(values, ['external', 'platform', 'apiKey', key])
+
+/**
+ * `vcluster create` writes the Secret itself after a login, unless the values name one. All other tools need it first: a control plane that
+ * never had it exits. Sources: loft-sh/vcluster pkg/cli/create_helm.go (`addVCluster`), create_docker.go and pkg/platform/secret.go at
+ * v0.36.1; vcluster-docs troubleshoot/pro-feature-license-error.mdx.
+ * @param target the ID of a tool
+ * @returns null if nothing needs a licence, or the tool provides it
+ * @checked 2026-12-26
+ */
+export function platformConnection(
+  target: string,
+  settings: Pick<Settings, 'values' | 'minor' | 'release'>,
+): PlatformConnection | null {
+  const { values, release } = settings
+  const names = [...new Set(proFeaturesInUse(settings).map(({ name }) => translate(name)))]
+  if (names.length === 0 || target === 'platform' || target === 'standalone') return null
+  const texts = { title: t`Connect it to vCluster Platform`, reason: t`Needs a licence: ${names.join(', ')}` }
+  const [name, namespace] = [apiKey(values, 'secretName'), apiKey(values, 'namespace')]
+  if (target === 'docker' || (target === 'vcluster' && name === '' && namespace === ''))
+    return {
+      ...texts,
+      commands: [command('vcluster platform login', 'PLATFORM_URL')],
+      note: t`Replace PLATFORM_URL with an address that the control plane can reach, too. The CLI then registers the virtual cluster.`,
+      secret: null,
+    }
+  const secret = { name: name || 'vcluster-platform-api-key', namespace: namespace || release.namespace }
+  const create = command(
+    'kubectl create secret generic',
+    secret.name,
+    ['--from-literal', 'host=PLATFORM_HOST'],
+    ['--from-literal', 'accessKey=ACCESS_KEY'],
+    ['--namespace', secret.namespace],
+  )
+  return {
+    ...texts,
+    commands: [create],
+    note: t`Replace PLATFORM_HOST with the host name of your Platform, and ACCESS_KEY with an access key from it. Skip this if the Secret exists.`,
+    secret,
+  }
+}
