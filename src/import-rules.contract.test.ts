@@ -138,6 +138,7 @@ const layers: readonly {
       'core/text/go',
       'core/cluster/topology',
       'core/cluster/footprint',
+      'core/text/formats',
     ],
     packages: ['js-yaml'],
     why: 'install files and commands are generated from a config and its workloads',

@@ -35,7 +35,7 @@ async function stepsFor(id: string, isUpgrade = false) {
     files,
     result,
     steps: installSteps(id, { ...view, config, chart, files: names, checks: [], hasSecrets: true })
-      .filter((step) => step.id !== 'check')
+      .filter((step) => step.id !== 'check' && step.id !== 'licence')
       .map(({ script, ...step }) => ({ ...step, commands: scriptText(script) })),
   }
 }

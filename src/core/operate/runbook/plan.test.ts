@@ -254,3 +254,11 @@ test('optional Kubernetes upgrades change the setting that pins the version', as
   const { steps } = await planBetween(['0.35', values], ['0.36', values])
   expect(JSON.stringify(steps.find(({ isOptional }) => isOptional))).toContain('k8s.version: v1.31.')
 })
+
+test('a feature that needs a licence gets it before the upgrade, unless it runs already', async () => {
+  const licensed = { integrations: { certManager: { enabled: true } } }
+  const added = (await planBetween(['0.36', {}], ['0.36', licensed])).steps.map(({ id }) => id)
+  expect(added.filter((id) => id === 'licence' || id === 'upgrade')).toEqual(['licence', 'upgrade'])
+  const kept = await planBetween(['0.35', licensed], ['0.36', licensed])
+  expect(kept.steps.map(({ id }) => id)).not.toContain('licence')
+})

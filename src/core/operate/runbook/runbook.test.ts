@@ -101,6 +101,7 @@ describe('sections', () => {
 test('the first member of embedded etcd starts alone', async () => {
   const commands = commandsIn(await blocksOf('install', '0.36', { overrides: of('embedded etcd') }))
   expect(commands).toEqual([
+    expect.stringContaining('kubectl create secret generic vcluster-platform-api-key'),
     expect.stringMatching(/--set=\S+\.replicas=1\nkubectl wait [^]*readyReplicas}=1/),
     expect.stringMatching(/^helm upgrade [^]*--reuse-values[^]*replicas=3[^]*readyReplicas}=3/),
   ])
