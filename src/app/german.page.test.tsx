@@ -106,7 +106,6 @@ test('shows findings, fixes and reasons in German', async () => {
   row.getByText('SQLite erlaubt nur ein Replikat')
   expect(finding()?.textContent).toContain('eine Datei in einem Pod')
   await user.click(row.getByRole('button', { name: 'Bereitgestelltes etcd mit 3 Mitgliedern verwenden' }))
-  await user.click(await screen.findByRole('button', { name: 'Übernehmen' }))
   await waitFor(() => expect(finding()).toBeNull())
   expect(values()).toContain('deploy:')
 })

@@ -9,7 +9,7 @@ const dialog = () => within(screen.getByRole('dialog', { name: 'Host cluster' })
 
 async function open({ user }: TestPage): Promise<HTMLElement> {
   if (!screen.queryByRole('dialog'))
-    await user.click(screen.getByRole('button', { name: 'Check your cluster' }))
+    await user.click(screen.getByRole('button', { name: 'Check the host cluster' }))
   return screen.findByRole('textbox', { name: 'Paste the output' })
 }
 

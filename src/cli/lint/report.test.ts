@@ -48,3 +48,14 @@ test.each([
 ])('says with %s what installs the file instead of Helm', async (rule, text) => {
   expect(await lint(text)).toContain(`info ${rule} `)
 })
+
+test('names the settings that need a licence in one line, and fails only if it is known to be missing', async () => {
+  const text = 'controlPlane:\n  coredns: {embedded: true}\nintegrations:\n  certManager: {enabled: true}\n'
+  const run = (...options: string[]) =>
+    tryRun(['lint', 'vcluster.yaml', ...options], { 'vcluster.yaml': text })
+  const { out, code } = await run()
+  expect(out.split('\n').filter((line) => line.includes('image-pro-no-licence'))).toEqual([
+    expect.stringMatching(/: controlPlane\.coredns\.embedded, integrations\.certManager\.enabled\.$/),
+  ])
+  expect([code, (await run('--licence=none')).code]).toEqual([0, 1])
+})
