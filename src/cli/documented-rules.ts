@@ -31,6 +31,15 @@ export const fileRules = {
     title: 'Part of the repository is not checked',
     why: 'It cannot be read or evaluated, and can hide or change a virtual cluster. What is installed may differ from what was checked.',
   },
+  neighbour: {
+    ...aboutFile,
+    docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
+    id: fileRuleIds.neighbour,
+    severity: 'error',
+    versions: { from: '0.24' },
+    title: 'Several virtual clusters in one namespace',
+    why: 'Each virtual cluster needs its own namespace on the host cluster. Since 0.25, a control plane exits at startup if it finds another one there. In 0.24, experimental.reuseNamespace still allows it.',
+  },
   unused: { ...aboutFile, docs: [], id: unusedRule, severity: 'warning', ...unusedTexts() },
 } as const satisfies Readonly<Record<string, DocumentedRule>>
 

@@ -49,6 +49,9 @@ export async function explainTopic(words: readonly string[], chart = defaultConf
   const rule = ruleOf(text)
   if (rule) return explanation(rule)
   if (looksLikeRule(text)) throw new UsageError(`unknown rule ${JSON.stringify(text)}${suggestion(text)}`)
+  const { ruleAnswering } = await import('../../wizard/search/match-needs.ts')
+  const answer = ruleOf(ruleAnswering(text) ?? '')
+  if (answer) return explanation(answer)
   // The search brings the steps and all help texts, which rules do not need.
   const { explainSettings } = await import('../explain-settings.ts')
   return explainSettings(text.trim(), chart)

@@ -1,4 +1,4 @@
-import { needPhrases } from './need-phrases.ts'
+import { needPhrases, rulesOfNeeds } from './need-phrases.ts'
 import { isFiller, singular, splitWords, normalisedWords } from './query.ts'
 
 /** A need that a query describes. */
@@ -76,3 +76,7 @@ export function matchNeeds(query: string): readonly MatchedNeed[] {
     .toSorted((a, b) => b.size - a.size)
     .slice(0, maxNeeds)
 }
+
+/** The ID of the rule that answers a question better than any setting. */
+export const ruleAnswering = (query: string): string | undefined =>
+  rulesOfNeeds[matchNeeds(query)[0]?.paths[0] ?? '']

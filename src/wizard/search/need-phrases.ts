@@ -5,6 +5,7 @@ const see = 'see|list|show|visible|missing|empty|sehen|anzeigen'
 const tenant = 'tenant|team|user|workload|mandant'
 const service = 'service|svc'
 const claim = 'pvc|volume|persistentvolumeclaim'
+const virtualCluster = 'vcluster|cluster|release|instance'
 const controlPlane = 'controlplane|syncer|apiserver'
 
 /**
@@ -77,6 +78,9 @@ export const needPhrases: Readonly<Record<string, string>> = {
     netzwerkisolation, block|deny|restrict traffic|internet|egress`,
 
   // The control plane.
+  'experimental.reuseNamespace': `${virtualCluster} share|sharing|reuse|teilen namespace, ${virtualCluster} pernamespace,
+    ${virtualCluster} multiple|several|two|2|second|many|more|another|mehrere|zwei samenamespace|onenamespace|singlenamespace|sharednamespace|einemnamespace|selbennamespace,
+    ${virtualCluster} multiple|several|two|2|second|another inanamespace`,
   'controlPlane.backingStore.etcd.external': 'etcd existing|own|predefined|shared|vorhandenes',
   'controlPlane.ingress': `ingress, ingress api|${controlPlane}|expose|kubectl|kubeconfig|passthrough|connect`,
   'controlPlane.service.spec.type': `loadbalancer, expose|exposing api|vcluster|${controlPlane}`,
@@ -97,4 +101,9 @@ export const needPhrases: Readonly<Record<string, string>> = {
   'controlPlane.distro.k8s.apiServer.extraArgs':
     'oidc|sso, featuregate, audit log|logging|policy, apiserver flag|arg|argument',
   'controlPlane.serviceMonitor': `prometheus, prometheus metric|scrape, monitor|monitoring ${controlPlane}|vcluster`,
+}
+
+/** Needs that no current setting meets, and the rule that says why. */
+export const rulesOfNeeds: Readonly<Record<string, string>> = {
+  'experimental.reuseNamespace': 'namespace-occupied',
 }

@@ -20,6 +20,7 @@ export {
   isLiveText,
   replacementTexts,
 } from './identity.ts'
+export { isPlaceholder } from '../../text/values/placeholders.ts'
 export { textOfCluster } from './text-of-cluster.ts'
 export { type ComparedCluster, compareRunning, liveCommand, runningText } from './compare-running.ts'
 export { stepFile, type StepFile } from './step-file.ts'
