@@ -70,7 +70,7 @@ import { storageClass } from './storage-class.ts'
 import { distroRules, storeChoice } from './store-choice.ts'
 import { syncGatewaysRule, syncMappings } from './sync-mappings.ts'
 import { syncOptionRules } from './sync-options.ts'
-import { optionsWithoutSwitch } from './unused-options.ts'
+import { optionsWithoutSwitch, otherDistroOptions } from './unused-options.ts'
 import { syncCustomResources, syncDirection } from './sync.ts'
 import {
   filledLater,
@@ -149,6 +149,7 @@ export const rules: readonly Rule[] = [
   ...networkIsolationRules,
   ...networkPolicyRules,
   optionsWithoutSwitch,
+  otherDistroOptions,
   ...ownPods,
   ...ownRouting,
   ...permissions,

@@ -64,6 +64,7 @@ export const ruleIds = [
   'distro-k3s',
   'distro-multiple',
   'distro-none-enabled',
+  'distro-settings-unused',
   'docker-driver',
   'docker-only',
   'docker-worker-name',

@@ -1,9 +1,10 @@
 import { t } from '../../../i18n/index.ts'
+import { distroOf } from '../../cluster/topology/distro.ts'
 import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { diff, formatPath, get, pathOf, read } from '../../text/values/tree.ts'
 import { comesFromHost, isFeatureOn } from './host-sync.ts'
-import type { Example, RuleContext } from './rule.ts'
+import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { unlessPrivateNodes } from './synced-only.ts'
 
@@ -92,3 +93,62 @@ export const optionsWithoutSwitch = unlessPrivateNodes({
     ],
   },
 })
+
+/** Settings that decide how Kubernetes behaves. Registries, resources and security contexts are often set for all distributions alike. */
+const behaviour = [
+  'extraArgs',
+  'command',
+  'env',
+  'version',
+  'image.tag',
+  'config',
+  'apiServer.extraArgs',
+  'controllerManager.extraArgs',
+  'scheduler.extraArgs',
+]
+
+const distros = (distro: JsonObject): Example => ({ overrides: { controlPlane: { distro } } })
+const extraArgs = ['--service-cidr=10.48.0.0/16']
+
+export const otherDistroOptions: Rule = {
+  id: 'distro-settings-unused',
+  severity: 'warning',
+  versions: { to: '0.32' },
+  needs: 'distro',
+  hides: ['distro-none-enabled'],
+  title: 'Settings for a distribution that does not run',
+  why: 'Only the section of the enabled distribution is read, or that of k8s if none is enabled. To keep the settings for later, set enabled to false.',
+  docs: ['loft-sh/vcluster chart/templates/_distro.tpl@v0.24.2'],
+  check(context) {
+    const { values, minor, allOverrides, overrides, catalog } = context
+    const running = distroOf(values, minor)
+    return ['k8s', 'k3s', 'k0s'].flatMap((distro) => {
+      const section = `controlPlane.distro.${distro}`
+      const isStated = get(allOverrides ?? overrides, pathOf(`${section}.enabled`)) !== undefined
+      if (distro === running || isStated || get(catalog.defaults, pathOf(section)) === undefined) return []
+      const changed = behaviour
+        .map((key) => `${section}.${key}`)
+        .find((option) => get(overrides, pathOf(option)) !== undefined && isChanged(context, option))
+      if (changed === undefined) return []
+      const path = pathOf(changed)
+      return [
+        {
+          paths: [path, pathOf(`controlPlane.distro.${running}.enabled`)],
+          message: t`${changed} has no effect, because the control plane runs ${running}.`,
+          fix: fix.confirm(t`Remove the setting`, editFix.unset(path)),
+        },
+      ]
+    })
+  },
+  examples: {
+    bad: [
+      distros({ k3s: { extraArgs } }),
+      distros({ k3s: { enabled: true }, k8s: { apiServer: { extraArgs: ['--v=2'] } } }),
+    ],
+    good: [
+      distros({ k3s: { enabled: true, extraArgs } }),
+      distros({ k3s: { enabled: false, extraArgs } }),
+      distros({ k3s: { image: { registry: 'registry.example.com' } } }),
+    ],
+  },
+}

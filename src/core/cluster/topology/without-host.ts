@@ -7,7 +7,8 @@ import { diff, get, pathOf, read } from '../../text/values/tree.ts'
  */
 export type DeploymentMode = 'standalone' | 'docker'
 
-export const standaloneSwitch = pathOf('controlPlane.standalone.enabled')
+const standaloneSection = pathOf('controlPlane.standalone')
+export const standaloneSwitch: Path = [...standaloneSection, 'enabled']
 export const dockerSection = pathOf('experimental.docker')
 
 /** Values that both modes set themselves. Sources: loft-sh/vcluster pkg/config/load.go, pkg/cli/create_docker.go@v0.37.0-rc.1. */
@@ -52,9 +53,20 @@ function isForDocker(overrides: JsonObject): boolean {
   return hasOwnValue || hostSettingsIn(overrides).length === 0
 }
 
+/**
+ * The binary of Standalone sets `enabled` itself, so its files often have only other settings of the section. A copy of the chart's defaults
+ * has these too, but no address. Source: loft-sh/vcluster pkg/config/parse.go@v0.36.1.
+ */
+function isForStandalone(overrides: JsonObject): boolean {
+  const section = read.map(overrides, standaloneSection)
+  if ('enabled' in section) return read.flag(overrides, standaloneSwitch)
+  if (read.text(section, ['advertiseAddress']) !== '') return true
+  return !Object.values(section).every(isBlank) && hostSettingsIn(overrides).length === 0
+}
+
 const isBlank = (value: unknown): boolean =>
   value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0)
 
 /** The deployment mode that a values file shows; null for pods. Use `deploymentModeOf`, which also knows the tool. */
 export const deploymentModeIn = (overrides: JsonObject): DeploymentMode | null =>
-  isForDocker(overrides) ? 'docker' : read.flag(overrides, standaloneSwitch) ? 'standalone' : null
+  isForDocker(overrides) ? 'docker' : isForStandalone(overrides) ? 'standalone' : null
