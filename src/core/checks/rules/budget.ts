@@ -173,7 +173,8 @@ export const budgetEffect: readonly Rule[] = [
   },
   {
     id: 'pdb-single-replica',
-    severity: 'warning',
+    // Other rules warn about a budget that blocks drains.
+    severity: 'info',
     versions: { from: '0.31' },
     title: 'Disruption budget for a single replica',
     why: 'With minAvailable: 1, no node drain can evict the pod. With maxUnavailable: 1, every node drain can.',

@@ -29,7 +29,10 @@ const own: ReadonlySet<string> = new Set(
 
 /** Flags that take a list, to which each repetition adds. */
 const lists =
-  /-(?:gates|plugins|audiences|account-issuer|account-key-file|sni-cert-key|required-claim|runtime-config|controllers)$/
+  /-(?:gates|plugins|audiences|account-issuer|account-key-file|sni-cert-key|required-claim|runtime-config|controllers|etcd-servers|cipher-suites|authorization-mode|address-types|allowed-names)$/
+
+/** The control plane connects to its API server at this port, whatever the flags say. Source: pkg/k8s/k8s.go. */
+const apiPort = '--secure-port=6443'
 
 /** The value of a flag. The last one wins; null if the flag is not set. */
 function flagOf({ values }: RuleContext, name: string): string | null {
@@ -70,34 +73,57 @@ export const componentFlags: readonly Rule[] = [
   flagUnknown,
   {
     id: 'flag-duplicate',
-    severity: 'warning',
+    severity: 'info',
     title: 'This flag may override another one',
     why: 'Up to 0.25, the last flag wins. Later versions remove their own flag of the same name, which can cut the API server off from its store or certificates.',
-    docs: ['loft-sh/vcluster pkg/util/command/command.go@v0.36.1'],
+    docs: ['loft-sh/vcluster pkg/util/command/command.go@v0.36.1', start],
     check: (context) =>
       flagComponents.map(argsOf).flatMap((path) => {
         const args = readArgs(read.list(context.values, path))
-        const lastAt = new Map(args.map(({ flag, index }) => [flagName(flag), index]))
+        const lastOf = new Map(args.map((arg) => [flagName(arg.flag), arg]))
+        // With a command, the control plane generates no flags.
+        const hasOwnFlags =
+          path.includes('apiServer') &&
+          read.list(context.values, [...path.slice(0, -1), 'command']).length === 0
         return args.flatMap(({ flag, index }) => {
           const name = flagName(flag)
-          const isRepeated = name.startsWith('-') && !lists.test(name) && lastAt.get(name) !== index
-          const isOwn = own.has(name) && path.includes('apiServer')
+          const last = lastOf.get(name)
+          const isRepeated = name.startsWith('-') && !lists.test(name) && last?.index !== index
+          const isOwn = hasOwnFlags && own.has(name)
           if (!isRepeated && !isOwn) return []
           const at = [...path, String(index)]
+          const isMoved = !isRepeated && name === flagName(apiPort) && flag !== apiPort
+          const isHarmful = isMoved || (isRepeated && last?.flag !== flag)
           const message = isRepeated
             ? t`${name} is set twice: only the last one takes effect.`
-            : t`The control plane already sets ${name}.`
+            : isMoved
+              ? t`The control plane looks for the API server at port 6443, so it will not start.`
+              : t`${name} replaces the value that the control plane sets.`
           const cure = fix[isRepeated ? 'safe' : 'confirm'](
             t`Remove ${shown(flag)}`,
             replaceFlag(context, at, null),
           )
-          return [{ paths: [at], message, fix: cure }]
+          return [{ paths: [at], message, fix: cure, ...(isHarmful && { severity: 'warning' as const }) }]
         })
       }),
     examples: {
-      bad: [api('--v=2', '--v=4'), api('--v', '2', '--v=4'), api('--etcd-servers=https://etcd:2379')],
+      bad: [
+        api('--v=2', '--v=4'),
+        api('--v', '2', '--v=4'),
+        api('--etcd-servers=https://etcd:2379'),
+        api('--secure-port=7443'),
+      ],
       good: [
         api('--v=2'),
+        {
+          overrides: {
+            controlPlane: {
+              distro: {
+                k8s: { apiServer: { command: ['/binaries/own'], extraArgs: ['--secure-port=7443'] } },
+              },
+            },
+          },
+        },
         api('--feature-gates=WatchList=true', '--feature-gates=AllBeta=true'),
         api('--api-audiences', 'a', '--api-audiences', 'b', '--oidc-client-id', 'a'),
         {},
@@ -135,7 +161,7 @@ export const componentFlags: readonly Rule[] = [
   },
   {
     id: 'inflight-high',
-    severity: 'warning',
+    severity: 'info',
     title: 'The control plane may be overloaded',
     why: 'Each request in flight uses CPU and memory. The vendor recommends 800 and 400 for clusters with many operators, with at least 4 CPU and 8Gi per replica.',
     docs: [sizing],

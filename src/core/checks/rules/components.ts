@@ -108,7 +108,7 @@ export const componentRules: readonly Rule[] = [
   },
   {
     id: 'controllermanager-off',
-    severity: 'warning',
+    severity: 'info',
     title: 'Controller manager is disabled',
     why: 'It creates the pods of Deployments, and the default service account without which a namespace accepts no pods. It also runs garbage collection.',
     docs: [start],
@@ -118,7 +118,7 @@ export const componentRules: readonly Rule[] = [
             {
               paths: [manager],
               message: t`The controller manager is disabled, so Deployments create no pods.`,
-              fix: fix.safe(t`Enable the controller manager`, editFix.unset(manager)),
+              fix: fix.confirm(t`Enable the controller manager`, editFix.unset(manager)),
             },
           ]
         : [],
@@ -126,7 +126,7 @@ export const componentRules: readonly Rule[] = [
   },
   {
     id: 'custom-command',
-    severity: 'warning',
+    severity: 'info',
     title: 'This command replaces all generated flags',
     why: 'They include addresses, certificates and the store. To add flags, use extraArgs.',
     docs: [start],

@@ -11,7 +11,12 @@ const deployment = [...paths.coredns, 'deployment']
 const replicas = [...deployment, 'replicas']
 const resolveDns = pathOf('networking.resolveDNS')
 const fallback = pathOf('networking.advanced.fallbackHostCluster')
+const podSync = pathOf('sync.toHost.pods.enabled')
 const docs = ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx']
+
+/** Without synced pods or private nodes, the virtual cluster is only an API, and nothing asks its DNS. */
+const runsPods = (values: JsonObject): boolean =>
+  read.word(values, podSync) !== 'false' || read.flag(values, pathOf('privateNodes.enabled'))
 
 const withCoredns = (settings: JsonObject, controlPlane: JsonObject = {}): Example => ({
   overrides: { controlPlane: { ...controlPlane, coredns: settings } },
@@ -58,21 +63,32 @@ const corefile = (server: string): Example =>
 export const corednsRules: readonly Rule[] = [
   {
     id: 'coredns-disabled',
-    severity: 'warning',
+    severity: 'info',
     title: 'No DNS in the virtual cluster',
     why: 'Service names resolve only if you install your own DNS server.',
     docs,
     check: ({ values }) =>
-      read.word(values, enabled) === 'false'
+      read.word(values, enabled) === 'false' && runsPods(values)
         ? [
             {
               paths: [enabled],
               message: t`CoreDNS is disabled, so Service names do not resolve.`,
-              fix: fix.safe(t`Enable CoreDNS`, editFix.unset(enabled)),
+              fix: fix.confirm(t`Enable CoreDNS`, editFix.unset(enabled)),
             },
           ]
         : [],
-    examples: { bad: [withCoredns({ enabled: false })], good: [{}] },
+    examples: {
+      bad: [withCoredns({ enabled: false })],
+      good: [
+        {},
+        {
+          overrides: {
+            controlPlane: { coredns: { enabled: false } },
+            sync: { toHost: { pods: { enabled: false } } },
+          },
+        },
+      ],
+    },
   },
   {
     id: 'coredns-embedded-replicas',
@@ -158,6 +174,7 @@ export const corednsRules: readonly Rule[] = [
     docs,
     check: ({ values, topology }) =>
       topology.replicas > 1 &&
+      runsPods(values) &&
       read.number(values, replicas) === 1 &&
       !read.flag(values, embedded) &&
       read.word(values, enabled) !== 'false'

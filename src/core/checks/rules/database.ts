@@ -183,7 +183,8 @@ export const databaseTls: readonly Rule[] = [
     check(context) {
       const source = externalSource(context)
       if (!source?.isWellFormed || source.host === null || read.text(context.values, caFile) !== '') return []
-      if (/(^|\.)svc(\.cluster\.local)?$/.test(source.host) || !source.host.includes('.')) return []
+      if (/(^|\.)svc(\.cluster\.local)?$|^127\.0\.0\.1$/.test(source.host) || !source.host.includes('.'))
+        return []
       const isClear =
         source.scheme === 'mysql'
           ? !/(^|&)tls=/.test(source.query)

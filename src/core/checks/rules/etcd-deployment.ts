@@ -164,7 +164,7 @@ export const etcdDeployment: readonly Rule[] = [
   },
   {
     id: 'etcd-statefulset-disabled',
-    severity: 'warning',
+    severity: 'info',
     needs: 'store',
     title: 'The chart deploys no etcd',
     why: 'It creates only the Services. You must deploy etcd pods with the labels and certificates that it expects.',
@@ -175,7 +175,7 @@ export const etcdDeployment: readonly Rule[] = [
             {
               paths: [enabled],
               message: t`The chart creates Services for etcd, but no etcd pods.`,
-              fix: fix.safe(t`Deploy the etcd pods`, editFix.unset(enabled)),
+              fix: fix.confirm(t`Deploy the etcd pods`, editFix.unset(enabled)),
             },
           ]
         : [],

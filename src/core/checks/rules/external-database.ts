@@ -76,6 +76,13 @@ export const externalDatabase: readonly Rule[] = [
     check(context) {
       const host = dataSourceOf(source(context)).host
       if (host === null || !['localhost', '127.0.0.1', '::1'].includes(host)) return []
+      // A proxy for the database, such as that of Cloud SQL, runs beside the control plane.
+      if (
+        ['sidecarContainers', 'initContainers'].some(
+          (key) => read.list(context.values, [...paths.controlPlane, key]).length > 0,
+        )
+      )
+        return []
       return [
         { paths: [paths.dataSource], message: t`The database host ${host} is the control-plane pod itself.` },
       ]

@@ -118,7 +118,7 @@ export const haReplicas: readonly Rule[] = [
   },
   {
     id: 'ha-replicas-zero',
-    severity: 'warning',
+    severity: 'info',
     title: 'No control-plane replicas',
     why: 'Without a replica there is no API, and nothing is synced. Use 0 replicas only to pause the virtual cluster.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
@@ -209,7 +209,8 @@ export const haSafety: readonly Rule[] = [
   },
   {
     id: 'ha-role-disabled',
-    severity: 'warning',
+    // The Role is disabled in order to create it elsewhere.
+    severity: ({ values }) => (read.word(values, roleEnabled) === 'false' ? 'info' : 'warning'),
     needs: 'store',
     title: 'Leader election fails, so nothing is synced',
     why: 'The replicas elect a leader through a Lease object, and only the chart’s Role grants access to it.',
@@ -223,11 +224,11 @@ export const haSafety: readonly Rule[] = [
         rules.length > 0 && !rules.some((rule) => read.list(rule, ['resources']).includes('leases'))
       if (!isOff && !lacks) return []
       const message = isOff
-        ? t`The chart’s Role is disabled, so no replica can acquire the lease.`
+        ? t`The chart’s Role is disabled: your own Role must include leases, or no replica can acquire one.`
         : t`Your rules for the Role do not include leases, so no replica can acquire one.`
       if (!isOff) return [{ paths: [overwriteRules], message }]
       return [
-        { paths: [roleEnabled], message, fix: fix.safe(t`Enable the Role`, editFix.unset(roleEnabled)) },
+        { paths: [roleEnabled], message, fix: fix.confirm(t`Enable the Role`, editFix.unset(roleEnabled)) },
       ]
     },
     examples: {

@@ -8,6 +8,9 @@ import { pathOf, read, formatPath, get } from '../../text/values/tree.ts'
 import type { Example, Problem, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
+/** Where the ID ranges of namespaces begin. Source: openshift/cluster-policy-controller, the default of uidAllocatorRange. */
+const firstOpenshiftId = 1_000_000_000
+
 const networkPolicies = pathOf('sync.toHost.networkPolicies.enabled')
 const ingress = pathOf('controlPlane.ingress')
 const security = [...paths.controlPlane, 'security']
@@ -159,6 +162,9 @@ export const hints: readonly Rule[] = [
       return [
         {
           paths: fixed,
+          ...(fixed.every((path) => (read.number(values, path) ?? 0) >= firstOpenshiftId) && {
+            severity: 'info' as const,
+          }),
           message: t`${read.number(values, first) ?? 0} must be in the ID range of the namespace, or the service account needs the SCC nonroot-v2.`,
         },
       ]

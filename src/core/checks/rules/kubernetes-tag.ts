@@ -154,6 +154,9 @@ export const kubernetesTagRules: readonly Rule[] = [
       return [
         {
           paths: [version, ...set],
+          ...(set.every((path) => minorOf(read.text(values, path)) === minorOf(configured)) && {
+            severity: 'info' as const,
+          }),
           message,
           fix: fix.confirm(t`Keep ${minor >= 25 ? tag : configured}`, ...cure),
         },

@@ -29,7 +29,7 @@ const longRelease = {
 
 export const clusterRoleName: Rule = {
   id: 'clusterrole-name-truncated',
-  severity: 'warning',
+  severity: 'info',
   title: 'Two virtual clusters may share one ClusterRole',
   why: 'The chart truncates its name to 63 characters. If two names differ only after that, the second release fails to install or takes over the permissions of the first.',
   docs: ['loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'],

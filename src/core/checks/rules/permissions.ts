@@ -108,6 +108,8 @@ export const permissions: readonly Rule[] = [
           return [
             {
               paths: [enabled, ...causes],
+              // Every control plane needs the Role, so it is disabled in order to create it elsewhere.
+              ...(!isCluster && { severity: 'info' as const }),
               message:
                 causes.length > 0
                   ? t`Without the ${kind}, the control plane has no access to ${resources} for ${causes.map(formatPath).join(', ')}.`

@@ -338,7 +338,8 @@ export const runningIds: ReadonlySet<string> = new Set(sources.map(({ id }) => i
 
 export const migrateFlagAlone: Rule = {
   id: 'store-migrate-flag-alone',
-  severity: 'warning',
+  // Beside another store, the flag is only left over. Without one, the data was meant to move and does not.
+  severity: ({ topology }) => (topology.store === 'sqlite' ? 'warning' : 'info'),
   title: 'The migration flag has no effect',
   why: 'It tells embedded etcd to migrate the data of deployed etcd, but embedded etcd is disabled.',
   docs: ['loft-sh/vcluster chart/templates/_backingstore.tpl@v0.24.2'],

@@ -267,7 +267,7 @@ export const scheduling: readonly Rule[] = [
   },
   {
     id: 'priorityclass-system',
-    severity: 'warning',
+    severity: ({ cluster }) => (cluster.platform === 'gke' ? 'warning' : 'info'),
     title: 'Reserved priority class',
     why: 'GKE and some other clusters create such pods only in kube-system. They can preempt pods of the host cluster.',
     docs: ['open-policy-agent/gatekeeper issue 1120', 'NVIDIA/aicr issue 915'],
@@ -342,7 +342,7 @@ export const scheduling: readonly Rule[] = [
   },
   {
     id: 'toleration-wildcard',
-    severity: 'warning',
+    severity: 'info',
     title: 'Pods are not evicted from failed nodes',
     why: 'Exists without a key also tolerates the taints of unreachable nodes, without a time limit. The pods are not recreated elsewhere.',
     docs: [`${kubernetes}taint-and-toleration/`],

@@ -146,7 +146,7 @@ export const securityContext: readonly Rule[] = [
   },
   {
     id: 'rootless-incomplete',
-    severity: 'warning',
+    severity: 'info',
     title: 'Some containers may still run as root',
     why: 'Init containers and etcd do not inherit these settings from the control plane. They run as the user of their image, usually root.',
     docs: ['loft-sh/vcluster chart/templates/_init-containers.tpl@v0.36.1'],
@@ -156,7 +156,9 @@ export const securityContext: readonly Rule[] = [
         Object.keys(read.map(context.values, path)).length === 0
       const init = initContextOf(context.values)
       const rest = [
-        ...(isEmpty(init) ? [{ path: init, name: t`the init containers` }] : []),
+        ...(isEmpty(init) && (read.number(context.values, [...pod, 'runAsUser']) ?? 0) <= 0
+          ? [{ path: init, name: t`the init containers` }]
+          : []),
         ...(context.topology.etcd && isEmpty(etcdContainer) && isEmpty(etcdPod)
           ? [{ path: etcdContainer, name: 'etcd' }]
           : []),

@@ -60,7 +60,7 @@ export const startChecks: readonly Rule[] = [
   },
   {
     id: 'create-refused',
-    severity: 'warning',
+    severity: ({ cluster }) => ((cluster.tool ?? 'vcluster') === 'vcluster' ? 'warning' : 'info'),
     versions: { from: '0.26' },
     title: 'Rejected by vcluster create',
     why: 'The vCluster CLI checks more than the control plane. Helm still installs these values, but vcluster create stops with an error.',

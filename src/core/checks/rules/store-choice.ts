@@ -27,7 +27,7 @@ export const storeChoice: readonly Rule[] = [
   },
   {
     id: 'store-embedded-datasource-foreign',
-    severity: 'warning',
+    severity: 'info',
     title: 'This database is treated as SQLite',
     why: 'The control plane passes the address to kine, so it may work. But vCluster treats it as SQLite, and rejects more than one replica.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.24.2', 'loft-sh/vcluster issue 2475'],

@@ -82,6 +82,57 @@ const cases: readonly {
     chart: '0.32',
     output: ['- persistence-off-sqlite', 'info store-by-variable'],
   },
+  // A deliberate choice is a note, and a likely harm a warning
+  { values: 'controlPlane: {coredns: {enabled: false}}', output: ['info coredns-disabled'] },
+  {
+    values: 'controlPlane: {distro: {k8s: {apiServer: {command: [/binaries/own]}}}}',
+    output: ['info custom-command'],
+  },
+  {
+    values: 'controlPlane: {distro: {k8s: {apiServer: {extraArgs: [--bind-address=0.0.0.0]}}}}',
+    output: ['info flag-duplicate'],
+  },
+  {
+    values: 'controlPlane: {distro: {k8s: {apiServer: {extraArgs: [--v=2, --v=2]}}}}',
+    output: ['info flag-duplicate'],
+  },
+  {
+    values: 'controlPlane: {distro: {k8s: {apiServer: {extraArgs: [--v=2, --v=4]}}}}',
+    output: ['warning flag-duplicate'],
+  },
+  {
+    values: 'controlPlane: {distro: {k8s: {apiServer: {extraArgs: [--secure-port=7443]}}}}',
+    output: ['warning flag-duplicate'],
+  },
+  {
+    values: 'controlPlane: {statefulSet: {security: {containerSecurityContext: {runAsUser: 1000680000}}}}',
+    cluster: { platform: 'openshift' },
+    output: ['info openshift-uid-fixed'],
+  },
+  {
+    values:
+      'controlPlane: {statefulSet: {security: {podSecurityContext: {runAsUser: 1000}, containerSecurityContext: {runAsUser: 1000}}}}',
+    output: ['- rootless-incomplete'],
+  },
+  {
+    values: 'controlPlane: {statefulSet: {scheduling: {priorityClassName: system-cluster-critical}}}',
+    cluster: { platform: 'eks' },
+    output: ['info priorityclass-system'],
+  },
+  {
+    values: 'controlPlane: {statefulSet: {scheduling: {priorityClassName: system-cluster-critical}}}',
+    cluster: { platform: 'gke' },
+    output: ['warning priorityclass-system'],
+  },
+  {
+    values: '{controlPlane: {standalone: {joinNode: {enabled: true}}}, privateNodes: {enabled: true}}',
+    output: ['info standalone-install', '- private-nodes-reach'],
+  },
+  {
+    values:
+      '{controlPlane: {standalone: {dataDir: /var/lib/vcluster}, service: {enabled: true}}, privateNodes: {enabled: true}}',
+    output: ['- standalone-install', 'warning private-nodes-reach'],
+  },
   // Settings with consequences elsewhere
   {
     values: 'controlPlane: {statefulSet: {security: {containerSecurityContext: {runAsUser: 10001}}}}',

@@ -5,7 +5,6 @@ import {
   hostSettingsIn,
   standaloneSwitch,
   type DeploymentMode,
-  deploymentModeIn,
 } from '../../cluster/topology/without-host.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { formatPath, get, pathOf, read } from '../../text/values/tree.ts'
@@ -19,6 +18,10 @@ const driver = 'loft-sh/vcluster pkg/cli/create_docker.go@v0.37.0-rc.1'
 const alone = (controlPlane: JsonObject = {}): Example => ({
   overrides: { controlPlane: { standalone: { enabled: true }, ...controlPlane } },
 })
+const withoutSwitch: Example = {
+  chart: '0.36',
+  overrides: { controlPlane: { standalone: { joinNode: { enabled: false } } } },
+}
 const inDocker = (...nodes: readonly JsonObject[]): Example => ({
   overrides: { experimental: { docker: { nodes } } },
 })
@@ -38,7 +41,9 @@ const howToInstall: readonly Rule[] = [
     why: 'Standalone runs as a service on Linux machines, and needs no host cluster. Helm and the tools that use it cannot install it.',
     docs: [`${manual}/basics.mdx`],
     check: ({ deploymentMode, allOverrides, overrides, hasPlatform }) =>
-      (deploymentMode ?? deploymentModeIn(allOverrides ?? overrides)) === 'standalone' && hasPlatform !== true
+      (deploymentMode
+        ? deploymentMode === 'standalone'
+        : read.flag(allOverrides ?? overrides, standaloneSwitch)) && hasPlatform !== true
         ? [
             {
               paths: [standaloneSwitch],
@@ -46,7 +51,7 @@ const howToInstall: readonly Rule[] = [
             },
           ]
         : [],
-    examples: { bad: [alone(), byFlux(alone())], good: [{}] },
+    examples: { bad: [alone(), byFlux(alone()), withoutSwitch], good: [{}, byFlux(withoutSwitch)] },
   },
   {
     id: 'docker-driver',
@@ -116,7 +121,7 @@ const deployedEtcd = { etcd: { deploy: { enabled: true } } }
 
 const store: Rule = {
   id: 'standalone-store',
-  severity: ({ topology }) => (topology.store === 'deployed-etcd' ? 'error' : 'warning'),
+  severity: ({ topology }) => (topology.store === 'deployed-etcd' ? 'error' : 'info'),
   versions: { from: '0.26' },
   needs: 'store',
   title: 'Store is not supported without a host cluster',
@@ -157,11 +162,11 @@ const extraSans = pathOf('controlPlane.proxy.extraSANs')
 
 const certificate: Rule = {
   id: 'standalone-endpoint',
-  severity: 'warning',
+  severity: 'info',
   versions: { from: '0.26' },
-  title: 'The certificate may lack the address of the API',
-  why: 'kubectl rejects a server whose certificate does not contain the name or address that it has called.',
-  docs: [`${manual}/high-availability.mdx`],
+  title: 'The endpoint is not in extraSANs',
+  why: 'The control plane adds the host of its endpoint to the certificate of its proxy. The manual also lists it in extraSANs.',
+  docs: [`${manual}/high-availability.mdx`, 'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1'],
   check({ deploymentMode, values }) {
     const host = /^\[?([^/\s]+?)\]?:\d+$/.exec(read.text(values, endpoint))?.[1]
     const names = read.list(values, extraSans)
@@ -170,7 +175,7 @@ const certificate: Rule = {
     return [
       {
         paths: [extraSans, endpoint],
-        message: t`${host} is not in controlPlane.proxy.extraSANs.`,
+        message: t`vCluster's manual also lists ${host} in controlPlane.proxy.extraSANs, although the control plane adds it to its certificate.`,
         fix: fix.safe(t`Add ${host}`, editFix.set(extraSans, [...names, host])),
       },
     ]
