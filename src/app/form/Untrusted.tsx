@@ -12,7 +12,8 @@ import { current, useWizard, whenReady } from '../base/state/store.ts'
 
 const messages = {
   title: () => t`Untrusted tenants`,
-  help: () => t`Turns on the quota, default limits, Baseline Pod Security and network isolation.`,
+  help: () =>
+    t`Turns on the quota, default limits, Baseline Pod Security and network isolation. Shared nodes are still not a hard boundary: that takes private nodes.`,
   apply: () => t`Turn on all`,
   applied: () => t`All are on`,
 }

@@ -369,7 +369,7 @@ const replicateServices: Help = {
   'fromHost[]': { title: 'Service', help: 'One Service in the host cluster and where it is copied to.' },
   'fromHost[].from': {
     title: 'From',
-    help: 'Service in the host cluster, as namespace/name. Without a namespace, the host namespace of the virtual cluster is used.',
+    help: 'Service in the host cluster, as namespace/name. Without a namespace, the host namespace of the virtual cluster is used. The type ExternalName does not work.',
   },
   'fromHost[].to': { title: 'To', help: 'The copy in the virtual cluster, as namespace/name.' },
 }

@@ -40,7 +40,7 @@ const nodes: Help = {
     help: 'Syncs every node of the host cluster, whether used or not. DaemonSets need this to run on all nodes. It overrides the labels for what tenants see.',
   },
   'selector.labels': {
-    help: 'Runs new pods only on host nodes with these labels, even if nodes are not synced. A pod that names its node is not restricted. If nodes are synced, all others leave the virtual cluster, and their pods are deleted.',
+    help: 'Runs new pods only on host nodes with these labels, even if nodes are not synced. Unless nodes are synced, a pod can name any other node. If they are, all others leave the virtual cluster, and their pods are deleted.',
   },
   syncBackChanges: {
     help: 'Lets tenants change labels and taints of real nodes. Needs permissions in the whole host cluster.',
@@ -262,7 +262,7 @@ export const syncPods: Help = under('sync.toHost.pods', {
     enabled: 'Syncs pods to the host cluster, where they run.',
   }),
   translateImage: {
-    help: 'Images in pod specs, and the images that run instead.',
+    help: 'Images in pod specs, and the images that run instead. The whole text must match: nginx does not replace nginx:1.27.',
   },
   enforceTolerations: {
     help: 'Tolerations added to every synced pod, each written as key=value:effect.',

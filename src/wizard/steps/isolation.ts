@@ -18,6 +18,7 @@ import {
 } from '../isolation.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, Step } from '../step.ts'
 import { morePolicies } from './isolation-more.ts'
+import { nodeSwitch } from './workloads-features.ts'
 
 /** With private nodes a policy concerns only the control plane, so it is shown only to switch it off. */
 const applies =
@@ -121,10 +122,15 @@ const limits = policyRow(
   ],
 )
 
+const limitsNote = (config: Config, view: View): string | null =>
+  hasLimits(config, view)
+    ? t`A container that requests more than a default limit must set its own limit.`
+    : null
+
 const levelNotes = {
   none: () => t`Privileged pods can take over a node.`,
   baseline: () => t`No privileged pods, no host paths.`,
-  restricted: () => t`Like Baseline, and no pod runs as root.`,
+  restricted: () => t`Also no root, capabilities or escalation; requires seccomp.`,
 }
 
 const security: Decision = {
@@ -195,8 +201,10 @@ const isSet = ({ minimal }: View, path: string): boolean => valueAt(minimal, pat
 const pool: Decision = {
   title: 'Node pool',
   when: isSyncing,
+  note: (config, view) =>
+    nodeSwitch.isActive(config, view) ? null : t`Without real nodes, a pod can name any other node.`,
   entries: [
-    field(poolLabels, 'Node pool', 'Tenant pods run only on nodes with these labels.', 'pool: team-a'),
+    field(poolLabels, 'Node pool', 'Tenant pods are scheduled on nodes with these labels.', 'pool: team-a'),
   ],
   more: [
     field(
@@ -228,7 +236,7 @@ export const isolationStep: Step = {
     {
       title: 'Limits',
       isPlain: true,
-      decisions: [quota, limits, security, { ...network, note: networkNote }, pool],
+      decisions: [quota, { ...limits, note: limitsNote }, security, { ...network, note: networkNote }, pool],
       folds: morePolicies,
     },
   ],

@@ -51,7 +51,7 @@ export const storageClassSwitch = featureSwitch({
 export const volumeSwitch = featureSwitch({
   choice: 'own-volumes',
   title: 'Tenant PersistentVolumes',
-  help: 'Also their storage classes, unless the host’s are synced.',
+  help: 'Host classes then work only with Storage classes on.',
   on: { [volumes]: true },
   options: [ownClasses],
   also: (isWanted, config, view) =>

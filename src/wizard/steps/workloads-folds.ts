@@ -194,8 +194,8 @@ const syncOptions: FieldSet = {
     {
       ...field(
         `${pods}.priorityClassName`,
-        'Priority class for all pods',
-        'Must exist on the host.',
+        'Priority class for pods',
+        'A host class. With synced classes, for pods without one.',
         'tenants',
       ),
       format: 'dns-subdomain',
@@ -203,8 +203,8 @@ const syncOptions: FieldSet = {
     field(
       `${pods}.translateImage`,
       'Replace images',
-      'Maps each original image to its replacement.',
-      'nginx: registry.example.com/nginx',
+      'The original must match exactly, including its tag.',
+      'nginx:1.27: registry.example.com/nginx:1.27',
     ),
     field(
       `${pods}.useSecretsForSATokens`,
