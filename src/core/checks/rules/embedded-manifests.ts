@@ -42,6 +42,9 @@ export interface InitManifest {
   readonly line: number
   readonly objects: readonly JsonObject[]
   readonly fault: string | null
+  readonly hasPlaceholders: boolean
+  /** Whether lines are filled in later or were not read, so that it may contain other objects. */
+  readonly isPartial: boolean
 }
 
 /** Aliases can make a short document expensive, so only this many documents with aliases are read. */
@@ -68,6 +71,7 @@ export function readInitManifests(text: string, path: Path): readonly InitManife
     next += part.split('\n').length
     const isCostly = part.includes('&') && /[\s[,:{]\*[^\s/]/.test(part) && ++withAliases > maxWithAliases
     if (isCostly || part.trim() === '') return []
+    const masked = part.replace(placeholders, mask)
     const line = part.startsWith('\n') ? start + 1 : start
     const { value = null, errorLine } = readEmbeddedYaml(part)
     const fault =
@@ -75,7 +79,11 @@ export function readInitManifests(text: string, path: Path): readonly InitManife
         ? faultOf(part, value, line)
         : t`Line ${start + errorLine - 1} of this text is not valid YAML.`
     const objects = isObject(value) ? [value, ...read.maps(value, ['items'])] : []
-    return [{ path, line, objects, fault }]
+    const hasPlaceholders = masked !== part || part.includes('{{')
+    // The documents after the last one with aliases may have been skipped.
+    const isPartial =
+      masked.search(maskedLines) >= 0 || masked.includes('{{') || withAliases >= maxWithAliases
+    return [{ path, line, objects, fault, hasPlaceholders, isPartial }]
   })
 }
 
@@ -90,4 +98,36 @@ export function initManifestsOf(values: JsonObject): readonly InitManifest[] {
     )
   known.set(values, manifests)
   return manifests
+}
+
+/** Whether a part of a manifest contains text that is filled in later. */
+export const isMasked = (value: Json): boolean => JSON.stringify(value).includes(mask)
+
+/** An object of the manifests whose apiVersion and kind are known. */
+export interface InitObject extends Pick<InitManifest, 'path' | 'line' | 'hasPlaceholders'> {
+  readonly object: JsonObject
+  readonly apiVersion: string
+  readonly kind: string
+  readonly name: string
+  readonly namespace: string
+  /** Whether a template may leave it out or change its structure. */
+  readonly isConditional: boolean
+}
+
+/** The objects in the order in which they are applied, with the items of a list in its place. */
+export function initObjectsOf(values: JsonObject): readonly InitObject[] {
+  const manifests = initManifestsOf(values)
+  // A condition can span several documents.
+  const partial = new Set(manifests.filter(({ isPartial }) => isPartial).map(({ path }) => path))
+  return manifests.flatMap(({ path, line, objects, fault, hasPlaceholders }) =>
+    (fault === null ? objects : []).flatMap((object) => {
+      const [apiVersion, kind] = [read.text(object, ['apiVersion']), read.text(object, ['kind'])]
+      const isList = kind.endsWith('List') && 'items' in object
+      if (!apiVersion || !kind || isList || isMasked([apiVersion, kind])) return []
+      const name = read.text(object, ['metadata', 'name'])
+      const namespace = read.text(object, ['metadata', 'namespace'])
+      const isConditional = partial.has(path)
+      return [{ path, line, hasPlaceholders, object, apiVersion, kind, name, namespace, isConditional }]
+    }),
+  )
 }

@@ -33,6 +33,8 @@ import { hosts } from './hosts.ts'
 import { airGapped, imageRules } from './images.ts'
 import { initChartRules } from './init-charts.ts'
 import { initManifestRules } from './init-manifests.ts'
+import { initNeedRules } from './init-needs.ts'
+import { initObjectRejected } from './init-objects.ts'
 import { kubernetesValues } from './kubernetes-values.ts'
 import { kubernetesTagRules } from './kubernetes-tag.ts'
 import { kubernetesVersionRules } from './kubernetes-version.ts'
@@ -71,6 +73,7 @@ import { distroRules, storeChoice } from './store-choice.ts'
 import { syncGatewaysRule, syncMappings } from './sync-mappings.ts'
 import { syncOptionRules } from './sync-options.ts'
 import { optionsWithoutSwitch, otherDistroOptions } from './unused-options.ts'
+import { sideEffectRules } from './sync-side-effects.ts'
 import { syncCustomResources, syncDirection } from './sync.ts'
 import {
   filledLater,
@@ -138,6 +141,8 @@ export const rules: readonly Rule[] = [
   ...imageRules,
   ...initChartRules,
   ...initManifestRules,
+  ...initNeedRules,
+  initObjectRejected,
   kubernetesValues,
   ...kubernetesTagRules,
   ...kubernetesVersionRules,
@@ -176,6 +181,7 @@ export const rules: readonly Rule[] = [
   ...securityContext,
   ...serviceRules,
   ...sharedHostRules,
+  ...sideEffectRules,
   ...spreadConstraints,
   spreadDuplicate,
   spreadZonalVolumes,

@@ -1,7 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
-import { apiGroupOf } from '../startup-validation/index.ts'
 import {
   deploying,
   type EmbeddedYaml,
@@ -9,7 +8,7 @@ import {
   initPaths,
   readEmbeddedYaml,
 } from './embedded-manifests.ts'
-import { comesFromHost, isFeatureOn } from './host-sync.ts'
+import { comesFromHost } from './host-sync.ts'
 import type { Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { unlessPrivateNodes } from './synced-only.ts'
@@ -124,81 +123,8 @@ const chartRepoRepeatsName: Rule = {
   },
 }
 
-/** The API group of an object; empty for the core group. */
-const groupOf = (manifest: JsonObject): string =>
-  /^([a-z0-9.-]+)\//.exec(read.text(manifest, ['apiVersion']))?.[1] ?? ''
-
-const builtInGroup =
-  /^(?:|apps|autoscaling|batch|extensions|policy|(?:admissionregistration|apiextensions|apiregistration|authentication|(?:rbac\.)?authorization|certificates|coordination|discovery|events|(?:flowcontrol|internal)\.apiserver|networking|node|resource|scheduling|storage|storagemigration)\.k8s\.io)$/
-
-/** API groups whose definitions vCluster installs, each with the features that cause it. */
-const featureGroups: Readonly<Record<string, readonly string[]>> = {
-  'cert-manager.io': ['integrations.certManager'],
-  'external-secrets.io': ['integrations.externalSecrets'],
-  'networking.istio.io': ['integrations.istio'],
-  'kubevirt.io': ['integrations.kubeVirt'],
-  'metallb.io': ['deploy.metallb'],
-  'snapshot.storage.k8s.io': [
-    'sync.toHost.volumeSnapshots',
-    'sync.toHost.volumeSnapshotContents',
-    'sync.fromHost.volumeSnapshotClasses',
-    'deploy.volumeSnapshotController',
-  ],
-  'gateway.networking.k8s.io': [
-    'sync.fromHost.gateways',
-    'sync.fromHost.gatewayClasses',
-    ...['', '.httpRoutes', '.tlsRoutes', '.gateways'].map((kind) => `sync.toHost.gatewayApi${kind}`),
-  ],
-}
-
-/** The API groups of custom resources that exist before the charts are installed. */
-function customGroupsOf(values: JsonObject): ReadonlySet<string> {
-  const synced = ['sync.toHost', 'sync.fromHost', 'experimental.proxy']
-    .flatMap((section) => Object.entries(read.map(values, pathOf(`${section}.customResources`))))
-    .filter(([, resource]) => read.flag(resource, ['enabled']))
-    .map(([key]) => apiGroupOf(key))
-  const defined = initManifestsOf(values)
-    .flatMap(({ objects }) => objects.filter(({ kind }) => kind === 'CustomResourceDefinition'))
-    .map((definition) => read.text(definition, ['spec', 'group']))
-  const ofFeatures = Object.entries(featureGroups)
-    .filter(([, features]) => features.some((feature) => isFeatureOn(values, feature)))
-    .map(([group]) => group)
-  return new Set([...synced, ...defined, ...ofFeatures])
-}
-
 const object = (apiVersion: string, kind: string): string =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n`
-const issuer = object('cert-manager.io/v1', 'ClusterIssuer')
-const helm = [{ chart: { name: 'cert-manager', repo: 'https://charts.jetstack.io' } }]
-const definition = `${object('apiextensions.k8s.io/v1', 'CustomResourceDefinition')}spec:\n  group: cert-manager.io\n`
-
-const manifestsBeforeCharts: Rule = {
-  id: 'manifests-before-charts',
-  severity: 'warning',
-  title: 'Manifests are applied before the charts',
-  why: 'A kind that a chart defines is still unknown in a new virtual cluster. The manifests fail and the charts are never installed; from 0.22, the control plane exits.',
-  docs: ['loft-sh/vcluster pkg/controllers/deploy/start.go@v0.36.1', 'loft-sh/vcluster issue 834'],
-  check({ values }) {
-    if (read.list(values, initPaths.helm).length === 0) return []
-    const custom = customGroupsOf(values)
-    const isUnknown = (group: string): boolean => !builtInGroup.test(group) && !custom.has(group)
-    const early = initManifestsOf(values).find(({ objects }) => objects.map(groupOf).some(isUnknown))
-    if (!early) return []
-    const message = t`The manifest at line ${early.line} of this text is a custom resource whose kind does not exist yet. Move it to a chart at the end of the list.`
-    return [{ paths: [early.path], message }]
-  },
-  examples: {
-    bad: [deploying({ helm, manifests: issuer }), deploying({ helm, manifestsTemplate: issuer })],
-    good: [
-      deploying({ helm, manifests: object('rbac.authorization.k8s.io/v1', 'ClusterRole') }),
-      deploying({ helm, manifests: `${definition}---\n${issuer}` }),
-      {
-        chart: '0.36',
-        ...deploying({ helm, manifests: issuer }, { integrations: { certManager: { enabled: true } } }),
-      },
-    ],
-  },
-}
 
 const classKinds = [
   ['storageClasses', 'StorageClass'],
@@ -274,6 +200,5 @@ const ownClassDeleted: Rule = {
 export const initChartRules: readonly Rule[] = [
   chartCannotInstall,
   chartRepoRepeatsName,
-  manifestsBeforeCharts,
   unlessPrivateNodes(ownClassDeleted),
 ]

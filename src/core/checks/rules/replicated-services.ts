@@ -1,9 +1,12 @@
 import { t } from '../../../i18n/index.ts'
+import { tenantVersionOf } from '../../cluster/topology/kubernetes-version.ts'
+import { minorOf } from '../../text/formats/minor.ts'
 import { parseDnsLabel } from '../../text/formats/names.ts'
 import type { Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
+import { isFeatureOn } from './host-sync.ts'
 import { unlessPrivateNodes } from './synced-only.ts'
 
 const register = 'loft-sh/vcluster pkg/controllers/register.go@v0.36.1'
@@ -58,6 +61,16 @@ function takenOnHost(context: RuleContext): readonly Problem[] {
     )
 }
 
+function takenInside(context: RuleContext): readonly Problem[] {
+  const hasDns = isFeatureOn(context.values, 'controlPlane.coredns')
+  return replicationsOf(context, 'fromHost').flatMap((entry): Problem[] => {
+    if (entry.to === 'default/kubernetes')
+      return [{ ...takenTarget(entry, deleted(entry.to)), severity: 'warning' }]
+    if (entry.to !== 'kube-system/kube-dns' || !hasDns) return []
+    return [takenTarget(entry, `${deleted(entry.to)} ${t`No pod starts without it.`}`)]
+  })
+}
+
 /** The numbers of parts that the control plane accepts. It exits on others, which `start-refused` reports. */
 const partCounts = {
   fromHost: { from: [1, 2], to: [2] },
@@ -69,6 +82,14 @@ const isReference = (text: string): boolean => text.split('/').every((part) => p
 function invalidReference(path: Path, text: string, counts: readonly number[]): readonly Problem[] {
   const fits = (one: string): boolean => counts.includes(one.split('/').length)
   if (!fits(text) || isReference(text)) return []
+  // Seen with vCluster 0.36.1 on Kubernetes 1.34.3, whose API server tries every address of the Service range.
+  if (text === '' && path.at(-1) === 'to')
+    return [
+      {
+        paths: [path],
+        message: t`Without "to", vCluster sends a Service without a name. That can block the creation of Services in the whole host cluster, so set a name.`,
+      },
+    ]
   const meant = text
     .trim()
     .toLowerCase()
@@ -85,6 +106,20 @@ function invalidReference(path: Path, text: string, counts: readonly number[]): 
   ]
 }
 
+/** Kubernetes accepts a digit at the start of a Service name from 1.36. */
+function digitFirst(context: RuleContext, direction: Direction): readonly Problem[] {
+  const entries = replicationsOf(context, direction).filter(
+    ({ to }) => isReference(to) && /(?:^|\/)\d[^/]*$/.test(to),
+  )
+  if (entries.length === 0) return []
+  const kube = direction === 'toHost' ? minorOf(context.cluster.kubeVersion) : tenantVersionOf(context).minor
+  return (kube !== null && kube >= 36 ? [] : entries).map(({ path, to }) => ({
+    paths: [[...path, 'to']],
+    severity: kube === null ? 'warning' : 'error',
+    message: t`Before Kubernetes 1.36, the name of a Service must start with a letter, so "${to}" is not created.`,
+  }))
+}
+
 const replicating = (direction: Direction, ...pairs: readonly (readonly [string, string])[]): Example => ({
   release: { name: 'shop', namespace: 'team' },
   overrides: {
@@ -95,16 +130,11 @@ const replicating = (direction: Direction, ...pairs: readonly (readonly [string,
 const rules: readonly Rule[] = [
   {
     id: 'replicate-onto-own-service',
-    severity: (context) => (takenOnHost(context).length > 0 ? 'error' : 'warning'),
+    severity: 'error',
     title: 'Replication deletes an existing Service',
     why: 'While the source is missing, the control plane deletes the target, whoever created it. The Service of the release also owns all synced objects on the host cluster.',
     docs: ['loft-sh/vcluster pkg/controllers/servicesync/servicesync.go@v0.36.1'],
-    check: (context) => [
-      ...takenOnHost(context),
-      ...replicationsOf(context, 'fromHost')
-        .filter(({ to }) => to === 'kube-system/kube-dns' || to === 'default/kubernetes')
-        .map((entry) => takenTarget(entry, deleted(entry.to))),
-    ],
+    check: (context) => [...takenOnHost(context), ...takenInside(context)],
     examples: {
       bad: [
         replicating('toHost', ['default/web', 'shop']),
@@ -144,26 +174,56 @@ const rules: readonly Rule[] = [
     },
   },
   {
+    id: 'replicate-same-target',
+    severity: 'warning',
+    title: 'Two Services have the same target',
+    why: 'The control plane does not merge the sources. The target has the ports and endpoints of only one of them.',
+    docs: [register],
+    check: (context) =>
+      directions.flatMap((direction) => {
+        const entries = replicationsOf(context, direction)
+        const used = [...new Map(entries.map((entry) => [entry.source, entry])).values()]
+        const first = new Map(used.toReversed().map((entry) => [entry.to, entry]))
+        return used
+          .filter((entry) => entry.to !== '' && first.get(entry.to) !== entry)
+          .map(({ path, from, to }) => ({
+            paths: [[...path, 'to']],
+            message: t`${to} is already the target of another entry, so it may not lead to ${from}. Use another name.`,
+          }))
+      }),
+    examples: {
+      bad: [replicating('fromHost', ['a/redis', 'default/cache'], ['b/memcached', 'default/cache'])],
+      good: [replicating('toHost', ['a/web', 'web'], ['a/web', 'web'], ['b/web', 'other'])],
+    },
+  },
+  {
     id: 'replicate-not-a-name',
     severity: 'error',
     title: 'Invalid Service name',
     why: 'The control plane looks for exactly this namespace and name. It does not understand DNS names, ports or wildcards, and starts all the same.',
     docs: [register],
     check: (context) =>
-      directions.flatMap((direction) =>
-        replicationsOf(context, direction).flatMap((entry) =>
+      directions.flatMap((direction) => [
+        ...replicationsOf(context, direction).flatMap((entry) =>
           (['from', 'to'] as const).flatMap((side) =>
             invalidReference([...entry.path, side], entry[side], partCounts[direction][side]),
           ),
         ),
-      ),
+        ...digitFirst(context, direction),
+      ]),
     examples: {
       bad: [
         replicating('fromHost', ['postgres.db.svc.cluster.local', 'default/postgres']),
         replicating('fromHost', ['db/*', 'db/*']),
         replicating('toHost', ['default/web:80', 'Web']),
+        replicating('toHost', ['default/web', '']),
+        { ...replicating('toHost', ['default/web', '1web']), cluster: { kubeVersion: '1.34.3' } },
       ],
-      good: [replicating('fromHost', ['db', 'default/db']), replicating('toHost', ['default/web', 'web'])],
+      good: [
+        { ...replicating('toHost', ['default/web', '1web']), cluster: { kubeVersion: '1.36.0' } },
+        replicating('fromHost', ['db', '1team/db']),
+        replicating('toHost', ['default/web', 'web']),
+      ],
     },
   },
 ]

@@ -10,6 +10,7 @@ const secrets = pathOf('sync.fromHost.secrets.enabled')
 const byName = pathOf('sync.fromHost.secrets.mappings.byName')
 const volumes = pathOf('sync.toHost.persistentVolumes.enabled')
 const priorities = pathOf('sync.toHost.priorityClasses.enabled')
+const hostPriorities = pathOf('sync.fromHost.priorityClasses')
 const policies = pathOf('sync.toHost.networkPolicies.enabled')
 const nodes = pathOf('sync.fromHost.nodes')
 const namespaceSwitches = ['sync.toHost.namespaces.enabled', 'experimental.multiNamespaceMode.enabled'].map(
@@ -28,6 +29,10 @@ const limitKinds = (context: RuleContext): readonly string[] => [
   ...(isPolicyRendered(context, quotaSwitches.limits) ? ['LimitRange'] : []),
   ...(read.flag(context.values, pathOf('policies.networkPolicy.enabled')) ? ['NetworkPolicy'] : []),
 ]
+
+/** Whether the file shows that tenants are not fully trusted. */
+const limitsTenants = (context: RuleContext): boolean =>
+  limitsPods(context.values) || limitKinds(context).some((kind) => kind !== 'LimitRange')
 
 /** The setting that spreads workloads over several namespaces of the host cluster, if one is on. */
 const namespaceSwitch = (values: JsonObject): Path | undefined =>
@@ -55,6 +60,9 @@ const mapping = (map: JsonObject): Example => ({
 })
 const withNodes = (settings: JsonObject): Example => ({
   overrides: { sync: { fromHost: { nodes: settings } } },
+})
+const withHostPriorities = (settings: JsonObject, rest: JsonObject = {}): Example => ({
+  overrides: { sync: { fromHost: { priorityClasses: { ...on, ...settings } } }, ...rest },
 })
 const baseline = { policies: { podSecurityStandard: 'baseline' } }
 const quota = { policies: { resourceQuota: on } }
@@ -135,11 +143,10 @@ const rules: readonly Rule[] = [
     id: 'priority-over-other-tenants',
     severity: 'warning',
     title: 'Workloads can preempt other pods on the host cluster',
-    why: 'Priority classes keep their value on the host cluster, up to one billion. From 0.26, you can offer selected classes of the host cluster instead, with sync.fromHost.priorityClasses.selector.',
+    why: 'Priority classes keep their value on the host cluster, up to one billion. Without synced classes, vCluster removes the priority of each pod.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/priorityclasses/translate.go@v0.36.1'],
     check: (context) =>
-      read.flag(context.values, priorities) &&
-      (limitsPods(context.values) || limitKinds(context).some((kind) => kind !== 'LimitRange'))
+      read.flag(context.values, priorities) && limitsTenants(context)
         ? [
             {
               paths: [priorities],
@@ -151,6 +158,39 @@ const rules: readonly Rule[] = [
     examples: {
       bad: [toHost({ priorityClasses: on }, baseline), toHost({ priorityClasses: on }, quota)],
       good: [toHost({ priorityClasses: on })],
+    },
+  },
+  {
+    id: 'priority-system-classes',
+    severity: 'info',
+    versions: { from: '0.21' },
+    title: 'Tenants can use the system priority classes',
+    why: 'vCluster always accepts system-node-critical and system-cluster-critical, whatever the selector says. A ResourceQuota for these classes in the host cluster can limit their use.',
+    docs: ['loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1'],
+    check(context) {
+      const { values } = context
+      const toggle = [...hostPriorities, 'enabled']
+      const selector = [...hostPriorities, 'selector']
+      const selects =
+        Object.keys(read.map(values, [...selector, 'matchLabels'])).length > 0 ||
+        read.list(values, [...selector, 'matchExpressions']).length > 0
+      if (!read.flag(values, toggle) || !(selects || limitsTenants(context))) return []
+      return [
+        {
+          paths: [selects ? selector : toggle],
+          // Both together show that the user relies on the selector.
+          ...(selects && limitsTenants(context) && { severity: 'warning' }),
+          message: t`A pod of class system-node-critical can evict other pods of the host cluster, and no selector prevents that.`,
+          fix: fix.confirm(t`Stop syncing these classes`, editFix.unset(hostPriorities)),
+        },
+      ]
+    },
+    examples: {
+      bad: [
+        { chart: '0.36', ...withHostPriorities({ selector: { matchLabels: labels } }, baseline) },
+        withHostPriorities({}, quota),
+      ],
+      good: [withHostPriorities({}), { overrides: baseline }],
     },
   },
   {
@@ -205,6 +245,32 @@ const rules: readonly Rule[] = [
     examples: {
       bad: [withNodes({ ...on, selector: { all: true, labels } })],
       good: [withNodes({ ...on, selector: { labels } }), withNodes({ ...on, selector: { all: true } })],
+    },
+  },
+  {
+    id: 'node-pool-open',
+    severity: 'info',
+    title: 'Pods can leave the node pool',
+    why: 'A pod that names its node gets no node selector. With real nodes, vCluster accepts only nodes of the pool, and deletes pods that already run elsewhere.',
+    docs: ['loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1'],
+    check({ values }) {
+      const [pool, toggle] = [
+        [...nodes, 'selector', 'labels'],
+        [...nodes, 'enabled'],
+      ]
+      if (Object.keys(read.map(values, pool)).length === 0 || read.flag(values, toggle)) return []
+      const edits = [editFix.set(toggle, true), editFix.set([...nodes, 'clearImageStatus'], true)]
+      return [
+        {
+          paths: [pool, toggle],
+          message: t`A pod with nodeName can run on any node of the host cluster. Sync real nodes to prevent that; pods outside the pool are then deleted.`,
+          fix: fix.confirm(t`Sync real nodes`, ...edits),
+        },
+      ]
+    },
+    examples: {
+      bad: [withNodes({ selector: { labels } })],
+      good: [withNodes({ ...on, selector: { labels } }), {}],
     },
   },
   {

@@ -26,7 +26,15 @@ function tolerationProblems(context: RuleContext, text: string, path: Path): rea
   if (text === '*' || !isToleration(text)) return []
   const [taint = '', effect] = text.split(':')
   const [key = ''] = taint.split('=')
-  // Without a key, it tolerates every taint.
+  // Only the form ":effect" gets the operator Exists, which an empty key needs.
+  if (key === '' && (taint !== '' || effect === undefined))
+    return [
+      {
+        paths: [path],
+        message: t`"${shown(text)}" has no key, so the host cluster will reject every pod. Use "*" to tolerate all taints.`,
+        fix: fix.confirm(t`Remove this entry`, editList.remove(context, path)),
+      },
+    ]
   if (taint !== '' && !parseLabelKey(key).ok)
     return [{ paths: [path], message: t`"${shown(key)}" is not a valid key of a taint.` }]
   if (!effect || effects.includes(effect)) return []
@@ -40,43 +48,79 @@ function tolerationProblems(context: RuleContext, text: string, path: Path): rea
   ]
 }
 
+/** The problems of each toleration that is added to pods. */
+const checkTolerations =
+  (problemsOf: typeof tolerationProblems): Rule['check'] =>
+  (context) =>
+    (isFeatureOn(context.values, 'sync.toHost.pods') ? read.list(context.values, tolerations) : []).flatMap(
+      (text, index) =>
+        typeof text === 'string' ? problemsOf(context, text, [...tolerations, String(index)]) : [],
+    )
+
 const tolerationNoPod: Rule = {
   id: 'toleration-no-pod',
   severity: 'error',
   title: 'Invalid enforced toleration',
   why: 'vCluster adds it to every synced pod without checking its key and effect. The host cluster then rejects all of them, including CoreDNS.',
   docs: ['loft-sh/vcluster pkg/util/toleration/toleration.go@v0.36.1'],
-  check: (context) =>
-    (isFeatureOn(context.values, 'sync.toHost.pods') ? read.list(context.values, tolerations) : []).flatMap(
-      (text, index) =>
-        typeof text === 'string' ? tolerationProblems(context, text, [...tolerations, String(index)]) : [],
-    ),
+  check: checkTolerations(tolerationProblems),
   examples: {
-    bad: [tolerating('pool=a:noschedule'), tolerating('pool:a'), tolerating('*:NoSchedule')],
-    good: [
-      tolerating('pool=a:NoSchedule', 'nvidia.com/gpu:', 'spot=true', ':NoExecute', '', '*', '${TAINT}'),
+    bad: [
+      tolerating('pool=a:noschedule'),
+      tolerating('pool:a'),
+      tolerating('*:NoSchedule'),
+      tolerating(''),
+      tolerating('=a:NoSchedule'),
     ],
+    good: [tolerating('pool=a:NoSchedule', 'nvidia.com/gpu:', 'spot=true', ':NoExecute', '*', '${TAINT}')],
   },
+}
+
+const poolLabels = pathOf('sync.fromHost.nodes.selector.labels')
+
+const tolerationKeyOnly: Rule = {
+  id: 'toleration-key-only',
+  severity: 'info',
+  title: 'The toleration needs an empty value',
+  why: 'vCluster compares the value of the taint unless a colon follows the key. Pods stay Pending if the taints of their nodes have a value.',
+  docs: ['loft-sh/vcluster pkg/util/toleration/toleration.go@v0.36.1'],
+  check: checkTolerations((context, key, path) =>
+    parseLabelKey(key).ok
+      ? [
+          {
+            paths: [path],
+            // The taint of a pool usually repeats its label.
+            ...(read.scalar(context.values, [...poolLabels, key]) !== '' && { severity: 'warning' }),
+            message: t`"${key}" does not tolerate a taint such as ${key}=VALUE. Write "${key}:" for any value.`,
+            fix: fix.confirm(t`Tolerate any value`, editList.replace(context, path, `${key}:`)),
+          },
+        ]
+      : [],
+  ),
+  examples: { bad: [tolerating('pool')], good: [tolerating('pool:', 'pool=a', 'pool:NoSchedule', '*')] },
+}
+
+const withoutSync = {
+  services: () => t`Services are not synced, so pods wait for the DNS Service and do not start.`,
+  configMaps: () => t`ConfigMaps are not synced, so pods wait for kube-root-ca.crt and do not start.`,
+  secrets: () => t`Secrets are not synced, so pods that use one do not start.`,
+  persistentVolumeClaims: () => t`Volume claims are not synced, so pods that use one stay Pending.`,
 }
 
 const basicSyncOff: Rule = {
   id: 'basic-sync-off',
   severity: 'warning',
   title: 'Pods depend on a resource that is not synced',
-  why: 'Synced pods use the DNS Service and mount the ConfigMap kube-root-ca.crt, so both must exist in the host cluster.',
+  why: 'Pods run in the host cluster, so everything that they use must exist there. All of them use the DNS Service and the ConfigMap kube-root-ca.crt.',
   docs: ['loft-sh/vcluster pkg/controllers/resources/pods/translate.go@v0.36.1'],
   check: ({ values }) =>
-    ['services', 'configMaps'].flatMap((kind) => {
+    Object.entries(withoutSync).flatMap(([kind, message]) => {
       const path = pathOf(`sync.toHost.${kind}.enabled`)
       if (!isFeatureOn(values, 'sync.toHost.pods') || get(values, path) !== false) return []
-      const message =
-        kind === 'services'
-          ? t`Services are not synced, so pods wait for the DNS Service and do not start.`
-          : t`ConfigMaps are not synced, so pods wait for kube-root-ca.crt and do not start.`
-      return [{ paths: [path, pathOf('sync.toHost.pods.enabled')], message, fix: enable(path) }]
+      return [{ paths: [path, pathOf('sync.toHost.pods.enabled')], message: message(), fix: enable(path) }]
     }),
   examples: {
-    bad: [toHost({ services: off }), toHost({ configMaps: off })],
+    bad: Object.keys(withoutSync).map((kind) => toHost({ [kind]: off })),
     good: [toHost({ pods: off, services: off, configMaps: off }), {}],
   },
 }
@@ -149,10 +193,12 @@ const routesWithoutGateway: Rule = {
   },
 }
 
+const subresource = /^([a-z\d-]+)\/(?:status|scale)\./
+
 /** `plural.group`. From 0.27, the chart also understands a `/version` after it. */
 function isResourceKey(key: string, minor: number): boolean {
-  // The chart also grants a subresource: virtualmachines/status.kubevirt.io.
-  const [name = '', version, more] = key.replace(/^([a-z\d-]+)\/(?:status|scale)\./, '$1.').split('/')
+  // Until then, it grants a subresource instead: virtualmachines/status.kubevirt.io.
+  const [name = '', version, more] = (minor < 27 ? key.replace(subresource, '$1.') : key).split('/')
   const isVersionValid = version === undefined || (minor >= 27 && parseDnsLabel(version).ok)
   return name.includes('.') && parseDnsSubdomain(name).ok && isVersionValid && more === undefined
 }
@@ -173,6 +219,10 @@ const customResourceKey: Rule = {
         if (!read.flag(resource, ['enabled']) || isResourceKey(key, minor)) return []
         const path = [...map, key]
         const [name = ''] = key.split('/')
+        if (minor >= 27 && subresource.test(key)) {
+          const message = t`From 0.27, the chart reads everything after the slash in "${shown(key)}" as a version, and grants nothing in this API group. Grant the subresource in rbac.role.extraRules.`
+          return [{ paths: [path], message }]
+        }
         if (minor >= 27 || !isResourceKey(name, minor)) {
           const message = t`"${shown(key)}" is not a resource name. Use plural.group in lower case, as kubectl get crd shows it.`
           return [{ paths: [path], message }]
@@ -187,12 +237,13 @@ const customResourceKey: Rule = {
     bad: [
       syncing('ServiceMonitor.monitoring.coreos.com'),
       syncing('servicemonitors'),
+      { chart: '0.27', ...syncing('virtualmachines/status.kubevirt.io') },
       syncing('monitoring.coreos.com/v1/servicemonitors'),
       { chart: '0.26', ...syncing('servicemonitors.monitoring.coreos.com/v1') },
     ],
     good: [
       syncing('servicemonitors.monitoring.coreos.com'),
-      syncing('virtualmachines/status.kubevirt.io'),
+      { chart: '0.26', ...syncing('virtualmachines/status.kubevirt.io') },
       { chart: '0.27', ...syncing('servicemonitors.monitoring.coreos.com/v1') },
       toHost({ customResources: { ServiceMonitor: off } }),
     ],
@@ -202,6 +253,7 @@ const customResourceKey: Rule = {
 /** Sync options that cannot work. */
 export const syncOptionRules: readonly Rule[] = [
   tolerationNoPod,
+  tolerationKeyOnly,
   basicSyncOff,
   workloadAccountUnused,
   routesWithoutGateway,
