@@ -40,7 +40,7 @@ const nodes: Help = {
     help: 'Syncs every node of the host cluster, whether used or not. DaemonSets need this to run on all nodes. It overrides the labels for what tenants see.',
   },
   'selector.labels': {
-    help: 'Runs new pods only on host nodes with these labels, even if nodes are not synced. Unless nodes are synced, a pod can name any other node. If they are, all others leave the virtual cluster, and their pods are deleted.',
+    help: 'Schedules new pods on host nodes with these labels. Unless nodes are synced, a pod can name any other node. If they are, all others leave the virtual cluster, and their pods are deleted.',
   },
   syncBackChanges: {
     help: 'Lets tenants change labels and taints of real nodes. Needs permissions in the whole host cluster.',

@@ -48,7 +48,7 @@ const rules: readonly Rule[] = [
         ? [
             {
               paths: [volumes, hostClasses],
-              message: t`A volume claim that names a class will stay Pending without an event, because the control plane may not list the classes of the host cluster.`,
+              message: t`A volume claim that names a class will stay Pending without an event, because the control plane cannot list the classes of the host cluster.`,
               fix: fix.confirm(
                 t`Sync the storage classes of the host cluster`,
                 editFix.set(hostClasses, true),
