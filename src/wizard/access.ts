@@ -14,7 +14,7 @@ import { t } from '../i18n/index.ts'
 import { type Address, typedHost, isIp, joinAddress, serverOf } from './address.ts'
 import { valueAt } from './choices.ts'
 import { clearScheme } from './load-balancer.ts'
-import type { ChoiceEntry } from './step.ts'
+import type { ChoiceEntry, ConfigTest } from './step.ts'
 
 const serviceType = 'controlPlane.service.spec.type'
 const nodePort = 'controlPlane.service.httpsNodePort'
@@ -226,6 +226,11 @@ function isNetwork(text: string): boolean {
 
 /** The IP address that the load balancer asks for; empty if it takes any. */
 export const fixedIpIn = (values: JsonObject): string => textAt(values, fixedIp)
+
+/** AWS rejects or ignores a fixed address. One that is set stays visible, so that it can be removed. */
+export const offersFixedIp: ConfigTest = ({ cluster }, { effective }) =>
+  valueAt(effective, serviceType) === 'LoadBalancer' &&
+  (cluster.platform !== 'eks' || fixedIpIn(effective) !== '')
 
 /** Edits for another IP address, as `parseIp` returns it. */
 export const changeFixedIp = (_: unknown, ip: string): readonly Edit[] => [put(fixedIp, ip || undefined)]

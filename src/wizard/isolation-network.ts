@@ -1,10 +1,14 @@
 import {
+  dnsEgress,
   equals,
   formats,
   get,
+  gkeIdentityEgress,
+  hasGkeIdentity,
   isAtLeast,
   type Json,
   type JsonObject,
+  mayUseCloudIdentity,
   type Platform,
   set,
   unset,
@@ -101,10 +105,6 @@ function metricsNamespaces(values: JsonObject): readonly string[] {
 /** The default of `except` in all charts. Helm replaces lists, so a longer one must repeat it. */
 export const privateRanges = ['100.64.0.0/10', '127.0.0.0/8', '10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
 
-const hasCloudIdentity = (values: JsonObject): boolean =>
-  valueAt(values, 'sync.toHost.serviceAccounts.enabled') === true ||
-  Object.keys(valueAt(values, 'controlPlane.advanced.workloadServiceAccount.annotations') ?? {}).length > 0
-
 /**
  * What to close so that pods cannot get the credentials of their node from the metadata service of a cloud. EKS Pod Identity needs
  * another address of the link-local range, and Workload Identity on GKE needs that of the service itself.
@@ -115,16 +115,11 @@ function metadataRanges({ chart, platform }: NetworkGround, values: JsonObject):
     valueAt(values, `${block}.enabled`) !== false &&
     (valueAt(values, `${block}.cidr`) ?? '0.0.0.0/0') === '0.0.0.0/0'
   if (!isOpen || !['eks', 'gke', 'aks'].includes(platform ?? '')) return []
-  if (!hasCloudIdentity(values)) return ['169.254.0.0/16']
+  if (!mayUseCloudIdentity(values)) return ['169.254.0.0/16']
   return platform === 'gke' ? [] : ['169.254.169.254/32']
 }
 
 const tcp = (port: number) => ({ port, protocol: 'TCP' })
-
-/** OpenShift DNS uses port 5353, which the chart's network policies do not allow. */
-const openshiftDns = {
-  ports: [{ port: 53, protocol: 'UDP' }, { port: 5353, protocol: 'UDP' }, tcp(53), tcp(5353)],
-}
 
 /** The port of an external store, or null if there is none. An address that is still missing will usually have the standard port. */
 function storePort(values: JsonObject): number | null {
@@ -155,12 +150,16 @@ export function networkNeeds(ground: NetworkGround, values: JsonObject): readonl
   const { chart, platform, namespace } = ground
   const lists = networkLists(chart)
   const port = storePort(values)
-  const dns = platform === 'openshift' ? [openshiftDns] : []
+  const rule = dnsEgress[platform ?? 'other']
+  const dns = rule ? [rule] : []
+  // Before 0.31, the chart itself opens port 53 for workloads.
+  const workloadDns = platform === 'openshift' || isAtLeast(chart, '0.31') ? dns : []
+  const identity = hasGkeIdentity(values, 'serviceAccount') ? [gkeIdentityEgress] : []
   const store = port === null ? [] : [{ ports: [tcp(port)] }]
   return [
     [lists.controlPlaneFrom, blocksApi(chart) ? [{ ports: [tcp(8443)] }] : []],
-    [lists.controlPlaneTo, withNamespaces([...dns, ...store], 'to', metricsNamespaces(values))],
-    [lists.workloadTo, withNamespaces(dns, 'to', serviceNamespaces(values, namespace))],
+    [lists.controlPlaneTo, withNamespaces([...dns, ...identity, ...store], 'to', metricsNamespaces(values))],
+    [lists.workloadTo, withNamespaces(workloadDns, 'to', serviceNamespaces(values, namespace))],
     [lists.except, metadataRanges(ground, values)],
   ]
 }

@@ -4,6 +4,7 @@ import {
   isObject,
   type Json,
   type JsonObject,
+  nodePortsFor,
   type Path,
   quantityOf,
   set,
@@ -131,13 +132,13 @@ export function nodeShare(values: JsonObject, nodes: number | null): ReadonlyMap
 }
 
 /**
- * The node ports of the API and of the kubelet proxy. A load balancer has them too: those of EKS and AKS send their traffic or their health
- * probes there.
+ * The node ports of the API, and of the load balancers that the quota allows. Those of EKS and AKS send their traffic or their health probes
+ * there, so it is no way out to allocate none.
  */
 export function portShare(values: JsonObject): ReadonlyMap<QuotaKey, number> {
-  const { type, allocateLoadBalancerNodePorts } = mapOf(valueAt(values, 'controlPlane.service.spec'))
-  const hasPorts = type === 'NodePort' || (type === 'LoadBalancer' && allocateLoadBalancerNodePorts !== false)
-  return new Map(hasPorts ? [['services.nodeports', 2]] : [])
+  const key = 'services.loadbalancers'
+  const balancers = quantityOf(mapOf(valueAt(values, quotaAmounts))[key]) ?? usual(key)
+  return new Map([['services.nodeports', nodePortsFor(values, balancers)]])
 }
 
 /** Adds a share on top of the default wherever it would leave tenants little of that. */

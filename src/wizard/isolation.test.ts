@@ -4,6 +4,7 @@ import {
   type Config,
   defaultConfig,
   type Edit,
+  get,
   isAtLeast,
   type Json,
   type JsonObject,
@@ -202,6 +203,27 @@ describe('a number of the quota', () => {
     expect(cpu.write({ 'limits.cpu': 50 }, '16')).toHaveProperty(['limits.cpu'], 50)
     expect(cpu.write({ 'limits.cpu': 12 }, '16')).toHaveProperty(['limits.cpu'], 32)
     expect(cpu.write({ 'limits.cpu': null }, '16')).toHaveProperty(['limits.cpu'], null)
+  })
+
+  test('for load balancers takes their node ports along, and those of the API', () => {
+    const withBalancers = (config: Config, count: string): Config => {
+      const amounts = quotaAmount('services.loadbalancers').write(
+        valueAt(config.overrides, quotaAmounts),
+        count,
+      )
+      return need(config, put(quotaAmounts, amounts ?? {}))
+    }
+    const three = withBalancers(isolated('eks'), '3')
+    const configs = [
+      isolated('eks'),
+      three,
+      clicked(three, 'api-access: load-balancer'),
+      withBalancers(three, '0'),
+    ]
+    const ports = configs.map((one) =>
+      get(viewOf(one).effective, [...quotaAmounts.split('.'), 'services.nodeports']),
+    )
+    expect(ports).toEqual([2, 6, 5, 0])
   })
 
   test('for pods raises what each pod takes by default', () => {

@@ -1,42 +1,15 @@
-import { applyEdit, type Edit, isObject, type JsonObject, type Platform } from '../core/index.ts'
+import {
+  applyEdit,
+  type CloudBalancer,
+  cloudBalancers,
+  type Edit,
+  isObject,
+  type JsonObject,
+  type Platform,
+} from '../core/index.ts'
 import { valueAt, withValue } from './choices.ts'
 
 export type Scheme = 'public' | 'internal'
-
-interface Cloud {
-  readonly platform: Platform
-  /** The annotations of an internal load balancer; the first that is set decides. */
-  readonly internal: Readonly<Record<string, string>>
-  /** An older spelling of them, which is only read. */
-  readonly older?: Readonly<Record<string, string>>
-  /** The annotations of a public one, if that is not the default everywhere. */
-  readonly public?: Readonly<Record<string, string>>
-}
-
-const beta = 'service.beta.kubernetes.io'
-
-/**
- * On EKS, the AWS Load Balancer Controller and Auto Mode read the scheme and default to internal, while the legacy controller reads only
- * the other annotation and defaults to public. Source: the Service annotations of the AWS Load Balancer Controller, and the manuals of
- * Amazon EKS, GKE and AKS.
- * @checked 2026-12-26
- */
-const clouds: readonly Cloud[] = [
-  {
-    platform: 'eks',
-    internal: {
-      [`${beta}/aws-load-balancer-scheme`]: 'internal',
-      [`${beta}/aws-load-balancer-internal`]: 'true',
-    },
-    public: { [`${beta}/aws-load-balancer-scheme`]: 'internet-facing' },
-  },
-  {
-    platform: 'gke',
-    internal: { 'networking.gke.io/load-balancer-type': 'Internal' },
-    older: { 'cloud.google.com/load-balancer-type': 'Internal' },
-  },
-  { platform: 'aks', internal: { [`${beta}/azure-load-balancer-internal`]: 'true' } },
-]
 
 const dotted = 'controlPlane.service.annotations'
 
@@ -45,15 +18,15 @@ export const privateSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/
 
 export const serviceAnnotations = dotted.split('.')
 
-const cloudOf = (platform: Platform | null): Cloud | undefined =>
-  clouds.find((one) => one.platform === platform)
+const cloudOf = (platform: Platform | null): CloudBalancer | undefined =>
+  cloudBalancers.find((one) => one.platform === platform)
 
 /** The annotations that make a load balancer internal; undefined outside the clouds. */
-export const internalAnnotations = (platform: Platform | null): Cloud['internal'] | undefined =>
+export const internalAnnotations = (platform: Platform | null): CloudBalancer['internal'] | undefined =>
   cloudOf(platform)?.internal
 
 /** The annotations of a cloud that are set, and whether each asks for an internal load balancer. */
-function annotationsOf({ internal, older }: Cloud, values: JsonObject) {
+function annotationsOf({ internal, older }: CloudBalancer, values: JsonObject) {
   const all = valueAt(values, dotted)
   return Object.entries({ ...internal, ...older }).flatMap(([key, wanted]) => {
     const value = isObject(all) ? all[key] : undefined
@@ -83,11 +56,11 @@ export function schemeIn(values: JsonObject, platform: Platform | null): Scheme 
 export const internalElsewhere = (values: JsonObject, platform: Platform | null): Platform | null =>
   schemeIn(values, platform) === 'internal'
     ? null
-    : (clouds.find((cloud) => schemeIn(values, cloud.platform) === 'internal')?.platform ?? null)
+    : (cloudBalancers.find((cloud) => schemeIn(values, cloud.platform) === 'internal')?.platform ?? null)
 
 /** Removes the annotations of all clouds that make a load balancer public or internal. */
 export const clearScheme = (values: JsonObject): readonly Edit[] =>
-  clouds
+  cloudBalancers
     .flatMap((cloud) => annotationsOf(cloud, values))
     .map(({ key }) => ({ op: 'unset', path: [...serviceAnnotations, key] }))
 

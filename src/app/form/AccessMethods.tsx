@@ -5,6 +5,7 @@ import { Button } from '../../ui/Button.tsx'
 import { fieldIds, TextInput } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { ToFillIn } from '../../ui/ToFillIn.tsx'
+import { LabelledRow } from '../../ui/Group.tsx'
 import {
   accessMethods,
   addressIn,
@@ -16,6 +17,7 @@ import {
   fixedIpIn,
   gatewayIn,
   networksIn,
+  offersFixedIp,
   parseGateway,
   parseIp,
   parseNetworks,
@@ -23,6 +25,7 @@ import {
 } from '../../wizard/access.ts'
 import { parseAddress } from '../../wizard/address.ts'
 import { entryChoice } from '../../wizard/choose/choices.ts'
+import { hasQuota } from '../../wizard/isolation.ts'
 import type { FieldGroup } from '../../wizard/step.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { makeChoice } from '../base/state/make-choice.ts'
@@ -49,6 +52,8 @@ const messages = {
   networksHelp: () => t`Allowed networks, such as 10.0.0.0/8. Empty allows all.`,
   fixedIp: () => t`Fixed IP address`,
   fixedIpHelp: () => t`Some load balancers need an annotation instead.`,
+  quota: () => t`Quota`,
+  quotaNote: () => t`The API takes one of the load balancers that the quota allows.`,
   passthrough: () => t`Your Ingress controller needs TLS passthrough. The host check cannot verify this.`,
   showHow: () => t`Show how`,
   how: () =>
@@ -109,6 +114,8 @@ interface MethodFieldsProps {
 
 /** The fields of the chosen access method, and its findings. */
 function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
+  const hasFixedIp = useWizard(({ config, view }) => offersFixedIp(config, view))
+  const isUnderQuota = useWizard(({ config, view }) => hasQuota(config, view))
   const hostPath = method.host ?? server
   const others = useMemo(
     () =>
@@ -151,14 +158,21 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
               parse={parseNetworks}
               change={changeNetworks}
             />
-            <AskedField
-              path={fixedIp}
-              title={messages.fixedIp()}
-              help={messages.fixedIpHelp}
-              select={fixedIpIn}
-              parse={parseIp}
-              change={changeFixedIp}
-            />
+            {hasFixedIp && (
+              <AskedField
+                path={fixedIp}
+                title={messages.fixedIp()}
+                help={messages.fixedIpHelp}
+                select={fixedIpIn}
+                parse={parseIp}
+                change={changeFixedIp}
+              />
+            )}
+            {isUnderQuota && (
+              <LabelledRow title={messages.quota()} note={messages.quotaNote()}>
+                {null}
+              </LabelledRow>
+            )}
           </>
         )}
         <Entries entries={others} />

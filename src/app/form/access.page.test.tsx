@@ -70,6 +70,12 @@ test('reads an older annotation, and replaces that of another cloud', async () =
 const service = () => get(current().view.minimal, ['controlPlane', 'service'])
 const tls = () => get(current().view.minimal, ['controlPlane', 'ingress', 'spec', 'tls'])
 
+test('EKS is not offered a fixed IP address', async () => {
+  await openBalancer('eks')
+  screen.getByRole('textbox', { name: 'Source ranges' })
+  expect(screen.queryByRole('textbox', { name: 'Fixed IP address' })).toBeNull()
+})
+
 test('a fixed IP address is checked, and is removed with the load balancer', async () => {
   const { user } = await openBalancer('gke')
   const field = screen.getByRole('textbox', { name: 'Fixed IP address' })

@@ -16,6 +16,7 @@ import { kindChecks, syncedKindChecks } from '../cluster/needs/custom-resources.
 import { chartChecks, freeNameChecks, sourceObjectChecks } from '../cluster/needs/named-objects.ts'
 import { nodeChecks } from '../cluster/needs/nodes.ts'
 import { permissionChecks } from '../cluster/needs/permissions.ts'
+import { platformNetworkChecks } from '../cluster/needs/platform-network.ts'
 import { loginChecks, podChecks } from '../cluster/needs/references.ts'
 import { registriesOf, registryCheck } from '../cluster/needs/registries.ts'
 import { storageChecks } from '../cluster/needs/storage.ts'
@@ -70,6 +71,7 @@ export function checksOf(
     ...objects
       .flatMap((object) => ingressChecks(object, host?.ingressClasses ? null : cluster.platform))
       .filter(isMissing),
+    ...platformNetworkChecks(effective, cluster.platform),
     ...objects.flatMap(kindChecks),
     ...syncedKindChecks(effective),
     ...workloadChecks(effective).filter((check) => check.needs.namespace !== null || isMissing(check)),

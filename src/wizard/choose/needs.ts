@@ -14,7 +14,7 @@ import {
   type View,
 } from '../../core/index.ts'
 import { networkNeeds, withItems } from '../isolation-network.ts'
-import { nodeShare, ownLimits, ownShare, portShare, roomFor } from '../isolation-quota.ts'
+import { nodeShare, ownLimits, ownShare, portShare, quotaAmounts, roomFor } from '../isolation-quota.ts'
 import { hasLimits, hasNetworkIsolation, hasQuota } from '../isolation.ts'
 import { isOwn } from '../presets/choose.ts'
 import type { Charts } from './choice.ts'
@@ -88,7 +88,9 @@ export function followNeeds(before: Config, after: Config, charts: Charts): Conf
 
 /** The edits of a field, and those that keep it working under the policies. Nothing is rendered, because this runs for every key. */
 export function withNeeds(config: Config, catalog: Catalog, edits: readonly Edit[]): readonly Edit[] {
-  if (edits.some(({ path }) => path[0] === 'policies')) return edits
+  // Of the policies, only the amounts have needs: node ports follow the number of load balancers.
+  if (edits.some(({ path }) => path[0] === 'policies' && !path.join('.').startsWith(quotaAmounts)))
+    return edits
   const edited = apply(config, { edits })
   const next = followNeeds(config, edited, { catalogOf: () => catalog, manifestsOf: () => [] })
   // A limit that is being retyped is empty for a moment.

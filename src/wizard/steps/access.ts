@@ -1,4 +1,4 @@
-import { apiAccess, accessMethodIn } from '../access.ts'
+import { apiAccess, accessMethodIn, offersFixedIp } from '../access.ts'
 import { isOn } from '../choices.ts'
 import type { ConfigTest, StepEntry, FieldEntry, Step, Suggest } from '../step.ts'
 import { accessFolds, hasServiceType } from './access-folds.ts'
@@ -59,7 +59,7 @@ const accessFields: readonly StepEntry[] = [
     path: 'controlPlane.service.spec.loadBalancerIP',
     title: 'Fixed IP address',
     help: 'Some load balancers need an annotation instead.',
-    when: hasServiceType('LoadBalancer'),
+    when: offersFixedIp,
   },
 ]
 

@@ -30,7 +30,7 @@ function exportedHosts({ values }: RuleContext): readonly { readonly path: Path;
 }
 
 /** A wildcard in a certificate stands for exactly one label. */
-const matches = (name: string, host: string): boolean =>
+export const sanMatches = (name: string, host: string): boolean =>
   name === host || (name.startsWith('*.') && host.slice(host.indexOf('.')) === name.slice(1))
 
 /**
@@ -65,7 +65,7 @@ function isIncluded(context: RuleContext, host: string): boolean {
     read.text(values, [...service, 'clusterIP']),
     ...read.list(values, extraSans),
   ]
-  return names.some((name) => typeof name === 'string' && matches(name.toLowerCase(), host))
+  return names.some((name) => typeof name === 'string' && sanMatches(name.toLowerCase(), host))
 }
 
 const exporting = (exportKubeConfig: JsonObject, controlPlane: JsonObject = {}): Example => ({
@@ -129,10 +129,13 @@ export const certificate: readonly Rule[] = [
       read.list(context.values, extraSans).flatMap((name, index) => {
         if (typeof name !== 'string' || isAddress(name) || isHostName(name, { isRelaxed: true })) return []
         const path = [...extraSans, String(index)]
-        const host = bareHost(name)
+        const host = /\/\d+$/.test(name) ? null : bareHost(name)
+        // Only a host that is missing because of this entry makes a connection fail.
+        const isHarmless = host === null || isIncluded(context, host)
         return [
           {
             paths: [path],
+            ...(isHarmless && { severity: 'info' as const }),
             message: t`"${name}" is not a host name or IP address, so the certificate is not valid for it.`,
             ...(host !== null && {
               fix: fix.safe(t`Use ${host}`, editList.replace(context, path, host)),

@@ -3,6 +3,7 @@ import { lacksHost } from '../../cluster/topology/missing-values.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
+import { sanMatches } from './certificate.ts'
 import { editFix, editList, fix } from './fixes.ts'
 import { shown } from './wording.ts'
 
@@ -28,6 +29,14 @@ const classPaths = [
 ] as const
 const classPathOf = (context: RuleContext): Path =>
   classPaths.find((path) => read.text(context.values, path) !== '') ?? classPaths[0]
+
+/** The kubeconfig has a token, or the Ingress has a certificate of its own. */
+const endsTlsOnPurpose = (context: RuleContext): boolean =>
+  read.text(context.values, pathOf('exportKubeConfig.serviceAccount.name')) !== '' ||
+  (shown(get(context.values, [...ingress, 'annotations', `${nginx}ssl-passthrough`])) !== 'true' &&
+    read
+      .list(context.values, [...ingress, 'spec', 'tls'])
+      .some((one) => read.text(one, ['secretName']) !== ''))
 
 const withIngress = (settings: JsonObject, rest: JsonObject = {}): Example => ({
   overrides: { controlPlane: { ingress: { enabled: true, ...settings } }, ...rest },
@@ -201,7 +210,7 @@ export const exposureRules: readonly Rule[] = [
   },
   {
     id: 'ingress-passthrough',
-    severity: 'warning',
+    severity: (context) => (endsTlsOnPurpose(context) ? 'info' : 'warning'),
     title: 'Client certificates do not reach the API server',
     why: 'The Ingress controller terminates TLS, so kubeconfigs with client certificates fail. Service account tokens still work.',
     docs: [values],
@@ -276,7 +285,8 @@ export const exposureRules: readonly Rule[] = [
     check(context) {
       const host = hostOf(context, route)
       const isKnown = isOn(context, route) && host !== '' && !lacksHost(context.values, route)
-      if (!isKnown || read.list(context.values, extraSans).includes(host)) return []
+      const names = read.list(context.values, extraSans)
+      if (!isKnown || names.some((name) => sanMatches(read.text(name, []), host))) return []
       const cure = editList.append(context, extraSans, host)
       return [
         {
@@ -288,7 +298,11 @@ export const exposureRules: readonly Rule[] = [
     },
     examples: {
       bad: [withRoute({ host: 'team-a.example.com' })],
-      good: [withRoute({ host: 'team-a.example.com' }, { extraSANs: ['team-a.example.com'] }), {}],
+      good: [
+        withRoute({ host: 'team-a.example.com' }, { extraSANs: ['team-a.example.com'] }),
+        withRoute({ host: 'team-a.example.com' }, { extraSANs: ['*.example.com'] }),
+        {},
+      ],
     },
   },
 ]

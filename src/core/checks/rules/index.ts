@@ -5,6 +5,7 @@ import { budgetEffect, budgetValues } from './budget.ts'
 import { certificate } from './certificate.ts'
 import { accessModeRules, claimSize } from './claims.ts'
 import { cloudDisks } from './cloud-disks.ts'
+import { cloudEgressRules } from './cloud-egress.ts'
 import { componentFlags } from './component-flags.ts'
 import { centralAdmissionRule, componentRules } from './components.ts'
 import { corednsRules } from './coredns.ts'
@@ -40,6 +41,7 @@ import { kubernetesTagRules } from './kubernetes-tag.ts'
 import { kubernetesVersionRules } from './kubernetes-version.ts'
 import { licence } from './licence.ts'
 import { limitRangeRules, resourceUnits, ownPods } from './limits.ts'
+import { loadBalancerRules } from './load-balancer.ts'
 import { clusterRoleName, namespace, releaseName } from './names.ts'
 import { networkIsolationRules } from './network-isolation.ts'
 import { networkPolicyRules } from './network-policy.ts'
@@ -105,6 +107,7 @@ export const rules: readonly Rule[] = [
   ...claimTemplates,
   ...cloudDisks,
   clusterRoleName,
+  ...cloudEgressRules,
   ...componentFlags,
   ...componentRules,
   ...corednsRules,
@@ -149,6 +152,7 @@ export const rules: readonly Rule[] = [
   legacyValuesFormat,
   ...licence,
   ...limitRangeRules,
+  ...loadBalancerRules,
   ...namespace,
   migrateFlagAlone,
   ...networkIsolationRules,

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { mayUseCloudIdentity } from '../../cluster/topology/cloud-use.ts'
 import { parseDnsLabel } from '../../text/formats/names.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { formatPath, pathOf, read } from '../../text/values/tree.ts'
@@ -19,18 +20,21 @@ const dnsPorts = [53, 5353]
 const metadataAddress = '169.254.169.254/32'
 
 /** Whether only the policies of the chart decide. A policy among the host manifests may allow anything. */
-const isClosed = ({ values }: RuleContext): boolean =>
+export const isOnlyChartPolicy = ({ values }: RuleContext): boolean =>
   read.flag(values, enabled) && !hasOwnNetworkPolicy(values)
 
-function contains(outer: Json, inner: Json): boolean {
+export function rangeContains(outer: Json, inner: Json): boolean {
   const [large, small] = [outer, inner].map((range) => parseRange(read.text(range, [])))
   return Boolean(large && small && (outer === inner || isInside(small, large)))
 }
 
 /** Whether the rule for public egress lets workloads reach any part of a range. */
-function reaches(context: RuleContext, range: string): boolean {
+export function publicEgressReaches(context: RuleContext, range: string): boolean {
   const { cidr, except } = publicEgressOf(context)
-  return (contains(cidr, range) || contains(range, cidr)) && !except.some((one) => contains(one, range))
+  return (
+    (rangeContains(cidr, range) || rangeContains(range, cidr)) &&
+    !except.some((one) => rangeContains(one, range))
+  )
 }
 
 /** Tests whether egress rules may lead into a namespace. A rule does not if it names only other namespaces, or only unrelated ports. */
@@ -107,7 +111,7 @@ const rules: readonly Rule[] = [
     why: 'Workloads accept connections only from their own virtual cluster. Ingress controllers, Gateways and other pods of the host cluster need a rule in workload.ingress.',
     docs: [template],
     check(context) {
-      if (!isClosed(context) || read.list(context.values, ingress).length > 0) return []
+      if (!isOnlyChartPolicy(context) || read.list(context.values, ingress).length > 0) return []
       const routes = routesIn(context.values)
       const causes = routes.length > 0 ? routes : replicationsOf(context, 'toHost').map(({ path }) => path)
       if (causes.length === 0) return []
@@ -139,7 +143,8 @@ const rules: readonly Rule[] = [
     docs: [template, 'loft-sh/vcluster-docs configure/vcluster-yaml/networking/replicate-services.mdx'],
     check(context) {
       const ranges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
-      if (!isClosed(context) || ranges.some((range) => reaches(context, range))) return []
+      if (!isOnlyChartPolicy(context) || ranges.some((range) => publicEgressReaches(context, range)))
+        return []
       const egress = egressRulesPath(context.minor, 'workload')
       const isOpen = mayLeadTo(egress ? read.list(context.values, egress) : [], dnsPorts)
       const byNamespace = new Map(
@@ -178,7 +183,7 @@ const rules: readonly Rule[] = [
     check(context) {
       const { values, minor } = context
       const cause = [...metrics, 'enabled']
-      if (!isClosed(context) || !read.flag(values, cause)) return []
+      if (!isOnlyChartPolicy(context) || !read.flag(values, cause)) return []
       const name = read.text(values, [...metrics, 'apiService', 'service', 'namespace']) || 'kube-system'
       const egress = egressRulesPath(minor, 'controlPlane')
       const unrelated = [...dnsPorts, externalStorePort(context)]
@@ -225,12 +230,20 @@ const rules: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs security/shared-nodes-hardening.mdx'],
     check(context) {
       const isCloud = ['eks', 'gke', 'aks'].some((platform) => platform === context.cluster.platform)
-      if (!isCloud || !read.flag(context.values, enabled) || !reaches(context, metadataAddress)) return []
+      if (!isCloud || !read.flag(context.values, enabled) || !publicEgressReaches(context, metadataAddress))
+        return []
       const { path, cidr } = publicEgressOf(context)
       const except = [...path, 'except']
+      const hasIdentity = mayUseCloudIdentity(context.values)
+      if (hasIdentity && context.cluster.platform === 'gke') {
+        const message = t`Workload Identity needs 169.254.169.254. On node pools without it, pods get the cloud credentials of the node there.`
+        return [{ paths: [except, enabled], severity: 'info', message }]
+      }
+      // EKS Pod Identity needs another address of the link-local range.
+      const ranges = hasIdentity ? [metadataAddress] : ['169.254.0.0/16', metadataAddress]
       // Kubernetes accepts only exceptions that are smaller than the range.
-      const [first, ...alternatives] = ['169.254.0.0/16', metadataAddress]
-        .filter((range) => range !== cidr && contains(cidr, range))
+      const [first, ...alternatives] = ranges
+        .filter((range) => range !== cidr && rangeContains(cidr, range))
         .map((range) => fix.confirm(t`Block ${range}`, editList.append(context, except, range)))
       const message = t`Workloads can reach 169.254.169.254, which may give them the cloud credentials of the node.`
       return [{ paths: [except, enabled], message, ...(first && { fix: first, alternatives }) }]

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { dnsEgress } from '../../chart/facts/cloud-networks.ts'
 import { defects, hasDefect } from '../../chart/facts/defects.ts'
 import { dataSourceOf } from '../../cluster/topology/data-source.ts'
 import { hostDocuments } from '../../cluster/topology/host-manifests.ts'
@@ -29,10 +30,7 @@ const dnsPaths = (minor: number): readonly Path[] =>
 export const hasOwnNetworkPolicy = (values: JsonObject): boolean =>
   hostDocuments(values).some((text) => /^\s*kind:\s*["']?NetworkPolicy["']?\s*$/m.test(text))
 
-/** The DNS pods of OpenShift listen on 5353, behind a Service on 53. */
-const openshiftDns = {
-  ports: [53, 5353].flatMap((port) => ['UDP', 'TCP'].map((protocol) => ({ port, protocol }))),
-}
+const openshiftDns = dnsEgress.openshift ?? {}
 
 /** The port of the external store; null if the data source does not contain its type. */
 export function externalStorePort({ values, topology }: RuleContext): number | null {
@@ -48,7 +46,7 @@ export function externalStorePort({ values, topology }: RuleContext): number | n
 }
 
 /** Whether an egress or ingress rule allows a port. A rule without ports allows all. */
-function admits(rule: Json, port: number | null): boolean {
+export function admitsPort(rule: Json, port: number | null): boolean {
   const ports = read.list(rule, ['ports'])
   return port === null || ports.length === 0 || ports.some((item) => read.number(item, ['port']) === port)
 }
@@ -60,22 +58,43 @@ function cutOff(isEtcd: boolean, port: number | null): string {
     : t`The network policy blocks port ${port}, so the control plane cannot reach the database.`
 }
 
-const policy = (port: number): string => `apiVersion: networking.k8s.io/v1
+/** A host manifest with one egress rule, for charts without a setting for it. `release` also selects the pods of etcd. */
+export const egressPolicy = (
+  name: string,
+  pods: 'control plane' | 'release',
+  rule: string,
+): string => `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}-store
+  name: {{ .Release.Name }}-${name}
 spec:
   podSelector:
-    matchLabels:
-      app: vcluster
+    matchLabels:${pods === 'release' ? '' : '\n      app: vcluster'}
       release: {{ .Release.Name | quote }}
   policyTypes:
     - Egress
   egress:
-    - ports:
-        - port: ${port}
-          protocol: TCP
+    - ${rule}
 `
+
+const policy = (port: number): string =>
+  egressPolicy('store', 'control plane', `ports:\n        - port: ${port}\n          protocol: TCP`)
+
+/** Whether an egress rule may lead to the DNS pods of OpenShift. One for other namespaces does not, even without ports. */
+function allowsOpenshiftDns(rule: Json): boolean {
+  const names = read
+    .list(rule, ['to'])
+    .map((peer) => read.text(peer, ['namespaceSelector', 'matchLabels', 'kubernetes.io/metadata.name']))
+  return (
+    admitsPort(rule, 5353) &&
+    (names.length === 0 || names.some((name) => ['', 'openshift-dns'].includes(name)))
+  )
+}
+
+function isOnlyDns(rule: Json): boolean {
+  const ports = read.list(rule, ['ports']).map((item) => read.number(item, ['port']))
+  return ports.length > 0 && ports.every((port) => port === 53 || port === 5353)
+}
 
 const isPrivate = (range: Json): boolean =>
   typeof range === 'string' && /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./.test(range)
@@ -98,7 +117,9 @@ function isPublicOnly(context: RuleContext): boolean {
   const { cidr, except } = publicEgressOf(context)
   const own = egressRulesPath(context.minor, 'workload')
   return (
-    cidr === '0.0.0.0/0' && except.some(isPrivate) && (!own || read.list(context.values, own).length === 0)
+    cidr === '0.0.0.0/0' &&
+    except.some(isPrivate) &&
+    (!own || read.list(context.values, own).every(isOnlyDns))
   )
 }
 
@@ -126,7 +147,8 @@ export const networkPolicyRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.31.3'],
     check(context) {
       if (!hasDefect(context.catalog.chartVersion, 'netpol-api-blocked')) return []
-      if (!isOn(context) || read.list(context.values, ingress).some((rule) => admits(rule, 8443))) return []
+      if (!isOn(context) || read.list(context.values, ingress).some((rule) => admitsPort(rule, 8443)))
+        return []
       const open = editList.append(context, ingress, { ports: [{ port: 8443, protocol: 'TCP' }] })
       return [
         {
@@ -186,7 +208,7 @@ export const networkPolicyRules: readonly Rule[] = [
       const message = t`The network policies block the DNS of OpenShift: allow egress to ports 53 and 5353.`
       if (context.minor < 25) return [{ paths: [enabled], message }]
       const closed = dnsPaths(context.minor).filter(
-        (path) => !read.list(context.values, path).some((rule) => admits(rule, 5353)),
+        (path) => !read.list(context.values, path).some(allowsOpenshiftDns),
       )
       if (closed.length === 0) return []
       const edits = closed.map((path) => editList.append(context, path, openshiftDns))
@@ -228,7 +250,7 @@ export const networkPolicyRules: readonly Rule[] = [
       const isOpen =
         egress === null
           ? hasOwnNetworkPolicy(values)
-          : read.list(values, egress).some((rule) => admits(rule, port))
+          : read.list(values, egress).some((rule) => admitsPort(rule, port) && !isOnlyDns(rule))
       if (isOpen) return []
       const number = port ?? 5432
       const open =

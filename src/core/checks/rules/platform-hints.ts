@@ -6,6 +6,7 @@ import { pathOf, read } from '../../text/values/tree.ts'
 import type { Example, Rule } from './rule.ts'
 
 const serviceType = pathOf('controlPlane.service.spec.type')
+const servicePorts = pathOf('controlPlane.service.spec.ports')
 const ingress = pathOf('controlPlane.ingress.enabled')
 const ingressClass = pathOf('controlPlane.ingress.spec.ingressClassName')
 
@@ -79,20 +80,24 @@ export const platformHints: readonly Rule[] = [
     severity: 'info',
     title: 'The Service may get no address',
     why: 'Kubernetes itself provides no load balancers.',
-    docs: ['https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer'],
-    check: ({ values, cluster }) =>
-      read.text(values, serviceType) === 'LoadBalancer' &&
-      platformFacts(cluster.platform).hasLoadBalancer === false
-        ? [
-            {
-              paths: [serviceType],
-              message: t`This platform includes no load balancer: install one first, such as MetalLB.`,
-            },
-          ]
-        : [],
+    docs: [
+      'https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer',
+      'https://docs.k3s.io/networking/networking-services',
+    ],
+    check({ values, cluster }) {
+      if (read.text(values, serviceType) !== 'LoadBalancer') return []
+      if (platformFacts(cluster.platform).hasLoadBalancer === false) {
+        const message = t`This platform includes no load balancer: install one first, such as MetalLB.`
+        return [{ paths: [serviceType], message }]
+      }
+      const ports = read.list(values, servicePorts).map((port) => read.number(port, ['port']))
+      if (cluster.platform !== 'k3s' || (ports.length > 0 && !ports.includes(443))) return []
+      const message = t`On k3s, only one load balancer can use port 443 of a node, and Traefik does by default.`
+      return [{ paths: [serviceType], message }]
+    },
     examples: {
-      bad: [balanced({ platform: 'rke2' }), balanced({ platform: 'talos' })],
-      good: [balanced({ platform: 'k3s' }), balanced({ platform: 'gke' })],
+      bad: [balanced({ platform: 'rke2' }), balanced({ platform: 'talos' }), balanced({ platform: 'k3s' })],
+      good: [balanced({ platform: 'gke' })],
     },
   },
 ]

@@ -4,6 +4,7 @@ import { quantityOf } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
 import { isFeatureOn, schedulesInside } from './host-sync.ts'
+import { quotaNeedOf, writtenQuota } from './quota-use.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { unlessPrivateNodes } from './synced-only.ts'
@@ -94,8 +95,13 @@ const quotaDefaultTwinWins: Rule = {
       const [own = null, other] = [amounts[key], amounts[twin]]
       const isDefault = other === get(context.catalog.defaults, [...quota, twin])
       if (!isDefault || (quantityOf(own) ?? 0) <= (quantityOf(other) ?? Infinity)) return []
+      const problem = { paths: [key, twin].map((one) => [...quota, one]), fix: moveTo(twin, key, own) }
+      if (twin in writtenQuota(context)) {
+        const message = t`${key} is ${shown(own)}, but ${twin}: ${shown(other)} limits the same thing.`
+        return [{ ...problem, title: t`The lower of two quotas applies`, message }]
+      }
       const message = t`You set ${key} to ${shown(own)}, but the default ${twin}: ${shown(other)} still applies.`
-      return [{ paths: [key, twin].map((one) => [...quota, one]), message, fix: moveTo(twin, key, own) }]
+      return [{ ...problem, message }]
     })
   },
   examples: {
@@ -130,20 +136,25 @@ const quotaEatenByNodeServices: Rule = {
     if (nodes === null || !seesAllNodes(values) || !read.flag(values, byIp)) return []
     return ['count/services', 'services'].flatMap((key): Problem[] => {
       const allowed = quantityOf(amountsOf(context)[key])
-      if (allowed === null || nodes < allowed) return []
+      const own = quotaNeedOf(context, key) ?? 0
+      if (allowed === null || nodes + own < allowed) return []
       const path = [...quota, key]
+      const enough = nodes + own + allowed
       return [
         {
           paths: [path, [...selector, 'all'], byIp],
           fact: 'nodes',
-          message: t`Each of the ${nodes} nodes takes a Service, and the quota allows ${allowed}. None is left for workloads.`,
-          fix: fix.confirm(t`Allow ${nodes + allowed} Services`, editFix.set(path, nodes + allowed)),
+          message: t`The quota allows ${allowed} Services: the nodes take ${nodes}, and the virtual cluster itself ${own}. None is left for workloads.`,
+          fix: fix.confirm(t`Allow ${enough} Services`, editFix.set(path, enough)),
           alternatives: [fix.confirm(t`Reach kubelets by host name only`, editFix.set(byIp, false))],
         },
       ]
     })
   },
-  examples: { bad: [withNodes(20)], good: [withNodes(3), withNodes(30, { 'count/services': 50 })] },
+  examples: {
+    bad: [withNodes(20), withNodes(4, { 'count/services': 7 })],
+    good: [withNodes(3), withNodes(30, { 'count/services': 50 })],
+  },
 }
 
 /** Keys of the quota that do not limit what they seem to. */

@@ -19,6 +19,10 @@ const quota = pathOf('policies.resourceQuota.quota')
 const limitDefaults = pathOf('policies.limitRange.default')
 const requestDefaults = pathOf('policies.limitRange.defaultRequest')
 
+/** The amounts in the user's file, including those that repeat a default. */
+export const writtenQuota = ({ allOverrides, overrides }: RuleContext): JsonObject =>
+  read.map(allOverrides ?? overrides, quota)
+
 /** Request or limit of one container, with the defaults of the LimitRange. */
 function askedBy(
   context: RuleContext,

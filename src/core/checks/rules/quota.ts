@@ -1,10 +1,18 @@
 import { t } from '../../../i18n/index.ts'
+import {
+  apiNodePorts,
+  countedNodePorts,
+  hasLoadBalancer,
+  nodePortsFor,
+} from '../../cluster/topology/cloud-use.ts'
 import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
-import type { Example, Rule } from './rule.ts'
+import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
+import { balancerPlatform } from './load-balancer.ts'
+import { writtenQuota } from './quota-use.ts'
 
 const quota = pathOf('policies.resourceQuota.quota')
 
@@ -13,14 +21,46 @@ const serviceType = pathOf('controlPlane.service.spec.type')
 const allocate = pathOf('controlPlane.service.spec.allocateLoadBalancerNodePorts')
 const nodePorts = [...quota, 'services.nodeports']
 const loadBalancers = [...quota, 'services.loadbalancers']
-const dimensions = ['count/pods', 'requests.ephemeral-storage', 'limits.cpu', 'count/services']
 const template = 'loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'
 const limitTemplate = 'loft-sh/vcluster chart/templates/limitrange.yaml@v0.36.1'
+
+const amountAt = ({ values }: RuleContext, key: string): number | null =>
+  quantityOf(get(values, [...quota, key]) ?? undefined)
+
+/** For each default of the quota, how many pods with one container and one Service it allows. */
+function podsByDefault(context: RuleContext): readonly { readonly key: string; readonly pods: number }[] {
+  const sized = isPolicyRendered(context, limitSwitch) ? ['ephemeral-storage', 'cpu', 'memory'] : []
+  const shareOf = (kind: string, resource: string): number | null =>
+    quantityOf(get(context.values, ['policies', 'limitRange', kind, resource]) ?? undefined)
+  const shares = [
+    ['count/pods', 1] as const,
+    ...sized.flatMap((resource) => [
+      [`requests.${resource}`, shareOf('defaultRequest', resource)] as const,
+      [`limits.${resource}`, shareOf('default', resource)] as const,
+    ]),
+    ['count/services', 1] as const,
+  ]
+  return shares.flatMap(([key, share]) => {
+    const allowed = amountAt(context, key)
+    return allowed === null || !share || key in writtenQuota(context)
+      ? []
+      : [{ key, pods: Math.round(allowed / share) }]
+  })
+}
 
 const policies = (settings: JsonObject, rest: JsonObject = {}): Example => ({
   overrides: { policies: settings, ...rest },
 })
 const service = (spec: JsonObject): JsonObject => ({ controlPlane: { service: { spec } } })
+
+const withQuota = (amounts: JsonObject, rest: JsonObject = {}): Example =>
+  policies({ resourceQuota: { enabled: true, quota: amounts } }, rest)
+const raised = {
+  'count/pods': 100,
+  'requests.ephemeral-storage': '400Gi',
+  'limits.cpu': 100,
+  'count/services': 100,
+}
 
 /** Quota of the namespace on the host cluster. */
 export const tenantQuota: readonly Rule[] = [
@@ -60,33 +100,30 @@ export const tenantQuota: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check(context) {
       if (!isPolicyRendered(context, quotaSwitch)) return []
-      const { values, catalog } = context
-      const kept = dimensions.filter(
-        (key) => get(values, [...quota, key]) === get(catalog.defaults, [...quota, key]),
-      )
-      if (kept.length === 0) return []
+      const wanted =
+        'count/pods' in writtenQuota(context) ? (amountAt(context, 'count/pods') ?? Infinity) : Infinity
+      const short = podsByDefault(context).filter(({ pods }) => pods < wanted)
+      if (short.length === 0) return []
+      const least = Math.min(...short.map(({ pods }) => pods))
+      const kept = short.filter(({ pods }) => pods === least).map(({ key }) => key)
       return [
         {
           paths: kept.map((key) => [...quota, key]),
-          message: t`About 20 pods fit into the default quota (${kept.join(', ')}).`,
+          ...(least !== 20 && { title: t`A default quota runs out first` }),
+          message: t`About ${least} pods fit into the default quota (${kept.join(', ')}).`,
         },
       ]
     },
     examples: {
-      bad: [policies({ resourceQuota: { enabled: true } })],
+      bad: [
+        policies({ resourceQuota: { enabled: true } }),
+        withQuota(raised),
+        withQuota({ ...raised, 'limits.ephemeral-storage': '800Gi' }),
+      ],
       good: [
         {},
-        policies({
-          resourceQuota: {
-            enabled: true,
-            quota: {
-              'count/pods': 100,
-              'requests.ephemeral-storage': '400Gi',
-              'limits.cpu': 100,
-              'count/services': 100,
-            },
-          },
-        }),
+        withQuota({ ...raised, 'limits.ephemeral-storage': '800Gi', 'limits.memory': '50Gi' }),
+        withQuota({ 'count/pods': 10 }),
       ],
     },
   },
@@ -124,6 +161,50 @@ export const tenantQuota: readonly Rule[] = [
     },
   },
   {
+    id: 'quota-lb-node-ports',
+    severity: 'warning',
+    title: 'Too few node ports for the load balancers',
+    why: 'Each port of a LoadBalancer Service also takes a node port, unless the Service sets allocateLoadBalancerNodePorts to false. The default quota allows no node ports.',
+    docs: ['kubernetes/kubernetes pkg/quota/v1/evaluator/core/services.go', template],
+    check(context) {
+      const { values } = context
+      const [balancers, ports] = ['services.loadbalancers', 'services.nodeports'].map((key) =>
+        amountAt(context, key),
+      )
+      const isAsked = 'services.loadbalancers' in writtenQuota(context)
+      if (!isAsked || !isPolicyRendered(context, quotaSwitch) || balancers == null || ports == null) return []
+      const left = ports - countedNodePorts(values)
+      const forTenants = balancers - Number(hasLoadBalancer(values))
+      // `quota-nodeports` reports a quota that is too small for the API itself.
+      if (left < 0 || left >= forTenants || read.flag(values, pathOf('privateNodes.enabled'))) return []
+      const enough = nodePortsFor(values, balancers)
+      // Both numbers together are usually a copy of the chart defaults.
+      const isCopied = balancers === 1 && 'services.nodeports' in writtenQuota(context)
+      return [
+        {
+          paths: [loadBalancers, nodePorts],
+          ...((isCopied || left > 0) && { severity: 'info' }),
+          message: t`Kubernetes rejects a tenant's LoadBalancer Service once the node ports are used up, and services.nodeports leaves ${left} for tenants.`,
+          fix: fix.confirm(t`Set services.nodeports to ${enough}`, editFix.set(nodePorts, enough)),
+        },
+      ]
+    },
+    examples: {
+      bad: [
+        withQuota({ 'services.loadbalancers': 3 }),
+        withQuota(
+          { 'services.loadbalancers': 2, 'services.nodeports': 1 },
+          service({ type: 'LoadBalancer' }),
+        ),
+      ],
+      good: [
+        policies({ resourceQuota: { enabled: true } }),
+        withQuota({ 'services.loadbalancers': 0 }),
+        withQuota({ 'services.loadbalancers': 3, 'services.nodeports': 3 }),
+      ],
+    },
+  },
+  {
     id: 'quota-merge',
     severity: 'info',
     title: 'Default quotas still apply',
@@ -132,7 +213,7 @@ export const tenantQuota: readonly Rule[] = [
     check(context) {
       const own = Object.keys(read.map(context.overrides, quota))
       const all = Object.keys(read.map(context.values, quota))
-      const given = new Set(own)
+      const given = new Set(Object.keys(writtenQuota(context)))
       const kept = all.filter((key) => !given.has(key))
       if (!isPolicyRendered(context, quotaSwitch) || own.length === 0 || kept.length === 0) return []
       const shownKeys =
@@ -182,20 +263,26 @@ export const tenantQuota: readonly Rule[] = [
     docs: ['kubernetes/kubernetes pkg/quota/v1/evaluator/core/services.go', template],
     check(context) {
       const type = read.text(context.values, serviceType)
-      const needed = type === 'NodePort' ? 2 : type === 'LoadBalancer' ? 1 : 0
+      const needed = countedNodePorts(context.values)
       const allowed = quantityOf(get(context.values, nodePorts) ?? undefined)
       if (!isPolicyRendered(context, quotaSwitch) || allowed === null || allowed >= needed) return []
-      const isLoadBalancer = type === 'LoadBalancer'
-      if (isLoadBalancer && read.word(context.values, allocate) === 'false') return []
-      const raise = fix.confirm(t`Allow 2 node ports`, editFix.set(nodePorts, 2))
-      const without = fix.safe(t`Allocate no node ports`, editFix.set(allocate, false))
+      const enough = nodePortsFor(
+        context.values,
+        quantityOf(writtenQuota(context)['services.loadbalancers']) ?? 0,
+      )
+      const raise = fix.confirm(t`Set services.nodeports to ${enough}`, editFix.set(nodePorts, enough))
+      const without = fix.confirm(t`Allocate no node ports (not on EKS or AKS)`, editFix.set(allocate, false))
+      const canDoWithout =
+        type === 'LoadBalancer' &&
+        apiNodePorts(context.values).every((port) => port === 0) &&
+        !['eks', 'aks'].includes(balancerPlatform(context) ?? '')
       const message = t`A Service of type ${type} needs ${needed} node port${needed === 1 ? '' : 's'}, and the quota allows ${allowed}.`
       return [
         {
           paths: [nodePorts, serviceType],
           message,
           fix: raise,
-          ...(isLoadBalancer ? { alternatives: [without] } : {}),
+          ...(canDoWithout && { alternatives: [without] }),
         },
       ]
     },

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
@@ -8,7 +8,6 @@ import { listed, shown } from './wording.ts'
 const enabled = pathOf('controlPlane.service.enabled')
 const type = pathOf('controlPlane.service.spec.type')
 const spec = pathOf('controlPlane.service.spec')
-const annotations = pathOf('controlPlane.service.annotations')
 const https = pathOf('controlPlane.service.httpsNodePort')
 const kubelet = pathOf('controlPlane.service.kubeletNodePort')
 const proxyPort = pathOf('controlPlane.proxy.port')
@@ -20,66 +19,12 @@ const portsOf = ({ values }: RuleContext) =>
     .map((path) => ({ path, port: read.number(values, path) ?? 0 }))
     .filter(({ port }) => port !== 0)
 
-/** Each cloud reads only its own annotations. */
-const cloudKeys = { eks: /\/aws-/, gke: /gke\.io|google\.com/, aks: /\/azure-/ }
-
-function asksForInternal(key: string, value: Json, platform: string | null): boolean {
-  const [cloud] = Object.entries(cloudKeys).find(([, pattern]) => pattern.test(key)) ?? []
-  if (cloud && platform !== null && platform in cloudKeys && cloud !== platform) return false
-  const text = typeof value === 'object' ? '' : String(value)
-  return /^internal$/i.test(text) || (/internal/i.test(key) && text !== 'false')
-}
-
 const withService = (settings: JsonObject): Example => ({
   overrides: { controlPlane: { service: settings } },
 })
 
 /** The Service of the control plane. */
 export const serviceRules: readonly Rule[] = [
-  {
-    id: 'lb-public',
-    severity: 'warning',
-    title: 'API is open to everyone',
-    why: 'The load balancer has neither source ranges nor an annotation that keeps it internal.',
-    docs: [template],
-    check({ values, cluster }) {
-      if (read.text(values, type) !== 'LoadBalancer') return []
-      const isInternal = Object.entries(read.map(values, annotations)).some(([key, value]) =>
-        asksForInternal(key, value, cluster.platform),
-      )
-      if (isInternal || read.list(values, [...spec, 'loadBalancerSourceRanges']).length > 0) return []
-      return [
-        {
-          paths: [type],
-          message: t`The load balancer exposes the API to everyone: set source ranges or make it internal.`,
-        },
-      ]
-    },
-    examples: {
-      bad: [
-        withService({ spec: { type: 'LoadBalancer' } }),
-        withService({
-          spec: { type: 'LoadBalancer' },
-          annotations: { 'service.beta.kubernetes.io/aws-load-balancer-scheme': 'internet-facing' },
-        }),
-        {
-          ...withService({
-            spec: { type: 'LoadBalancer' },
-            annotations: { 'networking.gke.io/load-balancer-type': 'Internal' },
-          }),
-          cluster: { platform: 'aks' },
-        },
-      ],
-      good: [
-        {},
-        withService({ spec: { type: 'LoadBalancer', loadBalancerSourceRanges: ['10.0.0.0/8'] } }),
-        withService({
-          spec: { type: 'LoadBalancer' },
-          annotations: { 'networking.gke.io/load-balancer-type': 'Internal' },
-        }),
-      ],
-    },
-  },
   {
     id: 'nodeport-collision',
     severity: 'error',

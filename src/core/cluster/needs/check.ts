@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { command } from '../../text/shell/command.ts'
+import { command, type Option } from '../../text/shell/command.ts'
 
 /** A requirement for the labels of a node, as in the affinity of a pod. */
 export interface LabelNeed {
@@ -62,6 +62,18 @@ const titles = {
   RuntimeClass: (name: string) => t`The runtime class ${name} exists`,
   StorageClass: (name: string) => t`The storage class ${name} exists`,
 }
+
+/** Asks for software in the host cluster, which its facts cannot confirm. */
+export const softwareCheck = (
+  name: string,
+  title: string,
+  ...parts: readonly (string | Option)[]
+): HostCheck => ({
+  id: `software/${name}`,
+  needs: { kind: 'Software', namespace: null, name },
+  title,
+  command: command('kubectl get', ...parts),
+})
 
 /** Asks for an object without a namespace. */
 export function clusterObject(kind: keyof typeof titles, name: string): HostCheck {

@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, type Option } from '../../text/shell/command.ts'
+import { command } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
-import { type HostCheck, clusterObject } from './check.ts'
+import { type HostCheck, clusterObject, softwareCheck } from './check.ts'
 import { definitionCheck } from './custom-resources.ts'
 import { labelSelectorNeeds, labelSelectorText, matchingNode, selectorNeeds } from './nodes.ts'
 
@@ -23,14 +23,6 @@ function anyOf(kind: string, plural: string, title: string, section: JsonObject 
   }
 }
 
-/** Asks for software in the host cluster, which its facts cannot confirm. */
-const software = (name: string, title: string, ...parts: readonly (string | Option)[]): HostCheck => ({
-  id: `software/${name}`,
-  needs: { kind: 'Software', namespace: null, name },
-  title,
-  command: command('kubectl get', ...parts),
-})
-
 function metricsCheck(integration: JsonObject): HostCheck {
   const service = read.map(integration, ['apiService', 'service'])
   const name = read.scalar(service, ['name']) || 'metrics-server'
@@ -44,7 +36,7 @@ function metricsCheck(integration: JsonObject): HostCheck {
 }
 
 const gatewayChecks = (): readonly HostCheck[] => [
-  software(
+  softwareCheck(
     'gateway-api',
     t`The CRDs of the Gateway API are version 1.5 or later`,
     'customresourcedefinition/gateways.gateway.networking.k8s.io',
@@ -57,7 +49,7 @@ const gatewayChecks = (): readonly HostCheck[] => [
 ]
 
 const identityCheck = (): HostCheck =>
-  software(
+  softwareCheck(
     'cloud-identity',
     t`If pods use cloud identities, the cloud trusts the issuer of the host cluster`,
     ['--raw', '/.well-known/openid-configuration'],
@@ -106,7 +98,7 @@ const bySwitch: readonly (readonly [
   [
     ['policies.networkPolicy', `${to}.networkPolicies`],
     () =>
-      software(
+      softwareCheck(
         'network-plugin',
         t`The network plugin enforces network policies (the command only shows its name)`,
         'daemonsets',
@@ -129,14 +121,14 @@ const bySwitch: readonly (readonly [
   [
     ['integrations.istio'],
     () =>
-      software('istio', t`Istio runs in ambient mode, without DNS capture`, 'daemonset/ztunnel', [
+      softwareCheck('istio', t`Istio runs in ambient mode, without DNS capture`, 'daemonset/ztunnel', [
         '--namespace',
         'istio-system',
       ]),
   ],
   [
     ['integrations.kubeVirt'],
-    () => software('kubevirt', t`KubeVirt is deployed`, 'kubevirts', ['--all-namespaces']),
+    () => softwareCheck('kubevirt', t`KubeVirt is deployed`, 'kubevirts', ['--all-namespaces']),
   ],
 ]
 

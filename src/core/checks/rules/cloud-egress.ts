@@ -1,0 +1,203 @@
+import { t } from '../../../i18n/index.ts'
+import { dnsEgress, gkeIdentityEgress } from '../../chart/facts/cloud-networks.ts'
+import type { Platform } from '../../chart/facts/platform.ts'
+import { hasGkeIdentity, mayUseCloudIdentity } from '../../cluster/topology/cloud-use.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
+import { pathOf, read } from '../../text/values/tree.ts'
+import { addHostManifest, editList, fix } from './fixes.ts'
+import { isOnlyChartPolicy, publicEgressReaches, rangeContains } from './network-isolation.ts'
+import { admitsPort, egressPolicy, egressRulesPath } from './network-policy.ts'
+import type { Example, Fix, Problem, Rule, RuleContext } from './rule.ts'
+
+type Side = 'controlPlane' | 'workload'
+
+const enabled = pathOf('policies.networkPolicy.enabled')
+const template = 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.36.1'
+const linkLocal = '169.254.0.0/16'
+
+const hasSharedNodes = ({ values }: RuleContext): boolean =>
+  !read.flag(values, pathOf('privateNodes.enabled'))
+
+function rulesOf({ values, minor }: RuleContext, side: Side): readonly Json[] {
+  const path = egressRulesPath(minor, side)
+  return path ? read.list(values, path) : []
+}
+
+/** Whether an egress rule leads to a port in a range. */
+function leadsTo(rule: Json, range: string, port: number): boolean {
+  const blocks = read.list(rule, ['to']).map((peer) => read.text(peer, ['ipBlock', 'cidr']))
+  const overlaps = (block: string): boolean => rangeContains(block, range) || rangeContains(range, block)
+  return admitsPort(rule, port) && (blocks.length === 0 || blocks.some(overlaps))
+}
+
+/** A rule for port 53 with any address, or with the pods of NodeLocal DNSCache, was written for the resolver of this cluster. */
+const allowsNodeDns = (rule: Json): boolean =>
+  leadsTo(rule, read.list(rule, ['ports']).length > 0 ? '0.0.0.0/0' : linkLocal, 53) ||
+  (admitsPort(rule, 53) && JSON.stringify(rule).includes('node-local-dns'))
+
+/** Adds an egress rule. Before 0.25, the control plane needs a policy of its own. */
+function allowEgress(context: RuleContext, title: string, sides: readonly Side[], rule: JsonObject): Fix {
+  const lists = sides.flatMap((side) =>
+    [egressRulesPath(context.minor, side)].filter((path) => path !== null),
+  )
+  const edits = lists.map((path) => editList.append(context, path, rule))
+  const manifest = (): string => egressPolicy('egress', 'release', JSON.stringify(rule))
+  return fix.confirm(title, ...(edits.length > 0 ? edits : [addHostManifest(context.values, manifest())]))
+}
+
+/** Before 0.31, workloads may use port 53 anywhere. The resolvers of GKE and AKS have link-local addresses. */
+function sidesWithoutDns(context: RuleContext): readonly Side[] {
+  const isWorkloadOpen =
+    context.minor < 31 ||
+    !hasSharedNodes(context) ||
+    (context.cluster.platform !== 'eks' && publicEgressReaches(context, linkLocal))
+  const sides: readonly Side[] = isWorkloadOpen ? ['controlPlane'] : ['controlPlane', 'workload']
+  return sides.filter((side) => !rulesOf(context, side).some(allowsNodeDns))
+}
+
+const dnsConditions: Readonly<Partial<Record<Platform, () => string>>> = {
+  eks: () => t`On the nodes of EKS Auto Mode, DNS does not run in kube-dns pods.`,
+  gke: () => t`With Cloud DNS or NodeLocal DNSCache, as on Autopilot, pods do not query kube-dns.`,
+  aks: () => t`With LocalDNS, as on AKS Automatic, pods do not query kube-dns.`,
+}
+
+const isolatedOn = (platform: Platform, policy: JsonObject = {}, rest: JsonObject = {}): Example => ({
+  overrides: { policies: { networkPolicy: { enabled: true, ...policy } }, ...rest },
+  cluster: { platform },
+})
+const current = (example: Example): Example => ({ ...example, chart: '0.36' })
+const closedLinkLocal = { workload: { publicEgress: { except: [linkLocal] } } }
+const toDns = { egress: [{ to: [{ ipBlock: { cidr: '169.254.20.10/32' } }], ports: [{ port: 53 }] }] }
+const toNamespace = { egress: [{ to: [{ namespaceSelector: { matchLabels: { team: 'db' } } }] }] }
+
+const nodeDns: Rule = {
+  id: 'netpol-node-dns',
+  severity: 'warning',
+  title: 'Network policies may block DNS',
+  why: 'They allow DNS only to the kube-dns pods in kube-system. The clouds can answer queries on the node instead. The control plane finds etcd and databases by name, so it then does not start.',
+  docs: [
+    template,
+    'https://cloud.google.com/kubernetes-engine/docs/how-to/nodelocal-dns-cache',
+    'https://docs.aws.amazon.com/eks/latest/userguide/auto-coredns.html',
+    'https://learn.microsoft.com/azure/aks/localdns-custom',
+  ],
+  check(context) {
+    const { cluster, host, topology } = context
+    const platform = cluster.platform ?? 'other'
+    const [condition, rule] = [dnsConditions[platform], dnsEgress[platform]]
+    if (!condition || !rule || !isOnlyChartPolicy(context)) return []
+    const sides = sidesWithoutDns(context)
+    if (sides.length === 0) return []
+    const isControlPlane = sides.includes('controlPlane')
+    const effect = isControlPlane
+      ? t`The control plane then cannot resolve names: allow egress to port 53.`
+      : t`CoreDNS then cannot reach the DNS of the host cluster: allow egress to port 53.`
+    const isLikely = platform === 'gke' || host?.csiDrivers?.includes('ebs.csi.eks.amazonaws.com') === true
+    const isHarmful = sides.includes('workload') || topology.store !== 'sqlite'
+    return [
+      {
+        paths: [enabled],
+        severity: isLikely && isHarmful ? 'warning' : 'info',
+        message: `${condition()} ${effect}`,
+        fix: allowEgress(context, t`Allow DNS`, sides, rule),
+      },
+    ]
+  },
+  examples: {
+    bad: [
+      isolatedOn('gke'),
+      isolatedOn('eks'),
+      current(isolatedOn('aks', { controlPlane: toNamespace })),
+      current(isolatedOn('gke', { controlPlane: toDns, ...closedLinkLocal })),
+    ],
+    good: [isolatedOn('kind'), current(isolatedOn('gke', { controlPlane: toDns }))],
+  },
+}
+
+const podIdentityAgent = '169.254.170.23/32'
+const podIdentityEgress = {
+  to: [{ ipBlock: { cidr: podIdentityAgent } }],
+  ports: [{ port: 80, protocol: 'TCP' }],
+}
+const gkeMetadata = '169.254.169.252/30'
+
+function controlPlaneIdentity(context: RuleContext): readonly Problem[] {
+  const isOpen = rulesOf(context, 'controlPlane').some(reachesGkeMetadata)
+  if (!hasGkeIdentity(context.values, 'serviceAccount') || isOpen) return []
+  return [
+    {
+      paths: [pathOf('controlPlane.advanced.serviceAccount.annotations'), enabled],
+      message: t`The control plane cannot reach the GKE metadata server, so it gets no Google Cloud token.`,
+      fix: allowEgress(context, t`Allow egress to the metadata server`, ['controlPlane'], gkeIdentityEgress),
+    },
+  ]
+}
+
+const reachesGkeMetadata = (rule: Json): boolean => [80, 988].some((port) => leadsTo(rule, gkeMetadata, port))
+
+function workloadIdentity(context: RuleContext): readonly Problem[] {
+  const { values, cluster, minor } = context
+  const isCertain = hasGkeIdentity(values, 'workloadServiceAccount')
+  const isGke = isCertain || cluster.platform === 'gke'
+  if (!hasSharedNodes(context) || !mayUseCloudIdentity(values) || !(isGke || cluster.platform === 'eks'))
+    return []
+  const isOpen =
+    publicEgressReaches(context, isGke ? '169.254.169.254/32' : podIdentityAgent) ||
+    rulesOf(context, 'workload').some((rule) =>
+      isGke ? reachesGkeMetadata(rule) : leadsTo(rule, podIdentityAgent, 80),
+    )
+  if (isOpen) return []
+  const [message, title, rule] = isGke
+    ? [
+        t`Workloads cannot reach the GKE metadata server, which Workload Identity needs.`,
+        t`Allow egress to the metadata server`,
+        gkeIdentityEgress,
+      ]
+    : [
+        t`Workloads cannot reach 169.254.170.23, which EKS Pod Identity needs. IAM roles for service accounts do not use it.`,
+        t`Allow egress to the Pod Identity agent`,
+        podIdentityEgress,
+      ]
+  return [
+    {
+      paths: [enabled],
+      severity: isCertain ? 'warning' : 'info',
+      message,
+      ...(minor >= 25 && { fix: allowEgress(context, title, ['workload'], rule) }),
+    },
+  ]
+}
+
+const boundToGoogle = (account: string): JsonObject => ({
+  controlPlane: {
+    advanced: {
+      [account]: { annotations: { 'iam.gke.io/gcp-service-account': 'a@example.iam.gserviceaccount.com' } },
+    },
+  },
+})
+const withAccounts = { sync: { toHost: { serviceAccounts: { enabled: true } } } }
+
+const identity: Rule = {
+  id: 'netpol-cloud-identity',
+  severity: 'warning',
+  title: 'Network policy blocks the cloud identity',
+  why: 'Workload Identity on GKE and EKS Pod Identity hand out tokens at a link-local address of the node.',
+  docs: [template, 'https://cloud.google.com/kubernetes-engine/docs/concepts/workload-identity'],
+  check: (context) =>
+    isOnlyChartPolicy(context) ? [...controlPlaneIdentity(context), ...workloadIdentity(context)] : [],
+  examples: {
+    bad: [
+      isolatedOn('gke', {}, boundToGoogle('serviceAccount')),
+      current(isolatedOn('gke', closedLinkLocal, boundToGoogle('workloadServiceAccount'))),
+      current(isolatedOn('eks', closedLinkLocal, withAccounts)),
+    ],
+    good: [
+      isolatedOn('gke', {}, boundToGoogle('workloadServiceAccount')),
+      current(isolatedOn('gke', closedLinkLocal)),
+      current(isolatedOn('aks', closedLinkLocal, withAccounts)),
+    ],
+  },
+}
+
+/** Services on the nodes of a cloud that the network policies of the chart cut off. */
+export const cloudEgressRules: readonly Rule[] = [nodeDns, identity]

@@ -1,0 +1,48 @@
+import type { JsonObject } from '../../text/json.ts'
+import { pathOf, read } from '../../text/values/tree.ts'
+
+const service = pathOf('controlPlane.service')
+const spec = [...service, 'spec']
+
+export const hasLoadBalancer = (values: JsonObject): boolean =>
+  read.text(values, [...spec, 'type']) === 'LoadBalancer'
+
+/** For each port of the control plane's Service, its node port or 0. Source: chart/templates/service.yaml of loft-sh/vcluster v0.36.1. */
+export function apiNodePorts(values: JsonObject): readonly number[] {
+  const own = read.list(values, [...spec, 'ports'])
+  if (own.length > 0) return own.map((port) => read.number(port, ['nodePort']) ?? 0)
+  const hasKubelet =
+    !hasLoadBalancer(values) &&
+    read.word(values, pathOf('networking.advanced.proxyKubelets.byHostname')) !== 'false'
+  return [
+    'httpsNodePort',
+    ...(read.flag(values, pathOf('integrations.istio.enabled')) ? ['httpsNodePort'] : []),
+    ...(hasKubelet ? ['kubeletNodePort'] : []),
+  ].map((key) => read.number(values, [...service, key]) ?? 0)
+}
+
+/** How many node ports a quota counts for the control plane's Service. */
+export function countedNodePorts(values: JsonObject): number {
+  const ports = apiNodePorts(values)
+  if (!hasLoadBalancer(values)) return read.text(values, [...spec, 'type']) === 'NodePort' ? ports.length : 0
+  const isAllocated = read.word(values, [...spec, 'allocateLoadBalancerNodePorts']) !== 'false'
+  return ports.filter((port) => isAllocated || port !== 0).length
+}
+
+/** The node ports of the API, and two for each load balancer that is left for tenants, who usually serve HTTP and HTTPS. */
+export const nodePortsFor = (values: JsonObject, loadBalancers: number): number =>
+  countedNodePorts(values) + 2 * Math.max(0, loadBalancers - Number(hasLoadBalancer(values)))
+
+const annotationsOf = (values: JsonObject, account: string): readonly string[] =>
+  Object.keys(read.map(values, ['controlPlane', 'advanced', account, 'annotations']))
+
+/** Whether the pods of tenants may have a cloud identity. EKS Pod Identity leaves no trace in the values but synced service accounts. */
+export const mayUseCloudIdentity = (values: JsonObject): boolean =>
+  read.flag(values, pathOf('sync.toHost.serviceAccounts.enabled')) ||
+  annotationsOf(values, 'workloadServiceAccount').length > 0
+
+/** Whether a service account of the chart is bound to one of Google Cloud. */
+export const hasGkeIdentity = (
+  values: JsonObject,
+  account: 'serviceAccount' | 'workloadServiceAccount',
+): boolean => annotationsOf(values, account).includes('iam.gke.io/gcp-service-account')
