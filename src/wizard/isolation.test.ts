@@ -188,6 +188,11 @@ test('the list of namespaces keeps rules that say more, and leaves no rule that 
   ])
 })
 
+const withBalancers = (config: Config, count: string): Config => {
+  const amounts = quotaAmount('services.loadbalancers').write(valueAt(config.overrides, quotaAmounts), count)
+  return need(config, put(quotaAmounts, amounts ?? {}))
+}
+
 describe('a number of the quota', () => {
   const cpu = quotaAmount('requests.cpu')
 
@@ -206,13 +211,6 @@ describe('a number of the quota', () => {
   })
 
   test('for load balancers takes their node ports along, and those of the API', () => {
-    const withBalancers = (config: Config, count: string): Config => {
-      const amounts = quotaAmount('services.loadbalancers').write(
-        valueAt(config.overrides, quotaAmounts),
-        count,
-      )
-      return need(config, put(quotaAmounts, amounts ?? {}))
-    }
     const three = withBalancers(isolated('eks'), '3')
     const configs = [
       isolated('eks'),

@@ -39,11 +39,12 @@ test.each(platforms)('pairs from Access, Workloads and Isolation cause no fault 
   expect(faults).toEqual([])
 })
 
+const rulesOf = (config: Config) => viewOf(config).findings.map(({ rule }) => rule)
+
 test.each(['eks', 'gke', 'aks'] as const)(
   'network isolation leaves a way to the DNS of a node on %s',
   (platform) => {
     const isolated = clicked(startOn(platform), 'network-isolation: on')
-    const rulesOf = (config: Config) => viewOf(config).findings.map(({ rule }) => rule)
     const path = ['policies', 'networkPolicy', 'controlPlane']
     expect(rulesOf(isolated)).not.toContain('netpol-node-dns')
     expect(rulesOf(apply(isolated, { edits: [{ op: 'unset', path }] }))).toContain('netpol-node-dns')
@@ -51,11 +52,12 @@ test.each(['eks', 'gke', 'aks'] as const)(
   },
 )
 
+const checksOn = (platform: Platform) =>
+  viewOf(clicked(startOn(platform), 'api-access: load-balancer', 'cloud-identity: on'))
+    .checks.map(({ id }) => id)
+    .filter((id) => /load-balancer|metadata/.test(id))
+
 test('conditions of the load balancer and of cloud identities are host checks', () => {
-  const checksOn = (platform: Platform) =>
-    viewOf(clicked(startOn(platform), 'api-access: load-balancer', 'cloud-identity: on'))
-      .checks.map(({ id }) => id)
-      .filter((id) => /load-balancer|metadata/.test(id))
   expect((['eks', 'gke', 'bare-metal'] as const).map(checksOn)).toEqual([
     [],
     ['software/gke-metadata-server'],
