@@ -159,6 +159,8 @@ export const nativeCodec: FastEncodings = {
 export const nodeEnvironment = (): DeriveEnvironment => ({
   codec: nativeCodec,
   kubernetes: rejectedValues,
+  // A file does not say that it was never installed.
+  mayBeRunning: true,
   today: new Date().toISOString().slice(0, 10),
 })
 

@@ -20,14 +20,14 @@ export function fixSeveral(start: Config, view: View, viewAt: (config: Config) =
   if (problems.length < 2) return null
   const listed = new Set(problems.map(placeOf))
   // `fixAll` skips a fix that causes an error, so warnings are passed as errors too.
-  const strict = ({ fix, ...finding }: Finding): Finding => ({
-    ...finding,
-    severity: 'error',
-    ...(fix && listed.has(placeOf(finding)) && { fix }),
-  })
-  const { config, findings } = fixAll(start, (one) => ({
-    findings: problemsIn(one === start ? view : viewAt(one)).map(strict),
-  }))
+  const strict = (finding: Finding): Finding => ({ ...finding, severity: 'error' })
+  const { config, findings } = fixAll(
+    start,
+    (one) => ({
+      findings: problemsIn(one === start ? view : viewAt(one)).map(strict),
+    }),
+    (finding) => listed.has(placeOf(finding)),
+  )
   const { overrides, release, cluster } = config
   const fixed = problems.length - findings.length
   if (fixed < 2) return null

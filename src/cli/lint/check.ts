@@ -44,10 +44,18 @@ export async function checkConfiguration(request: LintRequest, io: InputIo): Pro
   const facts = await options.openFacts(options.cluster, options.file)
   // Facts are looked up in the namespace that the findings name.
   const unknown = facts ? null : unknownOf(opened)
-  const verdict = checkValues(imported, readSetting(options, opened, facts), version, context, unknown)
+  const verdict = checkValues(
+    imported,
+    withName(readSetting(options, opened, facts), opened),
+    version,
+    context,
+    unknown,
+  )
   const { config } = verdict
   const fixable =
-    imported.ok && config ? { ...context, imported, version, unknown, verdict: { ...verdict, config } } : null
+    imported.ok && config
+      ? { ...context, imported, version, unknown, failOn: options.failOn, verdict: { ...verdict, config } }
+      : null
   return {
     opened,
     fixable,
@@ -69,6 +77,13 @@ const withoutConversionNotes = (imported: ImportedRelease): ImportedRelease =>
         ...imported,
         notes: imported.notes.filter(({ kind, path }) => kind !== 'changed' || path.length === 0),
       }
+
+/** A name from an option or a file is known, even if it is the usual one. */
+function withName(setting: ReturnType<typeof readSetting>, { assumed }: LoadedRelease): typeof setting {
+  const { cluster } = setting
+  if (assumed.includes('name') || setting.release.name !== defaultConfig.release.name) return setting
+  return { ...setting, cluster: { ...cluster, confirmed: [...(cluster.confirmed ?? []), 'name'] } }
+}
 
 function unknownOf({ assumed }: LoadedRelease): UnknownRelease {
   if (!assumed.includes('namespace')) return null

@@ -7,20 +7,21 @@ import { checkConfiguration, checkTarget, type LintRequest } from './check.ts'
 import { exitCode, type LintInput, type ReportOptions } from './options.ts'
 import { applySafeFixes, repair } from './repair.ts'
 import type { ClusterFixes } from './repair-repository.ts'
-import { lintReport } from './report.ts'
+import { lintReport, type ListOptions } from './report.ts'
 import type { LintTarget, LintTargets } from './targets-below.ts'
 
-interface FixOptions extends ReportOptions {
+interface FixOptions extends ReportOptions, ListOptions {
   /** Whether files are saved, instead of printing the values. */
   readonly write: boolean
 }
 
 /** `lint --fix`: applies the safe fixes, and reports what remains. @throws UsageError */
-export async function fixFiles(input: LintInput, options: FixOptions, io: Io): Promise<ExitCode> {
+export async function fixFiles(input: LintInput, given: FixOptions, io: Io): Promise<ExitCode> {
   const request = await prepareLint(input, io)
   const found = await findLintTargets(input, io)
-  if (!found) return fixOne(request, options, io)
+  if (!found) return fixOne(request, given, io)
   const { targets, holders, coverage } = found
+  const options = { ...given, isInFolder: coverage !== null }
   if (options.write && (coverage || targets.length > 1)) {
     const code = await fixEach(found, request, options, io)
     // The notes about the files are printed already.
@@ -61,7 +62,7 @@ async function fixEach(
     const { fixable } = await checkTarget(target, { ...request, holders }, io)
     if (!fixable) continue
     const clusters = repositories.get(repository.files) ?? []
-    const { applied } = applySafeFixes(fixable)
+    const { applied } = applySafeFixes(fixable, options)
     clusters.push({ label: cluster.label, found: repository.found, config: fixable.verdict.config, applied })
     repositories.set(repository.files, clusters)
   }
@@ -79,7 +80,7 @@ async function fixOne(request: LintRequest, options: FixOptions, io: Io): Promis
   const [source = noFile] = opened.sources
   const [input] = request.file ?? []
   const file = options.write && input !== undefined ? inputName(input) : null
-  if (fixable) return repair({ ...opened, ...fixable, source, options, failOn, file }, io)
+  if (fixable) return repair({ ...opened, ...fixable, source, options, file }, io)
   const text = lintReport([checked], options)
   // Otherwise, standard output is reserved for values.
   if (options.write) await io.out(text)

@@ -272,10 +272,40 @@ describe('--fix', () => {
     expect(err).not.toMatch(/^fixed/m)
   })
 
-  it('treats a release in Git as running, because Kubernetes rejects a new volume size there', async () => {
+  it('fixes a hidden note only with --all, and lists the changed settings', async () => {
     const values = 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}'
-    const args = ['-f', 'v.yaml', '--fix', '--purpose', 'production', '--licence', 'free']
-    expect((await lint(args, values)).out).toContain('size: 10Gi')
+    const args = ['-f', 'v.yaml', '--purpose', 'production', '--licence', 'free']
+    expect((await lint(args, values)).out).not.toMatch(/resources-memory-request|safe fix/)
+    expect((await lint([...args, '--fix'], values)).out).toBe(values)
+    const { out, err } = await lint([...args, '--fix', '--all'], values)
+    expect(out).toContain('memory: 1Gi')
+    expect(err).toContain('\n  added controlPlane.statefulSet.resources.requests.memory\n')
+  })
+
+  test.each([
+    { args: ['--chart', '0.36'], selector: { app: 'vcluster' } },
+    { args: ['--chart', '0.24'], selector: null },
+    { args: ['--name', 'my-vcluster'], selector: { app: 'vcluster', release: 'my-vcluster' } },
+  ])('writes the name of the release only if it is given: $args', async ({ args, selector }) => {
+    const values = `controlPlane:
+  backingStore: {etcd: {deploy: {enabled: true}}}
+  statefulSet: {highAvailability: {replicas: 2}}
+`
+    const { out } = await lint(['-f', 'v.yaml', '--fix', '--nodes', '3', ...args], values)
+    const [, term = ''] = /podAntiAffinity:(.*?)topologyKey/s.exec(out) ?? []
+    const labels = [...term.matchAll(/\b(app|release): ([\w-]+)/g)].map(([, key, value]) => [key, value])
+    expect(labels).toEqual(Object.entries(selector ?? {}))
+  })
+
+  it('quotes the version of a chart to install as it is written', async () => {
+    const values = 'experimental: {deploy: {vcluster: {helm: [{chart: {name: a, version: 1.0}}]}}}\n'
+    expect((await lint(['-f', 'v.yaml', '--fix'], values)).out).toMatch(/version: ["']1\.0["']/)
+  })
+
+  it('treats every file as that of a running release, where Kubernetes rejects a new volume size', async () => {
+    const values = 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}'
+    const args = ['-f', 'v.yaml', '--fix', '--all', '--purpose', 'production', '--licence', 'free']
+    expect((await lint(args, values)).out).not.toContain('size:')
     const inGit = await lint(args, helmRelease('0.36.1', `{${values}}`))
     expect(inGit.out).toContain('memory: 1Gi')
     expect(inGit.out).not.toContain('size:')
@@ -311,7 +341,10 @@ const several = (release: string): string => `controlPlane:
 
 describe('without options, the facts come from the file', () => {
   test('several replicas are checked like production, with warnings only if an option states it', async () => {
-    const text = several('my-vcluster')
+    const text = several('my-vcluster').replace(
+      'true, statefulSet: {',
+      '$&persistence: {volumeClaim: {size: 3Gi}}, ',
+    )
     expect((await lint(['-f', 'v.yaml', '--all'], text)).out).toContain('info etcd-size-small')
     const stated = await lint(['-f', 'v.yaml', '--purpose', 'staging'], text)
     expect(stated.out).toContain('warning etcd-size-small')

@@ -32,7 +32,7 @@ export const lintOptions = {
   ...teamOptions,
   fix: {
     type: 'flag',
-    help: 'apply all safe fixes and print the fixed values file; findings go to standard error',
+    help: 'apply the safe fixes of listed findings and print the values; findings go to standard error',
   },
   write: { type: 'flag', help: 'with --fix: save the files that set the values, and print the findings' },
   batch: batchOption,

@@ -16,7 +16,7 @@ import {
 } from '../../core/index.ts'
 import { type NamedFile, openClusters } from '../../core/operate/upgrades/index.ts'
 import type { ExitCode, Io } from '../command.ts'
-import { saveFixed } from './repair.ts'
+import { changesText, saveFixed } from './repair.ts'
 import { type EvaluatedCluster, sourceOf, valueSourcesOf, type ValueBlock } from './value-sources.ts'
 
 /** A virtual cluster of a repository, and the findings whose fixes apply to its merged values, in order. */
@@ -89,7 +89,7 @@ function planEdits(
       skipped.add(`${label}: not fixed, because the value cannot be replaced where it is set: ${fix}\n`)
       continue
     }
-    const fixes = new Set(earlier?.fixes).add(`fixed ${fix} (${source.file.name})\n`)
+    const fixes = new Set(earlier?.fixes).add(`fixed ${fix} (${source.file.name})\n${changesText(changes)}`)
     own.set(source.block, { file: source.file, values, fixes })
     config = next
   }

@@ -1,10 +1,20 @@
 import type { DeriveEnvironment } from '../../core/derive.ts'
-import { equals, fixAll, type Config, type Release } from '../../core/index.ts'
+import {
+  diff,
+  equals,
+  type Finding,
+  fixAll,
+  formatPath,
+  type Config,
+  type PathChange,
+  type Release,
+} from '../../core/index.ts'
 import { type ExitCode, type Io, printExact, nodeEnvironment, type CommandInput } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { type ImportedRelease, readInput } from '../../core/exchange/import/index.ts'
 import { type AcceptanceSources, teamOf, type LintVerdict, withRemarks } from './check-values.ts'
-import { lintReport } from './report.ts'
+import { oneLine } from '../print.ts'
+import { lintReport, listedBy, type ListOptions } from './report.ts'
 import { deriveKnown, type UnknownRelease } from './unknown-namespace.ts'
 import type { LoadedRelease } from '../inputs.ts'
 import { minorFor } from '../charts.ts'
@@ -15,12 +25,12 @@ export interface Fixable extends AcceptanceSources, Pick<LoadedRelease, 'version
   readonly imported: ImportedRelease
   readonly verdict: LintVerdict & { readonly config: Config }
   readonly unknown: UnknownRelease
+  readonly failOn: FailOn | undefined
 }
 
 interface Repair extends Fixable, Pick<LoadedRelease, 'whole' | 'rewrite'> {
   readonly source: CommandInput
-  readonly options: ReportOptions
-  readonly failOn: FailOn | undefined
+  readonly options: ReportOptions & ListOptions
   /** The file to write; null to print the values. */
   readonly file: string | null
 }
@@ -33,20 +43,40 @@ const environmentOf = ({ imported, files, team }: Fixable): DeriveEnvironment =>
   team: teamOf(imported, { files, team }),
 })
 
-/** The configuration after all safe fixes. */
-export function applySafeFixes(asked: Fixable): ReturnType<typeof fixAll> {
+/** Items of a list move when an earlier one is removed. */
+const subjectOf = ({ rule, paths: [path = []] }: Finding): string =>
+  JSON.stringify([rule, path.filter((key) => !/^\d+$/.test(key))])
+
+/** The configuration after the safe fixes of the findings that `lint` prints with these options. */
+export function applySafeFixes(asked: Fixable, options: ListOptions): ReturnType<typeof fixAll> {
+  const { verdict, version, imported, failOn, unknown } = asked
   const known = environmentOf(asked)
-  return fixAll(asked.verdict.config, (next) => deriveKnown(next, asked.version, known, asked.unknown))
+  const isPrinted = listedBy({ verdict, failOn, find: imported.find }, options)
+  const printed = new Set(verdict.findings.filter(isPrinted).map(subjectOf))
+  return fixAll(
+    verdict.config,
+    (next) => deriveKnown(next, version, known, unknown),
+    (finding) => printed.has(subjectOf(finding)),
+  )
 }
 
+/** The settings that were changed, one in each line. Their values may be secret. */
+export const changesText = (changes: readonly PathChange[]): string =>
+  changes
+    .map(({ path, before, after }) => {
+      const verb = after === undefined ? 'removed' : before === undefined ? 'added' : 'changed'
+      return `  ${verb} ${oneLine(formatPath(path))}\n`
+    })
+    .join('')
+
 /**
- * Applies all safe fixes and lists them on standard error, prints or writes the values file with its comments, and reports the remaining
+ * Applies the safe fixes and lists them on standard error, prints or writes the values file with its comments, and reports the remaining
  * findings. A file is written only if everything except its values stays as it is.
  */
 export async function repair(asked: Repair, io: Io): Promise<ExitCode> {
   const { source, whole, imported, version, options, failOn, file, team } = asked
   const { config } = asked.verdict
-  const fixed = applySafeFixes(asked)
+  const fixed = applySafeFixes(asked, options)
   const isChanged = imported.damage.length > 0 || fixed.config.overrides !== config.overrides
   const { text, isExact } = isChanged
     ? await asked.rewrite(imported, fixed.config.overrides)
@@ -77,6 +107,7 @@ export async function repair(asked: Repair, io: Io): Promise<ExitCode> {
   }
   if (file !== null && isChanged) await saveFixed(io, file, whole(text), whole(source.text))
   for (const { rule, fix } of fixed.applied) io.err(`fixed ${rule}: ${fix?.title ?? ''}\n`)
+  io.err(changesText(diff(config.overrides, fixed.config.overrides)))
   io.err(adviceAbout(config.release, fixed.config.release))
   const convertedFrom = after.ok ? after.converted : null
   const view = deriveKnown(

@@ -2,6 +2,7 @@ import {
   type HostCheck,
   type Fact,
   formatPath,
+  type Finding,
   severities,
   type Severity,
   type LoadedChart,
@@ -48,14 +49,16 @@ export function reportJson(
 }
 
 /** `FILE:LINE:COLUMN severity rule message` for each finding, grouped by severity, and a summary. */
-function asText(
-  all: readonly Located[],
-  { verbose = false, all: printsAll = false, colours }: ReportOptions,
-  coverage: Coverage | null,
-): string {
-  const listed = all.map((one) =>
-    printsAll || verbose || one.failOn === 'info' ? one : withoutNotes(one, coverage !== null),
-  )
+function asText(all: readonly Located[], options: ReportOptions, coverage: Coverage | null): string {
+  const { verbose = false, colours } = options
+  const listed = all.map((one) => {
+    const isListed = listedBy(one, { ...options, isInFolder: coverage !== null })
+    const shown = one.found.filter(({ finding }) => isListed(finding))
+    return {
+      ...one,
+      found: [...shown, ...licenceLine(one.found.filter(({ finding }) => !isListed(finding)))],
+    }
+  })
   const [found, shown] = [merged(all, coverage), merged(listed, coverage)]
   const checks = all.flatMap(({ verdict }) => verdict.checks)
   const blocks = severities
@@ -72,17 +75,9 @@ function asText(
       : []),
     ...(hidden === 0 ? hint.map((line) => `${line}\n`) : []),
     ...(coverage ? [notInstalled(all) + describeCoverage(coverage)] : []),
-    `${[summary(found, hidden), ...(hidden > 0 ? hint : [])].join('; ')}\n`,
+    `${[summary(found, shown), ...(hidden > 0 ? hint : [])].join('; ')}\n`,
   ].join('\n')
   return colours ? coloured(logText(text)) : logText(text)
-}
-
-/** Leaves out the notes about defaults. In a folder, all notes are left out, because they would hide the errors. */
-function withoutNotes(one: Located, isInFolder: boolean): Located {
-  const { found, verdict, find = () => null } = one
-  const isShown = ({ finding }: LocatedFinding): boolean =>
-    isInFolder ? finding.severity !== 'info' : isProminent(finding, verdict.checks, find)
-  return { ...one, found: [...found.filter(isShown), ...licenceLine(found)] }
 }
 
 /** One note for all settings that need a licence, if nobody has said whether there is one. Most such control planes exit without it. */
@@ -97,6 +92,20 @@ function licenceLine(found: readonly LocatedFinding[]): readonly LocatedFinding[
       finding: { ...first.finding, message: `Needs a licence from vCluster Platform: ${settings}.` },
     },
   ]
+}
+
+/** What decides which findings are printed. */
+export interface ListOptions extends Pick<ReportOptions, 'output' | 'verbose' | 'all'> {
+  readonly isInFolder?: boolean
+}
+
+/** Tells whether a finding is printed. Text leaves out the notes about defaults; in a folder all notes, because they would hide the errors. */
+export function listedBy(
+  { verdict, failOn, find = () => null }: Pick<Checked, 'verdict' | 'failOn' | 'find'>,
+  { output, verbose, all, isInFolder }: ListOptions,
+): (finding: Finding) => boolean {
+  if (output === 'json' || output === 'sarif' || all || verbose || failOn === 'info') return () => true
+  return (finding) => (isInFolder ? finding.severity !== 'info' : isProminent(finding, verdict.checks, find))
 }
 
 /** Escape codes of terminals for red, yellow and blue. */
@@ -145,11 +154,12 @@ const notInstalled = (all: readonly Checked[]): string =>
     )
     .join('')
 
-function summary(found: readonly LocatedFinding[], hidden: number): string {
+function summary(found: readonly LocatedFinding[], shown: readonly LocatedFinding[]): string {
   if (found.length === 0) return 'no findings'
+  const hidden = found.length - shown.length
   const count = (severity: Severity): number =>
     found.filter(({ finding }) => finding.severity === severity).length
-  const safe = found.filter(({ finding }) => finding.fix?.kind === 'safe').length
+  const safe = shown.filter(({ finding }) => finding.fix?.kind === 'safe').length
   const [errors, warnings, infos] = [count('error'), count('warning'), count('info')]
   const more = hidden === 0 ? '' : ` (--all prints ${hidden === infos ? 'them' : `${hidden} more`})`
   const counts = `${errors} ${errors === 1 ? 'error' : 'errors'}, ${warnings} ${warnings === 1 ? 'warning' : 'warnings'}, ${infos} info${more}`

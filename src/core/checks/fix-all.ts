@@ -19,15 +19,20 @@ interface Fixed {
  * Applies safe fixes one by one, because each may settle other findings or cause new ones; a fix that causes a new error, or a warning
  * at its own setting, is left to the user.
  * The rules decide which fixes are safe. `view`: derives a config with the current version; muted findings are not fixed.
+ * `isWanted` limits the findings that are fixed; the others still count as consequences of a fix.
  */
-export function fixAll(start: Config, view: (config: Config) => Pick<View, 'findings'>): Fixed {
+export function fixAll(
+  start: Config,
+  view: (config: Config) => Pick<View, 'findings'>,
+  isWanted: (finding: Finding) => boolean = () => true,
+): Fixed {
   let config = start
   let { findings } = view(config)
   const applied: Finding[] = []
   const rejected = new Set<string>()
   let repeated: string | null = null
   for (let round = 0; round < maxRounds; round++) {
-    const step = nextStep(config, findings, rejected, repeated)
+    const step = nextStep(config, findings.filter(isWanted), rejected, repeated)
     if (!step) break
     const [first, ...others] = step.findings
     const after = view(step.config).findings

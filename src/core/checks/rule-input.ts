@@ -31,6 +31,8 @@ export interface RuleEnvironment {
   readonly hasPlan?: boolean
   /** Whether the page asks, where the version is chosen from a list. */
   readonly isPage?: boolean
+  /** Whether the values may be those of a running virtual cluster, although nothing says so. */
+  readonly mayBeRunning?: boolean
   /** The distribution of the chart before 0.20 whose values were converted; null for current values. */
   readonly convertedFrom?: string | null
 }
@@ -46,6 +48,7 @@ export function buildRuleInput(
     hasPlatform,
     hasPlan,
     isPage,
+    mayBeRunning,
     convertedFrom,
     written,
     file,
@@ -90,7 +93,7 @@ export function buildRuleInput(
       }),
     ...(rejections.length === 0 && { objectsWith: objectsOf(config, version, codec) }),
     ...(changes && { changes }),
-    ...(release.isUpgrade && { render }),
+    ...((release.isUpgrade || mayBeRunning === true) && { render }),
   }
 }
 

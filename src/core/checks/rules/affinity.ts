@@ -9,11 +9,13 @@ import {
 } from '../../cluster/topology/scheduling.ts'
 import { selects } from '../../cluster/topology/selector.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
+import type { Edit } from '../../config.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { read, set } from '../../text/values/tree.ts'
 import { nodeNames, nodesFor, otherNodes, zonesFor } from './host-nodes.ts'
 import type { Example, Rule, RuleContext, Fix, Problem } from './rule.ts'
 import { editList, fix, editFix } from './fixes.ts'
+import { isHeldApart, keepApartFix, selectorToWrite } from './keep-apart.ts'
 import { shown, selectorText } from './wording.ts'
 
 const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
@@ -59,9 +61,9 @@ function problem(context: RuleContext, term: AffinityTerm) {
   const faults = faultsOf(term)
   if (faults.length === 0) return []
   const better = reshaped(term)
-  const cure = better
-    ? { fix: fix.safe(t`Correct the rule`, editList.replace(context, term.path, better)) }
-    : {}
+  // The topology key decides where pods may run.
+  const kind = term.topologyKey === '' ? fix.confirm : fix.safe
+  const cure = better ? { fix: kind(t`Correct the rule`, editList.replace(context, term.path, better)) } : {}
   const message = t`Kubernetes rejects this ${term.kind} rule: ${faults.join('; ')}.`
   return [{ paths: [term.path], message, ...cure }]
 }
@@ -149,7 +151,7 @@ function isFeasible({ cluster }: RuleContext, { isRequired, topologyKey, workloa
 }
 
 function selectOwnPods(context: RuleContext, term: AffinityTerm): Fix {
-  const matchLabels = term.workload.selector
+  const matchLabels = selectorToWrite(context, term.workload)
   const patch = withItem(context, term, [...inner(term), 'labelSelector'], { matchLabels })
   return { kind: 'safe', title: t`Select ${selectorText(matchLabels)}`, patch }
 }
@@ -161,16 +163,38 @@ function preferTitle({ name }: WorkloadSettings): string {
     : t`Prefer different nodes for the control plane`
 }
 
+function removal(context: RuleContext, { path }: AffinityTerm): Edit {
+  const list = path.slice(0, -1)
+  return read.list(context.values, list).length > 1 ? editList.remove(context, path) : editFix.unset(list)
+}
+
 /** Moves a required term to the preferred ones. */
-function prefer(context: RuleContext, { path, item, workload }: AffinityTerm): Fix {
-  const required = path.slice(0, -1)
-  const affinity = required.slice(0, -1)
-  const preferred = [...affinity, affinityLists.preferred]
+function prefer(context: RuleContext, term: AffinityTerm): Fix {
+  const { path, item, workload } = term
+  const preferred = [...path.slice(0, -2), affinityLists.preferred]
   return fix.confirm(
     preferTitle(workload),
-    read.list(context.values, required).length > 1 ? editList.remove(context, path) : editFix.unset(required),
+    removal(context, term),
     editFix.set(preferred, [...read.list(context.values, preferred), { weight: 100, podAffinityTerm: item }]),
   )
+}
+
+/** Fixes for a term that needs more nodes than there are. A mere preference has a warning of its own, so it comes last. */
+function withFewNodes(
+  context: RuleContext,
+  term: AffinityTerm,
+  nodes: number,
+): Pick<Problem, 'fix' | 'alternatives'> {
+  const { workload } = term
+  const preference = prefer(context, term)
+  const { title, patch } = keepApartFix(context, workload)
+  // A plan for more nodes does not change those that were read.
+  const fits = nodes === context.cluster.nodes && !(patch.cluster && context.host?.nodes)
+  if (!fits || workload.name === 'CoreDNS') return { fix: preference }
+  const kept = patch.cluster
+    ? { cluster: patch.cluster }
+    : { edits: [removal(context, term), ...(patch.edits ?? [])] }
+  return { fix: { kind: 'confirm', title, patch: kept }, alternatives: [preference] }
 }
 
 /** Whether enough pods find a node for the API to start: one of the control plane, and most members of etcd. */
@@ -250,6 +274,8 @@ export const affinity: readonly Rule[] = [
           return {
             paths: [[...path, ...inner(term), 'labelSelector']],
             message: t`The rule selects ${text}, but the ${workload.pods} have ${selectorText(workload.selector)}, so it has no effect.`,
+            // The term may be meant to keep other pods away.
+            ...((workload.replicas <= 1 || isHeldApart(context, workload)) && { severity: 'info' }),
             ...(isFeasible(context, term) ? { fix: selectOwnPods(context, term) } : {}),
           }
         }),
@@ -293,7 +319,7 @@ export const affinity: readonly Rule[] = [
               paths: [path, replicasPath[workload.name]],
               message,
               ...(fit && { severity: 'error' }),
-              ...(nodes === null ? { fact: 'nodes' } : { fix: prefer(context, term) }),
+              ...(nodes === null ? { fact: 'nodes' } : withFewNodes(context, term, nodes)),
             }
           })
           .concat(lackingZones(context))

@@ -136,6 +136,10 @@ function normalised(configured: Json): string | null {
   return match ? `${match[1] ?? ''}${(match[2] ?? '').toUpperCase()}i` : null
 }
 
+/** The default size holds the largest etcd database with its WAL, so more is only advice. */
+const severityOfSize = (bytes: number | null): Pick<Problem, 'severity'> =>
+  (bytes ?? 0) >= 5 * gibibyte ? { severity: 'info' } : {}
+
 const setTo = (path: Path, size: string) => fix.safe(t`Use ${size}`, editFix.set(path, size))
 
 const withSize = (size: Json, etcd: 'deploy' | 'embedded' | null = null): Example => ({
@@ -174,8 +178,9 @@ export const claimSize: readonly Rule[] = [
           ({ claim, bytes }) =>
             claim.name === 'etcd' && bytes !== null && bytes > 0 && bytes < least * gibibyte,
         )
-        .map(({ path, configured }) => ({
+        .map(({ path, configured, bytes }) => ({
           paths: [path],
+          ...severityOfSize(bytes),
           message:
             context.cluster.intent !== 'development'
               ? t`${shown(configured)} is too small for etcd: use ${least}Gi or more in production.`
@@ -198,11 +203,14 @@ export const claimSize: readonly Rule[] = [
     check: (context) =>
       sizesOf(context)
         .filter(({ bytes }) => bytes === null || bytes <= 0)
-        .map(({ claim, path, configured }) => ({
-          paths: [path],
-          message: t`${JSON.stringify(configured).slice(0, 40)} is not a valid volume size for ${componentText(claim)}.`,
-          fix: setTo(path, normalised(configured) ?? '10Gi'),
-        })),
+        .map(({ claim, path, configured }) => {
+          const meant = normalised(configured)
+          return {
+            paths: [path],
+            message: t`${JSON.stringify(configured).slice(0, 40)} is not a valid volume size for ${componentText(claim)}.`,
+            fix: meant === null ? { ...setTo(path, '10Gi'), kind: 'confirm' } : setTo(path, meant),
+          }
+        }),
     examples: {
       bad: [withSize('10 GB'), withSize('10gb'), withEtcdSize('ten'), withSize('0')],
       good: [withSize('10Gi'), withSize('10G')],
@@ -253,8 +261,9 @@ export const claimSize: readonly Rule[] = [
           ({ claim, bytes }) =>
             claim.name === 'control plane' && bytes !== null && bytes > 0 && bytes < least * gibibyte,
         )
-        .map(({ path, configured }) => ({
+        .map(({ path, configured, bytes }) => ({
           paths: [path],
+          ...severityOfSize(bytes),
           message: t`${shown(configured)} is too small for production: use ${least}Gi or more.`,
           fix: setTo(path, '10Gi'),
         }))

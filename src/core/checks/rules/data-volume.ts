@@ -206,7 +206,7 @@ export const dataVolume: readonly Rule[] = [
         {
           paths: [paths.dataVolume, paths.replicas],
           message,
-          fix: fix.safe(t`Use one volume per member`, ...useClaim),
+          fix: fix.confirm(t`Use one volume per member`, ...useClaim),
           alternatives: [keepVolume()],
         },
       ]
@@ -254,7 +254,7 @@ const production = { intent: 'production' } as const
 export const retention: readonly Rule[] = [
   {
     id: 'retention-delete',
-    severity: 'warning',
+    severity: 'info',
     needs: 'store',
     title: 'An uninstall deletes the data',
     why: 'The volumes are deleted with the StatefulSet. That also happens if you rename the release, change the store, or recreate the StatefulSet to change an immutable field.',
@@ -294,7 +294,8 @@ export const retention: readonly Rule[] = [
         return []
       const meant = shown(configured).toLowerCase() === 'delete' ? 'Delete' : 'Retain'
       const message = t`"${shown(configured)}" is treated as Retain.`
-      return [{ paths: [etcd], message, fix: fix.safe(t`Use ${meant}`, editFix.set(etcd, meant)) }]
+      const kind = meant === 'Delete' ? fix.confirm : fix.safe
+      return [{ paths: [etcd], message, fix: kind(t`Use ${meant}`, editFix.set(etcd, meant)) }]
     },
     examples: { bad: [etcdRetained('delete'), etcdRetained('keep')], good: [etcdRetained('Delete'), {}] },
   },

@@ -45,9 +45,8 @@ export function findings(input: RuleInput, asked: readonly Rule[] = rules): read
     ({ rule }) => !isOfTemplate || !/^stor(?:e|ageclass)-/.test(rule),
   )
   const isOutdated = Boolean(input.convertedFrom) || kept.some(({ rule }) => rule === legacyValuesFormat.id)
-  return (isOutdated ? kept.map(withoutSafeFixes) : fixesForRunning(kept, context))
-    .map((finding) => withSoundFixes(finding, context, later))
-    .toSorted(bySeverity)
+  const sound = kept.map((finding) => withSoundFixes(finding, context, later))
+  return (isOutdated ? sound.map(withoutSafeFixes) : fixesForRunning(sound, context)).toSorted(bySeverity)
 }
 
 /** A file in the format before 0.20 is converted as a whole or not at all: with some current settings, no chart could read it. */
@@ -170,7 +169,7 @@ function withoutPurpose(rule: Rule, context: RuleContext): ReadonlyMap<string, S
   return new Map(rule.check(plain).map((one) => [JSON.stringify(one.paths), one.severity ?? severity]))
 }
 
-/** Removes fixes that would overwrite a value filled in later, and marks as `confirm` those that would lose input. */
+/** Removes fixes that would overwrite a value filled in later, and marks as `confirm` those that are not safe. */
 function withSoundFixes(finding: Finding, context: RuleContext, later: PathSet): Finding {
   const fixes = [finding.fix, ...(finding.alternatives ?? [])].filter((fix) => fix !== undefined)
   const isClear = ({ patch }: Fix): boolean => !(patch.edits ?? []).some(({ path }) => later.overlaps(path))

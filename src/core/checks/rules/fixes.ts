@@ -3,7 +3,9 @@ import { describe, knows } from '../../chart/catalog/fields.ts'
 import { isUseless } from '../../chart/catalog/moves.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import type { Edit } from '../../config.ts'
+import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
+import { defaultConfig, type Edit } from '../../config.ts'
+import { quantityOf } from '../../text/formats/quantity.ts'
 import { type Json, type Path, type JsonArray, type JsonObject, isObject } from '../../text/json.ts'
 import { coalesce } from '../../text/values/coalesce.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
@@ -77,8 +79,8 @@ interface Loss {
 }
 
 /**
- * Changes a fix from `safe` to `confirm` if it would lose input. A safe fix may only replace an invalid value, correct its spelling, or move
- * it from a removed key.
+ * Changes a fix from `safe` to `confirm` if it would lose input, write an assumed name or tighten a limit. A safe fix may only replace an
+ * invalid value, correct its spelling, or move it from a removed key.
  */
 export function soundFix(offered: Fix, finding: Finding, context: RuleContext): Fix {
   const keeps = offered.kind === 'confirm' || isSound(offered, finding, context)
@@ -100,7 +102,38 @@ function isSound({ patch }: Fix, finding: Finding, context: RuleContext): boolea
       isMoved(loss, losses, gains, context) ||
       isHopeless(loss, finding) ||
       isSwitchedOff(loss, allOverrides, context))
-  return losses.every(isAllowed) && !decides(edits, context)
+  return (
+    losses.every(isAllowed) &&
+    !decides(edits, context) &&
+    !gains.some((gain) => hasAssumedName(gain, losses, context) || tightensLimit(gain, losses, context))
+  )
+}
+
+/** Whether nobody gave the name of the release. For a new virtual cluster, the page installs it under the name that it shows. */
+export const isNameUnknown = ({ assumed, isPage, release, deployed }: RuleContext): boolean =>
+  assumed?.includes('name') === true &&
+  release.name === defaultConfig.release.name &&
+  (isPage !== true || release.isUpgrade || deployed !== null)
+
+function hasAssumedName({ before: added }: Loss, losses: readonly Loss[], context: RuleContext): boolean {
+  const hasName = (value: Json): boolean => JSON.stringify(value).includes(context.release.name)
+  return isNameUnknown(context) && hasName(added) && !losses.some(({ before }) => hasName(before))
+}
+
+/** Whether a container gets a lower limit than it has, or its first one: nothing tells how much it uses. */
+function tightensLimit(
+  { path, before: added }: Loss,
+  losses: readonly Loss[],
+  context: RuleContext,
+): boolean {
+  const amount = path.at(-3) === 'resources' && path.at(-2) === 'limits' ? quantityOf(added) : null
+  if (amount === null) return false
+  const fallback = isPolicyRendered(context, quotaSwitches.limits)
+    ? get(context.values, ['policies', 'limitRange', 'default', ...path.slice(-1)])
+    : undefined
+  const present = get(context.values, path) ?? fallback
+  const isGiven = losses.some(({ before }) => equals(before, added))
+  return !isGiven && amount < (present === undefined ? Infinity : (quantityOf(present) ?? 0))
 }
 
 /** Values of one tree that are missing or different in another. List items may have moved. */

@@ -9,9 +9,10 @@ import {
   workloadsOf,
 } from '../../cluster/topology/scheduling.ts'
 import { selects } from '../../cluster/topology/selector.ts'
+import type { Labels } from '../../cluster/topology/workloads.ts'
 import type { Edit } from '../../config.ts'
 import { get, read } from '../../text/values/tree.ts'
-import { editFix, fix } from './fixes.ts'
+import { editFix, fix, isNameUnknown } from './fixes.ts'
 import type { Fix, RuleContext } from './rule.ts'
 
 const hostname = 'kubernetes.io/hostname'
@@ -21,6 +22,12 @@ export const ownPlacementRules = (
   { values }: RuleContext,
   { scheduling, labels }: WorkloadSettings,
 ): readonly PlacementRule[] => placementRules({ pod: read.map(values, scheduling), labels })
+
+/** The labels by which a fix selects a workload. From 0.25, a namespace has only one virtual cluster, so an unknown name can be left out. */
+export function selectorToWrite(context: RuleContext, { selector }: WorkloadSettings): Labels {
+  const { release: _, ...others } = selector
+  return context.minor >= 25 && isNameUnknown(context) ? others : selector
+}
 
 /** Whether strict rules leave enough pods when one node fails. */
 export function isHeldApart(context: RuleContext, workload: WorkloadSettings): boolean {
@@ -85,7 +92,7 @@ function requireNodes(context: RuleContext, workload: WorkloadSettings): readonl
   )
   const added = editFix.set(required, [
     ...read.list(context.values, required),
-    nodeAntiAffinity(workload.selector),
+    nodeAntiAffinity(selectorToWrite(context, workload)),
   ])
   if (others.length === preferences.length) return [added]
   return [added, others.length > 0 ? editFix.set(preferred, others) : editFix.unset(preferred)]
@@ -107,7 +114,7 @@ function spreadEvenly(context: RuleContext, workload: WorkloadSettings): Edit {
         maxSkew: 1,
         topologyKey: hostname,
         whenUnsatisfiable: 'DoNotSchedule',
-        labelSelector: { matchLabels: workload.selector },
+        labelSelector: { matchLabels: selectorToWrite(context, workload) },
       },
     ],
   )

@@ -8,7 +8,7 @@ import {
   resourceNames,
 } from '../../cluster/topology/resources.ts'
 import type { Claim } from '../../cluster/topology/volumes.ts'
-import { quantityOf, mebibyte } from '../../text/formats/quantity.ts'
+import { gibibyte, quantityOf, mebibyte } from '../../text/formats/quantity.ts'
 import type { JsonObject, Json } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
 import type { Example, Rule, RuleContext, Problem } from './rule.ts'
@@ -28,6 +28,16 @@ const limitTemplate = 'loft-sh/vcluster chart/templates/limitrange.yaml@v0.36.1'
 const policies = (settings: JsonObject, rest: JsonObject = {}): Example => ({
   overrides: { policies: settings, ...rest },
 })
+
+/** Limits that leave room for usual load. */
+const usualLimits: Partial<Record<SizedContainer['name'], Readonly<Record<string, string>>>> = {
+  'control plane': { cpu: '2', memory: '2Gi' },
+  etcd: { cpu: '1', memory: '2Gi' },
+}
+
+/** Whether a limit makes the control plane restart: with 500m CPU it has lost its lease, and it uses about 560 MiB when idle. */
+export const starvesControlPlane = (resource: string, amount: number): boolean =>
+  amount < (resource === 'cpu' ? 1 : gibibyte)
 
 /** Defaults of the LimitRange for containers without limits. */
 export const limitRangeRules: readonly Rule[] = [
@@ -79,41 +89,41 @@ export const limitRangeRules: readonly Rule[] = [
   },
   {
     id: 'limitrange-caps',
-    severity: 'warning',
+    severity: ({ cluster }) => (cluster.intent === 'development' ? 'info' : 'warning'),
     title: 'The LimitRange also limits the control plane',
     why: 'Containers without a limit get its defaults: 1 CPU and 512Mi, unless you change them. That is little for an API server or etcd.',
     docs: [limitTemplate],
     check(context) {
       if (!isPolicyRendered(context, limitSwitch)) return []
-      const capped = containersOf(context).flatMap((container) => {
-        const wanted =
-          container.name === 'etcd' ? ['cpu', 'memory'] : container.name === 'control plane' ? ['cpu'] : []
-        return wanted
-          .map((resource) => ({ container, resource, ...amountOf(context, container, 'limits', resource) }))
-          .filter(({ configured }) => configured === undefined)
-      })
-      return capped.map(({ container, resource, path }) => {
-        const least = resource === 'memory' ? '2Gi' : container.name === 'etcd' ? '1' : '2'
-        const request = amountOf(context, container, 'requests', resource).amount ?? 0
-        const isEnough = request <= (quantityOf(least) ?? 0)
-        const configured = shown(get(context.values, [...limitDefaults, resource]))
-        const message =
-          container.name === 'etcd'
-            ? t`etcd gets the default limit of ${configured} ${resource}.`
-            : t`The control plane gets the default limit of ${configured} ${resource}.`
-        return {
-          paths: [path, limitSwitch],
-          message,
-          ...(isEnough
-            ? { fix: fix.safe(t`Set the limit to ${least} ${resource}`, editFix.set(path, least)) }
-            : {}),
-        }
-      })
+      return containersOf(context).flatMap((container) =>
+        Object.entries(usualLimits[container.name] ?? {}).flatMap(([resource, least]): readonly Problem[] => {
+          const { path, configured } = amountOf(context, container, 'limits', resource)
+          const fallback = get(context.values, [...limitDefaults, resource])
+          const amount = quantityOf(fallback)
+          const wanted = quantityOf(least) ?? 0
+          if (configured !== undefined || amount === null || amount >= wanted) return []
+          const request = amountOf(context, container, 'requests', resource).amount ?? 0
+          const isEtcd = container.name === 'etcd'
+          return [
+            {
+              paths: [path, limitSwitch],
+              message: isEtcd
+                ? t`etcd gets the default limit of ${shown(fallback)} ${resource}.`
+                : t`The control plane gets the default limit of ${shown(fallback)} ${resource}.`,
+              ...(!isEtcd && starvesControlPlane(resource, amount) && { severity: 'warning' }),
+              ...(request <= wanted && {
+                fix: fix.safe(t`Set the limit to ${least} ${resource}`, editFix.set(path, least)),
+              }),
+            },
+          ]
+        }),
+      )
     },
     examples: {
       bad: [policies({ limitRange: { enabled: true } }), policies({ resourceQuota: { enabled: true } })],
       good: [
         {},
+        policies({ limitRange: { enabled: true, default: { cpu: '4' } } }),
         policies(
           { limitRange: { enabled: true } },
           { controlPlane: { statefulSet: { resources: { limits: { cpu: '2' } } } } },
@@ -188,7 +198,7 @@ export const resourceUnits: readonly Rule[] = [
   {
     id: 'resources-suspicious',
     severity: 'warning',
-    replaces: ['resources-below-default'],
+    replaces: ['resources-below-default', 'resources-limit-low'],
     title: 'Wrong unit in a resource quantity',
     why: 'For memory, m means thousandths of a byte. For CPU, a number without a unit means whole cores, and M means millions of them.',
     docs: [quantities],

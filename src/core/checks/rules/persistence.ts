@@ -166,7 +166,7 @@ export const persistenceRules: readonly Rule[] = [
   },
   {
     id: 'persistence-unneeded',
-    severity: 'warning',
+    severity: 'info',
     needs: 'store',
     title: 'Unneeded persistent volumes',
     why: 'With this store, the control plane has no data of its own, but each replica would still wait for its volume at startup.',

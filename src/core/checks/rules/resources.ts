@@ -5,7 +5,7 @@ import { controlPlaneMemory } from '../../chart/facts/control-plane-memory.ts'
 import { gibibyte, mebibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
-import { componentText } from './limits.ts'
+import { componentText, starvesControlPlane } from './limits.ts'
 import type { Example, Rule, Problem, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
 import { listed, shown } from './wording.ts'
@@ -78,42 +78,54 @@ const onEtcd = (resources: JsonObject): Example => ({
 export const resourceRules: readonly Rule[] = [
   {
     id: 'resources-below-default',
-    severity: 'warning',
-    title: 'Too few resources for the control plane',
-    why: 'The API server, controllers, syncer and SQLite run in one container. The defaults are the minimum.',
+    severity: 'info',
+    title: 'Request is below the chart default',
+    why: 'The node reserves only the request. If it runs short, pods that use more than they request are evicted first.',
     docs: [defaults],
     check(context) {
       const [container] = containersOf(context)
       if (!container) return []
-      const floors: readonly (readonly ['requests' | 'limits', string, number])[] = [
-        ['limits', 'memory', gibibyte],
-        ['requests', 'memory', 256 * mebibyte],
-        ...(context.minor >= 25
-          ? ([
-              [
-                'requests',
-                'ephemeral-storage',
-                quantityOf(get(context.catalog.defaults, [...main, 'requests', 'ephemeral-storage'])) ?? 0,
-              ],
-            ] as const)
-          : []),
-      ]
-      return floors.flatMap(([kind, resource, floor]) => {
-        const { path, configured: text, amount } = amountOf(context, container, kind, resource)
-        if (amount === null || amount >= floor || get(context.overrides, path) === undefined) return []
+      return ['memory', 'ephemeral-storage'].flatMap((resource) => {
+        const { path, configured, amount } = amountOf(context, container, 'requests', resource)
+        const usual = get(context.catalog.defaults, path)
+        if (amount === null || amount >= (quantityOf(usual) ?? 0)) return []
+        const message = t`The control plane requests ${shown(configured)} of ${resource} instead of ${shown(usual)}.`
+        return [{ paths: [path], message, fix: fix.confirm(t`Use the default`, editFix.unset(path)) }]
+      })
+    },
+    examples: {
+      bad: [withMainResources({ requests: { memory: '128Mi' } })],
+      good: [{}, withMainResources({ requests: { memory: '1Gi' } })],
+    },
+  },
+  {
+    id: 'resources-limit-low',
+    severity: 'warning',
+    replaces: ['resources-profile'],
+    title: 'Limit is too low for the control plane',
+    why: 'The API server, controllers and syncer share one container. With less than 1 CPU or 1Gi of memory, it usually restarts under load.',
+    docs: [sizing],
+    check(context) {
+      const [container] = containersOf(context)
+      if (!container) return []
+      return Object.entries({ cpu: '2', memory: '2Gi' }).flatMap(([resource, better]) => {
+        const { path, configured, amount } = amountOf(context, container, 'limits', resource)
+        // Kubernetes treats 0 as no limit.
+        if (amount === null || amount <= 0 || !starvesControlPlane(resource, amount)) return []
         const message =
-          kind === 'limits'
-            ? t`The ${resource} limit of ${shown(text)} is less than the control plane needs.`
-            : t`The ${resource} request of ${shown(text)} is less than the control plane needs.`
-        return [{ paths: [path], message, fix: fix.safe(t`Use the default`, editFix.unset(path)) }]
+          resource === 'cpu'
+            ? t`A CPU limit of ${shown(configured)} throttles the API server, so the control plane may lose its lease and restart.`
+            : t`With a memory limit of ${shown(configured)}, the control plane may be killed: it uses about 560 MiB when idle.`
+        const cure = fix.confirm(t`Raise the limit to ${better}`, editFix.set(path, better))
+        return [{ paths: [path], message, fix: cure }]
       })
     },
     examples: {
       bad: [
+        withMainResources({ limits: { cpu: '500m' } }),
         withMainResources({ limits: { memory: '512Mi' } }),
-        withMainResources({ requests: { memory: '128Mi' } }),
       ],
-      good: [{}, withMainResources({ limits: { memory: '1Gi' } })],
+      good: [{}, withMainResources({ limits: { cpu: '1', memory: '1Gi' } })],
     },
   },
   {
@@ -175,7 +187,7 @@ export const resourceRules: readonly Rule[] = [
   },
   {
     id: 'resources-missing',
-    severity: 'warning',
+    severity: 'info',
     title: 'No resource requests',
     why: 'The node reserves nothing for this pod. If the node runs short, the pod is slow and among the first to be evicted.',
     docs: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
@@ -206,7 +218,7 @@ export const resourceRules: readonly Rule[] = [
   },
   {
     id: 'resources-no-memory-limit',
-    severity: 'warning',
+    severity: 'info',
     title: 'No memory limit',
     why: 'A memory leak could use up the memory of the node and take down other pods.',
     docs: [defaults, sizing],
@@ -223,7 +235,7 @@ export const resourceRules: readonly Rule[] = [
           const cure =
             request > (quantityOf(least) ?? 0)
               ? {}
-              : { fix: fix.safe(t`Set the limit to ${least}`, editFix.set(path, least)) }
+              : { fix: fix.confirm(t`Set the limit to ${least}`, editFix.set(path, least)) }
           return [
             {
               paths: [path],

@@ -298,6 +298,7 @@ export const ruleIds = [
   'resolvedns-embedded',
   'resources-below-default',
   'resources-gomemlimit',
+  'resources-limit-low',
   'resources-memory-request',
   'resources-missing',
   'resources-no-memory-limit',

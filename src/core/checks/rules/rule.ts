@@ -72,7 +72,7 @@ export interface RuleInput {
   readonly convertedFrom?: string
   /** Changes to the running virtual cluster. Missing for a new installation or without a render. */
   readonly changes?: Changes
-  /** Renders the configuration with other overrides. Only for an upgrade whose running values are unknown: those of the file are assumed. */
+  /** Renders the configuration with other overrides. Only if the virtual cluster may run with unknown values: those of the file are assumed. */
   readonly render?: Changes['render']
   /** Missing if the schema rejects the values, or the caller does not render. */
   readonly rendering?: Rendering
@@ -103,7 +103,7 @@ export interface RuleContext extends RuleInput {
   readonly deployed: Deployed | null
 }
 
-/** `safe` is applied with one click and loses no input. `confirm` is shown as a diff first. */
+/** `safe` is applied with one click: it loses no input, invents none, and does not harm a running virtual cluster. `confirm` is shown as a diff first. */
 export interface Fix {
   readonly kind: 'safe' | 'confirm'
   /** Button label: `Use 3 replicas`. */

@@ -17,27 +17,30 @@ type Outcome = 'fine' | 'manual' | 'harmful' | 'unknown'
 
 /**
  * Adapts fixes to a virtual cluster that is already installed. Fixes that Kubernetes would reject there must be confirmed, and fixes that
- * would break it are removed.
+ * would break it are removed. If it is only possible that one is installed, fixes that must be confirmed anyway are left as they are.
  */
 export function fixesForRunning(all: readonly Finding[], context: RuleContext): readonly Finding[] {
+  const isRunning = context.deployed !== null || context.release.isUpgrade
+  const isJudged = ({ kind }: Fix): boolean => isRunning || kind === 'safe'
+  if (!all.some(({ fix, alternatives = [] }) => fix && [fix, ...alternatives].some(isJudged))) return all
   const outcomeOf = outcomes(context)
   if (!outcomeOf) return all
   const rules = new Set(all.map(({ rule }) => rule))
   // Many findings of one rule are usually harmless together, which takes one render instead of many.
   const fine = new Set(
     [...rules].filter((rule) => {
-      const found = all.filter((finding) => finding.rule === rule)
+      const found = all.filter((one) => one.rule === rule && one.fix && isJudged(one.fix))
       return found.length > 1 && outcomeOf(found.flatMap(({ fix }) => fix?.patch.edits ?? [])) === 'fine'
     }),
   )
   return all.map((finding) => {
-    const { rule, fix, alternatives = [], severity } = finding
+    const { rule, fix, alternatives = [] } = finding
     if (runningIds.has(rule) || !fix) return finding
     const classified = [fix, ...alternatives].map((one) => {
-      const isKnown = one === fix && fine.has(rule)
+      const isKnown = !isJudged(one) || (one === fix && fine.has(rule))
       return { fix: one, outcome: isKnown ? 'fine' : outcomeOf(one.patch.edits ?? []) }
     })
-    return adapted(finding, classified, context.deployed !== null, severity === 'error')
+    return adapted(finding, classified, context)
   })
 }
 
@@ -46,18 +49,18 @@ interface ClassifiedScalar {
   readonly outcome: Outcome
 }
 
-/** `isKnown`: the running values are known, so that a harmful fix is certain to be one. */
 function adapted(
   finding: Finding,
   classified: readonly ClassifiedScalar[],
-  isKnown: boolean,
-  isError: boolean,
+  { deployed, release }: RuleContext,
 ): Finding {
-  const kept = classified.filter(({ outcome }) => outcome !== 'harmful' || !isKnown)
+  // Only with the running values is a harmful fix certain to be one.
+  const kept = classified.filter(({ outcome }) => outcome !== 'harmful' || !deployed)
   const [first, ...others] = kept.map(({ fix, outcome }): Fix => {
-    const isSafe = outcome === 'fine' || (outcome === 'unknown' && isError)
+    const isSafe = outcome === 'fine' || (outcome === 'unknown' && finding.severity === 'error')
     // Under another name, Helm installs a second release.
-    return isSafe && !fix.patch.release ? fix : { ...fix, kind: 'confirm' }
+    const isSecond = fix.patch.release && (deployed || release.isUpgrade)
+    return isSafe && !isSecond ? fix : { ...fix, kind: 'confirm' }
   })
   const { fix: _fix, alternatives: _alternatives, message, ...rest } = finding
   return {

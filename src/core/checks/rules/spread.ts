@@ -12,6 +12,7 @@ import { nodesFor, zonesFor } from './host-nodes.ts'
 import { findClass, isZoneRedundant } from '../../cluster/needs/fitting-class.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
+import { selectorToWrite } from './keep-apart.ts'
 import { selectorText } from './wording.ts'
 
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
@@ -29,6 +30,14 @@ function relax(context: RuleContext, constraint: SpreadConstraint) {
   return fix.confirm(
     t`Use ScheduleAnyway`,
     change(context, { ...constraint, item }, 'whenUnsatisfiable', 'ScheduleAnyway'),
+  )
+}
+
+function selectOwnPods(context: RuleContext, constraint: SpreadConstraint) {
+  const matchLabels = selectorToWrite(context, constraint.workload)
+  return fix.safe(
+    t`Select ${selectorText(matchLabels)}`,
+    change(context, constraint, 'labelSelector', { matchLabels }),
   )
 }
 
@@ -160,10 +169,8 @@ export const spreadConstraints: readonly Rule[] = [
         .map((constraint) => ({
           paths: [[...constraint.path, 'labelSelector']],
           message: t`The constraint for ${constraint.topologyKey || t`no key`} does not match the ${constraint.workload.pods} (${selectorText(constraint.workload.selector)}).`,
-          fix: fix.safe(
-            t`Select ${selectorText(constraint.workload.selector)}`,
-            change(context, constraint, 'labelSelector', { matchLabels: constraint.workload.selector }),
-          ),
+          ...(constraint.workload.replicas <= 1 && { severity: 'info' }),
+          fix: selectOwnPods(context, constraint),
         })),
     examples: {
       bad: [
@@ -263,11 +270,13 @@ function rejectionProblems(context: RuleContext, constraint: SpreadConstraint): 
     whenUnsatisfiable: isKnown ? whenUnsatisfiable : 'ScheduleAnyway',
     topologyKey: topologyKey === '' ? 'kubernetes.io/hostname' : topologyKey,
   }
+  // Both decide where pods may run.
+  const kind = isKnown && topologyKey !== '' ? fix.safe : fix.confirm
   return [
     {
       paths: [path],
       message: t`Kubernetes rejects this constraint: ${wrong.join('; ')}.`,
-      fix: fix.safe(t`Correct the constraint`, editList.replace(context, path, sane)),
+      fix: kind(t`Correct the constraint`, editList.replace(context, path, sane)),
     },
   ]
 }

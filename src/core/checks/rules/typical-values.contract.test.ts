@@ -6,7 +6,7 @@ import { readValues } from '../../text/values/yaml.ts'
 import { allUnsure } from './questions.ts'
 
 const replicated =
-  '{highAvailability: {replicas: 3}, persistence: {volumeClaim: {size: 5Gi, retentionPolicy: Delete}}}'
+  '{highAvailability: {replicas: 3}, persistence: {volumeClaim: {size: 3Gi, retentionPolicy: Delete}}}'
 
 /** Typical values and their findings: `severity rule`, optionally with `: words` of the message. `- rule` must not be reported. */
 const cases: readonly {
@@ -203,7 +203,7 @@ const cases: readonly {
   {
     values: `controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}, statefulSet: ${replicated}}`,
     cluster: { intent: 'production', confirmed: ['purpose'] },
-    output: ['warning size-small', 'warning retention-delete'],
+    output: ['warning size-small', 'info retention-delete'],
   },
   // No host cluster
   {

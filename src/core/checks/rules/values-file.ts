@@ -176,6 +176,18 @@ function unknownKey(context: RuleContext, rejection: SchemaRejection, rest: Json
   }
 }
 
+/** Quotes a number or boolean where the chart takes a string. Only the text of the file tells 1.0 from 1. */
+function fixesForRejected(context: RuleContext, path: Path): Pick<Problem, 'fix' | 'alternatives'> {
+  const remove = fix.confirm(t`Remove ${formatPath(path)}`, editFix.unset(path))
+  const value = get(context.overrides, path)
+  const isScalar = typeof value === 'number' || typeof value === 'boolean'
+  if (!isScalar || describe(context.catalog, path)?.type !== 'string') return { fix: remove }
+  const text = context.written?.(path, value) ?? null
+  // `storageClass: false` does not mean a class of that name.
+  const kind = text !== null && typeof value === 'number' ? fix.safe : fix.confirm
+  return { fix: kind(t`Add quotes`, editFix.set(path, text ?? String(value))), alternatives: [remove] }
+}
+
 /** Values that the schema of the chart rejects. */
 export const schema: readonly Rule[] = [
   {
@@ -214,12 +226,17 @@ export const schema: readonly Rule[] = [
         .map(({ message, path }) => ({
           paths: path === undefined || path.length === 0 ? [] : [path],
           message,
-          ...(path === undefined || path.length === 0
-            ? {}
-            : { fix: fix.confirm(t`Remove ${formatPath(path)}`, editFix.unset(path)) }),
+          ...(path !== undefined && path.length > 0 && fixesForRejected(context, path)),
         })),
     examples: {
-      bad: [{ overrides: { controlPlane: { statefulSet: { env: 'GOGC=200' } } } }],
+      bad: [
+        { overrides: { controlPlane: { statefulSet: { env: 'GOGC=200' } } } },
+        {
+          overrides: {
+            experimental: { deploy: { vcluster: { helm: [{ chart: { name: 'a', version: 1 } }] } } },
+          },
+        },
+      ],
       good: [{ overrides: { controlPlane: { statefulSet: { env: [{ name: 'GOGC', value: '200' }] } } } }],
     },
   },
@@ -234,10 +251,10 @@ export const filledLater: Rule = {
   check: ({ later, allOverrides }) => {
     const [first] = later
     if (!first) return []
-    // The chart evaluates some settings of Services and volumes, and charts that vCluster deploys may evaluate theirs.
+    // The chart evaluates some settings of Services and volumes, and other charts may evaluate theirs, or `global`.
     const ofHelm = later.find(
       (path) =>
-        !path.some((key) => /^(?:experimental|persistence|service)$/.test(key)) &&
+        !path.some((key) => /^(?:experimental|global|persistence|service)$/.test(key)) &&
         /\{\{-? *\.Release\./.test(read.text(allOverrides, path)),
     )
     const message =

@@ -18,7 +18,7 @@ export const containerSymptoms: readonly Symptom[] = [
         title: 'The memory limit of the control plane is too low',
         of: ['control-plane'],
         settings: ['controlPlane.statefulSet.resources.limits.memory'],
-        rule: 'resources-below-default',
+        rule: 'resources-limit-low',
         check: 'kubectl top pod --namespace=$NS',
         expected: 'MEMORY is close to the limit of the control plane.',
         steps: [

@@ -1,0 +1,109 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { applyEdit } from '../apply.ts'
+import type { CorpusCase } from '../chart/corpus/compare-case.ts'
+import { loadVersion } from '../chart/load-version.ts'
+import { compareManifests } from '../cluster/changes/compare-manifests.ts'
+import { effectsOf } from '../cluster/changes/effects.ts'
+import type { Side } from '../cluster/changes/side.ts'
+import { type Config, defaultConfig } from '../config.ts'
+import { derive, exampleConfig, rules, sideOf } from '../derive.ts'
+import { quantityOf } from '../text/formats/quantity.ts'
+import { diff, formatPath, get } from '../text/values/tree.ts'
+import { readValues } from '../text/values/yaml.ts'
+import { allUnsure } from './rules/questions.ts'
+import type { Finding } from './rules/rule.ts'
+
+const chart = '0.36'
+const production = { ...defaultConfig.cluster, intent: 'production', nodes: 3, zones: 3 } as const
+
+const examples = rules.flatMap((rule) =>
+  rule.examples.bad.map((example) => ({ config: exampleConfig(rule, example), only: [rule] })),
+)
+
+const recorded = gunzipSync(
+  readFileSync(join(import.meta.dirname, `../chart/corpus/cases/${chart}.jsonl.gz`)),
+)
+  .toString('utf8')
+  .split('\n')
+  .filter(Boolean)
+  .map((line) => readValues((JSON.parse(line) as CorpusCase).values))
+  .flatMap((read) =>
+    read.ok
+      ? [{ config: { ...defaultConfig, chart, cluster: production, overrides: read.values }, only: rules }]
+      : [],
+  )
+
+/** Names that only examples and assumptions have. */
+function inventedIn(before: Config, after: Config): readonly string[] {
+  const [given, written] = [JSON.stringify(before.overrides), JSON.stringify(after.overrides)]
+  return [defaultConfig.release.name, 'example.', 'REPLACE-ME']
+    .filter((name) => written.includes(name) && !given.includes(name))
+    .map((name) => `invents ${name}`)
+}
+
+/** Only an invalid amount or a wrong unit may be lowered. A container without a limit has that of the LimitRange, or none. */
+function loweredIn(from: Side, to: Side, { rule, severity }: Finding): readonly string[] {
+  if (severity === 'error' || rule === 'resources-suspicious') return []
+  const hasRange = from.manifests.some(({ object }) => object?.['kind'] === 'LimitRange')
+  return diff(from.effective, to.effective).flatMap(({ path, before, after }) => {
+    const isLimit = path.at(-2) === 'limits'
+    if (!isLimit && path.at(-2) !== 'requests' && path.at(-1) !== 'size') return []
+    const fallback = hasRange
+      ? get(from.effective, ['policies', 'limitRange', 'default', ...path.slice(-1)])
+      : null
+    const present = isLimit ? (quantityOf(before ?? fallback) ?? Infinity) : (quantityOf(before) ?? 0)
+    return (quantityOf(after) ?? Infinity) < present ? [`lowers ${formatPath(path)}`] : []
+  })
+}
+
+/** What `plan` calls rejected or damage, apart from what it says without any change. Nothing runs with values that the chart rejects. */
+function troubleIn(from: Side, to: Side): readonly string[] {
+  if (from.rejections.length > 0) return []
+  const known = new Set(effectsOf(from, from).map(({ effect }) => effect))
+  return [
+    ...effectsOf(from, to).flatMap(({ effect, severity }) =>
+      severity === 'error' && !known.has(effect) ? [`causes ${effect}`] : [],
+    ),
+    ...compareManifests(from.manifests, to.manifests).changed.flatMap(({ rejectedFields }) =>
+      rejectedFields.map(({ path }) => `changes the immutable ${formatPath(path)}`),
+    ),
+  ]
+}
+
+test.each([
+  { name: 'the examples of all rules', configs: examples },
+  { name: 'recorded values', configs: recorded },
+])(
+  'safe fixes for $name invent no name, lower no amount, and suit a running virtual cluster',
+  { timeout: 120_000 },
+  async ({ configs }) => {
+    const faults = new Set<string>()
+    let checked = 0
+    // With known running values, the plan starts from those: fix-all.contract.test.ts.
+    for (const { config, only } of configs.filter((one) => !one.config.cluster.previous)) {
+      const version = await loadVersion(config.chart)
+      if (!version) throw new Error(`no chart ${config.chart}`)
+      const { findings } = derive({ ...config, ticks: allUnsure }, version, { only, mayBeRunning: true })
+      let from: Side | undefined
+      for (const finding of findings)
+        for (const fix of [finding.fix, ...(finding.alternatives ?? [])]) {
+          if (fix?.kind !== 'safe' || !fix.patch.edits) continue
+          checked++
+          const fixed = { ...config, overrides: fix.patch.edits.reduce(applyEdit, config.overrides) }
+          from ??= sideOf(config, version)
+          const to = sideOf(fixed, version)
+          for (const fault of [
+            ...inventedIn(config, fixed),
+            ...loweredIn(from, to, finding),
+            ...troubleIn(from, to),
+          ])
+            faults.add(`${finding.rule}, "${fix.title}": ${fault}`)
+        }
+    }
+    expect([...faults]).toEqual([])
+    expect(checked).toBeGreaterThan(50)
+  },
+)
