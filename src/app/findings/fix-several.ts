@@ -14,13 +14,14 @@ const problemsIn = (view: View): readonly Finding[] =>
 
 const placeOf = ({ rule, paths }: Finding): string => JSON.stringify([rule, paths])
 
+/** `fixAll` skips a fix that causes an error, so warnings are passed as errors too. */
+const strict = (finding: Finding): Finding => ({ ...finding, severity: 'error' })
+
 /** The safe fixes of the listed errors and warnings as one patch, without those that cause another one. Null if it removes fewer than two. */
 export function fixSeveral(start: Config, view: View, viewAt: (config: Config) => View): SeveralFixes | null {
   const problems = problemsIn(view)
   if (problems.length < 2) return null
   const listed = new Set(problems.map(placeOf))
-  // `fixAll` skips a fix that causes an error, so warnings are passed as errors too.
-  const strict = (finding: Finding): Finding => ({ ...finding, severity: 'error' })
   const { config, findings } = fixAll(
     start,
     (one) => ({

@@ -30,14 +30,14 @@ const policies = (settings: JsonObject, rest: JsonObject = {}): Example => ({
 })
 
 /** Limits that leave room for usual load. */
-const usualLimits: Partial<Record<SizedContainer['name'], Readonly<Record<string, string>>>> = {
+export const usualLimits: Partial<Record<SizedContainer['name'], Readonly<Record<string, string>>>> = {
   'control plane': { cpu: '2', memory: '2Gi' },
   etcd: { cpu: '1', memory: '2Gi' },
 }
 
 /** Whether a limit makes the control plane restart: with 500m CPU it has lost its lease, and it uses about 560 MiB when idle. */
 export const starvesControlPlane = (resource: string, amount: number): boolean =>
-  amount < (resource === 'cpu' ? 1 : gibibyte)
+  resource === 'cpu' ? amount < 1 : resource === 'memory' && amount < gibibyte
 
 /** Defaults of the LimitRange for containers without limits. */
 export const limitRangeRules: readonly Rule[] = [

@@ -5,7 +5,7 @@ import { controlPlaneMemory } from '../../chart/facts/control-plane-memory.ts'
 import { gibibyte, mebibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
-import { componentText, starvesControlPlane } from './limits.ts'
+import { componentText, starvesControlPlane, usualLimits } from './limits.ts'
 import type { Example, Rule, Problem, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
 import { listed, shown } from './wording.ts'
@@ -108,7 +108,7 @@ export const resourceRules: readonly Rule[] = [
     check(context) {
       const [container] = containersOf(context)
       if (!container) return []
-      return Object.entries({ cpu: '2', memory: '2Gi' }).flatMap(([resource, better]) => {
+      return Object.entries(usualLimits[container.name] ?? {}).flatMap(([resource, better]) => {
         const { path, configured, amount } = amountOf(context, container, 'limits', resource)
         // Kubernetes treats 0 as no limit.
         if (amount === null || amount <= 0 || !starvesControlPlane(resource, amount)) return []
@@ -298,11 +298,16 @@ export const resourceRules: readonly Rule[] = [
           if (request.amount === null || limit.amount === null || request.amount <= limit.amount) return []
           const message = t`The ${resource} request of ${componentText(container)} (${shown(request.configured)}) is above its limit (${shown(limit.configured)}).`
           const value = request.configured ?? ''
-          const cure = fix.safe(
-            t`Raise the limit to ${shown(value)}`,
-            editFix.set(request.path, value),
-            editFix.set(limit.path, value),
-          )
+          const isTooLow = container.name === 'control plane' && starvesControlPlane(resource, request.amount)
+          const better = isTooLow ? usualLimits[container.name]?.[resource] : undefined
+          const cure =
+            better === undefined
+              ? fix.safe(
+                  t`Raise the limit to ${shown(value)}`,
+                  editFix.set(request.path, value),
+                  editFix.set(limit.path, value),
+                )
+              : fix.confirm(t`Raise the limit to ${better}`, editFix.set(limit.path, better))
           return [{ paths: [limit.path, request.path], message, fix: cure }]
         }),
       ),
