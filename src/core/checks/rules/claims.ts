@@ -72,7 +72,7 @@ export const accessModeRules: readonly Rule[] = [
     severity: 'error',
     needs: 'store',
     title: 'Only one access mode is supported here',
-    why: 'The chart renders the list without commas. Use volumeClaimTemplates to set several.',
+    why: 'The chart renders the list without commas, so Kubernetes reads the unknown mode "ReadWriteOnce ReadWriteMany". Use volumeClaimTemplates to set several.',
     docs,
     check: (context) =>
       problems(context, (modes, { name }) =>

@@ -62,7 +62,7 @@ export const existingObjects: readonly Rule[] = [
     id: 'object-exists',
     severity: 'warning',
     title: 'Object already exists',
-    why: 'Kubernetes creates it in every namespace, and Helm does not adopt it. The installation can succeed only if Helm creates the namespace.',
+    why: 'Kubernetes creates it in every namespace, and Helm does not adopt objects that it did not create. The installation can succeed only if Helm creates the namespace at the same time.',
     docs: ['helm/helm pkg/action/validate.go@v4.2.0'],
     check: (context) =>
       namedObjects(context)

@@ -163,7 +163,7 @@ export const imageRules: readonly Rule[] = [
     id: 'image-tag-flux-digest',
     severity: 'warning',
     title: 'Flux adds a digest to the image tag',
-    why: 'The chart uses its version as the image tag, which cannot contain "+".',
+    why: 'Flux appends the digest of an OCIRepository to the chart version, and the chart uses its version as the image tag. A tag cannot contain a plus sign.',
     docs: ['https://fluxcd.io/flux/components/helm/helmreleases/', helper],
     check({ values, cluster, catalog: { chartVersion } }) {
       if (cluster.tracksDigest !== true || read.text(values, tagPath) !== '') return []

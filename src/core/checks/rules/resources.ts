@@ -156,7 +156,7 @@ export const resourceRules: readonly Rule[] = [
     id: 'resources-memory-request',
     severity: 'info',
     title: 'The default memory request is too low',
-    why: 'An idle control plane uses about 560 MiB, but the node reserves only the request. If it runs out of memory, the pod is evicted early.',
+    why: 'An idle control plane uses about 560 MiB, a busy one more, but the node reserves only the request. If the node runs short, the pod is among the first to be evicted.',
     docs: [defaults, 'https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/'],
     check(context) {
       const [container] = containersOf(context)
