@@ -50,7 +50,8 @@ export const messages = {
   effects: {
     offline: () => t`Pulls images from your registry, and sends no telemetry.`,
     rootless: () => t`Runs the control plane and workloads without root privileges.`,
-    untrusted: () => t`Adds a quota, network policies and a Pod Security Standard.`,
+    untrusted: () =>
+      t`Adds a quota, network policies and a Pod Security Standard. Shared nodes are still not a hard boundary.`,
   },
   others: () => t`More starting points`,
   ofTeam: () => t`Starting points of your team`,

@@ -121,6 +121,7 @@ export const certificate: readonly Rule[] = [
   },
   {
     id: 'san-invalid',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     title: 'Invalid name for the certificate',
     why: 'extraSANs takes host names and IP addresses. A URL or port is written to the certificate as it is, and then matches no connection.',

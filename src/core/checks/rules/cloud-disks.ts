@@ -20,6 +20,7 @@ const oldGke = { platform: 'gke', kubeVersion: '1.34' } as const
 export const cloudDisks: readonly Rule[] = [
   {
     id: 'storageclass-disk-type',
+    isAboutStore: true,
     severity: 'warning',
     replaces: ['storageclass-not-builtin', 'storageclass-hdd'],
     title: 'A disk type instead of a storage class',
@@ -41,6 +42,7 @@ export const cloudDisks: readonly Rule[] = [
   },
   {
     id: 'storageclass-eks-driver',
+    isAboutStore: true,
     severity: 'info',
     title: 'EKS needs the right driver for these volumes',
     why: 'Otherwise they stay Pending. The add-on needs an IAM role, and its setting defaultStorageClass.enabled creates a default class. Fargate cannot mount EBS volumes.',
@@ -60,6 +62,7 @@ export const cloudDisks: readonly Rule[] = [
   },
   {
     id: 'storageclass-machine-type',
+    isAboutStore: true,
     severity: 'info',
     title: 'Newer machines cannot attach these disks',
     why: 'Their pods stay in ContainerCreating. Since 1.35.3, GKE includes dynamic-rwo, which chooses a disk type that fits the node.',
@@ -92,6 +95,7 @@ export const cloudDisks: readonly Rule[] = [
   },
   {
     id: 'storageclass-newer-platform',
+    isAboutStore: true,
     severity: 'warning',
     title: 'The host cluster is too old for this storage class',
     why: 'The volume stays Pending, unless you have created a class with this name.',

@@ -89,6 +89,7 @@ export const databaseSecurity: readonly Rule[] = [
   },
   {
     id: 'db-placeholder',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     needs: 'store',
     title: 'Placeholder in the database address',

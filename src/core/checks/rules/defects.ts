@@ -11,6 +11,7 @@ const keyIn = (namespace: string) => ({ external: { platform: { apiKey: { namesp
 /** The defects in `core/chart/facts/defects.ts` that the values show. */
 export const versionDefect: Rule = {
   id: 'version-defect',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'Known defect of this version',
   why: 'This release of vCluster has a bug that affects these settings or this host cluster. A later release fixes it.',

@@ -50,6 +50,7 @@ export const externalDatabase: readonly Rule[] = [
   },
   {
     id: 'db-datasource-required',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     needs: 'store',
     title: 'No database address',
@@ -94,6 +95,7 @@ export const externalDatabase: readonly Rule[] = [
   },
   {
     id: 'db-mysql-format',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     needs: 'store',
     title: 'Invalid database address',
@@ -170,6 +172,7 @@ export const externalDatabase: readonly Rule[] = [
   },
   {
     id: 'db-postgres-format',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     needs: 'store',
     title: 'Invalid database address',
@@ -198,6 +201,7 @@ export const externalDatabase: readonly Rule[] = [
   },
   {
     id: 'db-scheme',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     needs: 'store',
     title: 'Unsupported database',

@@ -57,6 +57,7 @@ export const externalEtcd: readonly Rule[] = [
   },
   {
     id: 'external-etcd-endpoint-empty',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.25' },
     needs: 'store',
@@ -76,6 +77,7 @@ export const externalEtcd: readonly Rule[] = [
   },
   {
     id: 'external-etcd-endpoint-list',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     versions: { from: '0.25' },
     needs: 'store',
@@ -90,6 +92,7 @@ export const externalEtcd: readonly Rule[] = [
   },
   {
     id: 'external-etcd-endpoint-scheme',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.25' },
     needs: 'store',

@@ -16,13 +16,18 @@ import type { Finding, Fix, Deployed, Problem, Rule, RuleContext, RuleInput } fr
 import { fixesForRunning } from './running-fixes.ts'
 import { maxFixes, soundFix } from './fixes.ts'
 import { legacyValuesFormat } from './values-file.ts'
-import { appliesWithoutHost } from './without-host.ts'
 
 const certain = rules.filter(({ settles }) => settles)
 
 /** Whether everything is known about the host cluster that a rule needs. */
 const hasFacts = ({ facts = [] }: Pick<Rule, 'facts'>, { host }: RuleInput): boolean =>
   facts.every((fact) => host !== undefined && host[fact] !== null)
+
+/** A team knows best what its rules are for. */
+const appliesIn = (mode: RuleInput['deploymentMode'], { team, deploymentModes = [] }: Rule): boolean =>
+  !mode || team !== undefined || deploymentModes.includes(mode)
+
+const aboutStore = new Set(rules.flatMap(({ id, isAboutStore }) => (isAboutStore ? id : [])))
 
 /** All findings for a configuration, sorted by severity and then by rule id. */
 export function findings(input: RuleInput, asked: readonly Rule[] = rules): readonly Finding[] {
@@ -32,17 +37,14 @@ export function findings(input: RuleInput, asked: readonly Rule[] = rules): read
     certain.flatMap((rule) => (hasFacts(rule, input) ? (rule.settles ?? []) : [])),
   )
   const all = asked
-    .filter(
-      (rule) =>
-        !settled.has(rule.id) && hasFacts(rule, input) && (!input.deploymentMode || appliesWithoutHost(rule)),
-    )
+    .filter((rule) => !settled.has(rule.id) && hasFacts(rule, input) && appliesIn(input.deploymentMode, rule))
     .flatMap((rule) => findingsOf(rule, context))
     .filter((finding) => isKnown(finding, later))
   const allOverrides = input.allOverrides ?? input.overrides
   // An instance of vCluster Platform without values gets them, and so its store, from a template.
   const isOfTemplate = input.hasPlatform && !input.cluster.previous && Object.keys(allOverrides).length === 0
   const kept = withoutRedundant(all, allOverrides).filter(
-    ({ rule }) => !isOfTemplate || !/^stor(?:e|ageclass)-/.test(rule),
+    ({ rule }) => !isOfTemplate || !aboutStore.has(rule),
   )
   const isOutdated = Boolean(input.convertedFrom) || kept.some(({ rule }) => rule === legacyValuesFormat.id)
   const sound = kept.map((finding) => withSoundFixes(finding, context, later))

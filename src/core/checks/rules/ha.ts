@@ -253,6 +253,7 @@ export const haSafety: readonly Rule[] = [
 
 export const haSqliteReplicas: Rule = {
   id: 'ha-sqlite-replicas',
+  deploymentModes: ['standalone', 'docker'],
   // Charts before 0.20 accept replicas with a store that only k3s knows.
   severity: ({ convertedFrom, topology }) =>
     convertedFrom && topology.store !== 'sqlite' ? 'warning' : 'error',

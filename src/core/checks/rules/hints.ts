@@ -103,6 +103,7 @@ export const hints: readonly Rule[] = [
   },
   {
     id: 'value-deprecated',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Deprecated setting',
     why: 'It still works in this version, but will be removed.',
@@ -176,6 +177,7 @@ export const hints: readonly Rule[] = [
   },
   {
     id: 'store-by-variable',
+    isAboutStore: true,
     severity: 'info',
     versions: { to: '0.32' },
     title: 'The store is configured outside backingStore',

@@ -72,6 +72,7 @@ const taken = (overrides: JsonObject): { readonly overrides: JsonObject } => ({ 
 /** Errors of the chart templates that no other rule explains. */
 export const chartRejects: Rule = {
   id: 'chart-refuses',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'Helm cannot render the chart with these values',
   why: 'A template of the chart fails, so nothing is installed.',

@@ -54,6 +54,7 @@ const n4Disks = {
 export const hostStorage: readonly Rule[] = [
   {
     id: 'storageclass-missing',
+    isAboutStore: true,
     severity: 'error',
     facts: ['storageClasses'],
     settles: [
@@ -93,6 +94,7 @@ export const hostStorage: readonly Rule[] = [
   },
   {
     id: 'storageclass-driver-missing',
+    isAboutStore: true,
     severity: 'error',
     facts: ['storageClasses', 'csiDrivers'],
     settles: ['storageclass-eks-driver'],
@@ -115,6 +117,7 @@ export const hostStorage: readonly Rule[] = [
   },
   {
     id: 'storageclass-disk-unsupported',
+    isAboutStore: true,
     severity: (context) => (unattached(context).some(({ isAll }) => isAll) ? 'error' : 'warning'),
     facts: ['storageClasses', 'nodes'],
     title: 'The nodes cannot attach these disks',

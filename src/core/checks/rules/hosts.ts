@@ -68,6 +68,7 @@ export const hosts: readonly Rule[] = [
   },
   {
     id: 'registry-invalid',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     replaces: ['registry-format'],
     title: 'Invalid image registry',

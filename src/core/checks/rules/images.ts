@@ -31,6 +31,7 @@ const mirrored = (rest: JsonObject = {}): Example => ({
 export const airGapped: readonly Rule[] = [
   {
     id: 'airgap-telemetry',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Telemetry needs internet access',
     why: 'All images come from one registry, which usually means that there is no internet access. Telemetry is still enabled.',
@@ -272,6 +273,7 @@ export const imageRules: readonly Rule[] = [
   },
   {
     id: 'registry-example',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     hides: ['pull-secrets', 'registry-flatten'],
     title: 'Placeholder registry',
@@ -310,6 +312,7 @@ export const imageRules: readonly Rule[] = [
   },
   {
     id: 'registry-format',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'This image cannot be pulled',
     why: 'A registry is a lowercase host with an optional port and path, without https:// and without a trailing slash.',

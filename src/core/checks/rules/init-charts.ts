@@ -68,6 +68,7 @@ function valuesProblems({ readValues, at }: InitChart): readonly Problem[] {
 
 const chartCannotInstall: Rule = {
   id: 'chart-cannot-install',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'A chart cannot be installed',
   why: 'The control plane installs the charts in order and stops at the first failure. Only its log and an annotation report that.',
@@ -99,6 +100,7 @@ const repeatingCharts = ({ values }: RuleContext): readonly InitChart[] =>
 
 const chartRepoRepeatsName: Rule = {
   id: 'chart-repo-repeats-name',
+  deploymentModes: ['standalone', 'docker'],
   // The first part of the path is often an organization with a chart of its own name: oci://public.ecr.aws/karpenter.
   severity: (context) =>
     repeatingCharts(context).some(({ repo }) => repo.split('/').length > 4) ? 'warning' : 'info',

@@ -23,6 +23,7 @@ const separated = (text: string): string =>
 
 const manifestsUnreadable: Rule = {
   id: 'manifests-unreadable',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'Invalid manifests for the virtual cluster',
   why: 'Helm passes this text on without reading it. If the control plane cannot read it, it applies nothing and exits; before 0.22, it retries forever.',
@@ -68,6 +69,7 @@ const releaseActions = /\{\{-?\s*\$?\.Release\.Name(?:space)?\s*-?\}\}/g
 
 const templateInManifests: Rule = {
   id: 'template-in-manifests',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'Template in plain manifests',
   why: 'Only manifestsTemplate is rendered. The text in manifests is applied as it is, with its braces.',
@@ -110,6 +112,7 @@ const templateInManifests: Rule = {
 
 const helmFunctionsInTemplate: Rule = {
   id: 'helm-functions-in-template',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'The control plane cannot render this template',
   why: 'It renders the template with the built-in functions of Go, without those of Helm. On an error it exits; before 0.22, it retries forever.',

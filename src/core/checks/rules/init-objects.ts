@@ -79,6 +79,7 @@ const configMap = (rest: string) => applying(manifest('v1', 'ConfigMap', rest))
 
 export const initObjectRejected: Rule = {
   id: 'manifest-rejected',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'The virtual cluster rejects a manifest',
   why: 'The control plane applies the manifests at startup. If its API server rejects one, it exits; before 0.22, it retries forever.',

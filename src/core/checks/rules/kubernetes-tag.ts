@@ -103,6 +103,7 @@ export const kubernetesTagRules: readonly Rule[] = [
   },
   {
     id: 'k8s-tag-format',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     needs: 'distro',
     title: 'Invalid Kubernetes image tag',
@@ -130,6 +131,7 @@ export const kubernetesTagRules: readonly Rule[] = [
   },
   {
     id: 'k8s-version-and-tag',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     needs: 'distro',
     title: 'Conflicting Kubernetes versions',

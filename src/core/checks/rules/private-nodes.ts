@@ -29,6 +29,7 @@ const networks = (networking: JsonObject): Example => ({
 
 export const privateNetworks: Rule = {
   id: 'private-nodes-cidr',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { from: '0.26' },
   title: 'Pod and Service IP ranges overlap',
@@ -63,6 +64,7 @@ const withNodes = (rest: JsonObject = {}): Example => ({
 export const privateNodesLimits: readonly Rule[] = [
   {
     id: 'private-nodes-ignored',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { from: '0.26' },
     title: 'Private nodes ignore these settings',
@@ -115,6 +117,7 @@ const balanced = { controlPlane: { service: { spec: { type: 'LoadBalancer' } } }
 export const privateNodeRules: readonly Rule[] = [
   {
     id: 'private-nodes-conflict',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.26' },
     title: 'Not supported with private nodes',
@@ -138,6 +141,7 @@ export const privateNodeRules: readonly Rule[] = [
   },
   {
     id: 'private-nodes-endpoint',
+    deploymentModes: ['standalone', 'docker'],
     // The control plane starts with any text around the colon, but no node can use it.
     severity: (context) =>
       isOn(context) && isHostPort(read.text(context.values, endpoint)) ? 'warning' : 'error',
@@ -269,6 +273,7 @@ const pool = { name: 'small', quantity: 1 }
 
 export const autoNodesRule: Rule = {
   id: 'private-nodes-autonodes',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.28' },
   title: 'Invalid node pools',
@@ -321,6 +326,7 @@ const subnets = { vpc: 'team', loadBalancers: { externalSubnet: 'out' } }
 
 export const kubeOvnSetup: Rule = {
   id: 'kube-ovn-setup',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.37' },
   title: 'Incomplete Kube-OVN settings',

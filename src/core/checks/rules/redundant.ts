@@ -4,9 +4,19 @@ import { PathSet } from '../../text/values/path-set.ts'
 import { formatPath, get } from '../../text/values/tree.ts'
 import { rules } from './index.ts'
 import { rejectedObjects } from './rejected-objects.ts'
+import type { RuleId } from './rule-ids.ts'
 import type { Finding, Rule } from './rule.ts'
 
 type Findings = readonly Finding[]
+
+const unknownKey: RuleId = 'value-key-unknown'
+const refusedValue: RuleId = 'value-refused'
+const refusedAtStart: RuleId = 'start-refused'
+const refusedBySchemas: RuleId = 'kubernetes-rejects'
+const several: Readonly<Record<NonNullable<Rule['needs']>, RuleId>> = {
+  store: 'store-multiple',
+  distro: 'distro-multiple',
+}
 
 const byId: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.id, rule]))
 
@@ -31,12 +41,11 @@ const isError = ({ severity }: Finding): boolean => severity === 'error'
 
 /** Drops findings about the value of a key that the schema rejects, and what the schema says about a value that a rule explains. */
 function rejectedKeys(all: Findings): Findings {
-  const unknown = placesOf(all.filter(({ rule }) => rule === 'value-key-unknown'))
-  const exact = placesOf(all.filter((finding) => isError(finding) && finding.rule !== 'value-refused'))
+  const unknown = placesOf(all.filter(({ rule }) => rule === unknownKey))
+  const exact = placesOf(all.filter((finding) => isError(finding) && finding.rule !== refusedValue))
   return all.filter((finding) => {
-    if (finding.rule === 'value-refused') return !exact.cover(finding)
-    const isAboutKey =
-      finding.rule === 'value-key-unknown' || ruleOf(finding).replaces?.includes('value-key-unknown')
+    if (finding.rule === refusedValue) return !exact.cover(finding)
+    const isAboutKey = finding.rule === unknownKey || ruleOf(finding).replaces?.includes(unknownKey)
     return isAboutKey === true || !unknown.cover(finding)
   })
 }
@@ -51,7 +60,7 @@ function replaced(all: Findings): Findings {
     const places = experts.get(finding.rule)
     if (!places) return true
     // A setting in an unknown section does not explain the others in it.
-    if (finding.rule === 'value-key-unknown') return !places.cover(finding)
+    if (finding.rule === unknownKey) return !places.cover(finding)
     // The chart does not always say which setting it rejects.
     return finding.paths.length > 0 && !places.touch(finding)
   })
@@ -69,8 +78,8 @@ const preferring =
 
 /** Drops what the control plane rejects if a rule explains an error at the same place. */
 const rejectedAtStart = preferring(
-  (finding) => isError(finding) && finding.rule !== 'start-refused' && finding.rule !== 'kubernetes-rejects',
-  ({ rule }) => rule === 'start-refused',
+  (finding) => isError(finding) && finding.rule !== refusedAtStart && finding.rule !== refusedBySchemas,
+  ({ rule }) => rule === refusedAtStart,
 )
 
 /** Rules that check the rendered objects. */
@@ -85,7 +94,7 @@ const rejectedByServer = preferring(
 /** With several stores or distributions enabled, drops findings that depend on which one is used. */
 function ambiguity(all: Findings): Findings {
   const ids = new Set(all.map(({ rule }) => rule))
-  return all.filter(({ needs }) => needs === undefined || !ids.has(`${needs}-multiple`))
+  return all.filter(({ needs }) => needs === undefined || !ids.has(several[needs]))
 }
 
 /** Drops findings that another rule hides. */
@@ -98,11 +107,12 @@ const mainPath = ({ paths }: Finding): string => formatPath(paths[0] ?? [])
 
 /** Drops what the schemas of Kubernetes say about a field if a rule explains it. A warning explains only its main setting. */
 function exactly(all: Findings): Findings {
-  const general = 'kubernetes-rejects'
-  const others = all.filter(({ rule }) => rule !== general)
+  const others = all.filter(({ rule }) => rule !== refusedBySchemas)
   const errors = placesOf(others.filter(isError))
   const warned = new Set(others.filter(({ severity }) => severity === 'warning').map(mainPath))
-  return all.filter((one) => one.rule !== general || !(errors.touch(one) || warned.has(mainPath(one))))
+  return all.filter(
+    (one) => one.rule !== refusedBySchemas || !(errors.touch(one) || warned.has(mainPath(one))),
+  )
 }
 
 /** Drops warnings and notes about a field that has an error, also if it cannot be changed on the running virtual cluster. */

@@ -169,6 +169,10 @@ export interface Rule {
   readonly severity: Severity | ((context: RuleContext) => Severity)
   /** All chart versions if it is missing. */
   readonly versions?: VersionRange
+  /** Where it applies besides a host cluster. Most rules are about pods, volumes or Services, so Standalone and Docker skip them. */
+  readonly deploymentModes?: readonly DeploymentMode[]
+  /** It judges the store or its storage class, which an instance of vCluster Platform without values gets from a template. */
+  readonly isAboutStore?: true
   /** Hides the finding if several stores or distributions are enabled. */
   readonly needs?: 'store' | 'distro'
   /** Hides the finding until the user changes one of these settings, so that a new configuration has no findings. */

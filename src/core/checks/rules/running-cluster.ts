@@ -11,7 +11,7 @@ import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { fix, editFix } from './fixes.ts'
 
 /** A rule for changes to a running virtual cluster, defined by their effects. */
-interface Source extends Pick<Rule, 'id' | 'title' | 'why' | 'docs' | 'hides' | 'replaces'> {
+interface Source extends Omit<Rule, 'severity' | 'check' | 'examples'> {
   readonly effects: readonly EffectName[]
   readonly bad: readonly Example[]
 }
@@ -49,6 +49,8 @@ const cli = `${vcluster} pkg/cli/create_helm.go@v0.36.1`
 const sources: readonly Source[] = [
   {
     id: 'store-change',
+    isAboutStore: true,
+    deploymentModes: ['standalone', 'docker'],
     effects: ['store-refused', 'store-unchecked', 'store-perhaps-unchecked', 'store-copy-unsupported'],
     // The number of replicas is valid for the store that is running.
     hides: ['ha-sqlite-replicas'],
@@ -62,6 +64,8 @@ const sources: readonly Source[] = [
   },
   {
     id: 'store-change-empty',
+    isAboutStore: true,
+    deploymentModes: ['standalone', 'docker'],
     effects: ['tenant-emptied', 'tenant-scrambled'],
     // The number of replicas is valid for the store that is running. Of the two findings about the store, this one names the damage.
     hides: ['ha-sqlite-replicas', 'store-change'],
@@ -76,6 +80,7 @@ const sources: readonly Source[] = [
   },
   {
     id: 'other-place',
+    deploymentModes: ['standalone', 'docker'],
     effects: ['other-place'],
     title: 'The store address would change',
     why: 'If the new database or etcd is empty, the syncer deletes all workloads. Migrate the data first.',
@@ -84,6 +89,7 @@ const sources: readonly Source[] = [
   },
   {
     id: 'distro-change',
+    deploymentModes: ['standalone', 'docker'],
     effects: ['distro-refused', 'distro-unchecked'],
     title: 'The distribution of a running cluster cannot be changed',
     why: 'The only supported change is from k3s to k8s, with 0.25 to 0.32, and it cannot be undone. Charts up to 0.32 reject any other change at startup; later ones allow it, but the data is incompatible.',
@@ -190,6 +196,7 @@ const sources: readonly Source[] = [
   },
   {
     id: 'k8s-version-downgrade',
+    deploymentModes: ['standalone', 'docker'],
     effects: ['kubernetes-back', 'kubernetes-skips'],
     title: 'Kubernetes cannot be downgraded or skip a minor version',
     why: 'The API server may not be able to read data that another minor version has stored.',
@@ -198,6 +205,7 @@ const sources: readonly Source[] = [
   },
   {
     id: 'version-skip-minor',
+    deploymentModes: ['standalone', 'docker'],
     effects: ['minors-skipped'],
     title: 'This upgrade skips minor versions',
     why: 'Only upgrades by one minor version are tested.',
@@ -206,6 +214,7 @@ const sources: readonly Source[] = [
   },
   {
     id: 'private-nodes-vpn-change',
+    deploymentModes: ['standalone', 'docker'],
     effects: ['vpn-fixed', 'node-mode-fixed', 'way-fixed', 'machines-fixed'],
     title: 'The node type of a running cluster cannot be changed',
     why: 'Private nodes and their VPN are set up at installation. Only "vcluster create --upgrade" rejects a change of the VPN; Helm, Argo CD, Flux and Terraform accept any change.',
@@ -233,6 +242,7 @@ const sources: readonly Source[] = [
   },
   {
     id: 'service-range-changed',
+    deploymentModes: ['standalone', 'docker'],
     effects: ['service-range-changed'],
     title: 'Existing Services keep their addresses',
     why: 'New Services get addresses from the new range, and the API server certificate still contains the first address of the old one.',
@@ -241,6 +251,7 @@ const sources: readonly Source[] = [
   },
   {
     id: 'domain-changed',
+    deploymentModes: ['standalone', 'docker'],
     effects: ['domain-changed'],
     title: 'Tokens and pods keep the old domain',
     why: 'It is part of the issuer of all tokens and of the DNS search list of all pods, so both must be recreated.',
@@ -338,6 +349,7 @@ export const runningIds: ReadonlySet<string> = new Set(sources.map(({ id }) => i
 
 export const migrateFlagAlone: Rule = {
   id: 'store-migrate-flag-alone',
+  isAboutStore: true,
   // Beside another store, the flag is only left over. Without one, the data was meant to move and does not.
   severity: ({ topology }) => (topology.store === 'sqlite' ? 'warning' : 'info'),
   title: 'The migration flag has no effect',

@@ -38,6 +38,7 @@ const isForUpgrade = ({ paths: [path = []] }: Problem, { convertedFrom, topology
 export const startChecks: readonly Rule[] = [
   {
     id: 'start-refused',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'The control plane will not start',
     why: 'Helm installs this value, but the control plane rejects it and exits, so its pod restarts again and again.',

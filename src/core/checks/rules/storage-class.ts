@@ -73,6 +73,7 @@ const sqliteOn = (storageClass: string, cluster: Partial<Cluster> = {}): Example
 export const storageClass: readonly Rule[] = [
   {
     id: 'storageclass-gp2',
+    isAboutStore: true,
     severity: 'info',
     title: 'Small gp2 volumes are slow',
     why: 'gp2 has 3 IOPS per GiB, at least 100, and its burst credits run out. gp3 has 3000 at any size, but you must create its storage class first.',
@@ -92,6 +93,7 @@ export const storageClass: readonly Rule[] = [
   },
   {
     id: 'storageclass-hdd',
+    isAboutStore: true,
     severity: 'warning',
     replaces: ['storageclass-machine-type', 'storageclass-standard-ambiguous'],
     title: 'HDD storage for etcd',
@@ -120,6 +122,7 @@ export const storageClass: readonly Rule[] = [
   },
   {
     id: 'storageclass-network-block',
+    isAboutStore: true,
     severity: 'info',
     title: 'Each write is replicated over the network',
     why: 'On SSD pools, that is usually fast enough. etcd replicates its data itself, so a single copy in the storage layer is enough.',
@@ -133,6 +136,7 @@ export const storageClass: readonly Rule[] = [
   },
   {
     id: 'storageclass-network-file',
+    isAboutStore: true,
     severity: 'warning',
     title: 'File storage can corrupt the database',
     why: 'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.',
@@ -153,6 +157,7 @@ export const storageClass: readonly Rule[] = [
   },
   {
     id: 'storageclass-node-local',
+    isAboutStore: true,
     severity: 'info',
     title: 'The volume ties its pod to one node',
     why: 'Local disks are fast, but if the node is lost, so is its data: SQLite loses everything, and an etcd member must be rebuilt.',
@@ -171,6 +176,7 @@ export const storageClass: readonly Rule[] = [
   },
   {
     id: 'storageclass-not-builtin',
+    isAboutStore: true,
     severity: 'info',
     title: 'The storage class may not exist',
     why: 'Names such as gp3 or pd-ssd are disk types, not storage classes. Without a class of that name, the volume stays Pending.',
@@ -189,6 +195,7 @@ export const storageClass: readonly Rule[] = [
   },
   {
     id: 'storageclass-standard-ambiguous',
+    isAboutStore: true,
     severity: 'info',
     title: 'This storage class differs by platform',
     why: '"standard" means hard disks on GKE, but a directory on the node in kind and minikube. "default" means Standard SSD on AKS.',
@@ -206,6 +213,7 @@ export const storageClass: readonly Rule[] = [
   },
   {
     id: 'storageclass-unset',
+    isAboutStore: true,
     severity: ({ cluster }) => (cluster.platform === 'eks' ? 'warning' : 'info'),
     title: 'No storage class',
     why: 'The default class of the host cluster is used. New clusters of EKS, RKE2 and Talos have none.',

@@ -11,6 +11,8 @@ import { listed } from './wording.ts'
 export const storeChoice: readonly Rule[] = [
   {
     id: 'store-default-sqlite',
+    isAboutStore: true,
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     needs: 'store',
     title: 'SQLite allows one replica',
@@ -27,6 +29,7 @@ export const storeChoice: readonly Rule[] = [
   },
   {
     id: 'store-embedded-datasource-foreign',
+    isAboutStore: true,
     severity: 'info',
     title: 'This database is treated as SQLite',
     why: 'The control plane passes the address to kine, so it may work. But vCluster treats it as SQLite, and rejects more than one replica.',
@@ -74,6 +77,7 @@ export const storeChoice: readonly Rule[] = [
   },
   {
     id: 'store-external-values-without-switch',
+    isAboutStore: true,
     severity: 'warning',
     title: 'The external database is disabled',
     why: 'Unless it is enabled, the whole section is ignored, and the data is in SQLite in the pod.',
@@ -120,6 +124,8 @@ export const storeChoice: readonly Rule[] = [
   },
   {
     id: 'store-multiple',
+    isAboutStore: true,
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     replaces: ['chart-refuses'],
     title: 'Several stores are enabled',
@@ -170,6 +176,7 @@ export const storeChoice: readonly Rule[] = [
   },
   {
     id: 'store-sqlite-production',
+    isAboutStore: true,
     severity: 'warning',
     needs: 'store',
     hides: ['store-default-sqlite'],
@@ -237,6 +244,7 @@ function leaving(
 export const distroRules: readonly Rule[] = [
   {
     id: 'distro-k0s',
+    deploymentModes: ['standalone', 'docker'],
     // A release before 0.20 has to be upgraded, and nothing leads from k0s to a supported chart.
     severity: ({ minor, convertedFrom }) =>
       minor >= 26 || convertedFrom === 'k0s' ? 'error' : minor === 25 ? 'warning' : 'info',
@@ -252,6 +260,7 @@ export const distroRules: readonly Rule[] = [
   },
   {
     id: 'distro-k3s',
+    deploymentModes: ['standalone', 'docker'],
     severity: ({ minor }) => (minor >= 33 ? 'error' : minor >= 25 ? 'warning' : 'info'),
     replaces: ['value-key-removed-on-upgrade', 'value-key-unknown'],
     title: 'k3s is not supported after vCluster 0.32',
@@ -265,6 +274,7 @@ export const distroRules: readonly Rule[] = [
   },
   {
     id: 'distro-multiple',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { to: '0.32' },
     replaces: ['chart-refuses'],
@@ -286,6 +296,7 @@ export const distroRules: readonly Rule[] = [
   },
   {
     id: 'distro-none-enabled',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { to: '0.32' },
     onlyWith: [pathOf('controlPlane.distro')],

@@ -55,6 +55,7 @@ export function supportSentence(minor: string, { state, until }: Support): strin
 export const support: readonly Rule[] = [
   {
     id: 'version-eol',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'This version is no longer supported',
     why: 'After three months of support, a version gets only critical security fixes for three more months, then none.',
@@ -82,6 +83,7 @@ export const support: readonly Rule[] = [
   },
   {
     id: 'version-support-ends',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Support for this version ends soon',
     why: 'After that date, it gets only critical security fixes.',
@@ -113,6 +115,7 @@ const withTimeout = { controlPlane: { backingStore: { etcd: { embedded: { defrag
 
 export const patchTooOld: Rule = {
   id: 'value-newer-than-patch',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.37' },
   title: 'This patch release does not have the setting yet',

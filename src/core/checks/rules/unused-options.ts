@@ -112,6 +112,7 @@ const extraArgs = ['--service-cidr=10.48.0.0/16']
 
 export const otherDistroOptions: Rule = {
   id: 'distro-settings-unused',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { to: '0.32' },
   needs: 'distro',

@@ -72,6 +72,7 @@ const isLegacyFile = (overrides: JsonObject, catalog: Catalog): boolean =>
 
 export const legacyValuesFormat: Rule = {
   id: 'legacy-values-format',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   replaces: ['value-key-unknown'],
   title: 'Outdated values format',
@@ -192,6 +193,7 @@ function fixesForRejected(context: RuleContext, path: Path): Pick<Problem, 'fix'
 export const schema: readonly Rule[] = [
   {
     id: 'value-key-unknown',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'Unknown setting',
     why: 'Helm rejects the whole file if it contains a key that the chart does not know.',
@@ -216,6 +218,7 @@ export const schema: readonly Rule[] = [
   },
   {
     id: 'value-refused',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'Helm rejects this value',
     why: 'The schema of the chart defines the type of each setting.',
@@ -244,6 +247,7 @@ export const schema: readonly Rule[] = [
 
 export const filledLater: Rule = {
   id: 'value-filled-later',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'info',
   title: 'Some values are filled in later',
   why: 'Flux, Argo CD or another tool replaces them before Helm reads the file. Until then, they are treated as unset.',
@@ -275,6 +279,7 @@ export const filledLater: Rule = {
 /** A missing value that only a comment asks for. Those that other settings need have rules of their own. */
 export const valueToFillIn: Rule = {
   id: 'value-to-fill-in',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'A value must be filled in',
   why: 'Only you know it, so the file has a comment in its place. Without the value, the chart default applies.',
@@ -304,6 +309,7 @@ const withVariable = (value: string): Example => ({
 
 export const secretPlaceholderLeft: Rule = {
   id: 'secret-placeholder-left',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'A password, token or key is missing',
   why: 'Shared links and exported files omit it. Add it here, or in a separate values file that you pass last.',
@@ -344,6 +350,7 @@ const stores = {
 
 export const valueKeyRemoved: Rule = {
   id: 'value-key-removed-on-upgrade',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   replaces: ['value-key-unknown'],
   title: 'Setting was removed in the new version',

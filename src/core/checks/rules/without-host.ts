@@ -8,7 +8,6 @@ import {
 } from '../../cluster/topology/without-host.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { formatPath, get, pathOf, read } from '../../text/values/tree.ts'
-import type { RuleId } from './rule-ids.ts'
 import type { Example, Problem, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -33,6 +32,7 @@ const named = (deploymentMode: DeploymentMode): string =>
 const howToInstall: readonly Rule[] = [
   {
     id: 'standalone-install',
+    deploymentModes: ['standalone', 'docker'],
     // Without a deployment mode, a tool installs the file with Helm.
     severity: ({ deploymentMode }) => (deploymentMode ? 'info' : 'warning'),
     versions: { from: '0.26' },
@@ -55,6 +55,7 @@ const howToInstall: readonly Rule[] = [
   },
   {
     id: 'docker-driver',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { from: '0.31' },
     hides: ['store-default-sqlite'],
@@ -94,6 +95,7 @@ const isExpected = (path: Path): boolean => expected.includes(formatPath(path))
 
 const noEffect: Rule = {
   id: 'without-host-no-effect',
+  deploymentModes: ['standalone', 'docker'],
   severity: ({ overrides }) =>
     hostSettingsIn(overrides).some(isExpected) || get(overrides, paths.replicas) !== undefined
       ? 'warning'
@@ -121,6 +123,7 @@ const deployedEtcd = { etcd: { deploy: { enabled: true } } }
 
 const store: Rule = {
   id: 'standalone-store',
+  deploymentModes: ['standalone', 'docker'],
   severity: ({ topology }) => (topology.store === 'deployed-etcd' ? 'error' : 'info'),
   versions: { from: '0.26' },
   needs: 'store',
@@ -162,6 +165,7 @@ const extraSans = pathOf('controlPlane.proxy.extraSANs')
 
 const certificate: Rule = {
   id: 'standalone-endpoint',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'info',
   versions: { from: '0.26' },
   title: 'The endpoint is not in extraSANs',
@@ -190,6 +194,7 @@ const workers = [...dockerSection, 'nodes']
 
 const workerNames: Rule = {
   id: 'docker-worker-name',
+  deploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.31' },
   title: 'Invalid Docker worker name',
@@ -220,59 +225,3 @@ const workerNames: Rule = {
 
 /** Rules about Standalone and the Docker driver. */
 export const hostlessRules: readonly Rule[] = [...howToInstall, noEffect, store, certificate, workerNames]
-
-/** Rules that also apply to them, by the start of their IDs. All others are about pods, volumes, Services or the host cluster. */
-const everywhere =
-  /^(?:value|version|feature-gate|flag|inflight|distro|registry|standalone|without-host|external-etcd-endpoint)-/
-
-const others: ReadonlySet<string> = new Set<RuleId>([
-  'airgap-telemetry',
-  'apiserver-off',
-  'central-admission',
-  'chart-cannot-install',
-  'chart-refuses',
-  'chart-repo-repeats-name',
-  'controllermanager-off',
-  'custom-command',
-  'db-datasource-required',
-  'db-mysql-format',
-  'db-placeholder',
-  'db-postgres-format',
-  'db-scheme',
-  'docker-driver',
-  'docker-worker-name',
-  'domain-changed',
-  'ha-sqlite-replicas',
-  'helm-functions-in-template',
-  'image-pro-no-licence',
-  'k8s-tag-format',
-  'k8s-version-and-tag',
-  'k8s-version-downgrade',
-  'k8s-version-unsupported',
-  'kube-ovn-setup',
-  'legacy-values-format',
-  'manifests-before-charts',
-  'manifests-unreadable',
-  'other-place',
-  'private-nodes-autonodes',
-  'private-nodes-cidr',
-  'private-nodes-conflict',
-  'private-nodes-endpoint',
-  'private-nodes-ignored',
-  'private-nodes-version',
-  'private-nodes-vpn-change',
-  'proxy-port',
-  'san-invalid',
-  'secret-placeholder-left',
-  'service-range-changed',
-  'start-refused',
-  'store-change',
-  'store-change-empty',
-  'store-default-sqlite',
-  'store-multiple',
-  'template-in-manifests',
-])
-
-/** Whether a rule has something to say without a host cluster. A team knows best what its rules are for. */
-export const appliesWithoutHost = ({ id, team }: Rule): boolean =>
-  team !== undefined || others.has(id) || (everywhere.test(id) && id !== 'registry-flatten')

@@ -81,6 +81,7 @@ const gated = (tag: string, gates: string) => withApiFlags(tag, `--feature-gates
 export const featureGateRules: readonly Rule[] = [
   {
     id: 'feature-gate-locked',
+    deploymentModes: ['standalone', 'docker'],
     severity: 'error',
     needs: 'distro',
     title: 'Feature gate can no longer be changed',
@@ -112,6 +113,7 @@ export const featureGateRules: readonly Rule[] = [
   },
   {
     id: 'feature-gate-unknown',
+    deploymentModes: ['standalone', 'docker'],
     severity: (context) => (isCovered(featureGates(), tenantVersionOf(context).minor) ? 'error' : 'warning'),
     needs: 'distro',
     title: 'Unknown feature gate',

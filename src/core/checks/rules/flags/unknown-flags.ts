@@ -64,6 +64,7 @@ function problemOf(context: RuleContext, flag: UnknownFlag): Problem {
 
 export const flagUnknown: Rule = {
   id: 'flag-unknown',
+  deploymentModes: ['standalone', 'docker'],
   severity: (context) => (unknownFlags(context).some(({ isFatal }) => isFatal) ? 'error' : 'warning'),
   needs: 'distro',
   title: 'Unknown flag',

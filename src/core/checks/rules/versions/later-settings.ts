@@ -25,10 +25,7 @@ export function tooNew(context: RuleContext, other: OtherVersions): Problem {
   return { ...problem, fix: { kind: 'confirm', title: t`Use vCluster ${chart}`, patch: { chart } } }
 }
 
-interface Later {
-  readonly id: string
-  readonly title: string
-  readonly why: string
+interface Later extends Pick<Rule, 'id' | 'title' | 'why' | 'deploymentModes'> {
   readonly path: Path
   /** First minor version with this setting, as a number. */
   readonly since: number
@@ -36,14 +33,12 @@ interface Later {
 }
 
 /** A rule for a setting that earlier charts reject. */
-function introduced({ id, title, why, path, since, sample }: Later): Rule {
+function introduced({ path, since, sample, ...rule }: Later): Rule {
   return {
-    id,
+    ...rule,
     severity: 'error',
     versions: { to: `0.${since - 1}` },
     replaces: ['value-key-unknown'],
-    title,
-    why,
     docs: [`loft-sh/vcluster chart/values.schema.json@v0.${since}.0`],
     check(context) {
       const other = get(context.values, path) === undefined ? null : otherVersionsAt(context, path)
@@ -73,6 +68,7 @@ export const unknownInVersion: readonly Rule[] = [
   }),
   introduced({
     id: 'private-nodes-version',
+    deploymentModes: ['standalone', 'docker'],
     title: 'Private nodes need vCluster 0.26 or later',
     why: 'Earlier charts reject this section.',
     path: ['privateNodes'],
