@@ -35,7 +35,9 @@ export function fixesForRunning(all: readonly Finding[], context: RuleContext): 
   )
   return all.map((finding) => {
     const { rule, fix, alternatives = [] } = finding
-    if (runningIds.has(rule) || !fix) return finding
+    // Values that Helm rejects were never installed, and a moved key only makes them take effect.
+    const isMoved = !isRunning && rule === 'value-key-unknown'
+    if (runningIds.has(rule) || isMoved || !fix) return finding
     const classified = [fix, ...alternatives].map((one) => {
       const isKnown = !isJudged(one) || (one === fix && fine.has(rule))
       return { fix: one, outcome: isKnown ? 'fine' : outcomeOf(one.patch.edits ?? []) }
