@@ -201,7 +201,7 @@ export const securityContext: readonly Rule[] = [
         {
           paths: [[...container, 'runAsNonRoot'], user],
           message: t`runAsNonRoot is set, but the user is still 0.`,
-          fix: fix.safe(t`Run as user 12345`, ...edits),
+          fix: fix.confirm(t`Run as user 12345`, ...edits),
         },
       ]
     },
