@@ -264,7 +264,11 @@ export const budgetValues: readonly Rule[] = [
       if (isKnown) return []
       const message = t`${JSON.stringify(configured)} is not a valid eviction policy: use AlwaysAllow or IfHealthyBudget.`
       return [
-        { paths: [policy], message, fix: fix.confirm(t`Use AlwaysAllow`, editFix.set(policy, 'AlwaysAllow')) },
+        {
+          paths: [policy],
+          message,
+          fix: fix.confirm(t`Use AlwaysAllow`, editFix.set(policy, 'AlwaysAllow')),
+        },
       ]
     },
     examples: {

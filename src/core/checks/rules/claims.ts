@@ -180,7 +180,7 @@ export const claimSize: readonly Rule[] = [
         )
         .map(({ path, configured, bytes }) => ({
           paths: [path],
-          ...severityOfSize(bytes),
+          ...(context.cluster.intent === 'development' ? { severity: 'info' } : severityOfSize(bytes)),
           message:
             context.cluster.intent !== 'development'
               ? t`${shown(configured)} is too small for etcd: use ${least}Gi or more in production.`

@@ -185,7 +185,7 @@ export const exposureRules: readonly Rule[] = [
         .filter((path) => lacksHost(context.values, path))
         .map((path) => ({
           paths: [[...path, 'host']],
-          message: t`The API has no address: the chart would use its example my-host.com.`,
+          message: t`Unless another values file sets the host, the chart uses its example my-host.com.`,
         })),
     examples: { bad: [withIngress({})], good: [withIngress({ host: 'team-a.example.com' }), {}] },
   },

@@ -27,7 +27,9 @@ const successors: Readonly<Record<string, string>> = {
 
 function outdated(path: Path, overrides: JsonObject): Problem {
   const name = formatPath(path)
-  const better = successors[path.join('.')]
+  // Only private nodes read networking.serviceCIDR. Source: pkg/util/servicecidr/servicecidr.go at v0.36.1.
+  const isUnread = name === 'serviceCIDR' && !read.flag(overrides, ['privateNodes', 'enabled'])
+  const better = isUnread ? undefined : successors[path.join('.')]
   if (better === undefined)
     return {
       paths: [path],
@@ -132,7 +134,10 @@ export const hints: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs manage/accessing-vcluster.mdx'],
     check({ values }) {
       const name = read.text(values, [...ingress, 'spec', 'ingressClassName'])
-      if (!read.flag(values, [...ingress, 'enabled']) || (name !== '' && !name.includes('nginx'))) return []
+      const annotations = Object.keys(read.map(values, [...ingress, 'annotations']))
+      const isNginx =
+        name === '' ? !annotations.some((key) => /cilium|haproxy|traefik/.test(key)) : name.includes('nginx')
+      if (!read.flag(values, [...ingress, 'enabled']) || !isNginx) return []
       return [
         {
           paths: [[...ingress, 'enabled']],
@@ -142,7 +147,17 @@ export const hints: readonly Rule[] = [
     },
     examples: {
       bad: [exposed({ ingressClassName: 'nginx' })],
-      good: [exposed({ ingressClassName: 'traefik' }), {}],
+      good: [
+        exposed({ ingressClassName: 'traefik' }),
+        {
+          overrides: {
+            controlPlane: {
+              ingress: { enabled: true, annotations: { 'ingress.cilium.io/tls-passthrough': 'enabled' } },
+            },
+          },
+        },
+        {},
+      ],
     },
   },
   {

@@ -154,7 +154,9 @@ export const loadBalancerRules: readonly Rule[] = [
       return [
         {
           paths: [type],
-          message: t`The load balancer exposes the API to everyone: set source ranges or make it internal.`,
+          message: platformFacts(balancerPlatform(context)).isCloud
+            ? t`The load balancer exposes the API to everyone: set source ranges or make it internal.`
+            : t`If the load balancer gets a public address, everyone can reach the API: set source ranges.`,
           ...(isIntended && { severity: 'info' }),
           ...(internal && { fix: internal }),
         },

@@ -8,6 +8,10 @@ const sections = [pathOf('rbac.role'), pathOf('rbac.clusterRole')]
 const clusterRoleTemplate = 'loft-sh/vcluster chart/templates/clusterrole.yaml@v0.36.1'
 const roleTemplate = 'loft-sh/vcluster chart/templates/role.yaml@v0.36.1'
 
+/** People who name a service account usually bind it themselves. */
+const hasOwnAccount = ({ values }: RuleContext): boolean =>
+  read.text(values, pathOf('controlPlane.advanced.serviceAccount.name')) !== ''
+
 /** A rule of a Role or ClusterRole. */
 interface Grant {
   readonly rule: JsonObject
@@ -109,7 +113,7 @@ export const permissions: readonly Rule[] = [
             {
               paths: [enabled, ...causes],
               // Every control plane needs the Role, so it is disabled in order to create it elsewhere.
-              ...(!isCluster && { severity: 'info' as const }),
+              ...((!isCluster || hasOwnAccount(context)) && { severity: 'info' as const }),
               message:
                 causes.length > 0
                   ? t`Without the ${kind}, the control plane has no access to ${resources} for ${causes.map(formatPath).join(', ')}.`

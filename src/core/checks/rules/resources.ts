@@ -114,7 +114,7 @@ export const resourceRules: readonly Rule[] = [
         if (amount === null || amount <= 0 || !starvesControlPlane(resource, amount)) return []
         const message =
           resource === 'cpu'
-            ? t`A CPU limit of ${shown(configured)} throttles the API server, so the control plane may lose its lease and restart.`
+            ? t`A CPU limit of ${shown(configured)} throttles the API server, so the control plane starts slowly and may restart under load.`
             : t`With a memory limit of ${shown(configured)}, the control plane may be killed: it uses about 560 MiB when idle.`
         const cure = fix.confirm(t`Raise the limit to ${better}`, editFix.set(path, better))
         return [{ paths: [path], message, fix: cure }]
