@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
 
 const broken = 'controlPlane:\n  statefulSet:\n    highAvailability:\n      leaseDuratoin: 60\n'
-const release = (name: string): string =>
+const release = (name: string, namespace = 'team'): string =>
   `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
-metadata: {name: ${name}, namespace: team}
+metadata: {name: ${name}, namespace: ${namespace}}
 spec:
   chart: {spec: {chart: vcluster, version: 0.36.0}}
   values: {telemetry: {enabled: maybe}}
@@ -14,7 +14,7 @@ const files = {
   'a.yaml': broken,
   'b.yaml': 'telemetry: {enabled: false}\n',
   'apps/values.yaml': broken,
-  'apps/flux.yaml': `${release('blue')}---\n${release('green')}`,
+  'apps/flux.yaml': `${release('blue')}---\n${release('green', 'other')}`,
   'apps/vcluster/values.yaml': 'telemetry: {enabled: maybe}\n',
   'apps/nginx/values.yaml': '# next to vcluster\nreplicas: 2\nservice: {type: ClusterIP}\n',
   'apps/nginx/templates/service.yaml': '{{- if .Values.vcluster }}\nkind: Service\n{{ end }}\n',

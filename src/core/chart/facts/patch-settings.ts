@@ -4,3 +4,9 @@ export const patchSettings: readonly { readonly path: string; readonly since: st
   { path: 'integrations.argoCD.cluster', since: '0.37.4' },
   { path: 'controlPlane.backingStore.etcd.embedded.defragTimeout', since: '0.37.7' },
 ]
+
+/** The only setting that a patch release has removed, with those releases. Source: chart/values.schema.json at each tag of loft-sh/vcluster. */
+export const removedInPatch = {
+  path: 'controlPlane.backingStore.etcd.deploy.headlessService.enabled',
+  releases: ['0.20.6', '0.21.2'],
+} as const

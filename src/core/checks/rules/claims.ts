@@ -222,7 +222,7 @@ export const claimSize: readonly Rule[] = [
     needs: 'store',
     replaces: ['etcd-size-small', 'etcd-quota-over-volume'],
     title: 'Volume is far too small',
-    why: 'A number without a unit means bytes. Storage providers reject such volumes or round them up to their minimum size.',
+    why: 'Storage providers reject volumes below 1Gi or round them up, and the store soon fills them. A number without a unit means bytes.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'],
     check: (context) =>
       sizesOf(context)

@@ -5,7 +5,7 @@ import { apiNodePorts, hasLoadBalancer } from '../../cluster/topology/cloud-use.
 import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { get, pathOf, read } from '../../text/values/tree.ts'
+import { isPrefix, get, pathOf, read } from '../../text/values/tree.ts'
 import { isInside, parseRange } from '../kubernetes/addresses.ts'
 import { editFix, fix } from './fixes.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
@@ -67,13 +67,17 @@ const addressesIn = (values: JsonObject): readonly string[] =>
       .map(([, text]) => text),
   ].flatMap((text) => text.split(/[\s,]+/).filter(Boolean))
 
-function isRestricted({ values, cluster: { platform } }: RuleContext): boolean {
+function isRestricted({ values, later, cluster: { platform } }: RuleContext): boolean {
   const isRead = (key: string): boolean =>
     !platformFacts(platform).isCloud || (cloudOfKey(key) ?? platform) === platform
   const restricts = ([key, text]: readonly [string, string]): boolean =>
     isRead(key) && (/^internal$/i.test(text) || (/internal|source-ranges$/i.test(key) && text !== 'false'))
   const addresses = addressesIn(values)
   return (
+    // What another tool fills in may be private, and is reported as not checked.
+    later.some(
+      (path) => isPrefix(spec, path) && /^loadBalancer(?:IP|SourceRanges)$/.test(path[spec.length] ?? ''),
+    ) ||
     annotationsIn(values).some(restricts) ||
     read.list(values, [...spec, 'loadBalancerSourceRanges']).length > 0 ||
     (addresses.length > 0 && addresses.every(isPrivateAddress)) ||
@@ -176,6 +180,7 @@ export const loadBalancerRules: readonly Rule[] = [
         balanced(null, { loadBalancerSourceRanges: ['10.0.0.0/8'] }),
         balanced(null, {}, gkeInternal),
         balanced(null, { loadBalancerIP: '172.20.0.15' }),
+        balanced(null, { loadBalancerIP: '${LB_IP}' }),
         balanced(null, {}, { 'metallb.io/loadBalancerIPs': '192.168.1.20,fd00::20' }),
       ],
     },

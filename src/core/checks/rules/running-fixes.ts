@@ -75,9 +75,9 @@ function adapted(
 
 function withCaution(message: string, outcome: Outcome | undefined): string {
   if (outcome === 'manual')
-    return t`${message} On a running virtual cluster, this fix needs manual steps: see the upgrade plan.`
+    return t`${message} On a running virtual cluster, fixing this needs manual steps: see the upgrade plan.`
   if (outcome === 'harmful')
-    return t`${message} On a running virtual cluster, this fix can cause damage: review the upgrade plan first.`
+    return t`${message} On a running virtual cluster, fixing this can cause damage: review the upgrade plan first.`
   return message
 }
 

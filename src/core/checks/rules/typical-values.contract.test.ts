@@ -19,18 +19,18 @@ const cases: readonly {
   {
     values: 'integrations: {certManager: {enabled: true}}',
     cluster: { licence: 'none' },
-    output: ['warning image-pro-no-licence'],
+    output: ['error image-pro-no-licence'],
   },
   {
     values: 'sync: {toHost: {services: {patches: [{path: a, expression: b}]}}}',
     chart: '0.32',
     cluster: { licence: 'none' },
-    output: ['warning image-pro-no-licence'],
+    output: ['error image-pro-no-licence'],
   },
   {
     values: 'sync: {fromHost: {deviceClasses: {enabled: true}}}',
     cluster: { licence: 'none' },
-    output: ['warning image-pro-no-licence'],
+    output: ['error image-pro-no-licence'],
   },
   {
     values: 'deletion: {auto: {afterInactivity: 24h}}',
@@ -144,7 +144,11 @@ const cases: readonly {
     values: 'experimental: {docker: {nodes: [{name: a}]}}',
     output: ['info docker-driver', '- docker-only', '- storageclass-unset'],
   },
-  { values: 'serviceCIDR: 10.96.0.0/12', output: ['info value-deprecated: use networking.serviceCIDR'] },
+  { values: 'serviceCIDR: 10.96.0.0/12', output: ['info value-deprecated: has no replacement'] },
+  {
+    values: '{serviceCIDR: 10.96.0.0/12, privateNodes: {enabled: true}}',
+    output: ['info value-deprecated: use networking.serviceCIDR'],
+  },
   {
     values: 'exportKubeConfig: {secret: {name: a}}',
     output: ['info value-deprecated: use exportKubeConfig.additionalSecrets'],

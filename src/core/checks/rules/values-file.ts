@@ -4,9 +4,11 @@ import { describe, isCertainTypo, keysAt, knows, nearestKey } from '../../chart/
 import { movedSettings } from '../../chart/catalog/moved-settings.ts'
 import { moveOf } from '../../chart/catalog/moves.ts'
 import type { OtherVersions } from '../../chart/catalog/other-versions.ts'
+import { removedInPatch } from '../../chart/facts/patch-settings.ts'
+import { minorOf, patchOf } from '../../text/formats/minor.ts'
 import { omittedSecret, omittedSecrets } from '../../cluster/topology/missing-values.ts'
 import { type Json, type Path, type JsonObject } from '../../text/json.ts'
-import { pathOf, formatPath, get, read, unset } from '../../text/values/tree.ts'
+import { pathOf, formatPath, get, read, set, unset } from '../../text/values/tree.ts'
 import type { Rule, Problem, RuleContext, SchemaRejection, Example, Fix } from './rule.ts'
 import { editFix, fitting, fix } from './fixes.ts'
 import { otherVersionsAt, tooNew } from './versions/later-settings.ts'
@@ -145,11 +147,27 @@ function elsewhere(
   }
 }
 
+/** The built-in chart is the last patch release, and rejects what earlier ones of the same minor version accept. */
+function removedByPatch(
+  { catalog: { chartVersion }, minor }: RuleContext,
+  name: string,
+): Omit<Problem, 'paths'> | null {
+  const release = removedInPatch.releases.find((one) => minorOf(one) === minor)
+  if (name !== removedInPatch.path || release === undefined) return null
+  const isAccepted = (patchOf(chartVersion) ?? 0) < (patchOf(release) ?? 0)
+  return {
+    message: t`Chart ${release} and later reject ${name}, which earlier ones accept.`,
+    ...(isAccepted && { severity: 'warning' }),
+  }
+}
+
 /** @param rest the overrides without unknown keys */
 function unknownKey(context: RuleContext, rejection: SchemaRejection, rest: JsonObject): Problem {
   const path = rejection.path ?? []
   const name = formatPath(path)
   const remove = fix.confirm(t`Remove ${name}`, editFix.unset(path))
+  const byPatch = removedByPatch(context, name)
+  if (byPatch) return { paths: [path], fix: remove, ...byPatch }
   const other = otherVersionsAt(context, path)
   if (other?.isTooNew) return tooNew(context, other)
   const moved = elsewhere(context, path, rest, other)
@@ -212,6 +230,7 @@ export const schema: readonly Rule[] = [
         { overrides: { controlPlain: {} } },
         { overrides: { sync: { ingresses: { enabled: true } } } },
         { chart: '0.24', overrides: { controlPlane: { distro: { k8s: { image: { tag: 'v1.32.1' } } } } } },
+        { chart: '0.21', overrides: set({}, pathOf(removedInPatch.path), true) },
       ],
       good: [{ overrides: { controlPlane: { statefulSet: { labels: { team: 'a' } } } } }],
     },

@@ -592,10 +592,10 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       /are only available in the vCluster Pro/,
       /pro feature is not (?:enabled|allowed)/,
     ],
-    means: 'The values enable a feature that needs the Pro image and a licence.',
+    means: 'The values enable a feature that needs the Pro image and a license.',
     causes: [
       {
-        title: 'The control plane has no licence',
+        title: 'The control plane has no license',
         rule: 'image-pro-no-licence',
         check: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
         expected: 'The answer is "not found".',
@@ -626,7 +626,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         ],
       },
       {
-        title: 'Embedded etcd needs a licence',
+        title: 'Embedded etcd needs a license',
         also: [/[Ee]mbedded [Ee]tcd/],
         when: [['controlPlane.backingStore.etcd.embedded.enabled', 'is', true]],
         check: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
@@ -634,21 +634,21 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         never: 'Do not change the backing store of a running cluster: it would start empty.',
         steps: [
           {
-            text: 'Add the cluster to vCluster Platform, which provides the licence.',
+            text: 'Add the cluster to vCluster Platform, which provides the license.',
             commands: ['vcluster platform add vcluster $VC --namespace=$NS --project=PROJECT'],
           },
-          { text: 'For a new cluster without a licence, use controlPlane.backingStore.etcd.deploy instead.' },
+          { text: 'For a new cluster without a license, use controlPlane.backingStore.etcd.deploy instead.' },
         ],
       },
       {
-        title: 'Syncing custom resources needs a licence',
+        title: 'Syncing custom resources needs a license',
         also: [/generic-sync|Generic Sync/],
         settings: ['sync.toHost.customResources', 'sync.fromHost.customResources'],
         check: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
         expected: 'The answer is "not found".',
         steps: [
           {
-            text: 'Add the cluster to vCluster Platform, which provides the licence.',
+            text: 'Add the cluster to vCluster Platform, which provides the license.',
             commands: ['vcluster platform add vcluster $VC --namespace=$NS --project=PROJECT'],
           },
           {

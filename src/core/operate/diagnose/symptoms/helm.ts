@@ -565,7 +565,7 @@ export const helmSymptoms: readonly Symptom[] = [
         expected: 'The command asks for a login.',
         steps: [
           {
-            text: 'Log in with vcluster platform login, or add --add=false if the licence comes from elsewhere.',
+            text: 'Log in with vcluster platform login, or add --add=false if the license comes from elsewhere.',
           },
         ],
       },
