@@ -14,6 +14,7 @@ test('the editor is in German, and changing the language keeps the user’s work
   // Below the first line, the editor shows defaults that link to their fields.
   const line = editor.locator('.view-line').first()
   await line.click()
+  await page.keyboard.press('Control+End')
   await page.keyboard.type('controlPlane:\n')
   await page.keyboard.press('Control+Space')
   const suggestion = page.locator('.suggest-widget').getByText(/backingStore/)

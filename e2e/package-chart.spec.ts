@@ -21,6 +21,8 @@ async function drop(page: Page, name: string, texts: ChartTexts): Promise<void> 
   await fire('drop')
 }
 
+const withoutComments = (text: string): string => text.replaceAll(/^ *#.*\n/gm, '')
+
 async function manifests(wizard: Wizard): Promise<string> {
   await wizard.tab(/^Manifests/)
   return wizard.outputText()
@@ -34,7 +36,7 @@ test('a setting that only a dropped chart has can be found, set and rendered', a
   await page.keyboard.type('dares')
   await page.getByRole('option', { name: /courage\.level/ }).click()
   await wizard.fill('courage.level', '7')
-  expect(await wizard.values()).toBe('courage:\n  level: 7\n')
+  expect(withoutComments(await wizard.values())).toBe('courage:\n  level: 7\n')
   await page.goto('./#settings/courage.enabled')
   await page.getByRole('switch').click()
   await expect(page.getByRole('tab', { name: /^Manifests/ })).toContainText('2')
@@ -50,7 +52,7 @@ test('a wrapping chart is edited below its key, with its own defaults and object
   await expect(page.getByText(/^Opened acme 1\.2\.3/)).toBeVisible()
   await page.getByRole('switch').click()
   await expect(page.getByText('nested under "tenant"')).toBeVisible()
-  expect(await wizard.values()).toBe('tenant:\n  courage:\n    enabled: true\n')
+  expect(withoutComments(await wizard.values())).toBe('tenant:\n  courage:\n    enabled: true\n')
   await expect(page.getByRole('tab', { name: /^Manifests/ })).toContainText('3')
   const objects = await manifests(wizard)
   expect(objects).toMatch(/name: courage\ndata:\n {2}level: ['"]5['"]/)
