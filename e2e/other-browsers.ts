@@ -52,7 +52,7 @@ async function journey(session: Session, url: string): Promise<void> {
   await evaluate(
     `void (window.errors = [], ['error', 'unhandledrejection'].forEach((type) => addEventListener(type, (event) => errors.push(String(event.message ?? event.reason)))))`,
   )
-  await shows(editor, 'backingStore')
+  await shows(editor, 'highAvailability')
   await click('//input[@value="gke"]')
   await shows(editor, 'on Google GKE')
   // WebKit's window is too narrow for the step list.

@@ -264,8 +264,11 @@ export const affinity: readonly Rule[] = [
       'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1',
       'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1',
     ],
-    check: (context) =>
-      affinityTermsOf(context)
+    check(context) {
+      const harmless = workloadsOf(context)
+        .filter((workload) => workload.replicas <= 1 || isHeldApart(context, workload))
+        .map(({ name }) => name)
+      return affinityTermsOf(context)
         .filter((term) => term.kind === 'podAntiAffinity' && isObject(term.term) && !selectsItself(term))
         .map((term) => {
           const { workload, path } = term
@@ -275,10 +278,11 @@ export const affinity: readonly Rule[] = [
             paths: [[...path, ...inner(term), 'labelSelector']],
             message: t`The rule selects ${text}, but the ${workload.pods} have ${selectorText(workload.selector)}, so it has no effect.`,
             // The term may be meant to keep other pods away.
-            ...((workload.replicas <= 1 || isHeldApart(context, workload)) && { severity: 'info' }),
+            ...(harmless.includes(workload.name) && { severity: 'info' }),
             ...(isFeasible(context, term) ? { fix: selectOwnPods(context, term) } : {}),
           }
-        }),
+        })
+    },
     examples: {
       bad: [
         { overrides: controlPlane(3, required({ app: 'vcluster', release: 'other' })) },

@@ -30,26 +30,21 @@ function exportedHosts({ values }: RuleContext): readonly { readonly path: Path;
 }
 
 /** A wildcard in a certificate stands for exactly one label. */
-export const sanMatches = (name: string, host: string): boolean =>
-  name === host || (name.startsWith('*.') && host.slice(host.indexOf('.')) === name.slice(1))
+const wildcardOf = (host: string): string => host.replace(/^[^.]*(?=\.)/, '*')
+
+export const sanMatches = (name: string, host: string): boolean => name === host || name === wildcardOf(host)
 
 /**
- * Whether the certificate includes a host. Addresses of the Service and of nodes are added while it runs, so they count as included if the
+ * Tells whether the certificate includes a host. Addresses of the Service and of nodes are added while it runs, so they count as included if the
  * Service has any.
  */
-function isIncluded(context: RuleContext, host: string): boolean {
-  const { values, release } = context
+function includedHosts({ values, release, assumed }: RuleContext): (host: string) => boolean {
   const type = read.text(values, [...service, 'type'])
   const domain = read.text(values, pathOf('networking.advanced.clusterDomain'))
-  if (isAddress(host)) {
-    if (host === '127.0.0.1' || type === 'NodePort' || type === 'LoadBalancer') return true
-    if (read.flag(values, pathOf('controlPlane.standalone.enabled'))) return true
-  }
-  // If nobody stated the name of the release, `team-a` and `team-a.vcluster-team-a` may be its own Service.
-  if (context.assumed?.includes('name') === true && /^[-a-z0-9]+(?:\.[a-z0-9]+-[-a-z0-9]+)?$/.test(host))
-    return true
-  // AWS gives load balancers a name instead of an address.
-  if (type === 'LoadBalancer' && host.endsWith('.amazonaws.com')) return true
+  const hasAddresses =
+    type === 'NodePort' ||
+    type === 'LoadBalancer' ||
+    read.flag(values, pathOf('controlPlane.standalone.enabled'))
   const api = 'kubernetes.default.svc'
   const names = [
     'localhost',
@@ -65,7 +60,15 @@ function isIncluded(context: RuleContext, host: string): boolean {
     read.text(values, [...service, 'clusterIP']),
     ...read.list(values, extraSans),
   ]
-  return names.some((name) => typeof name === 'string' && sanMatches(name.toLowerCase(), host))
+  const known = new Set(names.filter((name) => typeof name === 'string').map((name) => name.toLowerCase()))
+  return (host) =>
+    known.has(host) ||
+    known.has(wildcardOf(host)) ||
+    (isAddress(host) && (host === '127.0.0.1' || hasAddresses)) ||
+    // If nobody stated the name of the release, `team-a` and `team-a.vcluster-team-a` may be its own Service.
+    (assumed?.includes('name') === true && /^[-a-z0-9]+(?:\.[a-z0-9]+-[-a-z0-9]+)?$/.test(host)) ||
+    // AWS gives load balancers a name instead of an address.
+    (type === 'LoadBalancer' && host.endsWith('.amazonaws.com'))
 }
 
 const exporting = (exportKubeConfig: JsonObject, controlPlane: JsonObject = {}): Example => ({
@@ -87,8 +90,9 @@ export const certificate: readonly Rule[] = [
       const { values } = context
       // Another rule reports the host of the TLSRoute.
       const routed = read.flag(values, [...route, 'enabled']) ? read.text(values, [...route, 'host']) : ''
+      const isIncluded = includedHosts(context)
       const missing = exportedHosts(context).filter(
-        ({ host }) => host !== routed.toLowerCase() && !isIncluded(context, host),
+        ({ host }) => host !== routed.toLowerCase() && !isIncluded(host),
       )
       const hosts = [...new Set(missing.map(({ host }) => host))]
       if (hosts.length === 0) return []
@@ -126,13 +130,14 @@ export const certificate: readonly Rule[] = [
     title: 'Invalid name for the certificate',
     why: 'extraSANs takes host names and IP addresses. A URL or port is written to the certificate as it is, and then matches no connection.',
     docs: [source],
-    check: (context) =>
-      read.list(context.values, extraSans).flatMap((name, index) => {
+    check(context) {
+      const isIncluded = includedHosts(context)
+      return read.list(context.values, extraSans).flatMap((name, index) => {
         if (typeof name !== 'string' || isAddress(name) || isHostName(name, { isRelaxed: true })) return []
         const path = [...extraSans, String(index)]
         const host = /\/\d+$/.test(name) ? null : bareHost(name)
         // Only a host that is missing because of this entry makes a connection fail.
-        const isHarmless = host === null || isIncluded(context, host)
+        const isHarmless = host === null || isIncluded(host)
         return [
           {
             paths: [path],
@@ -143,7 +148,8 @@ export const certificate: readonly Rule[] = [
             }),
           },
         ]
-      }),
+      })
+    },
     examples: {
       bad: [
         { overrides: { controlPlane: withSans('https://api.example.com:443') } },
