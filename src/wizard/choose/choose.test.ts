@@ -231,3 +231,26 @@ test.each(['store: external-database', 'preset: own-database'])(
     expect(back.overrides).toMatchObject(overrides)
   },
 )
+
+test('default limits that were turned on last stay on with the quota', () => {
+  const config = clicked(
+    firstVisit(),
+    'quota: on',
+    'default-limits: off',
+    'quota: off',
+    'default-limits: on',
+    'quota: on',
+  )
+  expect(at(config, 'policies.limitRange.enabled')).toBe(true)
+})
+
+test('the address is set aside with a Gateway that an older chart lacks', () => {
+  const gateway = typed(
+    typed(clicked(firstVisit(), 'api-access: gateway'), 'controlPlane.tlsRoute.host', 'api.example.com'),
+    'exportKubeConfig.server',
+    'https://api.example.com',
+  )
+  const older = clicked(gateway, 'chart: 0.24')
+  expect(at(older, 'exportKubeConfig')).toBeUndefined()
+  expect(resultOf(clicked(older, `chart: ${gateway.chart}`))).toEqual(resultOf(gateway))
+})

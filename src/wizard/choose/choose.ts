@@ -56,6 +56,17 @@ function restore(result: Config, { plain, wanted, facts }: Difference, from: Con
   return apply(result, { edits, ...(facts && { cluster: facts }) })
 }
 
+/** What a click has just turned on stays on when an earlier answer of another choice returns. */
+function keepingOn(aside: SetAside, before: Config, after: Config): SetAside {
+  const edits = diff(before.overrides, after.overrides)
+    .filter(
+      ({ path, after: value }) =>
+        value === true && get(aside.plain, path) === true && get(aside.wanted, path) === false,
+    )
+    .map(toEdit)
+  return edits.length > 0 ? { ...aside, wanted: edits.reduce(applyEdit, aside.wanted) } : aside
+}
+
 /**
  * Gives a choice another answer. This is the only way in which a control rewrites settings.
  *
@@ -94,5 +105,6 @@ export function choose(config: Config, choice: FormChoice, answer: string, chart
       answer: one.answer,
       ...differenceOf(write(next, one.answer), one.wanted),
     }))
-  return apply(next, { aside: [...aside, ...next.aside.filter((one) => one.choice !== choice.id)] })
+  const others = next.aside.filter((one) => one.choice !== choice.id)
+  return apply(next, { aside: [...aside, ...others.map((one) => keepingOn(one, config, next))] })
 }

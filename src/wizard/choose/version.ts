@@ -10,6 +10,7 @@ import {
   type JsonObject,
   toEdit,
 } from '../../core/index.ts'
+import { accessMethodIn, apiAccess } from '../access.ts'
 import { distroIn, distros } from '../choices.ts'
 import { distribution } from '../distro.ts'
 import { follow } from '../presets/choose.ts'
@@ -43,10 +44,16 @@ export const versionChoice: FormChoice = {
   id: 'version',
   read: ({ config }) => answerOf(distroIn(config.overrides), config.chart),
   write: (input, answer, { catalogOf }) => {
-    const { config, catalog } = input
+    const { config, catalog, view } = input
     const { distro, chart } = partsOf(answer)
     const edits = distro === distroIn(config.overrides) ? [] : distribution.write(input, distro)
-    const switched = apply(config, { edits })
+    const method = accessMethodIn(view.effective)
+    // The address goes with a method that the chart lacks, or the kubeconfig would point to nothing.
+    const isClosed =
+      config.cluster.previous === null &&
+      method &&
+      describe(catalogOf(chart), method.sign[0].split('.')) === null
+    const switched = apply(config, { edits: [...edits, ...(isClosed ? apiAccess.write(input, 'host') : [])] })
     const next = apply(switched, follow(switched, { chart }))
     if (chart === config.chart) return patchTo(next)
     const overrides = moveToChart(next.overrides, catalog, catalogOf(chart), config.cluster.previous?.values)

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Config, Patch } from '../../../core/index.ts'
+import { apply, type Config, type Patch } from '../../../core/index.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { targetConfig, current, useWizard, whenState } from './store.ts'
@@ -47,6 +47,17 @@ async function changeVersion(
 export function changeChart(minor: string, also: Pick<Patch, 'cluster'> = {}): Promise<void> {
   requested.setState(minor, true)
   return changeVersion('chart', ({ answerForChart }, config) => answerForChart(config, minor), also)
+}
+
+/** Gives the version and the distribution of a fix as an answer, so that what was set aside for them returns. */
+export function applyVersionFix({
+  chart,
+  edits = [],
+}: Pick<Patch, 'edits'> & { readonly chart: string }): Promise<void> {
+  requested.setState(chart, true)
+  return changeVersion('chart', ({ answerForChart }, config) =>
+    answerForChart(apply(config, { edits }), chart),
+  )
 }
 
 /** Changes the distribution, and the chart if it lacks that one or was chosen for the last one. */

@@ -7,6 +7,10 @@ import { sanMatches } from './certificate.ts'
 import { editFix, editList, fix } from './fixes.ts'
 import { shown } from './wording.ts'
 
+/** Usual class names of other controllers than ingress-nginx. Any other name may be one of its own. */
+const otherControllers =
+  /traefik|haproxy|cilium|contour|kong|istio|apisix|openshift|tailscale|cloudflare|azure|\b(?:alb|gce)\b/
+
 const ingress = pathOf('controlPlane.ingress')
 const route = pathOf('controlPlane.tlsRoute')
 const extraSans = pathOf('controlPlane.proxy.extraSANs')
@@ -223,8 +227,17 @@ export const exposureRules: readonly Rule[] = [
           ([key, value]) =>
             key.endsWith('ssl-passthrough') && !key.startsWith(nginx) && shown(value) === 'true',
         )
-        const message = t`The annotations are for ingress-nginx, so ${className} terminates TLS.`
-        return passes ? [] : [{ paths: [classPathOf(context)], message }]
+        if (passes) return []
+        const paths = [classPathOf(context)]
+        return otherControllers.test(className)
+          ? [{ paths, message: t`The annotations are for ingress-nginx, so ${className} terminates TLS.` }]
+          : [
+              {
+                paths,
+                severity: 'info',
+                message: t`Unless ${className} is a class of ingress-nginx, it terminates TLS.`,
+              },
+            ]
       }
       if (shown(get(context.values, path)) === 'true') return []
       const cure =

@@ -117,7 +117,9 @@ export const resourceRules: readonly Rule[] = [
             ? t`A CPU limit of ${shown(configured)} throttles the API server, so the control plane starts slowly and may restart under load.`
             : t`With a memory limit of ${shown(configured)}, the control plane may be killed: it uses about 560 MiB when idle.`
         const cure = fix.confirm(t`Raise the limit to ${better}`, editFix.set(path, better))
-        return [{ paths: [path], message, fix: cure }]
+        // Restarts are reported for half a CPU or less.
+        const isMild = resource === 'cpu' && amount > 0.5
+        return [{ paths: [path], message, fix: cure, ...(isMild && { severity: 'info' as const }) }]
       })
     },
     examples: {
