@@ -57,6 +57,16 @@ test('the fix for the old version of k3s also changes the distro, after a previe
   await waitFor(() => expect([config().chart, config().overrides]).toEqual(['0.38', {}]), slow)
 })
 
+test('that fix brings back the Kubernetes version that k3s had set aside', async () => {
+  const { user, config, values } = await openPage({ at: 'distro' })
+  await user.click(radio(/1\.34/))
+  await user.click(radio(/^k3s/))
+  await user.click(await form().findByRole('button', { name: 'Use k8s on vCluster 0.38' }, slow))
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Apply' }))
+  await waitFor(() => expect(config().chart).toBe('0.38'), slow)
+  expect(values()).toContain('tag: v1.34.')
+})
+
 test('offers no downgrade of a running cluster', async () => {
   const config = { ...withK3s, release: { ...withK3s.release, isUpgrade: true } }
   await openPage({ at: 'distro', config })

@@ -4,8 +4,8 @@ import { fieldPlaceOf } from '../../../wizard/pages.ts'
 /**
  * The step where a finding can be fixed: that of its field, the first step for release and cluster, or the installation if no step has the field.
  */
-export function stepOfFinding({ paths }: Finding): string {
-  if (paths.length === 0) return 'start'
+export function stepOfFinding({ paths, field }: Finding): string {
+  if (paths.length === 0) return field === 'chart' ? 'distro' : 'start'
   for (const path of paths) {
     const place = fieldPlaceOf(path)
     if (place) return place.step
