@@ -7,7 +7,7 @@ import { Icon, type IconName } from '../../../ui/Icon.tsx'
 import { Note, FactSources, Tag } from '../../../ui/Text.tsx'
 import { keepingFocus } from './keep-focus.ts'
 import { needsPreview } from '../state/needs-preview.ts'
-import { applyVersionFix } from '../state/change-chart.ts'
+import { changeChart } from '../state/change-chart.ts'
 import { applyPatch, current } from '../state/store.ts'
 import { lazyWithPreload } from '../loading/first-paint.tsx'
 import styles from './FindingCard.module.css'
@@ -112,7 +112,7 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
       setAsking(null)
       // Another version may have settings under other names.
       if (patch.chart === undefined) applyPatch(patch)
-      else void applyVersionFix({ ...patch, chart: patch.chart })
+      else void changeChart(patch.chart, { edits: patch.edits ?? [] })
     })
   }
   const fixes = [fix, ...alternatives]

@@ -20,7 +20,7 @@ export function useComingChart(): string | null {
 async function changeVersion(
   control: string,
   answerFor: (versions: Versions, config: Config) => string,
-  also: Pick<Patch, 'cluster'> = {},
+  also: Pick<Patch, 'cluster' | 'edits'> = {},
 ): Promise<void> {
   const turn = ++latest
   try {
@@ -29,7 +29,7 @@ async function changeVersion(
       import('./make-choice.ts'),
     ])
     const config = targetConfig(current())
-    const answer = answerFor(versions, config)
+    const answer = answerFor(versions, apply(config, also))
     for (const chart of await Promise.all(versions.chartsFor(config, answer).map((one) => loadAnyChart(one))))
       if (chart) knownCatalogs.set(chart.catalog.minor, chart.catalog)
     // The files of an earlier choice can arrive after those of a later one.
@@ -44,20 +44,9 @@ async function changeVersion(
 }
 
 /** Changes the target version and moves the settings that it has under other names. `also` is part of that step. */
-export function changeChart(minor: string, also: Pick<Patch, 'cluster'> = {}): Promise<void> {
+export function changeChart(minor: string, also: Pick<Patch, 'cluster' | 'edits'> = {}): Promise<void> {
   requested.setState(minor, true)
   return changeVersion('chart', ({ answerForChart }, config) => answerForChart(config, minor), also)
-}
-
-/** Gives the version and the distribution of a fix as an answer, so that what was set aside for them returns. */
-export function applyVersionFix({
-  chart,
-  edits = [],
-}: Pick<Patch, 'edits'> & { readonly chart: string }): Promise<void> {
-  requested.setState(chart, true)
-  return changeVersion('chart', ({ answerForChart }, config) =>
-    answerForChart(apply(config, { edits }), chart),
-  )
 }
 
 /** Changes the distribution, and the chart if it lacks that one or was chosen for the last one. */

@@ -24,7 +24,11 @@ export type Answers = readonly (readonly [choice: FormChoice, answer: string])[]
  * @param control where the page says what else has changed
  * @param also is part of that step
  */
-export function makeChoices(control: string, answers: Answers, also: Pick<Patch, 'cluster'> = {}): void {
+export function makeChoices(
+  control: string,
+  answers: Answers,
+  also: Pick<Patch, 'cluster' | 'edits'> = {},
+): void {
   const before = current()
   const from = targetConfig(before)
   const next = answers.reduce<Config>(
