@@ -156,7 +156,8 @@ export function changeAccessMethod({ effective }: Pick<View, 'effective'>, id: s
   const left = accessMethods.filter((one) => one !== next && valueAt(effective, one.sign[0]) === one.sign[1])
   if (next === before && left.length === 0) return []
   const old = addressAt(effective, before)
-  const { host = '' } = old ?? {}
+  const isOn = next !== undefined && valueAt(effective, next.sign[0]) === next.sign[1]
+  const { host = '' } = (isOn ? addressAt(effective, next) : null) ?? old ?? {}
   const fits = next && host !== '' && !(next.host && isIp(host))
   return [
     ...left

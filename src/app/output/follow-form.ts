@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import { locator, type Path } from '../../core/index.ts'
+import { type Config, equals, locator, type Path } from '../../core/index.ts'
 import type { LineRequest } from '../../editor/CodePane.tsx'
 import { toEditor } from '../../editor/text.ts'
 import { steps } from '../../wizard/index.ts'
@@ -8,8 +8,10 @@ import { fieldsOf, pages } from '../../wizard/pages.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { useReveal } from '../base/routing/place-finding.ts'
 import { useView } from '../base/routing/route.ts'
+import { notify } from '../base/state/notices.ts'
 import { current, subscribe, useWizard, valuesText } from '../base/state/store.ts'
 import { changedLines } from './changed-lines.ts'
+import { messages } from './messages.ts'
 
 /** The place in the values file that the form is about. */
 interface Followed {
@@ -51,6 +53,10 @@ function showView(view: string): void {
   else if (view === 'output') store.setState({ reveal: reveal && { ...reveal } })
 }
 
+/** Whether the form has changed the values behind a text that cannot be read. */
+const isWaiting = (before: Config, after: Config): boolean =>
+  after.unread !== null && after.unread === before.unread && !equals(after.overrides, before.overrides)
+
 /** Follows edits and the field in use, whichever came last. Returns a function to stop. */
 function followFields(): () => void {
   let last = current()
@@ -60,6 +66,7 @@ function followFields(): () => void {
   const stopEdits = subscribe((state) => {
     const before = last
     last = state
+    if (isWaiting(before.config, state.config)) notify({ tone: 'info', text: messages.waitsForRepair() })
     if (valuesText(state) === valuesText(before) || !before.ready) return
     if (state.config.text !== before.config.text || state.config.unread !== null) {
       // The text was typed or replaced.

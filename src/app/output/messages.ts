@@ -10,6 +10,7 @@ export const actionMessages = {
 }
 
 export const messages = {
+  waitsForRepair: () => t`The file will show this change once its error is fixed.`,
   nothingSet: () => t`The file is empty: the chart defaults apply.`,
   below: (key: string, chart: string) =>
     t`In the file, these values are nested under "${key}", where ${chart} expects them.`,

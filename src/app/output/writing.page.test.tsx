@@ -39,3 +39,14 @@ test('offers to clean up text that was copied with surrounding text', async () =
   await user.click(screen.getByRole('button', { name: 'Clean up the copied text' }))
   expect(values()).toBe(text)
 })
+
+test('says that a change in the form waits while the text is invalid', async () => {
+  const { user } = await openPage({ at: 'high-availability', width: 390 })
+  await user.click(await screen.findByRole('button', { name: 'Edit' }))
+  await user.click(screen.getByRole('textbox', { name: 'values.yaml' }))
+  await user.paste('sync: [\n')
+  expect(screen.queryByText(/once its error is fixed/)).toBeNull()
+  await user.click(screen.getByRole('spinbutton', { name: 'Control-plane replicas' }))
+  await user.keyboard('{ArrowUp}')
+  expect(await screen.findByText(/once its error is fixed/)).toBeTruthy()
+})

@@ -254,3 +254,10 @@ test('the address is set aside with a Gateway that an older chart lacks', () => 
   expect(at(older, 'exportKubeConfig')).toBeUndefined()
   expect(resultOf(clicked(older, `chart: ${gateway.chart}`))).toEqual(resultOf(gateway))
 })
+
+test('of two access methods in a file, the chosen one keeps its host', () => {
+  const ingress = { enabled: true, host: 'api.example.com' }
+  const overrides = { controlPlane: { ingress, service: { spec: { type: 'LoadBalancer' } } } }
+  const chosen = clicked({ ...defaultConfig, start: noStart, overrides }, 'api-access: ingress')
+  expect(at(chosen, 'controlPlane')).toEqual({ ingress })
+})
