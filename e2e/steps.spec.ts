@@ -104,3 +104,15 @@ test('two clicks choose a hard disk for etcd and show its warning', async ({ wiz
   await page.getByRole('option', { name: /HDD/ }).first().click()
   await expect(field).toHaveAccessibleDescription(/HDD storage for etcd/)
 })
+
+test('Tab leaves the editor after a change that the user did not type', async ({ wizard, page }) => {
+  await wizard.openSmall('backing-store')
+  await page.getByRole('radio', { name: /^Deployed etcd/ }).click()
+  const editor = page.getByTestId('code-pane')
+  await expect(editor).toContainText('backingStore')
+  await editor.locator('.view-line').first().click()
+  await page.keyboard.press('ControlOrMeta+Z')
+  await expect(editor).not.toContainText('backingStore')
+  await page.keyboard.press('Tab')
+  await expect(editor.locator(':focus')).toHaveCount(0)
+})

@@ -71,7 +71,9 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
     if (!host.current) return undefined
     const created = createEditor(host.current, props.label, canWrite)
     const model = created.getModel()
-    const unbind = canWrite ? bindKeys(created, { onUndo: () => undo(), onRedo: () => redo() }) : undefined
+    const unbind = canWrite
+      ? bindKeys(created, { onUndo: () => undo(), onRedo: () => redo() }, () => !showing.current)
+      : undefined
     model?.onDidChangeContent(() => typed(model.getValue()))
     setEditor(created)
     return () => {

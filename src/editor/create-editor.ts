@@ -84,7 +84,11 @@ export interface Writing {
 }
 
 /** Connects the editor's undo and redo keys to the page, and makes Tab indent only while the user types. Returns a function to unbind. */
-export function bindKeys(editor: Editor, { onUndo, onRedo }: Omit<Writing, 'onEdit'>): () => void {
+export function bindKeys(
+  editor: Editor,
+  { onUndo, onRedo }: Omit<Writing, 'onEdit'>,
+  isTyped: () => boolean,
+): () => void {
   const { CtrlCmd, Shift } = monaco.KeyMod
   const { KeyZ, KeyY, Escape } = monaco.KeyCode
   editor.addCommand(CtrlCmd | KeyZ, onUndo)
@@ -96,9 +100,9 @@ export function bindKeys(editor: Editor, { onUndo, onRedo }: Omit<Writing, 'onEd
     '!suggestWidgetVisible && !findWidgetVisible && !editorHasSelection && !markersNavigationVisible && !inSnippetMode && !parameterHintsVisible',
   )
   const back = editor.onDidBlurEditorText(() => editor.updateOptions({ tabFocusMode: true }))
-  // The form changes the text as well.
+  // An edit of the form can arrive after Tab has moved on to the editor.
   const typed = editor.onDidChangeModelContent(() => {
-    if (editor.hasTextFocus()) editor.updateOptions({ tabFocusMode: false })
+    if (editor.hasTextFocus() && isTyped()) editor.updateOptions({ tabFocusMode: false })
   })
   return () => {
     back.dispose()
