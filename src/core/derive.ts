@@ -22,7 +22,7 @@ import { valuesYaml } from './text/values/write-yaml.ts'
 export { exampleConfig } from './checks/rules/example-config.ts'
 export { rules } from './checks/rules/index.ts'
 export type { LoadedChart } from './chart/render-config.ts'
-export { sideOf } from './cluster/running-changes.ts'
+export { stateOfConfig } from './cluster/running-changes.ts'
 export { runningIds } from './checks/rules/running-cluster.ts'
 export { type DefectWarning, defectsOf } from './chart/facts/defects.ts'
 

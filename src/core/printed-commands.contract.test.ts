@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { diagnosis, page, rest } from '../i18n/de/index.ts'
 import { cases } from './cluster/changes/cases.fixture.ts'
-import { nestedValues } from './cluster/changes/side.fixture.ts'
+import { nestedValues } from './cluster/changes/state.fixture.ts'
 import type { Installer } from './config.ts'
 import { failureTable, installationOf, toDoAfter } from './cluster/failures/index.ts'
 import type { JsonObject } from './text/json.ts'

@@ -1,4 +1,4 @@
-import type { Changes, Side } from '../../core/cluster/changes/index.ts'
+import type { Changes, State } from '../../core/cluster/changes/index.ts'
 import type { Config, Installer } from '../../core/index.ts'
 import { type Plan, usualFileName } from '../../core/operate/plan/plan.ts'
 import type { TargetFile } from '../../core/exchange/targets/targets.ts'
@@ -41,7 +41,7 @@ export async function requestText({ from, to, effects }: Changes, plan: Plan): P
     import('../../core/operate/upgrades/step-file.ts'),
   ])
   const { name } = config.release
-  const fileAt = ({ catalog, overrides: values }: Side): ReturnType<typeof stepFile> =>
+  const fileAt = ({ catalog, overrides: values }: State): ReturnType<typeof stepFile> =>
     stepFile(ownFile(config), { release: name, catalog, values })
   const [{ text: before }, { text: after, hasSecret }] = await Promise.all([fileAt(from), fileAt(to)])
   const file = { name: usualFileName(toolOf(config)), before, after, hasSecret }

@@ -1,5 +1,5 @@
-import { effectsOf, headline, replacedEffect, rowsOf, type Side } from '../../core/cluster/changes/index.ts'
-import { sideOf } from '../../core/derive.ts'
+import { effectsOf, headline, replacedEffect, rowsOf, type State } from '../../core/cluster/changes/index.ts'
+import { stateOfConfig } from '../../core/derive.ts'
 import { defaultConfig } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
@@ -121,8 +121,8 @@ async function checkValues(
 }
 
 interface Sides {
-  readonly from: Side
-  readonly to: Side
+  readonly from: State
+  readonly to: State
   /** Paths of values that are wrong only after the change. */
   readonly errors: Parameters<typeof effectsOf>[2]
   readonly warnings: readonly Warning[]
@@ -140,8 +140,12 @@ async function sidesOf(
   const version = await findVersion(chartOf(next) ?? chartOf(old) ?? usual ?? old.target)
   if (!running || !version) return null
   const release = { ...defaultConfig.release, ...next.release, isUpgrade: true }
-  const render = ({ values }: ImportedRelease, { ...chart }: typeof version): Side =>
-    sideOf({ ...defaultConfig, release, chart: chart.catalog.minor, overrides: values }, chart, nativeCodec)
+  const render = ({ values }: ImportedRelease, { ...chart }: typeof version): State =>
+    stateOfConfig(
+      { ...defaultConfig, release, chart: chart.catalog.minor, overrides: values },
+      chart,
+      nativeCodec,
+    )
   const { errors, warnings } = newFindings(
     { version: running, values: old.values },
     { version, values: next.values },

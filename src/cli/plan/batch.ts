@@ -1,5 +1,5 @@
-import { effectsOf, replacedEffect, type Side } from '../../core/cluster/changes/index.ts'
-import { sideOf } from '../../core/derive.ts'
+import { effectsOf, replacedEffect, type State } from '../../core/cluster/changes/index.ts'
+import { stateOfConfig } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
 import {
   chartField,
@@ -55,14 +55,14 @@ async function answer({ from, to }: FieldValue<typeof change>): Promise<object> 
 const rejected = (message: string): object => ({ error: { kind: 'schema', message } })
 
 /** Lines in a row are often about the same cluster. */
-const lately = new Map<string, Side>()
+const lately = new Map<string, State>()
 const kept = 64
 
-function rendered(chart: string, values: JsonObject, version: LoadedChart): Side {
+function rendered(chart: string, values: JsonObject, version: LoadedChart): State {
   const key = `${chart} ${JSON.stringify(values)}`
   const known = lately.get(key)
   if (known) return known
-  const side = sideOf(
+  const side = stateOfConfig(
     { ...defaultConfig, chart: version.catalog.minor, overrides: values },
     version,
     nativeCodec,

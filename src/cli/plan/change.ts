@@ -5,7 +5,7 @@ import {
   compareValues,
   effectsAlong,
   rowsOf,
-  type Side,
+  type State,
   skipEffects,
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
@@ -18,9 +18,9 @@ import type { LoadedChange } from './load-change.ts'
 import { newFindings, type Warning } from './new-findings.ts'
 import { saveFiles } from './save-files.ts'
 
-interface Upgrade {
+interface PlannedFiles {
   readonly plan: Plan
-  readonly to: Side
+  readonly to: State
   /** What must change in the new values before their chart accepts them. */
   readonly moved: readonly ValueChange[]
   /** The running version and the intermediate ones. */
@@ -37,7 +37,7 @@ function ownFileName(
 }
 
 /** The steps from the running side to the new one, through all versions between them. */
-export async function planUpgrade(change: LoadedChange): Promise<Upgrade> {
+export async function planUpgrade(change: LoadedChange): Promise<PlannedFiles> {
   const { options, running, written, config, installer, from } = change
   const { now, next } = change.charts
   const { to, moved } = adapted(change)
@@ -123,7 +123,7 @@ const changedFile = ({ options, running, wanted }: LoadedChange): ChangedFile | 
     : { name: inputName(options.to?.[0] ?? ''), before: running.file, after: wanted.file }
 
 /** The new side. If its chart rejects settings of an older one, the plan continues with their migration. */
-function adapted({ wanted, charts, render }: LoadedChange): Pick<Upgrade, 'to' | 'moved'> {
+function adapted({ wanted, charts, render }: LoadedChange): Pick<PlannedFiles, 'to' | 'moved'> {
   const to = render(charts.next, wanted.values)
   if (to.rejections.length === 0) return { to, moved: [] }
   const next = render(charts.next, carry(to.overrides, to.catalog).values)

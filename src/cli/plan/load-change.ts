@@ -1,6 +1,6 @@
-import { previousOf, type Side } from '../../core/cluster/changes/index.ts'
+import { previousOf, type State } from '../../core/cluster/changes/index.ts'
 import type { Team } from '../../core/checks/team/index.ts'
-import { sideOf } from '../../core/derive.ts'
+import { stateOfConfig } from '../../core/derive.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   type Config,
@@ -48,9 +48,9 @@ export interface LoadedChange {
   readonly charts: { readonly now: LoadedChart; readonly next: LoadedChart }
   readonly config: Config
   readonly installer: Installer
-  readonly from: Side
+  readonly from: State
   /** Renders values for this release and host cluster. */
-  readonly render: (version: LoadedChart, overrides: JsonObject) => Side
+  readonly render: (version: LoadedChart, overrides: JsonObject) => State
   readonly missing: readonly string[]
   /** Support of the target version; null if its dates are unknown. */
   readonly support: Support | null
@@ -88,8 +88,8 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
   const config = { ...defaultConfig, cluster, host, release }
   // Both sides run in the same way, also if only one of their files shows it.
   const deploymentMode = deploymentModeOf(change) ?? undefined
-  const render = (version: LoadedChart, overrides: JsonObject): Side => ({
-    ...sideOf({ ...config, chart: version.catalog.minor, overrides }, version, nativeCodec),
+  const render = (version: LoadedChart, overrides: JsonObject): State => ({
+    ...stateOfConfig({ ...config, chart: version.catalog.minor, overrides }, version, nativeCodec),
     deploymentMode,
   })
   const from = { ...render(now, running.values), created: options.created ?? null }
@@ -123,7 +123,7 @@ const missingIn = (side: string, { notes }: ImportedRelease): readonly string[] 
   notes.flatMap(({ isOpen, message }) => (isOpen ? [`${side}: ${message}`] : []))
 
 /** Says that the running chart would reject the file, so a comparison with it would be wrong. */
-function notRunning(file: string, { catalog, rejections }: Side): string {
+function notRunning(file: string, { catalog, rejections }: State): string {
   const reasons = rejections.map(({ path = [], message }) =>
     message.includes(formatPath(path)) ? `  ${message}` : `  ${formatPath(path)}: ${message}`,
   )

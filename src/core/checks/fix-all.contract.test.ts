@@ -6,10 +6,10 @@ import { mainPresets } from '../../wizard/presets/presets.ts'
 import { writeStartingPoint } from '../../wizard/presets/write.ts'
 import { compareManifests } from '../cluster/changes/compare-manifests.ts'
 import { effectsOf } from '../cluster/changes/effects.ts'
-import type { Side } from '../cluster/changes/side.ts'
+import type { State } from '../cluster/changes/state.ts'
 import { type Config, defaultConfig } from '../config.ts'
 import type { CorpusCase } from '../chart/corpus/compare-case.ts'
-import { derive, sideOf } from '../derive.ts'
+import { derive, stateOfConfig } from '../derive.ts'
 import { fixAll } from './fix-all.ts'
 import type { JsonObject } from '../text/json.ts'
 import { loadVersion } from '../chart/load-version.ts'
@@ -33,7 +33,7 @@ const starting = (chart: string): readonly JsonObject[] =>
   )
 
 /** What `plan` calls rejected or damage. */
-const troubleOf = (from: Side, to: Side): readonly string[] => [
+const troubleOf = (from: State, to: State): readonly string[] => [
   ...effectsOf(from, to).flatMap(({ effect, severity }) => (severity === 'error' ? [effect] : [])),
   ...compareManifests(from.manifests, to.manifests).changed.flatMap(({ rejectedFields }) =>
     rejectedFields.map(({ path }) => path.join('.')),
@@ -49,7 +49,7 @@ test.each([
   let fixes = 0
   for (const overrides of [...recorded(chart), ...starting(chart)]) {
     const config: Config = { ...defaultConfig, chart, cluster, overrides, confirmedChecks: allUnsure }
-    const from = sideOf(config, version)
+    const from = stateOfConfig(config, version)
     // Nothing runs with values that the chart rejects.
     if (from.rejections.length > 0) continue
     const running: Config =
@@ -58,7 +58,7 @@ test.each([
         : { ...config, cluster: { ...cluster, previous: { chart, values: overrides } } }
     const { config: fixed, applied } = fixAll(running, (next) => derive(next, version))
     fixes += applied.length
-    const trouble = troubleOf(from, sideOf({ ...config, overrides: fixed.overrides }, version))
+    const trouble = troubleOf(from, stateOfConfig({ ...config, overrides: fixed.overrides }, version))
     expect({ overrides, trouble }).toEqual({ overrides, trouble: [] })
   }
   expect(fixes).toBeGreaterThan(50)

@@ -1,4 +1,4 @@
-import type { Side } from '../cluster/changes/side.ts'
+import type { State } from '../cluster/changes/state.ts'
 import type { Manifest, RenderResult } from '../chart/render/chart.ts'
 import { listHostChecks } from './host-checks.ts'
 import { topologyOf } from '../cluster/topology/topology.ts'
@@ -9,7 +9,7 @@ import type { KubernetesCheck } from './language/rejected-values.ts'
 import { findMarkedValues } from './values-to-fill.ts'
 import { type Rendered, renderConfig, type LoadedChart } from '../chart/render-config.ts'
 import type { Rendering, RuleInput } from './rules/rule.ts'
-import { changesOf, sideOf } from '../cluster/running-changes.ts'
+import { changesOf, stateOfConfig } from '../cluster/running-changes.ts'
 import { isNameAssumed, purposeOf, deploymentModeOf } from '../cluster/assumptions/assume.ts'
 import { type WrittenScalar, writtenIn } from '../text/values/written.ts'
 
@@ -60,7 +60,7 @@ export function buildRuleInput(
   const changes = changesOf(config, version, codec, rendered, hasPlan)
   const intent = purposeOf(config)
   const deploymentMode = deploymentModeOf(config)
-  const render = (other: JsonObject): Side => sideOf({ ...config, overrides: other }, version, codec)
+  const render = (other: JsonObject): State => stateOfConfig({ ...config, overrides: other }, version, codec)
   return {
     values: effective,
     overrides: minimal,

@@ -7,9 +7,9 @@ import type { CorpusCase } from '../chart/corpus/compare-case.ts'
 import { loadVersion } from '../chart/load-version.ts'
 import { compareManifests } from '../cluster/changes/compare-manifests.ts'
 import { effectsOf } from '../cluster/changes/effects.ts'
-import type { Side } from '../cluster/changes/side.ts'
+import type { State } from '../cluster/changes/state.ts'
 import { type Config, defaultConfig } from '../config.ts'
-import { derive, exampleConfig, rules, sideOf } from '../derive.ts'
+import { derive, exampleConfig, rules, stateOfConfig } from '../derive.ts'
 import { quantityOf } from '../text/formats/quantity.ts'
 import { diff, formatPath, get } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
@@ -45,7 +45,7 @@ function inventedIn(before: Config, after: Config): readonly string[] {
 }
 
 /** Only an invalid amount or a wrong unit may be lowered. A container without a limit has that of the LimitRange, or none. */
-function loweredIn(from: Side, to: Side, { rule, severity }: Finding): readonly string[] {
+function loweredIn(from: State, to: State, { rule, severity }: Finding): readonly string[] {
   if (severity === 'error' || rule === 'resources-suspicious') return []
   const hasRange = from.manifests.some(({ object }) => object?.['kind'] === 'LimitRange')
   return diff(from.effective, to.effective).flatMap(({ path, before, after }) => {
@@ -60,7 +60,7 @@ function loweredIn(from: Side, to: Side, { rule, severity }: Finding): readonly 
 }
 
 /** What `plan` calls rejected or damage, apart from what it says without any change. Nothing runs with values that the chart rejects. */
-function troubleIn(from: Side, to: Side): readonly string[] {
+function troubleIn(from: State, to: State): readonly string[] {
   if (from.rejections.length > 0) return []
   const known = new Set(effectsOf(from, from).map(({ effect }) => effect))
   return [
@@ -90,14 +90,14 @@ test.each([
         only,
         mayBeRunning: true,
       })
-      let from: Side | undefined
+      let from: State | undefined
       for (const finding of findings)
         for (const fix of [finding.fix, ...(finding.alternatives ?? [])]) {
           if (fix?.kind !== 'safe' || !fix.patch.edits) continue
           checked++
           const fixed = { ...config, overrides: fix.patch.edits.reduce(applyEdit, config.overrides) }
-          from ??= sideOf(config, version)
-          const to = sideOf(fixed, version)
+          from ??= stateOfConfig(config, version)
+          const to = stateOfConfig(fixed, version)
           for (const fault of [
             ...inventedIn(config, fixed),
             ...loweredIn(from, to, finding),

@@ -2,8 +2,14 @@ import { t } from '../../i18n/index.ts'
 import { type Changes, effectsOf, isSame } from './changes/effects.ts'
 import type { ChangeEffect, Headline } from './changes/effect.ts'
 import { countUpgrades, headline, rowsOf } from './changes/rows.ts'
-import type { Side } from './changes/side.ts'
-import { effectsAlong, type Route, type Stop, stopsKey, stopsOf } from './changes/stops.ts'
+import type { State } from './changes/state.ts'
+import {
+  effectsAlong,
+  type UpgradeCharts,
+  type IntermediateUpgrade,
+  intermediateKey,
+  intermediateUpgrades,
+} from './changes/intermediate.ts'
 import { isEffectUnknown } from './secrets/left-out.ts'
 import { topologyOf } from './topology/topology.ts'
 import type { Config, Previous } from '../config.ts'
@@ -12,7 +18,7 @@ import type { JsonObject } from '../text/json.ts'
 import { type Rendered, renderConfig, type LoadedChart } from '../chart/render-config.ts'
 import { deploymentModeOf } from './assumptions/assume.ts'
 
-function toSide(config: Config, { catalog, effective, rejections, result }: Rendered): Side {
+function toState(config: Config, { catalog, effective, rejections, result }: Rendered): State {
   return {
     catalog,
     overrides: config.overrides,
@@ -26,51 +32,54 @@ function toSide(config: Config, { catalog, effective, rejections, result }: Rend
   }
 }
 
-/** A config as one side of a change to a running virtual cluster. */
-export const sideOf = (config: Config, version: LoadedChart, codec?: FastEncodings): Side =>
-  toSide(config, renderConfig(config, version, codec))
+/** A config as one state of a change to a running virtual cluster. */
+export const stateOfConfig = (config: Config, version: LoadedChart, codec?: FastEncodings): State =>
+  toState(config, renderConfig(config, version, codec))
 
 /** Cache for the rendered running version, which most edits do not affect. */
-const running = new WeakMap<Previous, { readonly config: Config; readonly side: Side }>()
+const running = new WeakMap<Previous, { readonly config: Config; readonly state: State }>()
 
 /** The running version, rendered with the name and host of the config; null if there is none, or its chart is not loaded. */
-function runningSide(config: Config, version: LoadedChart, codec?: FastEncodings): Side | null {
+function runningState(config: Config, version: LoadedChart, codec?: FastEncodings): State | null {
   const { previous, kubeVersion } = config.cluster
   if (!previous) return null
   const old = previous.chart === version.catalog.minor ? version : version.running
   if (old?.catalog.minor !== previous.chart) return null
   const known = running.get(previous)
   if (known?.config.release === config.release && known.config.cluster.kubeVersion === kubeVersion)
-    return known.side
+    return known.state
   const cluster = { ...config.cluster, previous: { ...previous, isPatched: false } }
   const now = { ...config, cluster, chart: previous.chart, overrides: previous.values }
-  const side = { ...sideOf(now, old, codec), created: previous.created ?? null }
-  running.set(previous, { config, side })
-  return side
+  const state = { ...stateOfConfig(now, old, codec), created: previous.created ?? null }
+  running.set(previous, { config, state })
+  return state
 }
 
 /** Renders values with exactly this chart, whichever patch release runs. */
-export function sideAt(
+export function stateAt(
   config: Config,
   chart: LoadedChart,
   overrides: JsonObject,
   codec?: FastEncodings,
-): Side {
+): State {
   const { previous } = config.cluster
   const cluster = { ...config.cluster, previous: previous && { ...previous, isPatched: true } }
-  return sideOf({ ...config, cluster, chart: chart.catalog.minor, overrides }, chart, codec)
+  return stateOfConfig({ ...config, cluster, chart: chart.catalog.minor, overrides }, chart, codec)
 }
 
 /** Cache for the intermediate versions, which most edits do not affect either. */
-const knownStops = new WeakMap<Side, { readonly key: string; readonly stops: readonly Stop[] }>()
+const knownUpgrades = new WeakMap<
+  State,
+  { readonly key: string; readonly upgrades: readonly IntermediateUpgrade[] }
+>()
 
 /** The sum of the upgrades that the plan makes. */
-function plannedEffects(from: Side, to: Side, route: Route): readonly ChangeEffect[] {
-  const key = stopsKey(to)
-  const known = knownStops.get(from)
-  const stops = known?.key === key ? known.stops : stopsOf(from, to, route)
-  knownStops.set(from, { key, stops })
-  return effectsAlong(from, stops, to)
+function plannedEffects(from: State, to: State, charts: UpgradeCharts): readonly ChangeEffect[] {
+  const key = intermediateKey(to)
+  const known = knownUpgrades.get(from)
+  const upgrades = known?.key === key ? known.upgrades : intermediateUpgrades(from, to, charts)
+  knownUpgrades.set(from, { key, upgrades })
+  return effectsAlong(from, upgrades, to)
 }
 
 /** The effects of the config on the running virtual cluster; null if there is none, or its chart is not loaded. */
@@ -81,18 +90,18 @@ export function changesOf(
   known?: Rendered,
   hasPlan = false,
 ): Changes | null {
-  const now = runningSide(config, version, codec)
+  const now = runningState(config, version, codec)
   if (!now) return null
   const rendered = known ?? renderConfig(config, version, codec)
-  const to = toSide(config, rendered)
+  const to = toState(config, rendered)
   // The new values may be the first to show the deployment mode.
   const from = now.deploymentMode === to.deploymentMode ? now : { ...now, deploymentMode: to.deploymentMode }
-  const render = (overrides: JsonObject): Side => sideOf({ ...config, overrides }, version, codec)
+  const render = (overrides: JsonObject): State => stateOfConfig({ ...config, overrides }, version, codec)
   const effects = hasPlan
     ? plannedEffects(from, to, {
         chart: version,
         render: (chart, overrides) => ({
-          ...sideAt(config, chart, overrides, codec),
+          ...stateAt(config, chart, overrides, codec),
           deploymentMode: to.deploymentMode,
         }),
       })

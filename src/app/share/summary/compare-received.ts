@@ -164,7 +164,7 @@ export function compareReceived(link: ReceivedLink, state: WizardState): Compari
   if (!ready) return null
   if (config.cluster.previous) return view.changes ? withRunning(view.changes, state) : null
   const [against, overrides] = valuesBefore(link, config)
-  const sideOf = ({ effective, manifests }: View, values: JsonObject): Changes['from'] => ({
+  const stateOfConfig = ({ effective, manifests }: View, values: JsonObject): Changes['from'] => ({
     catalog,
     overrides: values,
     effective,
@@ -173,8 +173,8 @@ export function compareReceived(link: ReceivedLink, state: WizardState): Compari
     rejections: [],
   })
   const sides = {
-    from: sideOf(viewAt({ ...config, overrides }), overrides),
-    to: sideOf(view, config.overrides),
+    from: stateOfConfig(viewAt({ ...config, overrides }), overrides),
+    to: stateOfConfig(view, config.overrides),
   }
   const isMoved = link.yours !== null && link.yours.chart !== config.chart
   const version = { path: null, before: link.yours?.chart ?? '', after: config.chart, effect: '' }

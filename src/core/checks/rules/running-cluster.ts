@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { knows } from '../../chart/catalog/fields.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
-import { keepOf, migrateOf } from '../../cluster/changes/keep.ts'
+import { correctionOf, migrateOf } from '../../cluster/changes/corrections.ts'
 import { describeEffect } from '../../cluster/changes/rows.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { bySeverity, type Severity } from '../../cluster/topology/severity.ts'
@@ -316,7 +316,7 @@ function problemsOf({ changes, catalog }: RuleContext, names: readonly EffectNam
   return changes.effects
     .filter(({ effect }) => names.includes(effect))
     .map((effect) => {
-      const keep = keepOf(from, to, effect)
+      const keep = correctionOf(from, to, effect)
       const migrate = effect.effect === 'tenant-emptied' ? migrateOf(from, to) : null
       const [first, ...others] = [migrate, effect.severity === 'info' ? null : keep]
         .filter((edits) => edits !== null)

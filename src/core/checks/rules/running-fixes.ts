@@ -4,8 +4,8 @@ import { compareManifests } from '../../cluster/changes/compare-manifests.ts'
 import { type ChangeEffect, effectGroupOf } from '../../cluster/changes/effect.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
 import { effectsOf } from '../../cluster/changes/effects.ts'
-import { isCorrected } from '../../cluster/changes/keep.ts'
-import type { Side } from '../../cluster/changes/side.ts'
+import { isCorrected } from '../../cluster/changes/corrections.ts'
+import type { State } from '../../cluster/changes/state.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { equals, unset } from '../../text/values/tree.ts'
@@ -131,7 +131,7 @@ const permanentEffects: ReadonlySet<EffectName> = new Set([
   'store-copied',
 ])
 
-const troubleOf = (from: Side, to: Side): Trouble => ({
+const troubleOf = (from: State, to: State): Trouble => ({
   effects: effectsOf(from, to).filter(
     ({ effect, severity }) => severity === 'error' || permanentEffects.has(effect),
   ),

@@ -3,7 +3,7 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import { corednsIn } from '../topology/workloads.ts'
 import type { Path } from '../../text/json.ts'
 import { pathOf } from '../../text/values/tree.ts'
-import { minorNumberOf, workloadsOfSide, workloadReplicas, type Side, sideValueAt } from './side.ts'
+import { minorNumberOf, workloadsOfState, workloadReplicas, type State, stateValueAt } from './state.ts'
 
 /** What a change takes away for good, although it is accepted and the restart succeeds. */
 export interface Loss {
@@ -13,10 +13,10 @@ export interface Loss {
   readonly explanation: string
 }
 
-const count = ({ manifests }: Side, kind: string): number =>
+const count = ({ manifests }: State, kind: string): number =>
   manifests.filter(({ object }: Manifest) => object?.['kind'] === kind).length
 
-const dnsReplicas = (side: Side): number => corednsIn(side.effective, minorNumberOf(side))?.replicas ?? 0
+const dnsReplicas = (state: State): number => corednsIn(state.effective, minorNumberOf(state))?.replicas ?? 0
 
 const podSecurity = 'policies.podSecurityStandard'
 
@@ -24,8 +24,8 @@ const loss = (isLost: boolean, path: string, title: string, explanation: string)
   isLost ? [{ path: pathOf(path), title, explanation }] : []
 
 /** Everything that a change takes away for good, the worst first. */
-export function permanentLosses(from: Side, to: Side): readonly Loss[] {
-  const [was, is] = [from, to].map((side) => workloadReplicas(workloadsOfSide(side).controlPlane)) as [
+export function permanentLosses(from: State, to: State): readonly Loss[] {
+  const [was, is] = [from, to].map((state) => workloadReplicas(workloadsOfState(state).controlPlane)) as [
     number,
     number,
   ]
@@ -44,7 +44,7 @@ export function permanentLosses(from: Side, to: Side): readonly Loss[] {
       t`The workloads can then reach other namespaces of the host cluster.`,
     ),
     ...loss(
-      Boolean(sideValueAt(from, podSecurity)) && !sideValueAt(to, podSecurity),
+      Boolean(stateValueAt(from, podSecurity)) && !stateValueAt(to, podSecurity),
       podSecurity,
       t`New namespaces accept privileged pods`,
       t`Existing namespaces keep their Pod Security labels, which still reject pods until a tenant removes them.`,

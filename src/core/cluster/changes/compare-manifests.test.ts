@@ -2,7 +2,7 @@ import { expect, it, test } from 'vitest'
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { compareManifests, summarise } from './compare-manifests.ts'
-import { renderSide as sideOf } from './side.fixture.ts'
+import { renderedState as stateOfConfig } from './state.fixture.ts'
 
 const manifest = (
   kind: string,
@@ -122,7 +122,7 @@ test('compares unknown kinds and hostile names', () => {
 })
 
 test('a new chart version mostly changes labels', async () => {
-  const [before, after] = await Promise.all([sideOf('0.35', {}), sideOf('0.36', {})])
+  const [before, after] = await Promise.all([stateOfConfig('0.35', {}), stateOfConfig('0.36', {})])
   const { added, removed, changed } = compareManifests(before.manifests, after.manifests)
   expect(added).toEqual([])
   expect(removed.map(({ kind }) => kind)).toEqual(['ClusterRole', 'ClusterRoleBinding'])

@@ -2,7 +2,7 @@ import { fromYaml } from '../../text/go/read-yaml.ts'
 import type { Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, effect } from './effect.ts'
-import type { Side } from './side.ts'
+import type { State } from './state.ts'
 
 const manifests = pathOf('experimental.deploy.vcluster.manifests')
 const template = pathOf('experimental.deploy.vcluster.manifestsTemplate')
@@ -23,7 +23,7 @@ function identityOf(text: string): string | null {
 }
 
 /** Actions of a template become words. If a part still cannot be read, any change to it may remove an object. */
-function objectsAt({ effective }: Side, path: Path): readonly string[] {
+function objectsAt({ effective }: State, path: Path): readonly string[] {
   const parts = read.text(effective, path).split('\n---')
   if (path === manifests) return parts.flatMap((part) => identityOf(part) ?? [])
   return parts.flatMap((part) => {
@@ -32,14 +32,14 @@ function objectsAt({ effective }: Side, path: Path): readonly string[] {
   })
 }
 
-const releasesOf = ({ effective }: Side): readonly string[] =>
+const releasesOf = ({ effective }: State): readonly string[] =>
   read.maps(effective, charts).map((entry) => {
     const name = read.text(entry, ['release', 'name']) || read.text(entry, ['chart', 'name'])
     return `${read.text(entry, ['release', 'namespace']) || 'default'}/${name}`
   })
 
 /** vCluster deletes the manifests and charts that leave the values. Source: pkg/controllers/deploy of loft-sh/vcluster 0.36.1. */
-export function deployedEffects(from: Side, to: Side): readonly ChangeEffect[] {
+export function deployedEffects(from: State, to: State): readonly ChangeEffect[] {
   const texts = [manifests, template]
   const changed = texts.filter((path) => read.text(from.effective, path) !== read.text(to.effective, path))
   const objects = new Set(changed.length > 0 ? texts.flatMap((path) => objectsAt(to, path)) : [])

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { cases } from './cases.fixture.ts'
 import type { ChangeEffect } from './effect.ts'
 import { effectsOf } from './effects.ts'
-import { renderSide, nestedValues } from './side.fixture.ts'
+import { renderedState, nestedValues } from './state.fixture.ts'
 
 const letters = { error: 'E', warning: 'W', info: 'I' } as const
 const brief = ({ severity, effect, steps }: ChangeEffect): string =>
@@ -16,8 +16,8 @@ async function effectsBetween(
   [chart, before, created]: (typeof cases)[number]['from'],
   [next, after]: (typeof cases)[number]['to'],
 ): Promise<readonly string[]> {
-  const from = await renderSide(chart, nestedValues(before), created)
-  return effectsOf(from, await renderSide(next, nestedValues(after))).map(brief)
+  const from = await renderedState(chart, nestedValues(before), created)
+  return effectsOf(from, await renderedState(next, nestedValues(after))).map(brief)
 }
 
 it.each(cases)('$name', async ({ from, to, effects }) => {
@@ -85,8 +85,8 @@ const places = [
 test('no difference has no effect', async () => {
   await assert(
     asyncProperty(constantFrom(...minors), subarray(places, { maxLength: 4 }), async (chart, some) => {
-      const side = await renderSide(chart, nestedValues(Object.fromEntries(some)))
-      const found = effectsOf(side, { ...side })
+      const state = await renderedState(chart, nestedValues(Object.fromEntries(some)))
+      const found = effectsOf(state, { ...state })
       expect(found.filter(({ effect }) => effect !== 'no-restart' && effect !== 'chart-refuses')).toEqual([])
     }),
     { numRuns: 60 },

@@ -12,13 +12,13 @@ import { serviceEffects } from './service.ts'
 import {
   dataOf,
   isRestarted,
-  workloadsOfSide,
+  workloadsOfState,
   workloadReplicas,
-  type Side,
+  type State,
   differs,
   minorNumberOf,
-  sideValueAt,
-} from './side.ts'
+  stateValueAt,
+} from './state.ts'
 import { storeOf, memberEffects, distroEffects, storeEffects } from './stores.ts'
 import { tenantEffects } from './tenants.ts'
 import { dnsEffects, versionEffects } from './versions.ts'
@@ -37,8 +37,8 @@ const exits: readonly EffectName[] = [
 const stopsOld: readonly EffectName[] = ['service-removed', 'account-removed']
 
 /** How the restart affects the API, given the other effects. */
-function restartEffects(from: Side, to: Side, others: readonly ChangeEffect[]): readonly ChangeEffect[] {
-  const [before, after] = [workloadsOfSide(from), workloadsOfSide(to)]
+function restartEffects(from: State, to: State, others: readonly ChangeEffect[]): readonly ChangeEffect[] {
+  const [before, after] = [workloadsOfState(from), workloadsOfState(to)]
   const fatal = others.filter((one) => exits.includes(one.effect))
   return [
     ...controlPlaneEffects(before.controlPlane, after.controlPlane, storeOf(to), fatal),
@@ -133,8 +133,8 @@ const fixed: readonly (readonly [
  * Helm deletes a service account that the values no longer create, although the pods still use it. Measured with Kubernetes 1.36.2: the old
  * pod stops, and no new one is created.
  */
-function accountEffects(from: Side, to: Side): readonly ChangeEffect[] {
-  const name = read.text(workloadsOfSide(to).controlPlane?.pod, ['serviceAccountName'])
+function accountEffects(from: State, to: State): readonly ChangeEffect[] {
+  const name = read.text(workloadsOfState(to).controlPlane?.pod, ['serviceAccountName'])
   const [had, has] = [from, to].map(({ manifests }) =>
     manifests.some(
       ({ object }) =>
@@ -146,10 +146,10 @@ function accountEffects(from: Side, to: Side): readonly ChangeEffect[] {
     : []
 }
 
-const hasNodes = (side: Side): boolean => sideValueAt(side, 'privateNodes.enabled') === true
+const hasNodes = (state: State): boolean => stateValueAt(state, 'privateNodes.enabled') === true
 
 /** Settings that can be changed without an error, but not without side effects. */
-function settingEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function settingEffects(from: State, to: State): readonly ChangeEffect[] {
   const stays = fixed.flatMap(([name, since, section, keys]) => {
     const changed = keys.map((key) => `${section}.${key}`).filter((path) => differs(from, to, path))
     const isOld = Math.min(minorNumberOf(from), minorNumberOf(to)) < since
@@ -171,9 +171,9 @@ const domain = 'networking.advanced.clusterDomain'
  * The domain is part of the issuer of all tokens (pkg/k8s/k8s.go), and the certificate contains the first address of the service range
  * (pkg/certs). Both in loft-sh/vcluster.
  */
-function networkEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function networkEffects(from: State, to: State): readonly ChangeEffect[] {
   const ranges = ['serviceCIDR', 'networking.serviceCIDR'].filter(
-    (path) => differs(from, to, path) && [from, to].some((side) => Boolean(sideValueAt(side, path))),
+    (path) => differs(from, to, path) && [from, to].some((state) => Boolean(stateValueAt(state, path))),
   )
   return [
     ...(differs(from, to, domain) ? [effect('domain-changed', [pathOf(domain)])] : []),
@@ -196,7 +196,7 @@ const gatewayKinds = (effective: JsonObject): readonly Path[] =>
     .map((kind) => [...gatewayApi, kind])
 
 /** Paths of the synced resource types: `sync.toHost.ingresses`, and one for each custom resource. */
-function synced({ effective }: Side, direction: 'toHost' | 'fromHost'): readonly Path[] {
+function synced({ effective }: State, direction: 'toHost' | 'fromHost'): readonly Path[] {
   const below = (path: Path): readonly Path[] => {
     const section = get(effective, path)
     return isObject(section) ? Object.keys(section).map((key) => [...path, key]) : []
@@ -217,7 +217,7 @@ const switches = (paths: readonly Path[]): readonly Path[] => paths.map((path) =
  * vCluster does not delete objects that were synced before. Source: pkg/setup/cleanup.go of loft-sh/vcluster, which cleans up replicated
  * Services only.
  */
-function syncEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function syncEffects(from: State, to: State): readonly ChangeEffect[] {
   const left = (direction: 'toHost' | 'fromHost'): readonly Path[] => {
     const now = new Set(synced(to, direction).map(resourceOf))
     // A resource type that the new version does not have was not disabled by the user.
@@ -233,8 +233,8 @@ function syncEffects(from: Side, to: Side): readonly ChangeEffect[] {
   ]
 }
 
-/** Whether both sides have the same values and manifests. */
-export const isSame = (from: Side, to: Side): boolean =>
+/** Whether both states have the same values and manifests. */
+export const isSame = (from: State, to: State): boolean =>
   equals(from.effective, to.effective) &&
   equals(
     from.manifests.map(({ object }) => object),
@@ -243,27 +243,27 @@ export const isSame = (from: Side, to: Side): boolean =>
 
 /** The effects of a configuration on the running virtual cluster. */
 export interface Changes {
-  readonly from: Side
-  readonly to: Side
+  readonly from: State
+  readonly to: State
   readonly effects: readonly ChangeEffect[]
   /** Nothing differs from the running configuration. */
   readonly isSame: boolean
-  /** An address left out values of one side, so `effects` may be incomplete. */
+  /** An address left out values of one state, so `effects` may be incomplete. */
   readonly isUnknown: boolean
   /** The new chart, with the running one and those between them. */
   readonly chart: LoadedChart
-  /** Renders the new side with other overrides. */
-  readonly render: (overrides: JsonObject) => Side
+  /** Renders the new state with other overrides. */
+  readonly render: (overrides: JsonObject) => State
   /** The worst effect, computed on demand. */
   readonly headline: () => Headline
 }
 
 /**
- * All effects on a running virtual cluster when one side replaces the other, errors first, then by name. If the chart rejects the new
+ * All effects on a running virtual cluster when one state replaces the other, errors first, then by name. If the chart rejects the new
  * values, that is the only effect.
  * @param invalid new settings that the rules report as errors
  */
-export function effectsOf(from: Side, to: Side, invalid: readonly Path[] = []): readonly ChangeEffect[] {
+export function effectsOf(from: State, to: State, invalid: readonly Path[] = []): readonly ChangeEffect[] {
   if (to.rejections.length > 0)
     return [
       effect(
@@ -272,7 +272,7 @@ export function effectsOf(from: Side, to: Side, invalid: readonly Path[] = []): 
       ),
     ]
   if (isSame(from, to))
-    return workloadReplicas(workloadsOfSide(to).controlPlane) > 0 ? [effect('no-restart')] : []
+    return workloadReplicas(workloadsOfState(to).controlPlane) > 0 ? [effect('no-restart')] : []
   const asPods = [
     ...versionEffects(from, to),
     ...distroEffects(from, to),

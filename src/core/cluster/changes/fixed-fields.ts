@@ -5,7 +5,7 @@ import { bytes, compareManifests, fixedInSpec } from './compare-manifests.ts'
 import { type ChangeEffect, effect } from './effect.ts'
 import type { StepName } from './steps.ts'
 import { rejectedService } from './service.ts'
-import { workloadsOfSide, type Side } from './side.ts'
+import { workloadsOfState, type State } from './state.ts'
 
 /** The values section of each workload. */
 const sections = {
@@ -14,8 +14,8 @@ const sections = {
 } as const
 
 /** Changes that the Kubernetes API rejects. Helm still applies all others (helm pkg/kube/client.go). */
-export function rejectedEffects(from: Side, to: Side): readonly ChangeEffect[] {
-  const [before, after] = [workloadsOfSide(from), workloadsOfSide(to)]
+export function rejectedEffects(from: State, to: State): readonly ChangeEffect[] {
+  const [before, after] = [workloadsOfState(from), workloadsOfState(to)]
   const rejected = [
     ...fieldEffects(before.controlPlane, after.controlPlane, 'controlPlane'),
     ...fieldEffects(before.etcd, after.etcd, 'etcd'),
@@ -31,7 +31,7 @@ export function rejectedEffects(from: Side, to: Side): readonly ChangeEffect[] {
 const hostObjects = 'experimental.deploy.host'
 
 /** Changes to the user's own objects on the host cluster, such as a ConfigMap with `immutable: true`. */
-function ownObjectEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function ownObjectEffects(from: State, to: State): readonly ChangeEffect[] {
   const [before, after] = [from, to].map(({ manifests }) =>
     manifests.filter(({ source }) => source === 'templates/manifests.yaml'),
   )

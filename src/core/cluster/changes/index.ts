@@ -24,9 +24,9 @@ export {
   rowsOf,
 } from './rows.ts'
 export { previousOf } from './previous.ts'
-export { carry, effectsAlong, type Stop } from './stops.ts'
+export { carry, effectsAlong, type IntermediateUpgrade } from './intermediate.ts'
 export { isEtcdTooOld, skipEffects } from './versions.ts'
-export { type Side } from './side.ts'
+export { type State } from './state.ts'
 export { kubernetesEdit } from './kubernetes-upgrade-path.ts'
 export { partialRunningTick } from '../secrets/left-out.ts'
 export { moveToChart } from '../../chart/catalog/move-to-chart.ts'

@@ -3,25 +3,26 @@ import { minorOf } from '../../text/formats/minor.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get, pathOf, read, unset } from '../../text/values/tree.ts'
-import { minorNumberOf, type Side, sideValueAt } from './side.ts'
-import { distroOfSide } from './stores.ts'
+import { minorNumberOf, type State, stateValueAt } from './state.ts'
+import { distroOfState } from './stores.ts'
 import { dependsOnHost, kubernetesTagOf } from './versions.ts'
 
 const k8s = 'controlPlane.distro.k8s'
 
 /** The edit that sets the Kubernetes version of the virtual cluster. */
-export function kubernetesEdit(side: Side, tag: string): Edit {
-  const distro = distroOfSide(side)
+export function kubernetesEdit(state: State, tag: string): Edit {
+  const distro = distroOfState(state)
   // The older setting wins if both are set.
-  const isOld = distro === 'k8s' && (minorNumberOf(side) < 25 || Boolean(sideValueAt(side, `${k8s}.version`)))
+  const isOld =
+    distro === 'k8s' && (minorNumberOf(state) < 25 || Boolean(stateValueAt(state, `${k8s}.version`)))
   const key = isOld ? 'version' : 'image.tag'
   return { op: 'set', path: pathOf(`controlPlane.distro.${distro}.${key}`), value: tag }
 }
 
-const pinOf = (side: Side): unknown => get(side.overrides, kubernetesEdit(side, '').path)
+const pinOf = (state: State): unknown => get(state.overrides, kubernetesEdit(state, '').path)
 
 /** Whether the new values set, change or remove the Kubernetes version. Otherwise, only the default of the chart changes. */
-export const isKubernetesAsked = (from: Side, to: Side): boolean => pinOf(from) !== pinOf(to)
+export const isKubernetesAsked = (from: State, to: State): boolean => pinOf(from) !== pinOf(to)
 
 /** An upgrade of Kubernetes by one minor version, without a change of the chart. */
 export interface KubernetesStage {
@@ -41,29 +42,32 @@ function shippedFor({ kubernetesVersionSupport: support }: Catalog, minor: strin
  * Keeps Kubernetes on its way to the wanted version at an intermediate chart: one minor version further if that chart has it by default, and
  * never back. Null if its values already do so, or if another version cannot be set there.
  */
-export function kubernetesAtStop(running: Side, stop: Side, wanted: Side): Edit | null {
-  if ([running, stop, wanted].some((side) => distroOfSide(side) !== 'k8s') || minorNumberOf(stop) < 25)
+export function kubernetesInBetween(running: State, between: State, wanted: State): Edit | null {
+  if (
+    [running, between, wanted].some((state) => distroOfState(state) !== 'k8s') ||
+    minorNumberOf(between) < 25
+  )
     return null
   // The running version is a guess.
-  if (dependsOnHost(running, stop)) return null
-  const usual = read.text(stop.catalog.defaults, pathOf(`${k8s}.image.tag`))
+  if (dependsOnHost(running, between)) return null
+  const usual = read.text(between.catalog.defaults, pathOf(`${k8s}.image.tag`))
   const [have, given, want, most] = [
-    ...[running, stop, wanted].map((side) => minorOf(kubernetesTagOf(side))),
+    ...[running, between, wanted].map((state) => minorOf(kubernetesTagOf(state))),
     minorOf(usual),
   ]
   if (!have || !given || !want || !most) return null
   const next = Math.min(want, most) > have ? have + 1 : have
   if (given === next) return null
-  const tag = next === have ? kubernetesTagOf(running) : shippedFor(stop.catalog, `1.${next}`)
-  return tag === null ? null : kubernetesEdit(stop, tag)
+  const tag = next === have ? kubernetesTagOf(running) : shippedFor(between.catalog, `1.${next}`)
+  return tag === null ? null : kubernetesEdit(between, tag)
 }
 
 /**
  * The upgrade path from the running Kubernetes version to the wanted one on the new chart, one minor version at a time. Empty if no version is
  * skipped, or if the chart does not ship one of them.
  */
-export function kubernetesUpgradePath(running: Side, wanted: Side): readonly KubernetesStage[] {
-  const [have, want] = [running, wanted].map((side) => minorOf(kubernetesTagOf(side)))
+export function kubernetesUpgradePath(running: State, wanted: State): readonly KubernetesStage[] {
+  const [have, want] = [running, wanted].map((state) => minorOf(kubernetesTagOf(state)))
   if (!have || !want || want - have < 2) return []
   return stagesBetween(running, wanted)
 }
@@ -73,19 +77,19 @@ export function kubernetesUpgradePath(running: Side, wanted: Side): readonly Kub
  * renders the chart with other overrides.
  */
 export function untestedKubernetes(
-  side: Side,
-  render: (overrides: JsonObject) => Side,
+  state: State,
+  render: (overrides: JsonObject) => State,
   isTested: (chart: string, kubernetes: string) => boolean,
 ): readonly KubernetesStage[] {
-  const have = minorOf(kubernetesTagOf(side))
-  if (!have || isTested(side.catalog.minor, `1.${have}`)) return []
-  const { path } = kubernetesEdit(side, '')
-  return stagesBetween(side, render(unset(side.overrides, path)))
+  const have = minorOf(kubernetesTagOf(state))
+  if (!have || isTested(state.catalog.minor, `1.${have}`)) return []
+  const { path } = kubernetesEdit(state, '')
+  return stagesBetween(state, render(unset(state.overrides, path)))
 }
 
-function stagesBetween(running: Side, wanted: Side): readonly KubernetesStage[] {
-  const [have, want] = [running, wanted].map((side) => minorOf(kubernetesTagOf(side)))
-  if (distroOfSide(wanted) !== 'k8s' || distroOfSide(running) !== 'k8s' || !have || !want || want <= have)
+function stagesBetween(running: State, wanted: State): readonly KubernetesStage[] {
+  const [have, want] = [running, wanted].map((state) => minorOf(kubernetesTagOf(state)))
+  if (distroOfState(wanted) !== 'k8s' || distroOfState(running) !== 'k8s' || !have || !want || want <= have)
     return []
   const stages = Array.from({ length: want - have }, (_, index) => {
     const number = have + index + 1

@@ -10,8 +10,8 @@ import { diff, equals, formatPath, get, isPrefix, set, pathOf } from '../../text
 import { type Loss, permanentLosses } from './aftermath.ts'
 import { type ChangeEffect, effectGroupOf, type Headline, rankOf, effectSummary } from './effect.ts'
 import { type EffectName, type EffectGroup, groups } from './effect-kinds.ts'
-import { isCorrected, type Keep, keepOf } from './keep.ts'
-import { minorNumberOf, type Side } from './side.ts'
+import { isCorrected, type Correction, correctionOf } from './corrections.ts'
+import { minorNumberOf, type State } from './state.ts'
 import { storeOf } from './stores.ts'
 import { dependsOnHost, kubernetesTagOf } from './versions.ts'
 
@@ -28,7 +28,7 @@ export interface ChangedValueRow {
   /** Other effects. */
   readonly more: readonly string[]
   /** Reverts the change with one click. */
-  readonly keep: Keep | null
+  readonly keep: Correction | null
   /** What the change takes away for good, as a title; missing if nothing. */
   readonly loss?: string
   /** The new version has the setting under another name, or it was off and is gone. `explanation` tells which. */
@@ -54,7 +54,7 @@ const general: ReadonlySet<EffectName> = new Set([
 ])
 
 /** Whether the user has set this path or a section above or below it. */
-function isSet({ overrides }: Side, path: Path): boolean {
+function isSet({ overrides }: State, path: Path): boolean {
   let node: Json | undefined = overrides
   for (const key of path) {
     if (!isObject(node)) return node !== undefined
@@ -64,7 +64,7 @@ function isSet({ overrides }: Side, path: Path): boolean {
 }
 
 /** Differing settings that the user has set. */
-const changedBy = (from: Side, to: Side): readonly Path[] =>
+const changedBy = (from: State, to: State): readonly Path[] =>
   diff(from.effective, to.effective)
     .map(({ path }) => path)
     .filter((path) => isSet(from, path) || isSet(to, path))
@@ -83,7 +83,7 @@ function wordsOf(value: Json | undefined): string {
 }
 
 /** A short value for lists. Redaction depends on the keys, so the whole path is passed. */
-function shownAt({ effective }: Side, path: Path): string {
+function shownAt({ effective }: State, path: Path): string {
   const value = get(effective, path)
   if (value === undefined || value === null || value === '') return t`not set`
   const text = get(redact(set({}, path, value)).values, path)
@@ -92,7 +92,7 @@ function shownAt({ effective }: Side, path: Path): string {
 }
 
 /** The settings of the running values that the new values have under the names of the new chart. */
-const movesOf = (from: Side, to: Side): readonly SettingMove[] =>
+const movesOf = (from: State, to: State): readonly SettingMove[] =>
   from.catalog.minor === to.catalog.minor
     ? []
     : migrateValues(from.overrides, to.catalog).moves.filter(
@@ -124,8 +124,8 @@ function movedRow(move: SettingMove): ChangedValueRow {
 /** Adds the Kubernetes upgrade path to the version row, if it takes several upgrades and no effect is about that. */
 function withKubernetes(
   row: ChangedValueRow,
-  from: Side,
-  to: Side,
+  from: State,
+  to: State,
   effects: readonly ChangeEffect[],
 ): ChangedValueRow {
   const [was, is] = [kubernetesTagOf(from), kubernetesTagOf(to)]
@@ -139,11 +139,11 @@ function withKubernetes(
 
 /**
  * The change as one row per setting, the worst first. Defaults that only the version changes share a row. `effects` are those between the
- * two sides.
+ * two states.
  */
 export function rowsOf(
-  running: Side,
-  to: Side,
+  running: State,
+  to: State,
   effects: readonly ChangeEffect[],
 ): readonly ChangedValueRow[] {
   const moves = movesOf(running, to)
@@ -204,7 +204,7 @@ const versionText = (effects: readonly ChangeEffect[]): string =>
     : t`Only the control plane restarts. Kubernetes is unchanged.`
 
 /** The setting whose row shows an effect; null if the user changed none that causes it. */
-function placeOf(effect: ChangeEffect, from: Side, to: Side, changed: readonly Path[]): Path | null {
+function placeOf(effect: ChangeEffect, from: State, to: State, changed: readonly Path[]): Path | null {
   if (effect.effect === 'chart-refuses') return effect.paths[0] ?? null
   const isStore = storeOf(from) !== storeOf(to) && effect.paths.some((path) => isPrefix(backingStore, path))
   if (isStore && effect.part !== 'etcd') return backingStore
@@ -217,7 +217,7 @@ function placeOf(effect: ChangeEffect, from: Side, to: Side, changed: readonly P
 }
 
 /** An effect as a sentence, with the old and new value of the setting that causes it. */
-export function describeEffect(from: Side, to: Side, effect: ChangeEffect): string {
+export function describeEffect(from: State, to: State, effect: ChangeEffect): string {
   const path = placeOf(effect, from, to, changedBy(from, to))
   const summary = effectSummary(effect.effect)
   if (!path && from.catalog.chartVersion === to.catalog.chartVersion) return summary
@@ -231,7 +231,7 @@ export interface ChangedDefault extends Pick<ChangedValueRow, 'before' | 'after'
 }
 
 /** Changed defaults of settings that both versions have and the user has not set, each with an edit that keeps the old value. */
-export const changedDefaults = (from: Side, to: Side): readonly ChangedDefault[] =>
+export const changedDefaults = (from: State, to: State): readonly ChangedDefault[] =>
   diff(from.effective, to.effective)
     .filter(
       ({ path, before, after }) =>
@@ -260,7 +260,7 @@ interface Place {
   readonly effects: readonly ChangeEffect[]
 }
 
-function rowOf(from: Side, to: Side, { path, effects }: Place, isQuiet: boolean): ChangedValueRow {
+function rowOf(from: State, to: State, { path, effects }: Place, isQuiet: boolean): ChangedValueRow {
   const [worst, ...others] = effects.toSorted((a, b) => rankOf(a.effect) - rankOf(b.effect))
   const [before, after] = textsOf(from, to, path)
   const summary = worst ? effectSummary(worst.effect) : ''
@@ -280,12 +280,12 @@ function rowOf(from: Side, to: Side, { path, effects }: Place, isQuiet: boolean)
     ),
     keep:
       worst && (isCorrected(worst) || effectGroupOf(worst.effect) === 'take-back')
-        ? keepOf(from, to, worst)
+        ? correctionOf(from, to, worst)
         : null,
   }
 }
 
-function textsOf(from: Side, to: Side, path: Path | null): readonly [string, string] {
+function textsOf(from: State, to: State, path: Path | null): readonly [string, string] {
   if (!path) return [from.catalog.chartVersion, to.catalog.chartVersion]
   if (path === backingStore) return [storeName[storeOf(from)], storeName[storeOf(to)]]
   const [before, after] = [shownAt(from, path), shownAt(to, path)]
@@ -335,7 +335,7 @@ const breaks: readonly (readonly [effects: readonly EffectName[], title: () => s
 ]
 
 /** The number of upgrades, because only those by one minor version are tested. */
-export const countUpgrades = (from: Side, to: Side, effects: readonly ChangeEffect[]): number =>
+export const countUpgrades = (from: State, to: State, effects: readonly ChangeEffect[]): number =>
   Math.max(1, minorNumberOf(to) - minorNumberOf(from)) +
   Number(effects.some(({ effect }) => effect === 'patch-first'))
 

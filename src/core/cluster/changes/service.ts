@@ -3,7 +3,7 @@ import { pathOf, read } from '../../text/values/tree.ts'
 import { fixedInService } from './compare-manifests.ts'
 import { type ChangeEffect, effect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import { workloadsOfSide, type Side } from './side.ts'
+import { workloadsOfState, type State } from './state.ts'
 
 const section = 'controlPlane.service'
 const typeOf = (service: JsonObject): string => read.text(service, pathOf('spec.type'))
@@ -24,8 +24,8 @@ export const rejectedService = (
     : []
 
 /** The Service of the release owns all synced objects, so Kubernetes deletes them with it (pkg/util/translate of loft-sh/vcluster). */
-export function serviceEffects(from: Side, to: Side): readonly ChangeEffect[] {
-  const [before, after] = [workloadsOfSide(from).service, workloadsOfSide(to).service]
+export function serviceEffects(from: State, to: State): readonly ChangeEffect[] {
+  const [before, after] = [workloadsOfState(from).service, workloadsOfState(to).service]
   if (!before) return []
   if (!after) return [effect('service-removed', [pathOf(`${section}.enabled`)])]
   const [was, is] = [typeOf(before), typeOf(after)]

@@ -11,14 +11,14 @@ import {
   dataOf,
   isRestarted,
   minorNumberOf,
-  workloadsOfSide,
-  type Side,
-  sideValueAt,
+  workloadsOfState,
+  type State,
+  stateValueAt,
   workloadReplicas,
-} from './side.ts'
+} from './state.ts'
 
 const section = 'controlPlane.backingStore'
-export const storeOf = ({ topology }: Side): Store => topology.store
+export const storeOf = ({ topology }: State): Store => topology.store
 
 const sectionOf = (store: Store): Path => storeSwitch[store].slice(0, -1)
 
@@ -26,14 +26,14 @@ const sectionOf = (store: Store): Path => storeSwitch[store].slice(0, -1)
 export const migrationFlag = `${section}.etcd.embedded.migrateFromDeployedEtcd`
 
 /** The store as the control plane records it. Before 0.25, it records deployed etcd as external. */
-const recordedStore = (side: Side): Store =>
-  storeOf(side) === 'deployed-etcd' && minorNumberOf(side) < 25 ? 'external-etcd' : storeOf(side)
+const recordedStore = (state: State): Store =>
+  storeOf(state) === 'deployed-etcd' && minorNumberOf(state) < 25 ? 'external-etcd' : storeOf(state)
 
 /**
  * Whether the new version accepts this change of the store, even if it does not copy the data. Source: `ValidateStoreChanges` and, up to
  * 0.23, `ValidateStoreAndDistroChanges` in config/config.go of loft-sh/vcluster.
  */
-function isStoreChangeAllowed(before: Side, after: Side): boolean {
+function isStoreChangeAllowed(before: State, after: State): boolean {
   const [from, to, minor] = [recordedStore(before), recordedStore(after), minorNumberOf(after)]
   const isLeft = from === 'sqlite' || from === 'deployed-etcd' || from === 'external-etcd'
   if (from === to) return true
@@ -43,14 +43,14 @@ function isStoreChangeAllowed(before: Side, after: Side): boolean {
 }
 
 /** The minor version of the first installation. A chart before 0.33 was also installed before 0.33. Null if unknown. */
-export const createdOf = (from: Side): string | null =>
+export const createdOf = (from: State): string | null =>
   from.created ?? (minorNumberOf(from) < 33 ? from.catalog.minor : null)
 
 /**
  * Whether the control plane has recorded its store and therefore rejects others. Only installations before 0.33 have. Null if unknown.
  * Source: pkg/setup/config/config.go of loft-sh/vcluster, which since 0.33 updates the record but never creates it.
  */
-function hasRecord(from: Side): boolean | null {
+function hasRecord(from: State): boolean | null {
   const created = createdOf(from)
   return created === null ? null : !isAtLeast(created, '0.33')
 }
@@ -58,13 +58,13 @@ function hasRecord(from: Side): boolean | null {
 /**
  * With an empty store, 0.21 to 0.23 write the objects of the host back; all others delete the workloads (pkg/syncer of loft-sh/vcluster).
  */
-const emptied = (to: Side, paths: readonly Path[], within?: Path): ChangeEffect =>
+const emptied = (to: State, paths: readonly Path[], within?: Path): ChangeEffect =>
   effect(minorNumberOf(to) >= 21 && minorNumberOf(to) <= 23 ? 'tenant-scrambled' : 'tenant-emptied', paths, {
     ...(within && { within }),
   })
 
 /** Effects on the stored data. */
-export function storeEffects(from: Side, to: Side): readonly ChangeEffect[] {
+export function storeEffects(from: State, to: State): readonly ChangeEffect[] {
   const [was, is] = [storeOf(from), storeOf(to)]
   if (was === is) return [...otherPlace(from, to, is), ...(is === 'sqlite' ? fileEffects(from, to) : [])]
   const paths = [storeSwitch[is], sectionOf(was), pathOf(migrationFlag)]
@@ -83,10 +83,10 @@ export function storeEffects(from: Side, to: Side): readonly ChangeEffect[] {
  * Whether embedded etcd copies the data of deployed etcd, which keeps running until then. Source: vcluster-docs
  * migrate-etcd-backing-store.mdx.
  */
-const isCopied = (from: Side, to: Side): boolean =>
+const isCopied = (from: State, to: State): boolean =>
   storeOf(from) === 'deployed-etcd' &&
   storeOf(to) === 'embedded-etcd' &&
-  sideValueAt(to, migrationFlag) === true
+  stateValueAt(to, migrationFlag) === true
 
 /** The settings that locate the data of each store. */
 const places: Readonly<Partial<Record<Store, readonly string[]>>> = {
@@ -102,11 +102,11 @@ function placeOf(source: string): string {
 }
 
 /** vCluster does not notice a new address of the store. If that store is empty, all workloads are deleted. */
-function otherPlace(from: Side, to: Side, store: Store): readonly ChangeEffect[] {
+function otherPlace(from: State, to: State, store: Store): readonly ChangeEffect[] {
   const moved = (places[store] ?? [])
     .map((key) => `${section}.${key}`)
     .filter((path) => {
-      const [before, after] = [from, to].map((side) => placeOf(read.text(side.effective, pathOf(path))))
+      const [before, after] = [from, to].map((state) => placeOf(read.text(state.effective, pathOf(path))))
       return before !== after
     })
   return moved.length > 0 ? [effect('other-place', moved.map(pathOf))] : []
@@ -115,8 +115,8 @@ function otherPlace(from: Side, to: Side, store: Store): readonly ChangeEffect[]
 const persistence = pathOf('controlPlane.statefulSet.persistence')
 
 /** The SQLite file is lost if its volume is added, removed or replaced, or if it is in a pod that is recreated. */
-function fileEffects(from: Side, to: Side): readonly ChangeEffect[] {
-  const [before, after] = [workloadsOfSide(from).controlPlane, workloadsOfSide(to).controlPlane]
+function fileEffects(from: State, to: State): readonly ChangeEffect[] {
+  const [before, after] = [workloadsOfState(from).controlPlane, workloadsOfState(to).controlPlane]
   if (!before || !after) return []
   const isMoved = dataOf(before) !== dataOf(after)
   const isLost = isMoved || (dataOf(after) === 'pod' && isRestarted(before, after))
@@ -125,15 +125,15 @@ function fileEffects(from: Side, to: Side): readonly ChangeEffect[] {
     : []
 }
 
-export const distroOfSide = (side: Side): ReturnType<typeof distroOf> =>
-  distroOf(side.effective, minorNumberOf(side))
+export const distroOfState = (state: State): ReturnType<typeof distroOf> =>
+  distroOf(state.effective, minorNumberOf(state))
 
 /**
  * Only k3s can be converted, to k8s, since 0.25 and permanently. Without a local store, the control plane must recreate all pods. Sources:
  * pkg/k8s/migrate.go, `ValidateDistroChanges` in config/config.go of loft-sh/vcluster; vcluster-docs distro-migration.mdx.
  */
-export function distroEffects(from: Side, to: Side): readonly ChangeEffect[] {
-  const [was, is] = [distroOfSide(from), distroOfSide(to)]
+export function distroEffects(from: State, to: State): readonly ChangeEffect[] {
+  const [was, is] = [distroOfState(from), distroOfState(to)]
   if (was === is) return []
   const paths = [is, was].map((distro) => pathOf(`controlPlane.distro.${distro}.enabled`))
   const isLate = minorNumberOf(to) >= 33
@@ -152,8 +152,8 @@ const members: readonly Path[] = [
 ]
 
 /** Effects of changing the number of control-plane replicas or deployed etcd members. */
-export function memberEffects(from: Side, to: Side): readonly ChangeEffect[] {
-  const [before, after] = [workloadsOfSide(from), workloadsOfSide(to)]
+export function memberEffects(from: State, to: State): readonly ChangeEffect[] {
+  const [before, after] = [workloadsOfState(from), workloadsOfState(to)]
   const [was, is] = [workloadReplicas(before.controlPlane), workloadReplicas(after.controlPlane)]
   const isMoved = storeOf(from) !== storeOf(to)
   // Deployed etcd keeps running while its data is copied, with the replicas of the new values (chart/templates/etcd-statefulset.yaml).
@@ -163,7 +163,7 @@ export function memberEffects(from: Side, to: Side): readonly ChangeEffect[] {
 }
 
 /** SQLite is a file in one pod (pkg/config/validation.go of loft-sh/vcluster, since 0.21). Embedded etcd manages its members itself. */
-function replicaEffects(to: Side, was: number, is: number, isMoved: boolean): readonly ChangeEffect[] {
+function replicaEffects(to: State, was: number, is: number, isMoved: boolean): readonly ChangeEffect[] {
   const store = storeOf(to)
   if (store === 'sqlite' && is > 1) {
     const paths = isMoved ? [...replicas, storeSwitch[store]] : replicas

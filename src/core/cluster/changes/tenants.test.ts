@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
 import { effectsOf } from './effects.ts'
 import { headline, rowsOf } from './rows.ts'
-import { nestedValues, renderSide } from './side.fixture.ts'
+import { nestedValues, renderedState } from './state.fixture.ts'
 
 async function change(before: JsonObject, after: JsonObject, chart = '0.36') {
-  const from = await renderSide(chart, nestedValues(before))
-  const to = await renderSide(chart, nestedValues(after))
+  const from = await renderedState(chart, nestedValues(before))
+  const to = await renderedState(chart, nestedValues(after))
   const effects = effectsOf(from, to)
   const names = effects.map(({ effect }) => effect).filter((name) => name !== 'api-away')
   return { effects, names, rows: rowsOf(from, to, effects) }

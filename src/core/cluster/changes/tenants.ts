@@ -4,19 +4,19 @@ import { equals, get, pathOf, read } from '../../text/values/tree.ts'
 import { sleepSectionOf } from '../topology/sleep.ts'
 import { type ChangeEffect, effect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import { minorNumberOf, type Side, sideValueAt } from './side.ts'
+import { minorNumberOf, type State, stateValueAt } from './state.ts'
 
 /** Whether a change of a section has an effect. */
-type Condition = (from: Side, to: Side, section: string) => boolean
+type Condition = (from: State, to: State, section: string) => boolean
 
-const isOn = (side: Side, section: string): boolean =>
-  read.word(side.effective, pathOf(`${section}.enabled`)) === 'true'
+const isOn = (state: State, section: string): boolean =>
+  read.word(state.effective, pathOf(`${section}.enabled`)) === 'true'
 
 const turnsOn: Condition = (from, to, section) => !isOn(from, section) && isOn(to, section)
 const turnsOff: Condition = (from, to, section) => turnsOn(to, from, section)
 const flips: Condition = (from, to, section) => isOn(from, section) !== isOn(to, section)
 
-const specsOf = ({ manifests }: Side, kind: string): readonly JsonObject[] =>
+const specsOf = ({ manifests }: State, kind: string): readonly JsonObject[] =>
   manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [read.map(object, ['spec'])] : []))
 
 /** The chart renders objects of this kind, and they are new or changed. */
@@ -25,8 +25,8 @@ const renders =
   (from, to) =>
     specsOf(to, kind).length > 0 && !equals(specsOf(from, kind), specsOf(to, kind))
 
-/** Whether the new side requires a label or a condition that the old one did not. */
-function narrows(from: Side, to: Side, labels: string, conditions?: string): boolean {
+/** Whether the new state requires a label or a condition that the old one did not. */
+function narrows(from: State, to: State, labels: string, conditions?: string): boolean {
   const before = read.map(from.effective, pathOf(labels))
   const after = read.map(to.effective, pathOf(labels))
   if (Object.keys(after).some((key) => !equals(before[key], after[key]))) return true
@@ -44,10 +44,10 @@ const nodes = 'sync.fromHost.nodes'
 const pool = `${nodes}.selector.labels`
 
 /** Whether only nodes with certain labels are synced. */
-const showsPool = (side: Side): boolean =>
-  isOn(side, nodes) &&
-  sideValueAt(side, `${nodes}.selector.all`) !== true &&
-  Object.keys(read.map(side.effective, pathOf(pool))).length > 0
+const showsPool = (state: State): boolean =>
+  isOn(state, nodes) &&
+  stateValueAt(state, `${nodes}.selector.all`) !== true &&
+  Object.keys(read.map(state.effective, pathOf(pool))).length > 0
 
 const each = (parent: string, ...keys: readonly string[]): readonly string[] =>
   keys.map((key) => `${parent}.${key}`)
@@ -77,11 +77,11 @@ const bySection: readonly (readonly [name: EffectName, when: Condition, sections
 ]
 
 /** Defaults that differ between versions are not a decision of the user. */
-const isEdited = (from: Side, to: Side, section: string): boolean =>
+const isEdited = (from: State, to: State, section: string): boolean =>
   !equals(get(from.overrides, pathOf(section)), get(to.overrides, pathOf(section))) &&
   knows(to.catalog, pathOf(section))
 
-function nodeEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function nodeEffects(from: State, to: State): readonly ChangeEffect[] {
   const paths = each(nodes, 'enabled', 'selector.all').map(pathOf)
   if (showsPool(to) && (!showsPool(from) || narrows(from, to, pool)))
     return [effect('nodes-deleted', paths, { within: pathOf(pool) })]
@@ -89,7 +89,7 @@ function nodeEffects(from: Side, to: Side): readonly ChangeEffect[] {
 }
 
 /** Services that were replicated from the host cluster are deleted from 0.25. Source: pkg/setup/cleanup.go of loft-sh/vcluster. */
-function replicationEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function replicationEffects(from: State, to: State): readonly ChangeEffect[] {
   const losesCopy = (path: Path): boolean => {
     const [before = [], after] = [from, to].map(({ effective }) =>
       read.maps(effective, path).map((service) => read.text(service, ['to'])),
@@ -106,18 +106,18 @@ function replicationEffects(from: Side, to: Side): readonly ChangeEffect[] {
   ]
 }
 
-function sleepEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function sleepEffects(from: State, to: State): readonly ChangeEffect[] {
   const [before, after] = [sleepSectionOf(from.effective), sleepSectionOf(to.effective)]
   const section = before && after ? undefined : (before ?? after)
   return section ? [effect('not-documented', [], { within: pathOf(section) })] : []
 }
 
 const podSecurity = pathOf('policies.podSecurityStandard')
-const strictness = (side: Side): number =>
-  ['baseline', 'restricted'].indexOf(read.text(side.effective, podSecurity))
+const strictness = (state: State): number =>
+  ['baseline', 'restricted'].indexOf(read.text(state.effective, podSecurity))
 
 /** The effects of what tenants may use of the host cluster, and of their limits there. */
-export const tenantEffects = (from: Side, to: Side): readonly ChangeEffect[] => [
+export const tenantEffects = (from: State, to: State): readonly ChangeEffect[] => [
   ...bySection.flatMap(([name, when, sections]) =>
     sections
       .filter((section) => isEdited(from, to, section) && when(from, to, section))

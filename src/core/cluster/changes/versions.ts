@@ -1,7 +1,7 @@
 import { imageOf } from '../topology/workloads.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, effect } from './effect.ts'
-import { differs, minorNumberOf, workloadsOfSide, type Side, sideValueAt } from './side.ts'
+import { differs, minorNumberOf, workloadsOfState, type State, stateValueAt } from './state.ts'
 import { storeOf } from './stores.ts'
 
 interface Version {
@@ -23,56 +23,56 @@ const apiServerTag = 'controlPlane.distro.k8s.apiServer.image.tag'
  * Whether the virtual cluster uses the Kubernetes version of the host: in 0.21 to 0.24, unless a version is set. Source:
  * chart/templates/_init-containers.tpl of loft-sh/vcluster.
  */
-function followsHost(side: Side): boolean {
-  const minor = minorNumberOf(side)
-  const image = imageOf(workloadsOfSide(side).controlPlane, ['kube-apiserver'])
+function followsHost(state: State): boolean {
+  const minor = minorNumberOf(state)
+  const image = imageOf(workloadsOfState(state).controlPlane, ['kube-apiserver'])
   return (
     minor >= 21 &&
     minor <= 24 &&
     image !== '' &&
-    !sideValueAt(side, 'controlPlane.distro.k8s.version') &&
-    sideValueAt(side, apiServerTag) === read.text(side.catalog.defaults, pathOf(apiServerTag))
+    !stateValueAt(state, 'controlPlane.distro.k8s.version') &&
+    stateValueAt(state, apiServerTag) === read.text(state.catalog.defaults, pathOf(apiServerTag))
   )
 }
 
 const tagOf = (image: string): string => /:([^:/@]+)(?:@.*)?$/.exec(image)?.[1] ?? ''
 
 /** The tag of the Kubernetes image, `v1.35.0`; empty if the image has none. */
-export const kubernetesTagOf = (side: Side): string =>
-  tagOf(imageOf(workloadsOfSide(side).controlPlane, carriers))
+export const kubernetesTagOf = (state: State): string =>
+  tagOf(imageOf(workloadsOfState(state).controlPlane, carriers))
 
 /** The tag of deployed etcd, `3.6.4-0`; empty without it. */
-export const etcdTagOf = (side: Side): string => tagOf(imageOf(workloadsOfSide(side).etcd, ['etcd']))
+export const etcdTagOf = (state: State): string => tagOf(imageOf(workloadsOfState(state).etcd, ['etcd']))
 
 /** Whether the Kubernetes change depends on the version of the host, which the user has not set. */
-export const dependsOnHost = (from: Side, to: Side): boolean =>
+export const dependsOnHost = (from: State, to: State): boolean =>
   from.isHostGuessed === true && followsHost(from) !== followsHost(to)
 
-/** The Kubernetes versions of both sides. If that of the host is a guess, the chart default replaces it. */
-function kubernetesOf(from: Side, to: Side): readonly (Version | null)[] {
+/** The Kubernetes versions of both states. If that of the host is a guess, the chart default replaces it. */
+function kubernetesOf(from: State, to: State): readonly (Version | null)[] {
   const [one, other] = [followsHost(from), followsHost(to)]
-  return [from, to].map((side) =>
-    one !== other && side.isHostGuessed && followsHost(side)
-      ? versionIn(read.text(side.catalog.defaults, pathOf(apiServerTag)))
-      : versionIn(kubernetesTagOf(side)),
+  return [from, to].map((state) =>
+    one !== other && state.isHostGuessed && followsHost(state)
+      ? versionIn(read.text(state.catalog.defaults, pathOf(apiServerTag)))
+      : versionIn(kubernetesTagOf(state)),
   )
 }
 
 /** By how many minor versions Kubernetes is upgraded; 0 if the images do not tell. */
-function kubernetesStep(from: Side, to: Side): number {
+function kubernetesStep(from: State, to: State): number {
   const [before, after] = kubernetesOf(from, to)
   return before && after ? after.minor - before.minor : 0
 }
 
 /** The warning for a change that passes minor versions. */
-export const skipEffects = (from: Side, to: Side): readonly ChangeEffect[] =>
+export const skipEffects = (from: State, to: State): readonly ChangeEffect[] =>
   minorNumberOf(to) - minorNumberOf(from) > 1 && to.rejections.length === 0 ? [effect('minors-skipped')] : []
 
 /**
  * Effects of changing the chart or Kubernetes version. Sources: vcluster-docs manage/upgrade/upgrade-version.mdx; the version skew policy
  * of Kubernetes.
  */
-export function versionEffects(from: Side, to: Side): readonly ChangeEffect[] {
+export function versionEffects(from: State, to: State): readonly ChangeEffect[] {
   const step = minorNumberOf(to) - minorNumberOf(from)
   const kubernetes = kubernetesStep(from, to)
   const distro = [pathOf('controlPlane.distro')]
@@ -83,10 +83,10 @@ export function versionEffects(from: Side, to: Side): readonly ChangeEffect[] {
     ...(kubernetes < 0 ? [effect('kubernetes-back', distro)] : []),
     ...(kubernetes === 1 ? [effect('kubernetes-minor', distro)] : []),
     // Source: vcluster-docs deploy/worker-nodes/private-nodes/manage.mdx.
-    ...(kubernetes > 0 && sideValueAt(to, 'privateNodes.enabled') === true
+    ...(kubernetes > 0 && stateValueAt(to, 'privateNodes.enabled') === true
       ? [
           effect(
-            sideValueAt(to, 'privateNodes.autoUpgrade.enabled') === false ? 'nodes-stay' : 'nodes-upgraded',
+            stateValueAt(to, 'privateNodes.autoUpgrade.enabled') === false ? 'nodes-stay' : 'nodes-upgraded',
           ),
         ]
       : []),
@@ -101,7 +101,7 @@ const etcdImage = [pathOf('controlPlane.backingStore.etcd.deploy.statefulSet.ima
  * upgrades to 3.6 (3.5.26 or later; before 3.5.24, removed members reappear); vcluster-docs safely-upgrade-etcd.mdx for embedded etcd,
  * which got 3.5.25 in the same patch releases as the default image of deployed etcd.
  */
-function etcdEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function etcdEffects(from: State, to: State): readonly ChangeEffect[] {
   const [was, is] = [storeOf(from), storeOf(to)]
   if (was === 'embedded-etcd' && is === 'embedded-etcd') {
     const own = versionIn(read.text(from.catalog.defaults, [...etcdImage.flat(), 'tag']))
@@ -109,7 +109,7 @@ function etcdEffects(from: Side, to: Side): readonly ChangeEffect[] {
       ? [effect('etcd-too-old-for-36')]
       : []
   }
-  const [before, after] = [from, to].map((side) => versionIn(etcdTagOf(side)))
+  const [before, after] = [from, to].map((state) => versionIn(etcdTagOf(state)))
   if (!before || !after || is !== 'deployed-etcd') return []
   const part = 'etcd'
   if (after.minor < before.minor) return [effect('etcd-back', etcdImage, { part })]
@@ -119,17 +119,18 @@ function etcdEffects(from: Side, to: Side): readonly ChangeEffect[] {
 }
 
 /** Whether etcd may not start after this upgrade, because a late 3.5 release must come first. */
-export const isEtcdTooOld = (from: Side, to: Side): boolean =>
+export const isEtcdTooOld = (from: State, to: State): boolean =>
   etcdEffects(from, to).some((one) => one.effect === 'etcd-too-old-for-36' && one.severity === 'error')
 
 /** Whether the CoreDNS Deployment is recreated: its label changed in 0.22. */
-const isDnsRecreated = (from: Side, to: Side): boolean => minorNumberOf(from) < 22 && minorNumberOf(to) >= 22
+const isDnsRecreated = (from: State, to: State): boolean =>
+  minorNumberOf(from) < 22 && minorNumberOf(to) >= 22
 
 const dns = 'controlPlane.coredns'
 
 /** Effects on DNS. Sources: loft-sh/vcluster pkg/coredns/coredns.go, pkg/setup/controllers.go. */
-export function dnsEffects(from: Side, to: Side): readonly ChangeEffect[] {
-  const isOn = (side: Side, key: string): boolean => Boolean(sideValueAt(side, `${dns}.${key}`))
+export function dnsEffects(from: State, to: State): readonly ChangeEffect[] {
+  const isOn = (state: State, key: string): boolean => Boolean(stateValueAt(state, `${dns}.${key}`))
   if (isOn(from, 'enabled') && !isOn(to, 'enabled')) return [effect('dns-left', [pathOf(`${dns}.enabled`)])]
   if (!isOn(from, 'embedded') && isOn(to, 'embedded'))
     return [effect('dns-moves', [pathOf(`${dns}.embedded`)])]
@@ -137,7 +138,7 @@ export function dnsEffects(from: Side, to: Side): readonly ChangeEffect[] {
   const changed = ['deployment', 'overwriteManifests'].filter((key) => differs(from, to, `${dns}.${key}`))
   const isRecreated = isDnsRecreated(from, to)
   if (!isRecreated && changed.length === 0 && kubernetesStep(from, to) === 0) return []
-  const isAway = isRecreated || Number(sideValueAt(to, `${dns}.deployment.replicas`)) < 2
+  const isAway = isRecreated || Number(stateValueAt(to, `${dns}.deployment.replicas`)) < 2
   const paths = changed.map((key) => pathOf(`${dns}.${key}`))
   return [effect('dns-restarts', paths, { severity: isAway ? 'warning' : 'info' })]
 }

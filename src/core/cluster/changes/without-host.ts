@@ -4,7 +4,7 @@ import { dockerWorkers, joinSwitch } from '../assumptions/machines.ts'
 import { equals, get, pathOf, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, effect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import type { Side } from './side.ts'
+import type { State } from './state.ts'
 import { storeOf } from './stores.ts'
 
 /** Effects that do not depend on pods, volumes or Services. */
@@ -30,7 +30,7 @@ const everywhere: ReadonlySet<EffectName> = new Set([
 ])
 
 /** A virtual cluster that runs as pods cannot move to machines. */
-export const deploymentModeEffects = (from: Side, to: Side): readonly ChangeEffect[] =>
+export const deploymentModeEffects = (from: State, to: State): readonly ChangeEffect[] =>
   deploymentModeIn(to.overrides) === 'standalone' && deploymentModeIn(from.overrides) === null
     ? [effect('way-fixed', [standaloneSwitch])]
     : []
@@ -42,7 +42,7 @@ const keepsVolumes = (container: JsonObject): boolean =>
   read.list(container, ['volumes']).some((one) => typeof one === 'string' && one.includes(`:${localVolumes}`))
 
 /** The CLI replaces the container of the control plane, and leaves existing workers alone (loft-sh/vcluster pkg/cli/create_docker.go). */
-function dockerEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function dockerEffects(from: State, to: State): readonly ChangeEffect[] {
   const after = new Map(dockerWorkers(to.overrides).map((node) => [read.text(node, ['name']), node]))
   const pairs = dockerWorkers(from.overrides).map((node) => [node, after.get(read.text(node, ['name']))])
   const isKept = [from, to].every(({ overrides }) => keepsVolumes(read.map(overrides, dockerSection)))
@@ -59,7 +59,7 @@ function dockerEffects(from: Side, to: Side): readonly ChangeEffect[] {
 /** Source: loft-sh/vcluster-docs deploy/control-plane/binary/basics.mdx. */
 const fixed = [joinSwitch, pathOf('deploy.cni.flannel.enabled')]
 
-function standaloneEffects(from: Side, to: Side): readonly ChangeEffect[] {
+function standaloneEffects(from: State, to: State): readonly ChangeEffect[] {
   const changed = fixed.filter((path) => !equals(get(from.effective, path), get(to.effective, path)))
   return [
     effect(storeOf(to) === 'sqlite' ? 'service-restarts' : 'services-restart'),
@@ -69,8 +69,8 @@ function standaloneEffects(from: Side, to: Side): readonly ChangeEffect[] {
 
 /** The effects on Standalone or a Docker cluster. `asPods`: those that the same change would have on pods. */
 export const effectsWithoutHost = (
-  from: Side,
-  to: Side,
+  from: State,
+  to: State,
   asPods: readonly ChangeEffect[],
 ): readonly ChangeEffect[] => [
   ...asPods.filter((one) => everywhere.has(one.effect)),

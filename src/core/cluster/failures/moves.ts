@@ -54,7 +54,7 @@ export function drain(pods: readonly Pod[], node: string, nodes: readonly Schedu
 /** How the nodes of the host are upgraded: each in place, or replaced by a new one that joins before or after the old one leaves. */
 export type NodeUpgradeStrategy = 'in place' | 'new first' | 'old first'
 
-export interface Upgrade {
+export interface NodeUpgrade {
   /** The nodes afterwards. */
   readonly nodes: readonly SchedulableNode[]
   /** The probable placement afterwards. */
@@ -69,9 +69,9 @@ export function drainAllNodes(
   nodes: readonly SchedulableNode[],
   pods: readonly Pod[],
   strategy: NodeUpgradeStrategy = 'in place',
-): Upgrade {
+): NodeUpgrade {
   const refused: BlockedEviction[] = []
-  const drains: Upgrade['drains'][number][] = []
+  const drains: NodeUpgrade['drains'][number][] = []
   let [host, now] = [nodes, pods]
   for (const old of nodes) {
     // A replaced node gets a new name, so that volumes of the old one stay lost.

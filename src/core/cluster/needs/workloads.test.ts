@@ -5,7 +5,7 @@ import { loadVersion } from '../../chart/load-version.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { nestedValues } from '../changes/side.fixture.ts'
+import { nestedValues } from '../changes/state.fixture.ts'
 import type { HostFacts } from '../host/host-facts.ts'
 
 const unread: HostFacts = {

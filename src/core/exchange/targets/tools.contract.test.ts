@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestedValues } from '../../cluster/changes/side.fixture.ts'
+import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import type { Installer, Patch, Release } from '../../config.ts'
 import { diagnoseInput, loadErrorFacts } from '../../operate/diagnose/index.ts'
 import { planBetween } from '../../operate/plan/plan-between.fixture.ts'

@@ -4,12 +4,12 @@ import { command, expanded, inner } from '../../text/shell/command.ts'
 import { connectCommand } from '../../exchange/targets/commands.ts'
 import { read } from '../../text/values/tree.ts'
 import { databaseBackup, stopAndStart, waitForNoPods } from '../runbook/back-up.ts'
-import { applyChange, type Journey, upgradeTitle, type Writer } from '../runbook/installers.ts'
+import { applyChange, type UpgradeContext, upgradeTitle, type Writer } from '../runbook/installers.ts'
 import { flagAt, safeName, type RunbookFacts, type NamedWorkload } from '../runbook/runbook-context.ts'
 import { type RunbookBlock, kubectl, write } from '../runbook/write.ts'
 
 /** The running workloads that a step applies to. */
-function workloadsFor({ before, effects }: Journey, step: StepName): readonly NamedWorkload[] {
+function workloadsFor({ before, effects }: UpgradeContext, step: StepName): readonly NamedWorkload[] {
   const asking = effects.filter(({ steps }) => steps.includes(step))
   const etcd = asking.some(({ part }) => part === 'etcd') ? before.etcd : null
   const controlPlane = asking.some(({ part }) => part === undefined) ? before.controlPlane : null
@@ -20,7 +20,7 @@ const refs = (workload: NamedWorkload): readonly string[] =>
   workload.claims.flat().map((claim) => `pvc/${claim}`)
 
 /** The new claim sizes of a workload, by claim template. */
-function sizesOf({ after }: Journey, { name }: NamedWorkload): ReadonlyMap<string, string> {
+function sizesOf({ after }: UpgradeContext, { name }: NamedWorkload): ReadonlyMap<string, string> {
   const wanted = [after.controlPlane, after.etcd].find((workload) => workload?.name === name)
   const templates = wanted?.claimTemplates ?? []
   return new Map(
@@ -31,7 +31,7 @@ function sizesOf({ after }: Journey, { name }: NamedWorkload): ReadonlyMap<strin
   )
 }
 
-function grow(journey: Journey, workload: NamedWorkload): string {
+function grow(journey: UpgradeContext, workload: NamedWorkload): string {
   const sizes = sizesOf(journey, workload)
   return workload.pods
     .flatMap((pod) =>
@@ -57,7 +57,7 @@ const areSpread = (facts: RunbookFacts): boolean => flagAt(facts, ['sync', 'toHo
  * Copies of resource types whose sync is disabled. Custom resources are named `certificates.cert-manager.io/v1` in the values, which kubectl
  * would read as an object called "v1". Sources: loft-sh/vcluster pkg/util/translate/single_namespace.go; `scope` in config/config.go.
  */
-function copiesOf({ before, effects }: Journey, verb: string): readonly string[] {
+function copiesOf({ before, effects }: UpgradeContext, verb: string): readonly string[] {
   const { name, namespace } = before.config.release
   const paths = effects.filter(({ steps }) => steps.includes('delete-copies')).flatMap((one) => one.paths)
   return paths.map((path) => {
@@ -79,7 +79,7 @@ function copiesOf({ before, effects }: Journey, verb: string): readonly string[]
  * Helm deletes the old workload only after everything else was accepted, so a rejected change leaves two control planes. Neither a rollback
  * nor an upgrade with the old values deletes the new one.
  */
-const twoControlPlanes = ({ before, after }: Journey): readonly RunbookBlock[] =>
+const twoControlPlanes = ({ before, after }: UpgradeContext): readonly RunbookBlock[] =>
   before.controlPlane.kind === after.controlPlane.kind
     ? []
     : [
@@ -89,7 +89,7 @@ const twoControlPlanes = ({ before, after }: Journey): readonly RunbookBlock[] =
       ]
 
 /** The old value of an immutable field is rejected like the new one. Measured with Kubernetes 1.34 and Helm 4. */
-export const recreated = ({ effects }: Pick<Journey, 'effects'>): readonly RunbookBlock[] =>
+export const recreated = ({ effects }: Pick<UpgradeContext, 'effects'>): readonly RunbookBlock[] =>
   effects.some(({ steps }) => steps.includes('orphan-statefulset') || steps.includes('orphan-service'))
     ? [
         write.text(

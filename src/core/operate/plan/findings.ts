@@ -2,8 +2,8 @@ import { t } from '../../../i18n/index.ts'
 import { applyEdit } from '../../apply.ts'
 import { knows } from '../../chart/catalog/fields.ts'
 import type { Finding } from '../../checks/rules/rule.ts'
-import type { Keep } from '../../cluster/changes/keep.ts'
-import type { Side } from '../../cluster/changes/side.ts'
+import type { Correction } from '../../cluster/changes/corrections.ts'
+import type { State } from '../../cluster/changes/state.ts'
 import { derive } from '../../derive.ts'
 import { equals, formatPath, get } from '../../text/values/tree.ts'
 import { chartOf, type PlanInput, withValues } from './input.ts'
@@ -14,10 +14,10 @@ const aboutSupport: ReadonlySet<string> = new Set(['version-eol', 'version-suppo
 /** Faults of a version, whose fix only keeps what worked before. */
 const defects: ReadonlySet<string> = new Set(['version-defect', 'netpol-api-blocked'])
 
-const linted = new WeakMap<Side['manifests'], readonly Finding[]>()
+const linted = new WeakMap<State['manifests'], readonly Finding[]>()
 
 /** The errors and warnings that `lint` has for a state. */
-function lint(input: PlanInput, side: Side): readonly Finding[] {
+function lint(input: PlanInput, side: State): readonly Finding[] {
   const { config, codec, from } = input
   const asked = {
     ...config,
@@ -41,13 +41,17 @@ const keyOf = ({ rule, severity, message }: Finding): string =>
   [rule, severity, rule === 'version-defect' ? message.split('. ')[0] : ''].join(' ')
 
 /** The findings of a state that none of the others has. */
-export function findingsAdded(input: PlanInput, side: Side, ...others: readonly Side[]): readonly Finding[] {
+export function findingsAdded(
+  input: PlanInput,
+  side: State,
+  ...others: readonly State[]
+): readonly Finding[] {
   const known = new Set(others.flatMap((other) => lint(input, other)).map(keyOf))
   return lint(input, side).filter((finding) => !known.has(keyOf(finding)))
 }
 
 /** If the new values already answer a finding, their setting applies from the version on that needs it. */
-function fromNewValues(input: PlanInput, side: Side, finding: Finding): Keep | null {
+function fromNewValues(input: PlanInput, side: State, finding: Finding): Correction | null {
   const [path] = finding.paths
   const value = path && get(input.to.overrides, path)
   if (!path || value === undefined || !knows(side.catalog, path)) return null
@@ -56,7 +60,7 @@ function fromNewValues(input: PlanInput, side: Side, finding: Finding): Keep | n
   return { title: t`Take ${formatPath(path)} from the new values`, edits: [{ op: 'set', path, value }] }
 }
 
-function fromFix({ rule, severity, fix }: Finding): Keep | null {
+function fromFix({ rule, severity, fix }: Finding): Correction | null {
   const { edits = [], ...rest } = fix?.patch ?? {}
   const isNeeded = severity === 'error' || defects.has(rule)
   return fix && isNeeded && edits.length > 0 && Object.keys(rest).length === 0
@@ -65,7 +69,7 @@ function fromFix({ rule, severity, fix }: Finding): Keep | null {
 }
 
 /** A change to the values of a state, and the finding that it removes. */
-export interface Repair extends Keep {
+export interface Repair extends Correction {
   readonly reason: string
 }
 
@@ -75,7 +79,7 @@ const maxRounds = 20
 /** Removes the findings that a later version adds to the running values, as far as that takes no decision of the user. */
 export function repairsOf(
   input: PlanInput,
-  given: Side,
+  given: State,
   isWanted: (finding: Finding) => boolean = () => true,
 ): readonly Repair[] {
   const repairs: Repair[] = []

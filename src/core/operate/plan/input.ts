@@ -1,9 +1,9 @@
 import type { LoadedChart } from '../../chart/render-config.ts'
-import type { Hop, WayBack } from '../../cluster/changes/hops.ts'
-import { isCorrected } from '../../cluster/changes/keep.ts'
-import type { Side } from '../../cluster/changes/side.ts'
+import type { Upgrade, WayBack } from '../../cluster/changes/upgrade.ts'
+import { isCorrected } from '../../cluster/changes/corrections.ts'
+import type { State } from '../../cluster/changes/state.ts'
 import type { StepName } from '../../cluster/changes/steps.ts'
-import { sideAt } from '../../cluster/running-changes.ts'
+import { stateAt } from '../../cluster/running-changes.ts'
 import type { Config, Edit, Installer, Release } from '../../config.ts'
 import type { FastEncodings } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -20,7 +20,7 @@ export interface PlanStep extends RunbookSection {
 /** A state of the plan for which the reader needs a file. */
 export interface PlanFile {
   readonly name: string
-  readonly side: Side
+  readonly side: State
   /** It is the user's own HelmRelease, Application or Terraform file, and not only the values. */
   readonly isOwn: boolean
 }
@@ -28,8 +28,8 @@ export interface PlanFile {
 export interface PlanInput {
   /** The new configuration, with the running release. */
   readonly config: Config
-  readonly from: Side
-  readonly to: Side
+  readonly from: State
+  readonly to: State
   /** The new chart, with the running one and those between them. */
   readonly chart: LoadedChart
   readonly installer: Installer
@@ -47,7 +47,7 @@ export interface PlanInput {
 }
 
 /** An upgrade as the plan prints it. */
-export interface PlannedHop extends Hop {
+export interface PlannedUpgrade extends Upgrade {
   /** The ID of its step: `to-0.31`, `upgrade` or `kubernetes-1.34`. */
   readonly id: string
   /** What it upgrades to: `0.31`, `0.28.2` or `Kubernetes 1.34`; empty if only values change. */
@@ -65,11 +65,11 @@ export interface PlannedHop extends Hop {
 }
 
 /** The steps that the effects of an upgrade ask for. */
-export const askedSteps = ({ effects }: Hop): ReadonlySet<StepName> =>
+export const askedSteps = ({ effects }: Upgrade): ReadonlySet<StepName> =>
   new Set(effects.filter((effect) => !isCorrected(effect)).flatMap(({ steps }) => steps))
 
 /** The chart of a state of the plan. */
-export function chartOf({ chart }: Pick<PlanInput, 'chart'>, { catalog }: Side): LoadedChart {
+export function chartOf({ chart }: Pick<PlanInput, 'chart'>, { catalog }: State): LoadedChart {
   const own = [chart.running, ...(chart.between ?? [])].find((one) => one?.catalog.minor === catalog.minor)
   return { ...(own ?? chart), catalog }
 }
@@ -80,13 +80,13 @@ export const renderState = (
   chart: LoadedChart,
   overrides: JsonObject,
   release = config.release,
-): Side => ({
-  ...sideAt({ ...config, release }, chart, overrides, codec),
+): State => ({
+  ...stateAt({ ...config, release }, chart, overrides, codec),
   deploymentMode: from.deploymentMode,
 })
 
 /** The same state with other values. */
-export const withValues = (input: PlanInput, side: Side, overrides: JsonObject): Side =>
+export const withValues = (input: PlanInput, side: State, overrides: JsonObject): State =>
   renderState(input, chartOf(input, side), overrides)
 
 /** The release as the commands name it: a command with an assumed name could reach another virtual cluster. */
@@ -108,14 +108,18 @@ export function shownInstaller(input: PlanInput): Installer {
 }
 
 /** A state with the names that the commands use. */
-export function shownState(input: PlanInput, side: Side, release = shownRelease(input)): Side {
+export function shownState(input: PlanInput, side: State, release = shownRelease(input)): State {
   const { name, namespace } = input.config.release
   const isSame = release.name === name && release.namespace === namespace
   return isSame ? side : renderState(input, chartOf(input, side), side.overrides, release)
 }
 
 /** The names and the store of a state; null without a control plane in pods. */
-export function planFacts(input: PlanInput, state: Side, release = shownRelease(input)): RunbookFacts | null {
+export function planFacts(
+  input: PlanInput,
+  state: State,
+  release = shownRelease(input),
+): RunbookFacts | null {
   const { config, from } = input
   if (from.deploymentMode) return null
   const side = shownState(input, state, release)

@@ -1,6 +1,6 @@
 import { atPatch } from '../../chart/catalog/catalog.ts'
 import { defaultConfig, type Installer, type Release } from '../../config.ts'
-import { sideOf } from '../../derive.ts'
+import { stateOfConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { type Plan, type PlanInput, planOf } from './plan.ts'
@@ -25,10 +25,10 @@ export async function planBetween(
   return planOf({
     config,
     from: {
-      ...sideOf({ ...config, chart: minor, overrides: before }, { ...running, catalog }),
+      ...stateOfConfig({ ...config, chart: minor, overrides: before }, { ...running, catalog }),
       created: created ?? null,
     },
-    to: sideOf({ ...config, chart: next, overrides: after }, version),
+    to: stateOfConfig({ ...config, chart: next, overrides: after }, version),
     chart: version,
     installer,
     unknown,

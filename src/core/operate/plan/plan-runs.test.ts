@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { endsIfQuick, sampleUnlessFull } from '../../../test-depth.setup.ts'
 import { apply } from '../../apply.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
-import { renderSide, nestedValues } from '../../cluster/changes/side.fixture.ts'
+import { renderedState, nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { defaultConfig, type Installer } from '../../config.ts'
 import { runGroups } from '../../text/shell/run-commands.setup.ts'
 import { targetFor } from '../../exchange/targets/tool-targets.ts'
@@ -26,7 +26,7 @@ describe.each(endsIfQuick(tools))('with %s', (tool) => {
     const { steps, stops } = await planBetween([from[0], before, from[2]], [to[0], wanted], tool)
     const edits = steps.flatMap((step) => step.edits ?? [])
     const { overrides } = apply({ ...defaultConfig, overrides: wanted }, { edits })
-    const [first, last] = await Promise.all([renderSide(from[0], before), renderSide(to[0], overrides)])
+    const [first, last] = await Promise.all([renderedState(from[0], before), renderedState(to[0], overrides)])
     const etcd = 'controlPlane.backingStore.etcd'
     const migrated = apply(
       { ...defaultConfig, overrides },
@@ -43,7 +43,7 @@ describe.each(endsIfQuick(tools))('with %s', (tool) => {
       done.map(({ blocks }) => blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : []))),
     )
     const afterMigration = done.some(({ id }) => id === 'drop-flag')
-      ? await renderSide(to[0], migrated.overrides)
+      ? await renderedState(to[0], migrated.overrides)
       : last
     const faults = done.flatMap(({ id }, index) => {
       const stop = stops.find((one) => id === `to-${one.to.catalog.minor}`)

@@ -8,8 +8,8 @@ import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { effectGroupOf } from '../../cluster/changes/effect.ts'
 import { effectsOf } from '../../cluster/changes/effects.ts'
-import type { Side } from '../../cluster/changes/side.ts'
-import { carry } from '../../cluster/changes/stops.ts'
+import type { State } from '../../cluster/changes/state.ts'
+import { carry } from '../../cluster/changes/intermediate.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -39,7 +39,7 @@ async function errorsOf(chart: string, overrides: JsonObject): Promise<readonly 
 }
 
 /** Errors that no step of the upgrade takes care of. */
-const faultsOf = (from: Side, to: Side): readonly string[] =>
+const faultsOf = (from: State, to: State): readonly string[] =>
   effectsOf(from, to)
     .filter(
       ({ severity, steps }) =>
@@ -47,7 +47,7 @@ const faultsOf = (from: Side, to: Side): readonly string[] =>
     )
     .map(({ effect }) => `${to.catalog.minor} ${effect}`)
 
-const isDamaging = (from: Side, to: Side): boolean =>
+const isDamaging = (from: State, to: State): boolean =>
   effectsOf(from, to).some(
     ({ effect, severity }) => severity === 'error' && effectGroupOf(effect) === 'take-back',
   )

@@ -1,7 +1,7 @@
 import { expect, it, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
-import { nestedValues } from '../../cluster/changes/side.fixture.ts'
+import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'

@@ -5,25 +5,25 @@ import type { Finding } from '../../checks/rules/rule.ts'
 import { isTestedWith } from '../../chart/facts/support.ts'
 import { type ChangeEffect, effect as effectOf, effectSummary } from '../../cluster/changes/effect.ts'
 import { isSame } from '../../cluster/changes/effects.ts'
-import { hopOf } from '../../cluster/changes/hops.ts'
-import { keepRunningValues } from '../../cluster/changes/keep.ts'
+import { upgradeOf } from '../../cluster/changes/upgrade.ts'
+import { keepRunningValues } from '../../cluster/changes/corrections.ts'
 import {
   isKubernetesAsked,
   kubernetesUpgradePath,
   untestedKubernetes,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
-import type { Side } from '../../cluster/changes/side.ts'
-import { carry, type Stop, stopsOf } from '../../cluster/changes/stops.ts'
+import type { State } from '../../cluster/changes/state.ts'
+import { carry, type IntermediateUpgrade, intermediateUpgrades } from '../../cluster/changes/intermediate.ts'
 import { dependsOnHost } from '../../cluster/changes/versions.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { waysBack } from './way-back.ts'
 import { findingsAdded, type Repair, repairsOf } from './findings.ts'
-import { editText, filesOf, kubernetesHops, usualFileName, versionHops } from './hops.ts'
+import { editText, filesOf, kubernetesHops, usualFileName, versionHops } from './upgrades.ts'
 import {
   askedSteps,
   type PlanFile,
   type PlanInput,
-  type PlannedHop,
+  type PlannedUpgrade,
   type PlanStep,
   renderState,
   shownRelease,
@@ -31,7 +31,7 @@ import {
   withValues,
 } from './input.ts'
 import { checkStep, withBackupNames } from './safety.ts'
-import { hopSteps } from './hop-steps.ts'
+import { hopSteps } from './upgrade-steps.ts'
 import { checkBlocks, type RunbookBlock, write } from '../runbook/write.ts'
 
 export { usualFileName, type PlanFile, type PlanInput, type PlanStep }
@@ -40,13 +40,13 @@ export { usualFileName, type PlanFile, type PlanInput, type PlanStep }
 export interface Plan {
   readonly steps: readonly PlanStep[]
   /** Intermediate versions, if any. */
-  readonly stops: readonly Stop[]
+  readonly stops: readonly IntermediateUpgrade[]
   /** The upgrades that the steps make, in order; none if there is no plan. */
-  readonly hops: readonly PlannedHop[]
+  readonly hops: readonly PlannedUpgrade[]
   /** The file for each version, if there are intermediate ones. */
   readonly files: readonly PlanFile[]
   /** The new side after all corrections. */
-  readonly to: Side
+  readonly to: State
   /** The effects of the last upgrade after all corrections, or those that make the change impossible. */
   readonly effects: readonly ChangeEffect[]
   /** What the new configuration needs on the host cluster and the running one does not. */
@@ -78,7 +78,7 @@ export function planOf(input: PlanInput): Plan {
   const isKept = settled.corrections.some(({ effect }) => effect.effect === 'kubernetes-skips')
   const isUnchanged = isSame(start, settled.to)
   const files = filesOf(input, stops, settled.to)
-  const required = versionHops(input, stops, isUnchanged ? null : hopOf(start, settled.to), files)
+  const required = versionHops(input, stops, isUnchanged ? null : upgradeOf(start, settled.to), files)
   const stages = isKept
     ? kubernetesUpgradePath(settled.to, to)
     : from.catalog.minor === to.catalog.minor
@@ -107,7 +107,7 @@ export function planOf(input: PlanInput): Plan {
 }
 
 /** The upgrade of a release before 0.20 to its converted values. The old chart is not known, so only the restart is certain. */
-const conversion = (side: Side): Stop => ({
+const conversion = (side: State): IntermediateUpgrade => ({
   from: side,
   to: side,
   effects: [effectOf('api-away')],
@@ -115,8 +115,8 @@ const conversion = (side: Side): Stop => ({
   open: [],
 })
 
-const intermediateStates = (input: PlanInput): readonly Stop[] =>
-  stopsOf(input.from, input.to, {
+const intermediateStates = (input: PlanInput): readonly IntermediateUpgrade[] =>
+  intermediateUpgrades(input.from, input.to, {
     chart: input.chart,
     render: (chart, overrides) => renderState(input, chart, overrides),
     repair: (side) => repairsOf(input, side),
@@ -124,13 +124,13 @@ const intermediateStates = (input: PlanInput): readonly Stop[] =>
 
 const isError = ({ severity }: Finding): boolean => severity === 'error'
 
-const errorsOf = (input: PlanInput, side: Side): readonly Finding[] =>
+const errorsOf = (input: PlanInput, side: State): readonly Finding[] =>
   findingsAdded(input, side, input.from).filter(isError)
 
 /** Corrects the new values: the errors that the new version finds in the running ones, then all effects that a value removes. */
-function correct(input: PlanInput, start: Side) {
+function correct(input: PlanInput, start: State) {
   const { from, to } = input
-  const render = (overrides: JsonObject): Side => withValues(input, to, overrides)
+  const render = (overrides: JsonObject): State => withValues(input, to, overrides)
   const ofVersion =
     from.catalog.minor === to.catalog.minor
       ? []
@@ -155,7 +155,7 @@ function correct(input: PlanInput, start: Side) {
 /** The steps before the first change, which only read. */
 function preparations(
   input: PlanInput,
-  hops: readonly PlannedHop[],
+  hops: readonly PlannedUpgrade[],
   conditions: readonly HostCheck[],
 ): readonly PlanStep[] {
   const { catalog } = input.from
@@ -172,7 +172,7 @@ function preparations(
 }
 
 /** The way back comes right after the last required upgrade, because later steps may delete what it needs. */
-function upgradeSteps(input: PlanInput, hops: readonly PlannedHop[]): readonly PlanStep[] {
+function upgradeSteps(input: PlanInput, hops: readonly PlannedUpgrade[]): readonly PlanStep[] {
   const said = new Set<string>()
   const isNew = (text: string): boolean => !said.has(text) && said.add(text).size > 0
   const steps = hops
@@ -203,7 +203,7 @@ function withoutRepeats(block: RunbookBlock, isNew: (text: string) => boolean): 
 }
 
 /** A condition is met if the running configuration has it as well, or facts about the host cluster say so. */
-function conditionsOf(input: PlanInput, to: Side): readonly HostCheck[] {
+function conditionsOf(input: PlanInput, to: State): readonly HostCheck[] {
   const known = { ...input.config, release: { ...shownRelease(input), isUpgrade: true } }
   const [before = [], after = []] = [input.from, to].map((state) => {
     const objectsWith = (overrides: JsonObject): readonly JsonObject[] =>
@@ -230,7 +230,7 @@ const checkHost = (conditions: readonly HostCheck[]): PlanStep => ({
   ],
 })
 
-const fixValues = ({ rejections }: Side): PlanStep => ({
+const fixValues = ({ rejections }: State): PlanStep => ({
   id: 'fix-values',
   title: t`Fix the values that Helm rejects`,
   blocks: write.list(rejections.map(({ message }) => message)),
@@ -256,7 +256,11 @@ const impossible = ({ effect }: ChangeEffect): PlanStep => ({
 })
 
 /** Why there is no way to a state. */
-function deadEnd(side: Side, open: readonly ChangeEffect[], errors: readonly Finding[]): readonly PlanStep[] {
+function deadEnd(
+  side: State,
+  open: readonly ChangeEffect[],
+  errors: readonly Finding[],
+): readonly PlanStep[] {
   const fatal = open.filter(({ effect }) => effect !== 'chart-refuses')
   if (fatal.length > 0) return fatal.map(impossible)
   const reasons = (side.rejections.length > 0 ? side.rejections : errors).map(({ message }) => message)

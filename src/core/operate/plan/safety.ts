@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Side } from '../../cluster/changes/side.ts'
+import type { State } from '../../cluster/changes/state.ts'
 import type { Release } from '../../config.ts'
 import { argoCommand } from '../../exchange/targets/commands.ts'
 import { objectFile } from '../../exchange/targets/tool-targets.ts'
@@ -12,7 +12,7 @@ import {
   askedSteps,
   planFacts,
   type PlanInput,
-  type PlannedHop,
+  type PlannedUpgrade,
   type PlanStep,
   shownInstaller,
 } from './input.ts'
@@ -86,7 +86,7 @@ export const usesCli = (blocks: readonly RunbookBlock[]): boolean =>
  * The CLI parses values with its own schema, whatever chart it installs, and it finds a release only by its exact tag. Sources:
  * loft-sh/vcluster pkg/cli/create_helm.go, pkg/upgrade/upgrade.go at v0.20.0 and v0.36.0.
  */
-export const matchingCli = ({ catalog, deploymentMode }: Side): readonly RunbookBlock[] =>
+export const matchingCli = ({ catalog, deploymentMode }: State): readonly RunbookBlock[] =>
   deploymentMode === 'standalone'
     ? []
     : [
@@ -97,17 +97,17 @@ export const matchingCli = ({ catalog, deploymentMode }: Side): readonly Runbook
       ]
 
 /** Switches to the CLI of a state, if the commands use it. */
-export const withMatchingCli = (side: Side, blocks: readonly RunbookBlock[]): readonly RunbookBlock[] =>
+export const withMatchingCli = (side: State, blocks: readonly RunbookBlock[]): readonly RunbookBlock[] =>
   usesCli(blocks) ? [...matchingCli(side), ...blocks] : blocks
 
 /** Whether a backup is taken right before an upgrade: the first one, at a point of no return, and where an effect asks for it. */
-export const hasBackup = (hop: PlannedHop, isFirst: boolean): boolean =>
+export const hasBackup = (hop: PlannedUpgrade, isFirst: boolean): boolean =>
   isFirst ||
   hop.back.kind !== 'roll-back' ||
   (['snapshot', 'snapshot-etcd', 'try-on-a-copy'] as const).some((name) => askedSteps(hop).has(name))
 
 /** Names the backups if there are several, so that none overwrites another. */
-export function withBackupNames(hops: readonly PlannedHop[]): readonly PlannedHop[] {
+export function withBackupNames(hops: readonly PlannedUpgrade[]): readonly PlannedUpgrade[] {
   if (!hops.slice(1).some((hop) => hasBackup(hop, false))) return hops
   return hops.map((hop) => ({
     ...hop,
@@ -118,7 +118,7 @@ export function withBackupNames(hops: readonly PlannedHop[]): readonly PlannedHo
 /** The facts for the backup before an upgrade, and for its restore. */
 export function backupFacts(
   input: PlanInput,
-  { from, backupName }: PlannedHop,
+  { from, backupName }: PlannedUpgrade,
   release?: Release,
 ): RunbookFacts | null {
   const facts = planFacts(input, from, release)
@@ -126,7 +126,7 @@ export function backupFacts(
 }
 
 /** Saves the data before an upgrade, and before the first one the values as well. */
-export function backUpStep(input: PlanInput, hop: PlannedHop, isFirst: boolean): PlanStep {
+export function backUpStep(input: PlanInput, hop: PlannedUpgrade, isFirst: boolean): PlanStep {
   const facts = backupFacts(input, hop)
   const data = facts
     ? ((isFirst ? backUp(facts)?.blocks : backUpData(facts)) ?? [])

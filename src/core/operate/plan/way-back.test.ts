@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../cluster/changes/side.fixture.ts'
+import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
 

@@ -6,12 +6,12 @@ import { installerTools, isGitOps } from '../../exchange/targets/tools.ts'
 import { expanded, shellQuote } from '../../text/shell/command.ts'
 import { toolCommands, rollout } from '../runbook/installers.ts'
 import { recreated } from './effect-steps.ts'
-import { editText } from './hops.ts'
+import { editText } from './upgrades.ts'
 import {
   askedSteps,
   planFacts,
   type PlanInput,
-  type PlannedHop,
+  type PlannedUpgrade,
   type PlanStep,
   shownInstaller,
   shownRelease,
@@ -21,11 +21,11 @@ import { applyWithoutHost, restoreWithoutHost } from './without-host.ts'
 import { restoreData } from '../runbook/restore.ts'
 import { helmForRelease, type RunbookBlock, write } from '../runbook/write.ts'
 
-const summaries = (hops: readonly PlannedHop[]): string =>
+const summaries = (hops: readonly PlannedUpgrade[]): string =>
   [...new Set(hops.flatMap(({ back }) => back.effects.map(({ effect }) => effectSummary(effect))))].join(' ')
 
 /** Marks an upgrade that a rollback cannot undo. */
-export const pointOfNoReturn = ({ back, name }: PlannedHop): readonly RunbookBlock[] =>
+export const pointOfNoReturn = ({ back, name }: PlannedUpgrade): readonly RunbookBlock[] =>
   back.kind === 'roll-back'
     ? []
     : [
@@ -36,16 +36,19 @@ export const pointOfNoReturn = ({ back, name }: PlannedHop): readonly RunbookBlo
         ),
       ]
 
-const namesOf = (hops: readonly PlannedHop[]): string =>
+const namesOf = (hops: readonly PlannedUpgrade[]): string =>
   hops.map(({ name }) => name || t`the new values`).join(', ')
 
 /** The blocks of each upgrade, but equal ones only once. `heading` names the upgrades if there are different ones. */
 function onceForEach(
-  hops: readonly PlannedHop[],
-  blocksOf: (hop: PlannedHop) => readonly RunbookBlock[],
+  hops: readonly PlannedUpgrade[],
+  blocksOf: (hop: PlannedUpgrade) => readonly RunbookBlock[],
   heading: (names: string) => string,
 ): readonly RunbookBlock[] {
-  const groups = new Map<string, { readonly blocks: readonly RunbookBlock[]; readonly own: PlannedHop[] }>()
+  const groups = new Map<
+    string,
+    { readonly blocks: readonly RunbookBlock[]; readonly own: PlannedUpgrade[] }
+  >()
   for (const hop of hops) {
     const blocks = blocksOf(hop)
     const key = JSON.stringify(blocks)
@@ -59,7 +62,7 @@ function onceForEach(
 /** Applies the state before an upgrade in the same way as the upgrade itself. */
 function applyPrevious(
   input: PlanInput,
-  { from, to, previous, id }: PlannedHop,
+  { from, to, previous, id }: PlannedUpgrade,
   howTo: string,
 ): readonly RunbookBlock[] {
   const shown = shownInstaller(input)
@@ -83,7 +86,7 @@ function applyPrevious(
  * Without a revision, Helm returns to the previous attempt, which may have failed as well. If the upgrade removed an object, the first
  * rollback fails, but leaves a revision from which the second one works. Measured with Helm 4.1.4.
  */
-function revert(input: PlanInput, hop: PlannedHop): readonly RunbookBlock[] {
+function revert(input: PlanInput, hop: PlannedUpgrade): readonly RunbookBlock[] {
   const before = planFacts(input, hop.from)
   const howTo = isGitOps(input.installer)
     ? t`Revert the commit of the upgrade, in Git and in your copy. A manual rollback would be undone.`
@@ -108,7 +111,7 @@ function revert(input: PlanInput, hop: PlannedHop): readonly RunbookBlock[] {
 }
 
 /** Undoes one of these upgrades, whose reverse is harmless. */
-export function rollbackBlocks(input: PlanInput, hops: readonly PlannedHop[]): readonly RunbookBlock[] {
+export function rollbackBlocks(input: PlanInput, hops: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
   const losses = summaries(hops)
   const isDowngrade =
     input.isOld === true || hops.some(({ from, to }) => from.catalog.minor !== to.catalog.minor)
@@ -129,7 +132,7 @@ export function rollbackBlocks(input: PlanInput, hops: readonly PlannedHop[]): r
   ]
 }
 
-function restoreOf(input: PlanInput, hop: PlannedHop): readonly RunbookBlock[] {
+function restoreOf(input: PlanInput, hop: PlannedUpgrade): readonly RunbookBlock[] {
   const facts = backupFacts(input, hop)
   const blocks = facts ? restoreData(facts) : restoreWithoutHost(input, hop.from)
   return blocks.length > 0 || hop.back.kind === 'roll-back'
@@ -142,7 +145,7 @@ function restoreOf(input: PlanInput, hop: PlannedHop): readonly RunbookBlock[] {
 }
 
 const backupVariable = (
-  { backupName }: PlannedHop,
+  { backupName }: PlannedUpgrade,
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] =>
   backupName && blocks.some((block) => block.kind === 'command' && block.text.includes('$BACKUP'))
@@ -152,8 +155,8 @@ const backupVariable = (
 const ifTakenBefore = (names: string): string => t`If the last backup was taken before ${names}:`
 
 /** The older chart comes first: the restore runs with its image, and the newer one would start on the restored data again. */
-function restoreBlocks(input: PlanInput, hops: readonly PlannedHop[]): readonly RunbookBlock[] {
-  const back = (hop: PlannedHop): readonly RunbookBlock[] => {
+function restoreBlocks(input: PlanInput, hops: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
+  const back = (hop: PlannedUpgrade): readonly RunbookBlock[] => {
     const { chartVersion } = hop.from.catalog
     const howTo = isGitOps(input.installer)
       ? t`Revert the commits since that backup, in Git and in your copy, so that the chart is ${chartVersion} again.`
@@ -183,7 +186,7 @@ function restoreBlocks(input: PlanInput, hops: readonly PlannedHop[]): readonly 
 }
 
 /** The backup goes into a second release, which leaves the first one and its workloads as they are. */
-function reinstallBlocks(input: PlanInput, hop: PlannedHop): readonly RunbookBlock[] {
+function reinstallBlocks(input: PlanInput, hop: PlannedUpgrade): readonly RunbookBlock[] {
   const { from } = hop
   const release = { ...shownRelease(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
   const byHelm = { ...input, installer: { tool: 'helm', ...release } } as const
@@ -210,7 +213,7 @@ function reinstallBlocks(input: PlanInput, hop: PlannedHop): readonly RunbookBlo
 }
 
 /** The way back from each upgrade. The restore is left out if only values change, and a rollback undoes that. */
-export function waysBack(input: PlanInput, hops: readonly PlannedHop[]): readonly PlanStep[] {
+export function waysBack(input: PlanInput, hops: readonly PlannedUpgrade[]): readonly PlanStep[] {
   const reversible = hops.filter(({ back }) => back.kind === 'roll-back')
   // The others have a step of their own for a failure.
   const harmless = reversible.filter((hop) => !askedSteps(hop).has('finish-or-roll-back'))

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Side } from '../../cluster/changes/side.ts'
+import type { State } from '../../cluster/changes/state.ts'
 import { command } from '../../text/shell/command.ts'
 import { machinesOf } from '../../cluster/assumptions/machines.ts'
 import { inDocker } from '../../exchange/targets/docker.ts'
@@ -32,19 +32,19 @@ export const checkWithoutHost = (input: PlanInput, version: string): readonly Ru
   write.text(t`Continue only if it runs vCluster ${version}. These commands do not check that.`),
 ]
 
-function onMachines(input: PlanInput, { catalog, overrides }: Side): OnMachines | null {
+function onMachines(input: PlanInput, { catalog, overrides }: State): OnMachines | null {
   const config = { ...input.config, release: shownRelease(input) }
   const cluster = { ...config.cluster, previous: null, tool: input.from.deploymentMode }
   const machines = machinesOf({ ...config, cluster, overrides })
   return machines && { config, catalog, machines }
 }
 
-export function snapshotWithoutHost(input: PlanInput, side: Side): readonly RunbookBlock[] {
+export function snapshotWithoutHost(input: PlanInput, side: State): readonly RunbookBlock[] {
   const cluster = onMachines(input, side)
   return cluster ? snapshotBlocks(cluster) : []
 }
 
-export function restoreWithoutHost(input: PlanInput, side: Side): readonly RunbookBlock[] {
+export function restoreWithoutHost(input: PlanInput, side: State): readonly RunbookBlock[] {
   const cluster = onMachines(input, side)
   return cluster ? restoreBlocks(cluster) : []
 }
@@ -52,8 +52,8 @@ export function restoreWithoutHost(input: PlanInput, side: Side): readonly Runbo
 /** Changes from one state to another, and looks again. */
 export function applyWithoutHost(
   input: PlanInput,
-  from: Side,
-  { catalog }: Side,
+  from: State,
+  { catalog }: State,
   file: string,
 ): readonly RunbookBlock[] {
   const [installer, release] = [shownInstaller(input), shownRelease(input)]

@@ -7,7 +7,7 @@ import type { NamedWorkload, RunbookFacts } from './runbook-context.ts'
 import { type RunbookBlock, kubectl, write } from './write.ts'
 
 /** Input for the steps of one change. */
-export interface Journey {
+export interface UpgradeContext {
   /** The running installation. */
   readonly before: RunbookFacts
   /** The installation after the change. */
@@ -23,12 +23,12 @@ export interface Journey {
 }
 
 export interface Writer {
-  readonly title: (journey: Journey) => string
-  readonly blocks: (journey: Journey) => readonly RunbookBlock[]
+  readonly title: (journey: UpgradeContext) => string
+  readonly blocks: (journey: UpgradeContext) => readonly RunbookBlock[]
 }
 
 /** What the upgrade itself needs. */
-export interface UpgradeNeeds extends Pick<Journey, 'after' | 'installer' | 'isPaused'> {
+export interface UpgradeNeeds extends Pick<UpgradeContext, 'after' | 'installer' | 'isPaused'> {
   /** The values file, if it is not `values.yaml`. */
   readonly file?: string
 }
@@ -42,14 +42,14 @@ export const rollout = (facts: RunbookFacts): readonly string[] =>
   workloadsToWatch(facts).map(({ ref }) => kubectl(facts, 'rollout status', ref, ['--timeout', '10m']))
 
 /** What a plan says about an upgrade with a tool, and the commands that it needs besides those of the tool. */
-interface Upgrade {
+interface ToolUpgrade {
   readonly title: (change: Pick<UpgradeNeeds, 'isPaused'>) => string
   readonly note?: () => string
   /** Must succeed before the pods are replaced. */
   readonly wait?: (change: UpgradeNeeds) => string
 }
 
-const upgrades: Readonly<Record<Installer['tool'], Upgrade>> = {
+const upgrades: Readonly<Record<Installer['tool'], ToolUpgrade>> = {
   helm: {
     title: () => t`Upgrade`,
     // `vcluster pause` and `resume` own the replicas afterwards, and Helm 4 respects that (loft-sh/vcluster pkg/lifecycle/lifecycle.go).

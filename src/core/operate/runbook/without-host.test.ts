@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestedValues } from '../../cluster/changes/side.fixture.ts'
+import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { type Cluster, defaultConfig } from '../../config.ts'
 import { answersWithout } from '../../cluster/failures/machines.ts'
 import type { JsonObject } from '../../text/json.ts'

@@ -6,7 +6,7 @@ import {
   headline,
   noteOf,
   type ChangedValueRow,
-  type Side,
+  type State,
 } from '../../cluster/changes/index.ts'
 import type { Plan } from '../plan/plan.ts'
 
@@ -14,8 +14,8 @@ import type { Plan } from '../plan/plan.ts'
 export interface PlannedChange {
   /** Name of the release. */
   readonly name: string
-  readonly from: Side
-  readonly to: Side
+  readonly from: State
+  readonly to: State
   readonly effects: readonly ChangeEffect[]
   readonly plan: Plan
   /** What is known about values that the files only refer to, one sentence each. */

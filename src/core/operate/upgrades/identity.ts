@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { dataOf, type Side, workloadsOfSide } from '../../cluster/changes/side.ts'
+import { dataOf, type State, workloadsOfState } from '../../cluster/changes/state.ts'
 import { storeOf } from '../../cluster/changes/stores.ts'
 import type { Installer } from '../../config.ts'
 import { type ImportedRelease, objectsOf } from '../../exchange/import/index.ts'
@@ -91,11 +91,11 @@ const retention = ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted'
 const locationFields: ReadonlySet<Field> = new Set(['name', 'namespace', 'destination'])
 
 /** The claims of a StatefulSet are named after the release, so only a release of the same name in the same namespace finds them again. */
-function dataText(running: Side, changes: readonly IdentityChange[]): string {
+function dataText(running: State, changes: readonly IdentityChange[]): string {
   const store = storeOf(running)
   if (store === 'external-etcd' || store === 'external-database')
     return t`The data stays in the external store. Two virtual clusters must never use it at the same time.`
-  const { controlPlane, etcd } = workloadsOfSide(running)
+  const { controlPlane, etcd } = workloadsOfState(running)
   const storeWorkload = store === 'deployed-etcd' ? etcd : controlPlane
   const data = dataOf(storeWorkload)
   if (data === 'pod' || (data === 'claim' && read.text(storeWorkload?.object, retention) === 'Delete'))
@@ -110,5 +110,5 @@ function dataText(running: Side, changes: readonly IdentityChange[]): string {
 export const replacementTexts = (
   tool: Identity['tool'],
   changes: readonly IdentityChange[],
-  running: Side | null,
+  running: State | null,
 ): readonly string[] => [removalText(tool), ...(running ? [dataText(running, changes)] : [])]

@@ -10,10 +10,10 @@ import {
   moveText,
   previousOf,
   effectSummary,
-  type Side,
+  type State,
 } from '../../cluster/changes/index.ts'
 import { type Config, defaultConfig } from '../../config.ts'
-import { sideOf, type LoadedChart } from '../../derive.ts'
+import { stateOfConfig, type LoadedChart } from '../../derive.ts'
 import { compareMinors, isAtLeast, minorOf } from '../../text/formats/minor.ts'
 import type { FastEncodings } from '../../text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../text/go/semver.ts'
@@ -48,8 +48,8 @@ export interface NextStep {
   readonly fixes: number
   /** The number of further upgrades until the latest version. */
   readonly later: number
-  readonly from: Side
-  readonly to: Side
+  readonly from: State
+  readonly to: State
   readonly plan: Plan
 }
 
@@ -90,8 +90,8 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
   const now = await versionOf(minor)
   if (!now) return { blockers: [], next: null, ahead: [] }
   const config: Config = { ...defaultConfig, release }
-  const render = (version: LoadedChart, overrides: JsonObject): Side =>
-    sideOf({ ...config, chart: version.catalog.minor, overrides }, version, codec)
+  const render = (version: LoadedChart, overrides: JsonObject): State =>
+    stateOfConfig({ ...config, chart: version.catalog.minor, overrides }, version, codec)
   const current = { ...now, catalog: atPatch(now.catalog, input.version ?? undefined) }
   const from = render(current, input.values)
   const [rejection] = from.rejections
@@ -168,7 +168,7 @@ const openErrors = ({ title, blocks }: PlanStep): readonly Blocker[] =>
     block.kind === 'list' ? block.items.map((text) => ({ title, text, isOpen: true })) : [],
   )
 
-const isNewer = (one: Pick<Side, 'catalog'>, other: Pick<Side, 'catalog'>): boolean =>
+const isNewer = (one: Pick<State, 'catalog'>, other: Pick<State, 'catalog'>): boolean =>
   compareVersions(parseVersion(one.catalog.chartVersion), parseVersion(other.catalog.chartVersion)) > 0
 
 const conversion = (): Blocker => ({
@@ -184,7 +184,7 @@ const endOfK0s = (): string =>
   t`0.26 removes k0s, which cannot be converted. Create a second virtual cluster, and migrate the workloads.`
 
 /** A Kubernetes version in the values stays when the chart is upgraded, and is older than that of the latest chart. */
-function keptKubernetes(from: Side, { catalog }: LoadedChart): readonly string[] {
+function keptKubernetes(from: State, { catalog }: LoadedChart): readonly string[] {
   const { path } = kubernetesEdit(from, '')
   const [tag, usual] = [get(from.overrides, path), get(catalog.defaults, k8sTag)]
   const [kept, shipped] = [tag, usual].map((one) => minorOf(typeof one === 'string' ? one : null))

@@ -1,11 +1,11 @@
-import type { Side } from '../../cluster/changes/index.ts'
+import type { State } from '../../cluster/changes/index.ts'
 import { rewriteFile } from '../../exchange/import/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { minimise } from '../../text/values/coalesce.ts'
 import { valuesYaml } from '../../text/values/write-yaml.ts'
 
 /** What a step changes in the user's file. */
-interface Step extends Pick<Side, 'catalog'> {
+interface Step extends Pick<State, 'catalog'> {
   /** The release to update, if the file installs several. */
   readonly release: string
   readonly values: JsonObject

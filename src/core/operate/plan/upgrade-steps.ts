@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { Finding } from '../../checks/rules/rule.ts'
-import { minorNumberOf } from '../../cluster/changes/side.ts'
+import { minorNumberOf } from '../../cluster/changes/state.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
 import { mirroredImages } from '../../cluster/topology/images.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
@@ -9,15 +9,15 @@ import { mirrorCommands } from '../../exchange/targets/own-registry.ts'
 import { installerTools } from '../../exchange/targets/tools.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { platformBlocks } from '../runbook/install.ts'
-import type { Journey } from '../runbook/installers.ts'
+import type { UpgradeContext } from '../runbook/installers.ts'
 import { pointOfNoReturn, rollbackBlocks } from './way-back.ts'
 import { findingsAdded } from './findings.ts'
-import { editText } from './hops.ts'
+import { editText } from './upgrades.ts'
 import {
   askedSteps,
   planFacts,
   type PlanInput,
-  type PlannedHop,
+  type PlannedUpgrade,
   type PlanStep,
   shownInstaller,
   shownRelease,
@@ -39,8 +39,8 @@ const unlikeGit: ReadonlySet<StepName> = new Set([
 /** All steps of one upgrade in order, from what must be prepared to what is cleaned up. `earlier` are the upgrades before it. */
 export function hopSteps(
   input: PlanInput,
-  hop: PlannedHop,
-  earlier: readonly PlannedHop[],
+  hop: PlannedUpgrade,
+  earlier: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
   const asked = askedSteps(hop)
   const snapshot = (['snapshot', 'snapshot-etcd'] as const).find((name) => asked.has(name))
@@ -68,7 +68,7 @@ export function hopSteps(
     : steps
 }
 
-function upgradeStep(input: PlanInput, hop: PlannedHop, { title, blocks }: PlanStep): PlanStep {
+function upgradeStep(input: PlanInput, hop: PlannedUpgrade, { title, blocks }: PlanStep): PlanStep {
   const hasOwnTitle =
     hop.name === '' ||
     (hop.id === 'upgrade' && !installerTools[input.installer.tool].upgrade && hop.file === 'values.yaml')
@@ -84,7 +84,11 @@ function upgradeStep(input: PlanInput, hop: PlannedHop, { title, blocks }: PlanS
 }
 
 /** The upgrade itself, and what its effects require before and after it. */
-function changeSteps(input: PlanInput, hop: PlannedHop, asked: ReadonlySet<StepName>): readonly PlanStep[] {
+function changeSteps(
+  input: PlanInput,
+  hop: PlannedUpgrade,
+  asked: ReadonlySet<StepName>,
+): readonly PlanStep[] {
   const { from, to, effects, file } = hop
   if (input.from.deploymentMode)
     return [
@@ -101,7 +105,7 @@ function changeSteps(input: PlanInput, hop: PlannedHop, asked: ReadonlySet<StepN
   const firstByHand = pause && names.find((name) => unlikeGit.has(name))
   const rollback =
     hop.back.kind === 'roll-back' && asked.has('finish-or-roll-back') ? rollbackBlocks(input, [hop]) : []
-  const journey: Journey = {
+  const journey: UpgradeContext = {
     before,
     after,
     effects,
@@ -121,7 +125,7 @@ function changeSteps(input: PlanInput, hop: PlannedHop, asked: ReadonlySet<StepN
 }
 
 /** Provides the licence if the upgrade needs one for features that did not need it before. */
-function licenceStep(input: PlanInput, { from, to }: PlannedHop): readonly PlanStep[] {
+function licenceStep(input: PlanInput, { from, to }: PlannedUpgrade): readonly PlanStep[] {
   const [before = [], after = []] = [from, to].map((side) =>
     proFeaturesInUse({ values: side.effective, minor: minorNumberOf(side) }),
   )
@@ -140,7 +144,10 @@ function licenceStep(input: PlanInput, { from, to }: PlannedHop): readonly PlanS
 }
 
 /** Copies the images of a new version into the user's own registry. */
-function mirrorStep({ config: { cluster } }: PlanInput, { from, to, name }: PlannedHop): readonly PlanStep[] {
+function mirrorStep(
+  { config: { cluster } }: PlanInput,
+  { from, to, name }: PlannedUpgrade,
+): readonly PlanStep[] {
   if (name === '' || to.deploymentMode) return []
   const [before = [], after = []] = [from, to].map((side) =>
     mirroredImages({ ...side, values: side.effective, cluster }),
@@ -154,8 +161,8 @@ function mirrorStep({ config: { cluster } }: PlanInput, { from, to, name }: Plan
 /** The warnings that a new version brings, at the first upgrade that has them. */
 function findingSteps(
   input: PlanInput,
-  hop: PlannedHop,
-  earlier: readonly PlannedHop[],
+  hop: PlannedUpgrade,
+  earlier: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
   if (hop.name === '') return []
   const before = [input.from, ...earlier.map(({ to }) => to)]
@@ -165,7 +172,7 @@ function findingSteps(
   return [{ id: 'warnings', title: t`Before ${hop.name}: resolve its warnings`, blocks }]
 }
 
-function advice({ fix, paths: [path] }: Finding, { file }: PlannedHop): PlanStep['blocks'] {
+function advice({ fix, paths: [path] }: Finding, { file }: PlannedUpgrade): PlanStep['blocks'] {
   const edits = fix?.patch.edits ?? []
   if (fix && edits.length > 0)
     return [write.text(t`${fix.title}, in ${file} and all later values:`), ...write.list(edits.map(editText))]

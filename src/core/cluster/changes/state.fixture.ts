@@ -1,9 +1,9 @@
 import { defaultConfig } from '../../config.ts'
-import { sideOf } from '../../derive.ts'
+import { stateOfConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { set } from '../../text/values/tree.ts'
-import type { Side } from './side.ts'
+import type { State } from './state.ts'
 
 /** Nested values from dotted paths. */
 export const nestedValues = (places: JsonObject): JsonObject =>
@@ -12,13 +12,13 @@ export const nestedValues = (places: JsonObject): JsonObject =>
     {},
   )
 
-/** One side of a change, with the default Kubernetes version of the host. */
-export async function renderSide(
+/** One state of a change, with the default Kubernetes version of the host. */
+export async function renderedState(
   chart: string,
   overrides: JsonObject,
   created: string | null = null,
-): Promise<Side> {
+): Promise<State> {
   const version = await loadVersion(chart)
   if (!version) throw new Error(`no chart ${chart}`)
-  return { ...sideOf({ ...defaultConfig, chart, overrides }, version), created }
+  return { ...stateOfConfig({ ...defaultConfig, chart, overrides }, version), created }
 }

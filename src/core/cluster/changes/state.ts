@@ -8,8 +8,8 @@ import { minorOf } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { equals, get, pathOf, read } from '../../text/values/tree.ts'
 
-/** One side of a change: the user's values, rendered with a chart version. Both sides have the same release name and namespace. */
-export interface Side {
+/** One state of a change: the user's values, rendered with a chart version. Both states have the same release name and namespace. */
+export interface State {
   readonly catalog: Catalog
   /** The user's values. */
   readonly overrides: JsonObject
@@ -28,15 +28,15 @@ export interface Side {
 }
 
 /** The second part of the chart minor: 36 for `0.36`. */
-export const minorNumberOf = ({ catalog }: Side): number => minorOf(catalog.minor) ?? 0
+export const minorNumberOf = ({ catalog }: State): number => minorOf(catalog.minor) ?? 0
 
 /** A value by its dotted path. */
-export const sideValueAt = ({ effective }: Side, dotted: string): Json | undefined =>
+export const stateValueAt = ({ effective }: State, dotted: string): Json | undefined =>
   get(effective, pathOf(dotted))
 
-/** Whether the sides have different values at a dotted path. */
-export const differs = (from: Side, to: Side, dotted: string): boolean =>
-  !equals(sideValueAt(from, dotted) ?? null, sideValueAt(to, dotted) ?? null)
+/** Whether the states have different values at a dotted path. */
+export const differs = (from: State, to: State, dotted: string): boolean =>
+  !equals(stateValueAt(from, dotted) ?? null, stateValueAt(to, dotted) ?? null)
 
 /** What determines the effects of a change. */
 export interface Parts {
@@ -45,7 +45,7 @@ export interface Parts {
   readonly service: JsonObject | null
 }
 
-export const workloadsOfSide = ({ manifests }: Side): Parts => ({
+export const workloadsOfState = ({ manifests }: State): Parts => ({
   controlPlane: controlPlaneIn(manifests),
   etcd: etcdIn(manifests),
   service: renderedBy(manifests, 'service.yaml'),

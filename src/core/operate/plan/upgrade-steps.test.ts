@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../cluster/changes/side.fixture.ts'
+import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { etcdTagOf } from '../../cluster/changes/versions.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
 import { planBetween } from './plan-between.fixture.ts'

@@ -9,8 +9,8 @@ import type { ChangeEffect } from './effect.ts'
 import type { StepName } from './steps.ts'
 import { effectsOf } from './effects.ts'
 import { kubernetesEdit } from './kubernetes-upgrade-path.ts'
-import { type Side, sideValueAt } from './side.ts'
-import { distroOfSide, migrationFlag, storeOf } from './stores.ts'
+import { type State, stateValueAt } from './state.ts'
+import { distroOfState, migrationFlag, storeOf } from './stores.ts'
 import { etcdTagOf, kubernetesTagOf } from './versions.ts'
 
 /** Steps that correct the new values before anything changes in the cluster. */
@@ -27,7 +27,7 @@ export const isCorrected = ({ steps }: ChangeEffect): boolean =>
   steps.some((step) => correctingSteps.has(step))
 
 /** Edits that restore the old values below the paths, as far as the new chart has these settings. */
-function restore(from: Side, to: Side, paths: readonly Path[]): readonly Edit[] {
+function restore(from: State, to: State, paths: readonly Path[]): readonly Edit[] {
   const isAsked = (path: Path): boolean =>
     paths.some((one) => one.every((key, index) => index >= path.length || path[index] === key))
   return diff(from.effective, to.effective)
@@ -42,11 +42,11 @@ function restore(from: Side, to: Side, paths: readonly Path[]): readonly Edit[] 
 const security = 'controlPlane.statefulSet.security'
 
 /** Corrections that are not simply the old value. */
-const exact: Partial<Record<StepName, (from: Side, to: Side) => readonly (readonly [Path, Json])[]>> = {
+const exact: Partial<Record<StepName, (from: State, to: State) => readonly (readonly [Path, Json])[]>> = {
   'one-replica': () => [[pathOf('controlPlane.statefulSet.highAvailability.replicas'), 1]],
   'keep-kubernetes': (from, to) => {
     // Each distribution has its own tags; those of k8s are plain versions.
-    const isSame = distroOfSide(from) === distroOfSide(to)
+    const isSame = distroOfState(from) === distroOfState(to)
     const tag = isSame ? kubernetesTagOf(from) : kubernetesTagOf(from).replace(/[-+].*$/, '')
     return [[kubernetesEdit(to, tag).path, tag]]
   },
@@ -55,14 +55,14 @@ const exact: Partial<Record<StepName, (from: Side, to: Side) => readonly (readon
   ],
   'set-fsgroup': (_, to) => {
     const user =
-      sideValueAt(to, `${security}.containerSecurityContext.runAsUser`) ??
-      sideValueAt(to, `${security}.podSecurityContext.runAsUser`)
+      stateValueAt(to, `${security}.containerSecurityContext.runAsUser`) ??
+      stateValueAt(to, `${security}.podSecurityContext.runAsUser`)
     return [[pathOf(`${security}.podSecurityContext.fsGroup`), user ?? null]]
   },
 }
 
 /** A change to the new values that removes an effect. */
-export interface Keep {
+export interface Correction {
   /** Label of the button: `Keep 20Gi`. */
   readonly title: string
   readonly edits: readonly Edit[]
@@ -74,7 +74,7 @@ function exactTitle(step: StepName, value: string): string {
 }
 
 /** The edits that remove an effect; null if no value does. */
-export function keepOf(from: Side, to: Side, effect: ChangeEffect): Keep | null {
+export function correctionOf(from: State, to: State, effect: ChangeEffect): Correction | null {
   const [step] = effect.steps
   const values = step && exact[step]?.(from, to)
   if (values) {
@@ -102,7 +102,7 @@ const keepTitle = (value: Json | undefined): string =>
  * claims that are still in the values. Null for any other change. Source: vcluster-docs migrate-etcd-backing-store.mdx,
  * chart/templates/etcd-statefulset.yaml.
  */
-export function migrateOf(from: Side, to: Side): Keep | null {
+export function migrateOf(from: State, to: State): Correction | null {
   if (storeOf(from) !== 'deployed-etcd' || storeOf(to) !== 'embedded-etcd') return null
   const running = restore(from, to, [pathOf('controlPlane.backingStore.etcd.deploy.statefulSet')])
   return {
@@ -112,16 +112,16 @@ export function migrateOf(from: Side, to: Side): Keep | null {
 }
 
 /** A correction of the new values, with the effect that it removes. */
-export interface Correction extends Keep {
+export interface EffectCorrection extends Correction {
   readonly effect: ChangeEffect
 }
 
-/** The new side after all corrections. */
+/** The new state after all corrections. */
 interface Settled {
-  readonly corrections: readonly Correction[]
+  readonly corrections: readonly EffectCorrection[]
   /** Effects that no value removes, so the change is not possible. */
   readonly open: readonly ChangeEffect[]
-  readonly to: Side
+  readonly to: State
   readonly effects: readonly ChangeEffect[]
 }
 
@@ -138,14 +138,14 @@ const maxRounds = 12
  * Corrects the new values one effect at a time, because each correction can change the remaining effects. `render` renders the new chart
  * with other overrides.
  */
-export function keepRunningValues(from: Side, to: Side, render: (overrides: JsonObject) => Side): Settled {
-  const corrections: Correction[] = []
+export function keepRunningValues(from: State, to: State, render: (overrides: JsonObject) => State): Settled {
+  const corrections: EffectCorrection[] = []
   let wanted = to
   let effects = effectsOf(from, wanted)
   for (let round = 0; round < maxRounds; round++) {
     const next = causesFirst(effects.filter(isCorrected)).flatMap((effect) => {
-      const keep = keepOf(from, wanted, effect)
-      return keep ? [{ ...keep, effect }] : []
+      const correction = correctionOf(from, wanted, effect)
+      return correction ? [{ ...correction, effect }] : []
     })[0]
     if (!next) break
     corrections.push(next)

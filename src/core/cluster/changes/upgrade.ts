@@ -3,12 +3,12 @@ import type { Path } from '../../text/json.ts'
 import { type ChangeEffect, effect, effectGroupOf } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import { effectsOf, worstFirst } from './effects.ts'
-import type { Side } from './side.ts'
+import type { State } from './state.ts'
 
 /** One upgrade of a plan: from one state of the release to the next. */
-export interface Hop {
-  readonly from: Side
-  readonly to: Side
+export interface Upgrade {
+  readonly from: State
+  readonly to: State
   readonly effects: readonly ChangeEffect[]
 }
 
@@ -19,17 +19,17 @@ const asPlanned = (one: ChangeEffect): ChangeEffect =>
     : one
 
 /** @param invalid new settings that the rules report as errors */
-export const hopOf = (from: Side, to: Side, invalid: readonly Path[] = []): Hop => ({
+export const upgradeOf = (from: State, to: State, invalid: readonly Path[] = []): Upgrade => ({
   from,
   to,
   effects: effectsOf(from, to, invalid).map(asPlanned),
 })
 
 /** The effects of several upgrades in a row, each once. If the last chart rejects its values, that is the only one. */
-export function sumEffects(hops: readonly Hop[]): readonly ChangeEffect[] {
-  const last = hops.at(-1)
-  if (!last || hops.length === 1 || last.to.rejections.length > 0) return last?.effects ?? []
-  const all = hops.flatMap(({ effects }) => effects).toSorted(bySeverity)
+export function sumEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[] {
+  const last = upgrades.at(-1)
+  if (!last || upgrades.length === 1 || last.to.rejections.length > 0) return last?.effects ?? []
+  const all = upgrades.flatMap(({ effects }) => effects).toSorted(bySeverity)
   const count = (name: EffectName): number => all.filter((one) => one.effect === name).length
   const keys = all.map((one) => JSON.stringify([one.effect, one.part, one.paths]))
   return worstFirst(
@@ -61,7 +61,7 @@ const recorded: ReadonlySet<EffectName> = new Set([
 ])
 
 /** Judges the way back as a change of its own. */
-export function wayBackOf({ from, to }: Pick<Hop, 'from' | 'to'>): WayBack {
+export function wayBackOf({ from, to }: Pick<Upgrade, 'from' | 'to'>): WayBack {
   const effects = effectsOf(to, from).filter(
     (one) => recorded.has(one.effect) || effectGroupOf(one.effect) === 'take-back',
   )

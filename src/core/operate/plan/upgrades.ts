@@ -2,18 +2,18 @@ import { t } from '../../../i18n/index.ts'
 import { applyEdit } from '../../apply.ts'
 import { effectGroupOf, effectSummary } from '../../cluster/changes/effect.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
-import { type Hop, hopOf, wayBackOf } from '../../cluster/changes/hops.ts'
-import type { Keep } from '../../cluster/changes/keep.ts'
+import { type Upgrade, upgradeOf, wayBackOf } from '../../cluster/changes/upgrade.ts'
+import type { Correction } from '../../cluster/changes/corrections.ts'
 import { kubernetesEdit, type KubernetesStage } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import { moveText } from '../../cluster/changes/rows.ts'
-import type { Side } from '../../cluster/changes/side.ts'
-import { carry, type Stop } from '../../cluster/changes/stops.ts'
+import type { State } from '../../cluster/changes/state.ts'
+import { carry, type IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
 import { dependsOnHost, kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import type { Edit, Installer } from '../../config.ts'
 import { installerTools, isGitOps } from '../../exchange/targets/tools.ts'
 import type { Path } from '../../text/json.ts'
 import { equals, formatPath, get } from '../../text/values/tree.ts'
-import { type PlanFile, type PlanInput, type PlannedHop, withValues } from './input.ts'
+import { type PlanFile, type PlanInput, type PlannedUpgrade, withValues } from './input.ts'
 import { type RunbookBlock, write } from '../runbook/write.ts'
 
 /** An edit in YAML notation. */
@@ -36,14 +36,18 @@ const ownNames: Partial<Record<Installer['tool'], readonly [stem: string, ending
 export const usualFileName = (tool: Installer['tool']): string =>
   (ownNames[tool] ?? ['values', 'yaml']).join('.')
 
-function fileOf({ installer, hasOwnFile }: PlanInput, side: Side): PlanFile {
+function fileOf({ installer, hasOwnFile }: PlanInput, side: State): PlanFile {
   const own = hasOwnFile ? ownNames[installer.tool] : undefined
   const [stem, ending] = own ?? ['values', 'yaml']
   return { name: `${stem}-${side.catalog.minor}.${ending}`, side, isOwn: own !== undefined }
 }
 
 /** One file for each version, if there are several. */
-export function filesOf(input: PlanInput, stops: readonly Stop[], to: Side): readonly PlanFile[] {
+export function filesOf(
+  input: PlanInput,
+  stops: readonly IntermediateUpgrade[],
+  to: State,
+): readonly PlanFile[] {
   const last = stops.at(-1)?.to
   if (!last) return []
   const sides = [...stops.map((stop) => stop.to), ...(last.catalog.minor === to.catalog.minor ? [] : [to])]
@@ -61,7 +65,7 @@ const routine: ReadonlySet<EffectName> = new Set([
 ])
 
 /** What is special about one of several upgrades. */
-function effectBlocks({ from, to, effects }: Hop): readonly RunbookBlock[] {
+function effectBlocks({ from, to, effects }: Upgrade): readonly RunbookBlock[] {
   const [was, is] = [kubernetesTagOf(from), kubernetesTagOf(to)]
   const isNew = effects.some(({ effect }) => effect === 'kubernetes-minor') && !dependsOnHost(from, to)
   const special = effects.filter(
@@ -76,7 +80,7 @@ function effectBlocks({ from, to, effects }: Hop): readonly RunbookBlock[] {
   ]
 }
 
-function droppedText(path: Path, { catalog }: Side, later: readonly Side[]): string {
+function droppedText(path: Path, { catalog }: State, later: readonly State[]): string {
   const back = later.find(({ overrides }) => get(overrides, path) !== undefined)
   return back
     ? t`${formatPath(path)} is removed, because ${catalog.minor} lacks it. Its feature is off until ${back.catalog.minor}.`
@@ -85,9 +89,9 @@ function droppedText(path: Path, { catalog }: Side, later: readonly Side[]): str
 
 /** How the values of an upgrade differ from those of the state before. */
 function valueChanges(
-  { from, to }: Hop,
-  later: readonly Side[],
-  corrections: readonly Keep[],
+  { from, to }: Upgrade,
+  later: readonly State[],
+  corrections: readonly Correction[],
 ): readonly string[] {
   const { moves, dropped } = carry(from.overrides, to.catalog)
   const isNew = (edit: Edit): boolean =>
@@ -102,7 +106,7 @@ function valueChanges(
 }
 
 /** Which file the commands of an upgrade apply. */
-function fileBlocks({ installer }: PlanInput, { catalog }: Side, file?: PlanFile): readonly RunbookBlock[] {
+function fileBlocks({ installer }: PlanInput, { catalog }: State, file?: PlanFile): readonly RunbookBlock[] {
   if (installerTools[installer.tool].upgrade)
     return file ? [] : [write.text(t`Save the new values as values.yaml in the current directory.`)]
   const own = installer.fileName ?? t`your file`
@@ -116,7 +120,7 @@ function fileBlocks({ installer }: PlanInput, { catalog }: Side, file?: PlanFile
   ]
 }
 
-function nameOf({ from, to }: Hop): string {
+function nameOf({ from, to }: Upgrade): string {
   if (from.catalog.minor !== to.catalog.minor) return to.catalog.minor
   return from.catalog.chartVersion === to.catalog.chartVersion ? '' : to.catalog.chartVersion
 }
@@ -124,11 +128,11 @@ function nameOf({ from, to }: Hop): string {
 /** The upgrades to the intermediate versions, then to the new configuration if it differs. */
 export function versionHops(
   input: PlanInput,
-  stops: readonly Stop[],
-  last: Hop | null,
+  stops: readonly IntermediateUpgrade[],
+  last: Upgrade | null,
   files: readonly PlanFile[],
-): readonly PlannedHop[] {
-  const hops: readonly (Hop & Partial<Stop>)[] = last ? [...stops, last] : stops
+): readonly PlannedUpgrade[] {
+  const hops: readonly (Upgrade & Partial<IntermediateUpgrade>)[] = last ? [...stops, last] : stops
   const nameAt = (index: number): string => files[index]?.name ?? 'values.yaml'
   return hops.map((hop, index) => {
     const isOld = input.isOld === true && index === 0
@@ -162,14 +166,14 @@ export function versionHops(
 /** Upgrades of Kubernetes by one minor version each, on the new chart. `file` has the values of `start`, if an upgrade came before. */
 export function kubernetesHops(
   input: PlanInput,
-  start: Side,
+  start: State,
   stages: readonly KubernetesStage[],
   file: string | undefined,
-): readonly PlannedHop[] {
+): readonly PlannedUpgrade[] {
   let from = start
   const own = file ?? 'values.yaml'
   return stages.map(({ minor, edit }, index) => {
-    const hop = hopOf(from, withValues(input, from, applyEdit(from.overrides, edit)))
+    const hop = upgradeOf(from, withValues(input, from, applyEdit(from.overrides, edit)))
     from = hop.to
     const isFirst = file === undefined && index === 0
     const hasFile = installerTools[input.installer.tool].upgrade !== undefined
