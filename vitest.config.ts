@@ -8,6 +8,8 @@ export default defineConfig({
     // Long timeouts that only catch hanging tests. The benchmarks measure speed.
     testTimeout: 60_000,
     hookTimeout: 120_000,
+    // Failures show whole values.
+    chaiConfig: { truncateThreshold: 1000 },
     benchmark: { include: ['src/**/*.bench.ts'] },
     coverage: {
       include: ['src/**/*.{ts,tsx}'],

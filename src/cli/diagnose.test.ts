@@ -95,7 +95,7 @@ test('takes the commands of a restore from the runbook of the file', async () =>
       'values.yaml': 'controlPlane:\n  backingStore:\n    etcd:\n      embedded:\n        enabled: true\n',
     },
   )
-  expect(out).toMatch(/vcluster restore blue "\$SNAPSHOT_URL"/)
+  expect(out).toMatch(/vcluster restore blue "\$BACKUP"/)
 })
 
 describe('usage errors', () => {

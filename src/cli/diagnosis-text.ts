@@ -82,16 +82,19 @@ function answerText(answer: CauseAnswer, report: DiagnosisReport): string {
   return [
     ...(condition && !condition.includesCheck ? [confirm, only, about] : [only, about, confirm]),
     paragraph('Warning:', list(never)),
-    paragraph('Steps:', steps.map(stepText).join('')),
+    paragraph(
+      steps.some(({ changes }) => changes) ? 'Steps, only if that confirms the cause:' : 'Steps:',
+      steps.map(stepText).join(''),
+    ),
   ].join('')
 }
 
-function stepText({ text, commands, runbook }: CauseAnswer['steps'][number], index: number): string {
+function stepText({ text, commands, runbook, changes }: CauseAnswer['steps'][number], index: number): string {
   const hint =
     runbook === undefined || commands.length > 0
       ? ''
       : ` (section "${runbookTitles[runbook]}" of the runbook)`
-  return `  ${index + 1}. ${oneLine(text)}${hint}\n${commands.map((one) => indented(one, 5)).join('')}`
+  return `  ${index + 1}. ${changes ? '[changes the cluster] ' : ''}${oneLine(text)}${hint}\n${commands.map((one) => indented(one, 5)).join('')}`
 }
 
 const runbookTitles = { 'back-up': 'Back up', restore: 'Restore', failures: 'When something fails' } as const

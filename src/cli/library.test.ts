@@ -42,7 +42,9 @@ test.each<[string, () => Promise<unknown>, object?]>([
   ['diagnose text -f values', () => diagnose(log, { values })],
 ])('the result is the JSON of "%s", without secrets', async (line, call, more) => {
   const files = { values, from: '', to: withSecret, text: log }
-  const printed: unknown = JSON.parse((await tryRun([...line.split(' '), '-o', 'json'], files)).out)
+  const { out } = await tryRun([...line.split(' '), '-o', 'json'], files)
+  // The library gets texts, which have no name.
+  const printed: unknown = JSON.parse(out.replaceAll('--values=to ', '--values=values.yaml '))
   const result = await call()
   expect(result).toStrictEqual(more ? { ...more, ...(printed as object) } : printed)
   expect(JSON.stringify(result)).not.toContain(secret)

@@ -155,11 +155,42 @@ export interface CommandStep {
   readonly needs?: React.ReactNode
 }
 
-type StepPart = string | { readonly warning: string } | CommandBox
+interface StepTable {
+  readonly head: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+}
+
+type StepPart = string | { readonly warning: string } | CommandBox | StepTable
+
+function TableView({ head, rows }: StepTable): React.JSX.Element {
+  return (
+    <table className={styles['table']}>
+      <thead>
+        <tr>
+          {head.map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row[0]}>
+            {head.map((title, column) => (
+              <td key={title}>{row[column]}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
 
 /** The same command can occur in several branches of a step, so the position is the key. */
 function partView(part: StepPart, index: number): React.JSX.Element {
   if (typeof part === 'string') return <p key={index}>{part}</p>
+  if ('rows' in part) return <TableView key={index} {...part} />
   if (!('warning' in part)) return <CommandBlock key={index} {...part} look="picture" />
   return (
     <p key={index} className={styles['warning']}>

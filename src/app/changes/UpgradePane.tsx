@@ -39,12 +39,12 @@ interface UpgradePathProps {
 function UpgradePath({ changes, config }: UpgradePathProps): React.JSX.Element {
   const plan = useMemo(() => planFor(changes, config), [changes, config])
   const isOpen = changes.effects.some(({ effect }) => effect === 'store-perhaps-unchecked')
-  const optional = plan.steps.filter(({ isOptional }) => isOptional)
+  const optional = plan.shownSteps.filter(({ isOptional }) => isOptional)
   return (
     <>
       {isOpen && <Created config={config} />}
       {plan.hangsOnHost && <HostVersion />}
-      {plan.files.length > 0 && <Stops changes={changes} plan={plan} />}
+      {plan.intermediate.length > 0 && <Stops changes={changes} plan={plan} />}
       {plan.steps.length === 0 ? (
         <p className={styles['none']}>{messages.nothingToDo()}</p>
       ) : (
@@ -57,7 +57,7 @@ function UpgradePath({ changes, config }: UpgradePathProps): React.JSX.Element {
               text={() => requestText(changes, plan)}
             />
           </p>
-          <CommandSteps steps={plan.steps.filter(({ isOptional }) => !isOptional).map(shown)} />
+          <CommandSteps steps={plan.shownSteps.filter(({ isOptional }) => !isOptional).map(shown)} />
           {optional.length > 0 && (
             <details className={styles['optional']}>
               <summary>{t`Optional, afterwards`}</summary>
@@ -81,7 +81,7 @@ const planFor = ({ from, to, chart }: Changes, config: Config): Plan =>
     chart,
     hasOwnFile: config.cluster.previous?.file !== undefined,
     saveFiles: (files) => [
-      { kind: 'text', text: messages.saveFiles(files[0]?.name ?? '', files.at(-1)?.name ?? '') },
+      { kind: 'text', text: messages.saveFiles(files.map(({ name }) => name).join(', ')) },
     ],
     installer: installerOf(config),
     unknown: config.cluster.confirmed?.includes('name') ? [] : ['name', 'namespace'],
@@ -92,7 +92,7 @@ function shown({ title, blocks, edits }: PlanStep): CommandStep {
   const parts = blocks.flatMap((block): CommandStep['parts'] => {
     if (block.kind === 'text') return [block.text]
     if (block.kind === 'warning') return [{ warning: block.text }]
-    if (block.kind === 'command') return [block]
+    if (block.kind === 'command' || block.kind === 'table') return [block]
     return block.kind === 'list' && !edits ? block.items : []
   })
   const [first] = edits ?? []
@@ -111,15 +111,17 @@ interface StopsProps {
 function Stops({ changes, plan }: StopsProps): React.JSX.Element {
   const line = [
     changes.from.catalog.chartVersion,
-    ...plan.hops.filter(({ isOptional }) => !isOptional).map(({ name }) => name),
+    ...plan.upgrades.filter(({ isOptional }) => !isOptional).map(({ name }) => name),
   ].filter(Boolean)
   return (
     <section className={styles['stops']} aria-label={messages.stops()}>
       <div>
         <b>{line.join(' → ')}</b>
-        <Button size="small" icon="download" onClick={() => void saveSteps(plan)}>
-          {messages.theirValues()}
-        </Button>
+        {plan.files.length > 0 && (
+          <Button size="small" icon="download" onClick={() => void saveSteps(plan)}>
+            {messages.theirValues()}
+          </Button>
+        )}
       </div>
     </section>
   )

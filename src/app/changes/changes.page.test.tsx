@@ -42,7 +42,7 @@ test(
     await waitFor(() => expect(screen.queryByRole('region', { name: 'Revert' })).toBeNull())
     expect(get(config().overrides, etcd)).toBe(3)
     await step(/^Apply/)
-    await screen.findByText('Change your file to chart 0.38.0 and the values in helmrelease-0.38.yaml.')
+    await screen.findByText(/^Change your file to chart 0\.38\.0\./)
     await user.click(screen.getByRole('button', { name: 'Copy for the pull request' }))
     const copied = await waitFor(() => navigator.clipboard.readText())
     expect(copied).toContain('\n-  chart: {spec: {chart: vcluster, version: 0.36.1}}\n+  chart:')
@@ -53,33 +53,33 @@ test(
   },
 )
 
-test('the file for each version is the one from Flux, with its comments', { timeout: 60_000 }, async () => {
+test('the file for changed values is the one from Flux, with its comments', { timeout: 60_000 }, async () => {
   const { user, step } = await openPage()
   const { applyPatch } = await import('../base/state/store.ts')
-  const file = `# Ours.\n${running.replace('0.36.1', '0.34.1')}`
+  const file = `# Ours.\n${running.replace('0.36.1', '0.31.1').replace(/backingStore: .*/, 'distro: {k3s: {enabled: true}}')}`
   const installer = { tool: 'flux', name: 'team', namespace: 'tenants' } as const
-  const values = {
-    controlPlane: {
-      backingStore: {
-        etcd: { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } },
-      },
-    },
-  }
-  const previous = { chart: '0.34', version: '0.34.1', values, installer, file }
+  const values = { controlPlane: { distro: { k3s: { enabled: true } } } }
+  const previous = { chart: '0.31', version: '0.31.1', values, installer, file }
   applyPatch({
-    chart: '0.36',
-    overrides: values,
+    chart: '0.34',
+    overrides: {},
     release: { name: 'team', isUpgrade: true },
     cluster: { previous },
   })
   await screen.findByRole('heading', { name: 'Changes to "team"' })
   await step(/^Apply/)
-  const save = await screen.findByRole('button', { name: 'Files for each version (zip)' })
+  const save = await screen.findByRole('button', { name: 'Changed values (zip)' })
   const zip = await savedBy(() => user.click(save))
   const files = unzipSync(new Uint8Array(await zip.arrayBuffer()))
-  expect(Object.entries(files).map(([name, data]) => [name, strFromU8(data)])).toEqual([
-    ['helmrelease-0.35.yaml', file.replace('0.34.1', '0.35.3')],
-    ['helmrelease-0.36.yaml', file.replace('0.34.1', '0.36.1')],
+  expect(Object.keys(files)).toEqual(['helmrelease-0.32.yaml'])
+  const text = strFromU8(files['helmrelease-0.32.yaml'] ?? new Uint8Array())
+  expect(text).toMatch(/^# Ours\.\n[^]*version: 0\.32\.3/)
+  expect(text).not.toContain('k3s')
+  expect(screen.getAllByRole('row').map((row) => row.textContent.slice(0, 6))).toEqual([
+    'Versio',
+    '0.32.3',
+    '0.33.4',
+    '0.34.7',
   ])
 })
 

@@ -30,9 +30,9 @@ export const messages = {
   whichHost: () => t`Which Kubernetes version does the host cluster run?`,
   whyHost: () => t`On this upgrade path, the virtual cluster follows the host version and may be downgraded.`,
   stops: () => t`Intermediate versions`,
-  theirValues: () => t`Files for each version (zip)`,
-  saveFiles: (first: string, last: string) =>
-    t`Download "Files for each version" in the wizard, and unpack it in the current directory: ${first} to ${last}.`,
+  theirValues: () => t`Changed values (zip)`,
+  saveFiles: (names: string) =>
+    t`Download "Changed values" in the wizard, and unpack it in the current directory: ${names}.`,
   onlyValues: () => t`Your file cannot be edited in place, so the zip file contains only the values.`,
   versionElsewhere: () => t`The chart version is set in another file: change it there.`,
   copyRequest: () => t`Copy for the pull request`,

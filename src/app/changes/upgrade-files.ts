@@ -14,16 +14,17 @@ const toolOf = ({ cluster }: Config): Installer['tool'] => cluster.previous?.ins
 const ownFile = ({ cluster, text }: Config): string | null =>
   cluster.previous?.file ?? (text === '' ? null : text)
 
-/** Saves the file for each version on the way: the user's own, in which only the needed lines differ. */
+/** Saves the file for each version whose values change: the user's own, in which only the needed lines differ. */
 export async function saveSteps(plan: Plan): Promise<void> {
   const { config } = current()
   const { stepFile } = await import('../../core/operate/upgrades/step-file.ts')
+  const wrapper = config.cluster.previous?.installer?.wrapper
   const files: TargetFile[] = []
-  for (const { name, side, isOwn } of plan.files) {
-    const step = { release: config.release.name, catalog: side.catalog, values: side.overrides }
+  for (const { name, state, isOwn } of plan.files) {
+    const step = { release: config.release.name, catalog: state.catalog, values: state.overrides, wrapper }
     // Helm needs the values alone, also if they were opened as part of another file.
     const file = await stepFile(
-      isOwn || !config.cluster.previous?.file ? ownFile(config) : config.text || null,
+      isOwn ? ownFile(config) : wrapper === undefined ? config.text || null : null,
       step,
     )
     files.push({ name, text: file.text, language: 'yaml' })

@@ -115,9 +115,10 @@ function ToDo({ answer, never, isOther }: ToDoProps): React.JSX.Element | null {
       <Never texts={never} />
       {rule !== null && !isOther && <FixButton rule={rule} onApplied={() => heading.current?.focus()} />}
       <ol className={commandStyles['steps']}>
-        {steps.map(({ text, commands, runbook }) => (
+        {steps.map(({ text, commands, runbook, changes }) => (
           <li key={text}>
             <div className={styles['step']}>{text}</div>
+            {changes && <p className={commandStyles['warning']}>{messages.changesCluster()}</p>}
             {failedNode !== null && isFileOpen() ? (
               <Button
                 variant="primary"

@@ -39,6 +39,7 @@ export const messages = {
   somethingElse: () => t`The command shows something else`,
   previous: () => t`Previous cause`,
   never: () => t`What not to do`,
+  changesCluster: () => t`This changes the cluster. Run it only if the check above confirms the cause.`,
   toDo: () => t`What to do`,
   setting: () => t`Setting`,
   showSetting: () => t`Show the setting`,

@@ -95,13 +95,15 @@ function diagnosisInput(
 ): DiagnosisInput {
   const imported = loaded && acceptImport(io, loaded.sources, loaded.imported)
   const { name, namespace } = loaded ? statedIn(loaded) : request
+  const installer = readInstaller(request.installer, imported?.installer ?? null)
   return {
     text,
     values: imported?.values ?? null,
     files: loaded?.sources.map((source) => source.name) ?? [],
     release: { ...(name && { name }), ...(namespace && { namespace }) },
     ...(imported?.version && { chartVersion: imported.version }),
-    installer: readInstaller(request.installer, imported?.installer ?? null),
+    installer:
+      imported?.wrapper === undefined ? installer : { tool: 'helm', ...installer, wrapper: imported.wrapper },
     ...(loaded &&
       imported && {
         derived: derivedOf(loaded, imported.values),
@@ -120,7 +122,7 @@ const derivedOf = (
 /** The runbook of the values file, for the release that the text is about. */
 const runbookOf =
   ({ version }: LoadedRelease, values: JsonObject): NonNullable<DiagnosisInput['runbookFor']> =>
-  (release, installer) => {
+  (release, installer, context) => {
     const { catalog } = version
     const config = {
       ...defaultConfig,
@@ -130,7 +132,7 @@ const runbookOf =
       overrides: values,
     }
     const view = derive(config, version, nodeEnvironment())
-    return runbook({ config, view, catalog, topology: topologyOf(view.effective, catalog.minor) })
+    return runbook({ config, view, catalog, context, topology: topologyOf(view.effective, catalog.minor) })
   }
 
 /** Looks up a setting in the values file, and what `lint` finds about it there. */

@@ -10,8 +10,9 @@ import {
   type RepositoryVersion,
   type UnknownReason,
 } from '../../core/operate/upgrades/index.ts'
-import { findVersion, type InputIo, nativeCodec } from '../command.ts'
-import { newFindings, type Warning, warningText } from '../plan/new-findings.ts'
+import { findVersion, type InputIo, nativeCodec, nodeEnvironment } from '../command.ts'
+import { newFindings, type NewWarning } from '../../core/operate/plan/plan.ts'
+import { warningText } from '../plan/report.ts'
 import { identityLine, keepIdentity } from '../plan/replacement.ts'
 import type { AffectedCluster } from '../plan/repositories-report.ts'
 
@@ -125,7 +126,7 @@ interface Sides {
   readonly to: State
   /** Paths of values that are wrong only after the change. */
   readonly errors: Parameters<typeof effectsOf>[2]
-  readonly warnings: readonly Warning[]
+  readonly warnings: readonly NewWarning[]
 }
 
 const chartOf = ({ version, chart }: ImportedRelease): string | undefined => version ?? chart?.minor
@@ -146,13 +147,14 @@ async function sidesOf(
       chart,
       nativeCodec,
     )
+  const [from, to] = [render(old, running), render(next, version)]
   const { errors, warnings } = newFindings(
-    { version: running, values: old.values },
-    { version, values: next.values },
+    { config: defaultConfig, from, chart: { ...version, running }, environment: nodeEnvironment },
+    to,
   )
   return {
-    from: render(old, running),
-    to: render(next, version),
+    from,
+    to,
     warnings,
     errors: errors.flatMap(({ paths }) => paths.slice(0, 1)),
   }

@@ -49,21 +49,25 @@ export const planFile = (
     const change = await loadChange(io, input)
     if (!change) return { ok: false }
     const { plan } = await planUpgrade(change)
-    const stops = [...plan.stops.map(({ to }) => to), plan.to].map(({ catalog, overrides }) => ({
+    const states = [...plan.intermediate.map(({ to }) => to), plan.to].map(({ catalog, overrides }) => ({
       catalog,
       values: overrides,
     }))
     const minor = plainVersion(version).replace(/^(\d+\.\d+)\..*$/, '$1')
-    const stop = stops.find(({ catalog }) => catalog.minor === minor)
-    const names = stops.map(({ catalog }) => catalog.minor).join(', ')
-    if (!stop) throw new UsageError(`${minor} is not a version of this upgrade; available: ${names}`)
+    const state = states.find(({ catalog }) => catalog.minor === minor)
+    const names = states.map(({ catalog }) => catalog.minor).join(', ')
+    if (!state) throw new UsageError(`${minor} is not a version of this upgrade; available: ${names}`)
     const { file, installer } = isOnlyValues ? { file: null, installer: null } : change.running
-    const { text, kind, hasVersion } = await stepFile(file, { release: change.config.release.name, ...stop })
+    const { text, kind, hasVersion } = await stepFile(file, {
+      release: change.config.release.name,
+      ...state,
+      wrapper: change.installer.wrapper,
+    })
     if (installer && kind === 'values')
       io.err('The values cannot be changed where they are in the file, so only the values are printed.\n')
     else if (installer && !hasVersion)
       io.err(
-        `The chart version is not in this file. Change it to ${stop.catalog.chartVersion} where it is.\n`,
+        `The chart version is not in this file. Change it to ${state.catalog.chartVersion} where it is.\n`,
       )
     return { ok: true, text }
   })

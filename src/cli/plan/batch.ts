@@ -1,6 +1,7 @@
 import { effectsOf, replacedEffect, type State } from '../../core/cluster/changes/index.ts'
 import { stateOfConfig } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
+import { newFindings } from '../../core/operate/plan/plan.ts'
 import {
   chartField,
   type FieldValue,
@@ -11,10 +12,9 @@ import {
   stringField,
   valuesField,
 } from '../../core/text/requests/fields.ts'
-import { findVersion, nativeCodec, plainVersion, unknownChart } from '../command.ts'
+import { findVersion, nativeCodec, nodeEnvironment, plainVersion, unknownChart } from '../command.ts'
 import { answerEach } from '../lines.ts'
 import { effectJson } from './json.ts'
-import { newFindings } from './new-findings.ts'
 
 /** One side of a change. `created`: the chart version of the first installation. */
 const end = objectField({
@@ -40,13 +40,19 @@ async function answer({ from, to }: FieldValue<typeof change>): Promise<object> 
   if (!version || !running) return rejected(unknownChart((version ? from : to).chart))
   if (identityParts.some((part) => from[part] !== null && to[part] !== null && from[part] !== to[part]))
     return { effects: [effectJson(replacedEffect)] }
+  const old = {
+    ...rendered(from.chart, before.values, running),
+    created: from.created && plainVersion(from.created),
+  }
+  const next = rendered(to.chart, after.values, version)
+  const chart = { ...version, running }
   const { errors } = newFindings(
-    { version: running, values: before.values },
-    { version, values: after.values },
+    { config: defaultConfig, from: old, chart, environment: nodeEnvironment },
+    next,
   )
   const effects = effectsOf(
-    { ...rendered(from.chart, before.values, running), created: from.created && plainVersion(from.created) },
-    rendered(to.chart, after.values, version),
+    old,
+    next,
     errors.flatMap(({ paths }) => paths.slice(0, 1)),
   )
   return { effects: effects.map(effectJson) }

@@ -1,3 +1,5 @@
+import { dirname } from 'node:path'
+import { toolOf } from '../../core/exchange/targets/targets.ts'
 import { loadBetween } from '../../core/chart/load-version.ts'
 import {
   carry,
@@ -9,61 +11,91 @@ import {
   skipEffects,
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
-import { type Finding, isPrefix, type LoadedChart } from '../../core/index.ts'
-import { type Plan, planOf, type PlanStep } from '../../core/operate/plan/plan.ts'
+import { type Installer, equals } from '../../core/index.ts'
+import { type InputFiles, type NewWarning, type Plan, planOf } from '../../core/operate/plan/plan.ts'
 import type { ChangedFile, PlannedChange } from '../../core/operate/upgrades/index.ts'
-import { type Input, inputName, nativeCodec } from '../command.ts'
+import { type Input, inputName, nativeCodec, nodeEnvironment } from '../command.ts'
 import { teamOf } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
-import { newFindings, type Warning } from './new-findings.ts'
 import { saveFiles } from './save-files.ts'
 
-interface PlannedFiles {
+interface PlannedState {
   readonly plan: Plan
   readonly to: State
   /** What must change in the new values before their chart accepts them. */
   readonly moved: readonly ValueChange[]
-  /** The running version and the intermediate ones. */
-  readonly passed: readonly LoadedChart[]
 }
 
-/** The name of a side's file, if the tool installs from it. */
-function ownFileName(
+/** The name of a side's file, if the tool can take it as it is. */
+function usableFile(
   inputs: readonly Input[] = [],
-  { installer }: LoadedChange['written'],
+  { installer, isFile, wrapper, converted, damage }: LoadedChange['written'],
+  { tool }: Installer,
 ): string | undefined {
   const [input] = inputs
-  return installer && inputs.length === 1 && typeof input === 'string' && input !== '-' ? input : undefined
+  const isValues =
+    (isFile || wrapper !== undefined) && !installer && converted === null && damage.length === 0
+  const fits = toolOf({ tool }).upgrade ? isValues : installer !== null
+  return fits && inputs.length === 1 && typeof input === 'string' && input !== '-' ? input : undefined
+}
+
+function inputFilesOf({ options, running, written, wanted, installer }: LoadedChange): InputFiles {
+  const all = [options.from, options.to, options.cluster, options.config].flat()
+  // A file lacks what --set adds.
+  const isWhole = !toolOf(installer).upgrade || equals(written.values, wanted.values)
+  return {
+    all: all.filter((input) => typeof input === 'string'),
+    running: usableFile(options.from, running, installer),
+    wanted: isWhole ? usableFile(options.to, written, installer) : undefined,
+  }
+}
+
+/** The folder of a wrapper chart, if one of its values files is beside its Chart.yaml. */
+function chartFolderOf({ running, written }: LoadedChange): string | undefined {
+  const file = [running, written].find(({ chart }) => chart?.why === 'Chart.yaml')?.sources.at(-1)?.name
+  return file && dirname(file)
 }
 
 /** The steps from the running side to the new one, through all versions between them. */
-export async function planUpgrade(change: LoadedChange): Promise<PlannedFiles> {
-  const { options, running, written, config, installer, from } = change
+export async function planUpgrade(change: LoadedChange): Promise<PlannedState> {
+  const { running, written, wanted, config, installer, from, team } = change
   const { now, next } = change.charts
   const { to, moved } = adapted(change)
   const between = await loadBetween(now.catalog.minor, next.catalog.minor)
-  const fileName = ownFileName(options.to, written)
+  const teams = {
+    running: teamOf(running, { files: running.sources, team }),
+    wanted: teamOf(wanted, { files: written.sources, team }),
+  }
   const plan = planOf({
     config,
     from,
     to,
     chart: now.catalog.minor === next.catalog.minor ? next : { ...next, running: now, between },
     codec: nativeCodec,
-    installer: { ...installer, fileName },
-    runningFile: fileName && ownFileName(options.from, running),
+    environment: (state) => ({
+      ...nodeEnvironment(),
+      team: state !== from && state.catalog.minor === to.catalog.minor ? teams.wanted : teams.running,
+    }),
+    installer: {
+      ...installer,
+      chartFolder: chartFolderOf(change),
+      isAutomatic: installer.isAutomatic ?? written.installer?.isAutomatic,
+    },
+    files: inputFilesOf(change),
     unknown: change.assumed.filter((part) => part !== 'version'),
     isOld: change.isOld,
     hasOwnFile: running.installer !== null && running.file !== null,
-    saveFiles: (files) => saveFiles(options, files),
+    migrated: moved.map(({ words }) => words),
+    saveFiles,
   })
-  return { plan, to, moved, passed: [now, ...between] }
+  return { plan, to, moved }
 }
 
 /** What a change of the same release does, and how to apply it. */
 export interface ChangeDetails extends PlannedChange, Pick<LoadedChange, 'support' | 'assumed'> {
   readonly kind: 'change'
   readonly rows: readonly ChangedValueRow[]
-  readonly warnings: readonly Warning[]
+  readonly warnings: readonly NewWarning[]
   /** The file to change; null if both sides are in different kinds of files. */
   readonly file: ChangedFile | null
   /** The change causes damage, or something rejects it. */
@@ -71,32 +103,11 @@ export interface ChangeDetails extends PlannedChange, Pick<LoadedChange, 'suppor
 }
 
 export async function evaluateChange(change: LoadedChange): Promise<ChangeDetails> {
-  const { running, written, wanted, config, from, team, support, missing, assumed } = change
-  const { now, next } = change.charts
-  const { plan, to, moved, passed } = await planUpgrade(change)
-  const { errors, warnings } = newFindings(
-    { version: now, values: running.values, team: teamOf(running, { files: running.sources, team }) },
-    { version: next, values: to.overrides, team: teamOf(wanted, { files: written.sources, team }) },
-    config,
-    plan.stops.flatMap((stop) =>
-      passed
-        .filter(({ catalog }) => catalog.minor === stop.to.catalog.minor)
-        .map(({ chart }) => ({ version: { chart, catalog: stop.to.catalog }, values: stop.to.overrides })),
-    ),
-  )
+  const { config, from, support, missing, assumed } = change
+  const { plan, to, moved } = await planUpgrade(change)
+  const { errors, warnings } = plan.findings
   const invalid = errors.flatMap(({ paths }) => paths.slice(0, 1))
-  const effects = [...effectsAlong(from, plan.stops, to, invalid), ...skipEffects(from, to)]
-  const corrected = plan.steps.flatMap(({ edits = [] }) => edits.map(({ path }) => path))
-  const left = errors.filter(
-    ({ paths }) => !paths.some((path) => corrected.some((one) => isPrefix(one, path))),
-  )
-  const first = plan.steps.findIndex(({ id }) => id === 'save-files') + 1
-  const steps = [
-    ...plan.steps.slice(0, first),
-    ...(moved.length > 0 ? [changeFile(next, moved, plan.files.at(-1)?.name)] : []),
-    ...(left.length > 0 && effects.some(({ effect }) => effect === 'value-invalid') ? [fixErrors(left)] : []),
-    ...plan.steps.slice(first),
-  ]
+  const effects = [...effectsAlong(from, plan.intermediate, to, invalid), ...skipEffects(from, to)]
   return {
     kind: 'change',
     name: config.release.name,
@@ -104,7 +115,7 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
     to,
     effects,
     rows: rowsOf(from, to, effects),
-    plan: { ...plan, steps },
+    plan,
     support,
     missing,
     assumed,
@@ -123,7 +134,7 @@ const changedFile = ({ options, running, wanted }: LoadedChange): ChangedFile | 
     : { name: inputName(options.to?.[0] ?? ''), before: running.file, after: wanted.file }
 
 /** The new side. If its chart rejects settings of an older one, the plan continues with their migration. */
-function adapted({ wanted, charts, render }: LoadedChange): Pick<PlannedFiles, 'to' | 'moved'> {
+function adapted({ wanted, charts, render }: LoadedChange): Pick<PlannedState, 'to' | 'moved'> {
   const to = render(charts.next, wanted.values)
   if (to.rejections.length === 0) return { to, moved: [] }
   const next = render(charts.next, carry(to.overrides, to.catalog).values)
@@ -131,23 +142,3 @@ function adapted({ wanted, charts, render }: LoadedChange): Pick<PlannedFiles, '
     ? { to: next, moved: compareValues(to.overrides, next.overrides) }
     : { to, moved: [] }
 }
-
-/** With a file for each version, the last one has these changes, and the upgrades list them. */
-const changeFile = ({ catalog }: LoadedChart, moved: readonly ValueChange[], file?: string): PlanStep => ({
-  id: 'change-file',
-  title: `Change the new values, which chart ${catalog.chartVersion} would reject`,
-  blocks: file
-    ? [
-        {
-          kind: 'text',
-          text: `${file} has them migrated. After the last upgrade, keep it in place of your file.`,
-        },
-      ]
-    : [{ kind: 'list', items: moved.map(({ words }) => words) }],
-})
-
-const fixErrors = (errors: readonly Finding[]): PlanStep => ({
-  id: 'fix-errors',
-  title: 'Fix the errors in the new values',
-  blocks: [{ kind: 'list', items: errors.map(({ message }) => message) }],
-})

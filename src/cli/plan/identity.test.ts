@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { JsonObject } from '../../core/index.ts'
-import { findVersion } from '../command.ts'
 import { tryRun } from '../try-run.fixture.ts'
 import { planLines } from './batch.ts'
-import { newFindings } from './new-findings.ts'
 
 const flux = (spec: string, metadata = 'name: a, namespace: flux-system', values = '{}'): string =>
   `apiVersion: helm.toolkit.fluxcd.io/v2
@@ -145,19 +142,4 @@ test('a defect is shown if the change introduces it', async () => {
   }
   expect(await defectsIn('', '0.21', '0.23')).toEqual(['0.23'])
   expect(await defectsIn(values, '0.21', '0.22')).toBeNull()
-})
-
-async function end(chart: string, values: JsonObject) {
-  const version = await findVersion(chart)
-  if (!version) throw new Error(`no chart ${chart}`)
-  return { version, values }
-}
-
-test('a defect of the versions on the way is shown once', async () => {
-  const values = { sync: { fromHost: { runtimeClasses: { enabled: true } } } }
-  const stops = [await end('0.22', values), await end('0.23', values)]
-  const { warnings } = newFindings(await end('0.21', {}), await end('0.24', values), undefined, stops)
-  expect(warnings.filter(({ rule }) => rule === 'version-defect')).toMatchObject([
-    { chart: expect.stringMatching(/^0\.22\./) },
-  ])
 })

@@ -82,7 +82,11 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
     { version: next, release },
     facts,
   )
-  const installed = { ...running, installer: readInstaller(options.installer, running.installer) }
+  const installed = {
+    ...running,
+    wrapper: running.wrapper ?? wanted.wrapper,
+    installer: readInstaller(options.installer, running.installer),
+  }
   const previous = previousOf(installed, now.catalog.minor, release, team?.cluster?.installer)
   const change = { cluster: { ...cluster, previous }, release, overrides: wanted.values }
   const config = { ...defaultConfig, cluster, host, release }

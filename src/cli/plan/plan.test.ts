@@ -98,7 +98,7 @@ describe('plan', () => {
     const files = { a: 'controlPlane: {distro: {k8s: {image: {tag: v1.33.4}}}}' }
     const args = ['plan', '--from', 'a', '--to', 'a', '--from-chart', '0.34', '--chart']
     const { out } = await tryRun([...args, '0.37'], files)
-    expect(out.match(/Upgrade Kubernetes to 1\.\d+/g)?.map((text) => text.slice(-4))).toEqual([
+    expect(out.match(/^ +Kubernetes 1\.\d+/gm)?.map((text) => text.slice(-4))).toEqual([
       '1.34',
       '1.35',
       '1.36',
@@ -116,9 +116,9 @@ describe('plan', () => {
     }
     const args = ['plan', '--from', 'a', '--from-chart', '0.24', '--chart', '0.36', '--to']
     const same = await tryRun([...args, 'a'], files)
-    expect(same.out).toContain('values-0.36.yaml has them migrated')
-    expect(same.out).toContain('- experimental.reuseNamespace is removed, because 0.25 lacks it.')
-    expect(same.out).toContain('--version=0.36')
+    expect(same.out).toContain('values-0.25.yaml has them migrated')
+    expect(same.out).toContain('- 0.25: experimental.reuseNamespace is removed, because 0.25 lacks it.')
+    expect(same.out).toContain('VERSION=0.36')
     expect((await tryRun([...args, 'b'], files)).out).toContain('Fix the values that Helm rejects')
   })
 
@@ -172,7 +172,7 @@ describe('plan', () => {
   it('prints the values files for its commands', async () => {
     const files = { a: 'controlPlane: {distro: {k3s: {enabled: true}}}', b: '' }
     const args = ['plan', '--from', 'a', '--to', 'b', '--from-chart', '0.30', '--chart', '0.34']
-    expect((await tryRun(args, files)).out).toContain('--values=values-0.31.yaml')
+    expect((await tryRun(args, files)).out).toMatch(/VERSION=0\.31\.3 FILE=a\n.*VERSION=0\.32\.3 FILE=b\n/)
     expect((await tryRun([...args, '--values', '0.31'], files)).out).toContain('k3s:')
     expect((await tryRun([...args, '--values', '0.33'], files)).out).not.toContain('k3s:')
     expect((await tryRun([...args, '--values', '0.20'], files)).err).toContain('0.31, 0.32, 0.33')
@@ -197,7 +197,7 @@ describe('plan', () => {
   it('upgrades Kubernetes one minor version at a time', async () => {
     const files = { a: tagged('v1.31.2'), b: tagged('v1.34.1') }
     const { out } = await tryRun(['plan', '--from', 'a', '--to', 'b', '--chart', '0.34'], files)
-    expect(out.match(/Upgrade Kubernetes to 1\.\d+/g)?.map((text) => text.slice(-4))).toEqual([
+    expect(out.match(/^ +Kubernetes 1\.\d+/gm)?.map((text) => text.slice(-4))).toEqual([
       '1.32',
       '1.33',
       '1.34',
@@ -208,7 +208,7 @@ describe('plan', () => {
     const files = { a: helmRelease('0.19.5', 'sync: {ingresses: {enabled: true}}'), b: '' }
     const args = ['plan', '--from', 'a', '--to', 'b', '--chart', '0.22']
     expect((await tryRun(args, files)).out).toMatch(
-      /Check what runs\n[^]*Back up the data[^]*\d\. Upgrade to 0\.20\n/,
+      /Check what runs\n[^]*Back up\n[^]*\d\. Upgrade to 0\.20\b/,
     )
     expect((await tryRun([...args, '--values', '0.20'], files)).out).toContain('toHost:\n    ingresses:')
   })
@@ -362,7 +362,7 @@ describe('without a host cluster', () => {
 
   test('new settings of Standalone need a restart, and a new version the install script', async () => {
     const { out } = await planned(standalone, `${standalone}\nlogging: {encoding: json}`)
-    expect(out).toContain('/etc/vcluster/vcluster.yaml\n     systemctl restart vcluster.service')
+    expect(out).toContain('/etc/vcluster/vcluster.yaml &&\n     systemctl restart vcluster.service')
     expect(out).not.toMatch(/helm|install-standalone/)
     const upgrade = await planned(standalone, standalone, '--from-chart', '0.36')
     expect(upgrade.out).toMatch(/v0\.37\.\d+\/install-standalone[^]*v0\.38\.0\/install-standalone/)
@@ -387,7 +387,7 @@ describe('without a host cluster', () => {
   ])('Docker: %s', async (_, from, to, expected) => {
     const { out } = await planned(from, to)
     expect(out).toContain(expected)
-    expect(out).toContain('vcluster create NAME --values=values.yaml --upgrade')
+    expect(out).toContain('vcluster create NAME --values=b --upgrade')
   })
 
   test('pods cannot become Standalone, but a file need not show it', async () => {

@@ -1,6 +1,6 @@
 import { groups, groupTitle, type ChangedValueRow } from '../../core/cluster/changes/index.ts'
 import { formatPath, isForNewOnly } from '../../core/index.ts'
-import type { PlanStep } from '../../core/operate/plan/plan.ts'
+import type { NewWarning, PlanStep } from '../../core/operate/plan/plan.ts'
 import { markdownText } from '../../core/operate/runbook/runbook.ts'
 import {
   changeMarkdown,
@@ -12,20 +12,20 @@ import {
 import type { PlanOutcome } from '../operations/plan.ts'
 import { logText, oneLine } from '../print.ts'
 import type { ChangeDetails } from './change.ts'
-import { warningText } from './new-findings.ts'
 import { formatReplacement } from './replacement.ts'
+
+export const warningText = ({ rule, chart, message }: NewWarning): string =>
+  `Warning for ${chart}: ${message} (${rule})`
 
 const hostQuestion =
   'Which Kubernetes version does the host cluster run? During this upgrade, the virtual cluster follows it, which may be a downgrade. Set it with --kube-version.'
 
 /** Says what is not known about the running release, and how to state it. */
 function assumptionsOf({ assumed, from, plan }: ChangeDetails): readonly string[] {
-  const commands = plan.steps.flatMap(({ blocks }) =>
-    blocks.flatMap((one) => (one.kind === 'command' ? [one.text] : [])),
-  )
-  const open = assumed.filter((part) =>
-    commands.some((text) => part !== 'version' && new RegExp(`\\b${part.toUpperCase()}\\b`).test(text)),
-  )
+  const open =
+    plan.upgrades.length === 0
+      ? []
+      : assumed.filter((part) => part === 'name' || (part === 'namespace' && !from.deploymentMode))
   return [
     ...(assumed.includes('version')
       ? [
@@ -74,7 +74,7 @@ function asText(change: ChangeDetails): string {
       ...own.flatMap(rowLines),
     ]
   })
-  const steps = plan.steps.flatMap((step, index) => [
+  const steps = plan.shownSteps.flatMap((step, index) => [
     '',
     `${index + 1}. ${oneLine(step.title)}`,
     ...stepLines(step),
@@ -106,5 +106,13 @@ const stepLines = ({ blocks }: PlanStep): readonly string[] =>
         ...(block.note ? [`   ${oneLine(block.note)}`] : []),
       ]
     if (block.kind === 'list') return block.items.map((item) => `   - ${oneLine(item)}`)
-    return block.kind === 'table' ? [] : [`   ${oneLine(block.text)}`]
+    return block.kind === 'table' ? tableLines([block.head, ...block.rows]) : [`   ${oneLine(block.text)}`]
   })
+
+function tableLines(rows: readonly (readonly string[])[]): readonly string[] {
+  const cells = rows.map((row) => row.map(oneLine))
+  const widthOf = (column: number): number => Math.max(...cells.map((row) => row[column]?.length ?? 0))
+  return cells.map((row) =>
+    `   ${row.map((cell, column) => cell.padEnd(widthOf(column))).join('  ')}`.trimEnd(),
+  )
+}

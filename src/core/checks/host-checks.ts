@@ -22,7 +22,7 @@ import { loginChecks, podChecks } from '../cluster/needs/references.ts'
 import { registriesOf, registryCheck } from '../cluster/needs/registries.ts'
 import { storageChecks } from '../cluster/needs/storage.ts'
 import { workloadChecks } from '../cluster/needs/workloads.ts'
-import { command } from '../text/shell/command.ts'
+import { commandText } from '../text/shell/command.ts'
 import { read } from '../text/values/tree.ts'
 
 export type { AnsweredCheck, HostCheck, HostNeed, LabelNeed } from '../cluster/needs/check.ts'
@@ -137,7 +137,7 @@ const namespaceCheck = ({ namespace }: Release): HostCheck => ({
   help: {
     label: t`How to create it`,
     kind: 'preparation',
-    text: command('kubectl create namespace', namespace),
+    text: commandText('kubectl create namespace', namespace),
   },
 })
 

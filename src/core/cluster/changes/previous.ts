@@ -8,8 +8,10 @@ export function previousOf(
     values,
     version,
     installer,
+    wrapper,
     file = null,
-  }: Pick<ImportedRelease, 'values' | 'version' | 'installer'> & Partial<Pick<ImportedRelease, 'file'>>,
+  }: Pick<ImportedRelease, 'values' | 'version' | 'installer'> &
+    Partial<Pick<ImportedRelease, 'file' | 'wrapper'>>,
   chart: string,
   release: Release,
   tool: Installer['tool'] = 'helm',
@@ -19,6 +21,10 @@ export function previousOf(
     values,
     ...(version?.startsWith(`${chart}.`) && { version }),
     ...(file !== null && { file }),
-    installer: { ...usualInstaller(installer?.tool ?? tool, release), ...installer },
+    installer: {
+      ...usualInstaller(installer?.tool ?? tool, release),
+      ...installer,
+      ...(wrapper !== undefined && { wrapper }),
+    },
   }
 }

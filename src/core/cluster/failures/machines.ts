@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import type { Machine, Machines } from '../assumptions/machines.ts'
 
 // Inferred from how etcd and Kubernetes behave. Nothing here was measured on machines.
@@ -87,9 +87,9 @@ export function toDoWithout(
     return [
       {
         text: t`Find the stopped containers.`,
-        command: command('docker ps', ['--all'], ['--filter', 'name=vcluster.']),
+        command: commandText('docker ps', ['--all'], ['--filter', 'name=vcluster.']),
       },
-      { text: t`Start each of them.`, command: command('docker start', 'CONTAINER') },
+      { text: t`Start each of them.`, command: commandText('docker start', 'CONTAINER') },
     ]
   const isOfControlPlane = machines.all.some(
     ({ name, isControlPlane }) => isControlPlane && off.includes(name),
@@ -100,7 +100,7 @@ export function toDoWithout(
       ? { text: t`Only if it is gone for good: remove its etcd member and its node, then add a new machine.` }
       : {
           text: t`Only if it is gone for good: remove its node.`,
-          command: command('vcluster node delete', 'NODE', ['--drain', 'false']),
+          command: commandText('vcluster node delete', 'NODE', ['--drain', 'false']),
         }
   return [{ text: t`Start the machine again. Its services start by themselves.` }, gone]
 }

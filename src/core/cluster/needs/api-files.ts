@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { apiFiles } from '../topology/api-flags.ts'
 import { paths } from '../topology/paths.ts'
@@ -20,7 +20,7 @@ export function apiFileChecks(values: JsonObject, { namespace, isUpgrade }: Rele
         label: t`How to create it`,
         // A running virtual cluster may have it already.
         kind: isUpgrade ? 'commands' : 'preparation',
-        text: command('kubectl create configmap', name, ['--from-file', key], ['--namespace', namespace]),
+        text: commandText('kubectl create configmap', name, ['--from-file', key], ['--namespace', namespace]),
       },
     }))
 }

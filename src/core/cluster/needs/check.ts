@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { command, type Option } from '../../text/shell/command.ts'
+import { commandText, type Option } from '../../text/shell/command.ts'
 
 /** A requirement for the labels of a node, as in the affinity of a pod. */
 export interface LabelNeed {
@@ -72,7 +72,7 @@ export const softwareCheck = (
   id: `software/${name}`,
   needs: { kind: 'Software', namespace: null, name },
   title,
-  command: command('kubectl get', ...parts),
+  command: commandText('kubectl get', ...parts),
 })
 
 /** Asks for an object without a namespace. */
@@ -82,7 +82,7 @@ export function clusterObject(kind: keyof typeof titles, name: string): HostChec
     id,
     needs: { kind, namespace: null, name },
     title: titles[kind](name),
-    command: command('kubectl get', id),
+    command: commandText('kubectl get', id),
   }
 }
 
@@ -105,6 +105,9 @@ export function namespacedObject(
       keys.length === 0
         ? t`The ${kind} ${name} exists in ${namespace}`
         : t`The ${kind} ${name} exists in ${namespace} and contains ${named}`,
-    command: command(keys.length === 0 ? 'kubectl get' : 'kubectl describe', ref, ['--namespace', namespace]),
+    command: commandText(keys.length === 0 ? 'kubectl get' : 'kubectl describe', ref, [
+      '--namespace',
+      namespace,
+    ]),
   }
 }

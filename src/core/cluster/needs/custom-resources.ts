@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { integrationResources } from '../../chart/facts/pro-features.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
 
@@ -33,7 +33,7 @@ export function kindChecks(object: JsonObject): readonly HostCheck[] {
       id: `kind/${kind}`,
       needs: { kind: 'CustomResourceDefinition', namespace: null, name: `${kind}.${group}` },
       title: t`The host cluster supports ${kind} objects`,
-      command: command('kubectl api-resources', ['--api-group', group]),
+      command: commandText('kubectl api-resources', ['--api-group', group]),
     },
   ]
 }
@@ -43,7 +43,7 @@ export const definitionCheck = (name: string): HostCheck => ({
   id: `customresourcedefinition/${name}`,
   needs: { kind: 'CustomResourceDefinition', namespace: null, name },
   title: t`The CustomResourceDefinition ${name} exists`,
-  command: command('kubectl get', `customresourcedefinition/${name}`),
+  command: commandText('kubectl get', `customresourcedefinition/${name}`),
 })
 
 const isOn = (values: JsonObject, path: Path): boolean => read.word(values, path) === 'true'

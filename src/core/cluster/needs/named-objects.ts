@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, type Option } from '../../text/shell/command.ts'
+import { commandText, type Option } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { sleepSectionOf } from '../topology/sleep.ts'
 import { type HostCheck, clusterObject, namespacedObject } from './check.ts'
@@ -29,7 +29,7 @@ function sourceChecks(kind: string, source: string, release: Release): readonly 
       ...(!isOwn && { id: `${namespace}/${check.id}` }),
       // Istio has a kind with the same name.
       ...(kind === 'Gateway' && {
-        command: command('kubectl get', `gateways.gateway.networking.k8s.io/${name}`, [
+        command: commandText('kubectl get', `gateways.gateway.networking.k8s.io/${name}`, [
           '--namespace',
           namespace,
         ]),
@@ -81,7 +81,7 @@ export const freeNameChecks = (values: JsonObject, { namespace }: Release): read
       id: `servicename/${name}`,
       needs: { kind: 'ServiceName', namespace, name },
       title: t`No other Service in ${namespace} is called ${name}`,
-      command: command('kubectl get', 'services', ['--namespace', namespace]),
+      command: commandText('kubectl get', 'services', ['--namespace', namespace]),
     }))
 
 /** The charts that the control plane installs. No command shows whether it can reach their repositories. */
@@ -103,7 +103,11 @@ export const chartChecks = (values: JsonObject): readonly HostCheck[] =>
         id: `chart/${repo}/${name}`,
         needs: { kind: 'Chart', namespace: null, name },
         title: t`The control plane can download the chart ${name} (the command only tries it from your machine)`,
-        command: command('helm show chart', ...source, ...(version ? [['--version', version] as const] : [])),
+        command: commandText(
+          'helm show chart',
+          ...source,
+          ...(version ? [['--version', version] as const] : []),
+        ),
       },
     ]
   })

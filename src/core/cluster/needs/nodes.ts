@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { affinityLists } from '../topology/anti-affinity.ts'
 import { type Platform, platformFacts } from '../../chart/facts/platform.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { HostCheck, LabelNeed } from './check.ts'
 
@@ -90,12 +90,12 @@ export function matchingNode(labels: readonly (readonly LabelNeed[])[]): HostChe
     ? {
         ...shared,
         title: t`A node has the labels ${selector}`,
-        command: command('kubectl get', 'nodes', ['--selector', selector]),
+        command: commandText('kubectl get', 'nodes', ['--selector', selector]),
       }
     : {
         ...shared,
         title: t`A node matches one of these: ${selectors.join('; ')}`,
-        command: command('kubectl get', 'nodes', ['--label-columns', [...keys].join(',')]),
+        command: commandText('kubectl get', 'nodes', ['--label-columns', [...keys].join(',')]),
       }
 }
 
@@ -121,5 +121,5 @@ const labelledNodes = (key: string): HostCheck => ({
   id: `node/${key}`,
   needs: { ...anyNode, labels: [[{ key, operator: 'Exists', values: [] }]], isForAll: true },
   title: t`The nodes have the label ${key}`,
-  command: command('kubectl get', 'nodes', ['--label-columns', key]),
+  command: commandText('kubectl get', 'nodes', ['--label-columns', key]),
 })

@@ -3,7 +3,7 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import { controlPlaneIn } from '../topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { pathOf, read, unset } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
 
@@ -50,7 +50,12 @@ export function permissionChecks(installed: Installed, { namespace }: Release): 
             id: `rolebinding/${account}`,
             needs: { kind: 'RoleBinding', namespace, name: '', subject: account },
             title: t`A RoleBinding of your own gives the service account ${account} its permissions in ${namespace}`,
-            command: command('kubectl get', 'rolebindings', ['--output', 'wide'], ['--namespace', namespace]),
+            command: commandText(
+              'kubectl get',
+              'rolebindings',
+              ['--output', 'wide'],
+              ['--namespace', namespace],
+            ),
           },
         ]),
     ...(installed.lacksClusterRole !== true || isBound('ClusterRoleBinding')
@@ -60,7 +65,7 @@ export function permissionChecks(installed: Installed, { namespace }: Release): 
             id: `clusterrolebinding/${account}`,
             needs: { kind: 'ClusterRoleBinding', namespace: null, name: '', subject: account },
             title: t`A ClusterRoleBinding of your own gives the service account ${account} its permissions`,
-            command: command('kubectl get', 'clusterrolebindings', ['--output', 'wide']),
+            command: commandText('kubectl get', 'clusterrolebindings', ['--output', 'wide']),
           },
         ]),
   ]

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { allContainers, type Workload } from '../topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { type HostCheck, clusterObject, namespacedObject } from './check.ts'
 
@@ -94,7 +94,7 @@ const pullSecret = (
     help: {
       label: t`How to create it`,
       kind: 'preparation' as const,
-      text: command(
+      text: commandText(
         'kubectl create secret docker-registry',
         name,
         ['--docker-server', registry],

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { allContainers, type Workload } from '../topology/workloads.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
 
@@ -30,7 +30,7 @@ export const registryCheck = ({ host, image }: Registry, copying: string): HostC
   id: `registry/${host}`,
   needs: { kind: 'Registry', namespace: null, name: host },
   title: t`${host} contains the images of vCluster`,
-  command: command('docker manifest inspect', image),
+  command: commandText('docker manifest inspect', image),
   ...(copying !== '' && {
     help: { label: t`How to copy them`, kind: 'preparation' as const, text: copying },
   }),

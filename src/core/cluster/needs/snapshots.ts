@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Release } from '../../config.ts'
 import { parseDnsLabel, parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { paths } from '../topology/paths.ts'
 import { snapshotSectionOf } from '../topology/snapshots.ts'
@@ -31,7 +31,7 @@ export function snapshotChecks(values: JsonObject, release: Release): readonly H
   const check = namespacedObject('Secret', name, namespace, Object.keys(keys))
   const literals = Object.entries(keys).map(([key, value]) => ['--from-literal', `${key}=${value}`] as const)
   if (literals.length === 0 || release.isUpgrade) return [check]
-  const text = command('kubectl create secret generic', name, ...literals, ['--namespace', namespace])
+  const text = commandText('kubectl create secret generic', name, ...literals, ['--namespace', namespace])
   return [{ ...check, help: { label: t`How to create it`, kind: 'preparation', text } }]
 }
 

@@ -3,7 +3,7 @@ import { workloadOf } from '../topology/workloads.ts'
 import { drivers, hyperdisk, usualDiskType } from '../../chart/facts/disks.ts'
 import { isBuiltIn, type Platform, platformFacts } from '../../chart/facts/platform.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { type HostCheck, clusterObject } from './check.ts'
 import { ebsDriverOf, type KnownHost } from './fitting-class.ts'
@@ -49,14 +49,14 @@ function ebsDriver(driver: string | null): HostCheck {
       ? {
           title: t`An EBS CSI driver is installed, by Auto Mode or as an add-on`,
           alternative: drivers.ebsAutoMode,
-          command: command('kubectl get', 'csidrivers'),
+          command: commandText('kubectl get', 'csidrivers'),
         }
       : { title: t`The EBS CSI driver is installed` }),
     rule,
     help: {
       label: driver === null ? t`Without Auto Mode` : t`How to install it`,
       kind: 'commands',
-      text: `${command(
+      text: `${commandText(
         'eksctl create iamserviceaccount',
         ['--cluster', 'CLUSTER'],
         ['--namespace', 'kube-system'],
@@ -66,7 +66,7 @@ function ebsDriver(driver: string | null): HostCheck {
         ['--approve'],
         ['--attach-policy-arn', 'arn:aws:iam::aws:policy/service-role/AmazonEBSCSIDriverPolicy'],
       )}
-${command(
+${commandText(
   'eksctl create addon',
   ['--cluster', 'CLUSTER'],
   ['--name', 'aws-ebs-csi-driver'],
@@ -84,7 +84,7 @@ const defaultClass = (platform: Platform | null): HostCheck => ({
     platform === 'openshift'
       ? t`On bare metal, a default storage class was added`
       : t`The host cluster has a default storage class`,
-  command: command('kubectl get', 'storageclass'),
+  command: commandText('kubectl get', 'storageclass'),
   rule: 'storageclass-unset',
 })
 

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { type HostCheck, clusterObject, softwareCheck } from './check.ts'
 import { definitionCheck } from './custom-resources.ts'
@@ -13,13 +13,13 @@ const isEnabled = (values: JsonObject, section: string): boolean =>
 function anyOf(kind: string, plural: string, title: string, section: JsonObject = {}): HostCheck {
   const labels = labelSelectorNeeds(read.map(section, ['selector']))
   const needs = { kind: `${kind}List`, namespace: null, name: '' }
-  if (labels.length === 0) return { id: plural, needs, title, command: command('kubectl get', plural) }
+  if (labels.length === 0) return { id: plural, needs, title, command: commandText('kubectl get', plural) }
   const selector = labelSelectorText(labels)
   return {
     id: `${plural}/${selector}`,
     needs: { ...needs, labels: [labels] },
     title: t`${title}, with the labels ${selector}`,
-    command: command('kubectl get', plural, ['--selector', selector]),
+    command: commandText('kubectl get', plural, ['--selector', selector]),
   }
 }
 
@@ -31,7 +31,7 @@ function metricsCheck(integration: JsonObject): HostCheck {
     id: `metrics/${namespace}/${name}`,
     needs: { kind: 'Service', namespace, name },
     title: t`The metrics API is available through the Service ${namespace}/${name}`,
-    command: command('kubectl get', 'apiservice/v1beta1.metrics.k8s.io'),
+    command: commandText('kubectl get', 'apiservice/v1beta1.metrics.k8s.io'),
   }
 }
 

@@ -99,7 +99,9 @@ function keepPrevious(installed: Previous, walk: Walk): Previous {
   const { file: _, installer, ...previous } = installed
   const path = ['cluster', 'previous']
   const values = keepValues(previous.values, [...path, 'values'], { ...walk, missing: new Set() })
-  const names = installer ? [installer.name, installer.namespace, installer.storageNamespace ?? ''] : []
+  const names = installer
+    ? [installer.name, installer.namespace, installer.storageNamespace ?? '', installer.wrapper ?? '']
+    : []
   const isNamed = names.every((name) => keepName(name, [...path, 'installer'], '', walk) === name)
   return { ...previous, values, ...(installer && isNamed && { installer }) }
 }

@@ -43,6 +43,7 @@ export const argoCd: ReleaseReader = (placed, all) => {
   const fileParameters = given.source
     .items('helm', 'fileParameters')
     .map(({ text }) => referredOption(text('name')?.value ?? '', text('path')?.value ?? '?'))
+  const automated = get(object, [...head, 'spec', 'syncPolicy', 'automated'])
   const own = [...at, 'helm', hasText && !hasObject ? 'values' : 'valuesObject']
   return buildRelease(placed, {
     layers: { below: files.values, own, sets: [...argoParameters(given), ...fileParameters] },
@@ -58,6 +59,7 @@ export const argoCd: ReleaseReader = (placed, all) => {
     },
     installer: {
       tool: 'argo-cd',
+      ...(isObject(automated) && automated['enabled'] !== false && { isAutomatic: true }),
       ...releaseOf(
         textAt(object, [...head, 'metadata', 'name']),
         textAt(object, ['metadata', 'namespace']) ?? 'argocd',

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { get } from '../../text/values/tree.ts'
+import { get, read } from '../../text/values/tree.ts'
 import {
   fluxChart,
   fluxRelease,
@@ -40,6 +40,7 @@ export const fluxReader: ReleaseReader = (placed, all) => {
     installer: {
       tool: 'flux',
       ...release.installer,
+      ...(remediates(object) && { isAutomatic: true }),
       ...(source?.['kind'] === 'OCIRepository' && { tracksDigest: true }),
     },
     used: [...(source ? [source] : []), ...used],
@@ -128,4 +129,10 @@ function afterwards(object: JsonObject): readonly ImportNote[] {
   if (get(object, ['spec', 'postRenderers']) === undefined) return []
   const message = t`Changes that Flux makes after rendering are not part of the values.`
   return [{ kind: 'not-included', path: ['spec', 'postRenderers'], message }]
+}
+
+/** Whether Flux rolls back or uninstalls after a failed upgrade. A value that is filled in later may turn that on. */
+function remediates(object: JsonObject): boolean {
+  const setting = (key: string): string => read.scalar(object, ['spec', 'upgrade', 'remediation', key])
+  return !['', '0'].includes(setting('retries')) || !['', 'false'].includes(setting('remediateLastFailure'))
 }

@@ -87,6 +87,7 @@ export async function importText(input: string, options: ImportOptions = {}): Pr
     version: exactVersion(found.chart.version),
     ...(otherMinor !== null && { otherMinor }),
     installer: found.installer ?? null,
+    ...(wrapped && { wrapper: wrapped.path[0] }),
     file: files.has(found.kind) ? text : null,
     origin,
     find: locateValues(found.origin, converted !== null, found.find),

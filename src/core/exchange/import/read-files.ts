@@ -46,6 +46,7 @@ async function mergeFiles(files: readonly NamedImport[]): Promise<ImportedReleas
       all.findLast((one) => get(one.values, path) !== undefined)?.written(path, value) ?? null,
     release: all.reduce<ReleaseName>((merged, { release }) => ({ ...merged, ...release }), {}),
     installer: all.findLast(({ installer }) => installer)?.installer ?? null,
+    wrapper: all.findLast(({ wrapper }) => wrapper)?.wrapper,
     version: all.findLast(({ version }) => version !== null)?.version ?? null,
     chart: all.findLast(({ chart }) => chart)?.chart ?? null,
     ...(await chartsWith(values)),

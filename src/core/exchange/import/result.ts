@@ -28,6 +28,8 @@ export interface InstalledBy extends ReleaseName {
   readonly tool: Installer['tool']
   /** Where Flux keeps the Helm release, if the HelmRelease says so. */
   readonly storageNamespace?: string | undefined
+  /** The file lets the tool roll back or sync without being asked. */
+  readonly isAutomatic?: true | undefined
   /** Flux adds the digest of an OCIRepository to the chart version. */
   readonly tracksDigest?: boolean | undefined
 }
@@ -88,6 +90,8 @@ export interface ImportedRelease {
   readonly release: ReleaseName
   /** Null if the text does not say. */
   readonly installer: InstalledBy | null
+  /** The key of the values, if they are for a chart that has vCluster as a dependency. */
+  readonly wrapper?: string | undefined
   /** The exact chart version in the text, `0.35.3`; null if there is none, or only a range. */
   readonly version: string | null
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */

@@ -163,7 +163,7 @@ function releaseIn(
       repository,
       why: t`version of the helm_release`,
     },
-    installer: { tool: 'terraform' },
+    installer: { tool: 'terraform', ...((attributes['atomic'] ?? false) !== false && { isAutomatic: true }) },
     release: releaseOf(name, namespace),
     origin: written && {
       text: written.text,

@@ -46,6 +46,8 @@ const previous = {
       name: z.string().check(z.maxLength(253)),
       namespace: z.string().check(z.maxLength(253)),
       storageNamespace: z.optional(z.string().check(z.maxLength(253))),
+      wrapper: z.optional(z.string().check(z.maxLength(253))),
+      isAutomatic: z.optional(z.literal(true)),
     }),
   ),
 }

@@ -1,6 +1,6 @@
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import type { command, Option } from '../../text/shell/command.ts'
+import type { commandText, Option } from '../../text/shell/command.ts'
 import { get } from '../../text/values/tree.ts'
 
 /** The namespaces of a set of objects. */
@@ -37,7 +37,7 @@ export function applyCommands(
   { namespace, isUpgrade }: Release,
   objects: readonly JsonObject[],
   files: readonly Option[],
-  print: typeof command,
+  print: typeof commandText,
 ): readonly string[] {
   const { unsaid, others } = namespacesOf(objects, namespace)
   const inNamespace: Option = ['--namespace', namespace]
@@ -51,7 +51,7 @@ export function applyCommands(
 /** The commands that apply a kustomization, which sets the namespaces itself. */
 export const kustomizeCommands = (
   { namespace, isUpgrade }: Release,
-  print: typeof command,
+  print: typeof commandText,
 ): readonly string[] => [
   ...(isUpgrade ? [] : [print('kubectl create namespace', namespace)]),
   print('kubectl apply', ['--kustomize', '.']),

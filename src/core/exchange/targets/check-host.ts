@@ -4,7 +4,7 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import { placementRules } from '../../cluster/topology/placement.ts'
 import { controlPlaneIn, etcdIn } from '../../cluster/topology/workloads.ts'
 import type { Platform } from '../../config.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { readingInput, type Script, scriptOf, type Shell } from '../../text/shell/script.ts'
 
 /** How to add something that the host cluster lacks. */
@@ -49,8 +49,8 @@ export function lookAtHost(
   const all = t`${things.slice(0, -1).join(', ')} and ${things.at(-1) ?? ''}`
   return {
     commands: [
-      command('kubectl config current-context'),
-      command('kubectl get', ['nodes', ...kinds.map(([, list]) => list)].join(',')),
+      commandText('kubectl config current-context'),
+      commandText('kubectl get', ['nodes', ...kinds.map(([, list]) => list)].join(',')),
       ...new Set(others.map((check) => check.command)),
     ],
     sentences: [t`You should see ${all}.`, ...toConfirm(others)],
@@ -92,7 +92,7 @@ export function remediesFor({ needs, help }: HostCheck, shell: Shell): readonly 
   if (help?.kind !== 'manifest') return []
   // Unlike `apply`, this never changes a class that exists.
   const create = (manifest: string): Script =>
-    readingInput(command('kubectl create', ['--filename', '-']), '', manifest, shell)
+    readingInput(commandText('kubectl create', ['--filename', '-']), '', manifest, shell)
   const alternatives = help.other
     ? [
         { note: t`Without Auto Mode:`, script: create(help.text) },

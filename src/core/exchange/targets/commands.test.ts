@@ -41,7 +41,7 @@ const samples: readonly Release[] = [
 
 test('a shell passes exactly the intended arguments to helm', () => {
   const files = ['values.yaml', 'secrets.values.yaml']
-  const calls = argumentsOf(samples.map((sample) => helmCommand(sample, '0.36.1', ...files)))
+  const calls = argumentsOf(samples.map((sample) => helmCommand(sample, '0.36.1', ...files).text))
   expect(calls.map(parse)).toEqual(
     samples.map(({ name, namespace, isUpgrade }) => ({
       args: [isUpgrade ? 'upgrade' : 'install', name, 'vcluster'],
@@ -69,13 +69,13 @@ test('a shell passes exactly the intended arguments to helm', () => {
 })
 
 test('a shell passes exactly the intended arguments to vcluster', () => {
-  const calls = argumentsOf(samples.map((sample) => vclusterCommand(sample, '0.24.2', 'values.yaml')))
+  const calls = argumentsOf(samples.map((sample) => vclusterCommand(sample, '0.24.2', 'values.yaml').text))
   expect(calls.map(parse)).toEqual(
     samples.map(({ name, namespace, isUpgrade }) => ({
       args: ['create', name],
       options: [
         ['--namespace', namespace],
-        ...(isUpgrade ? [] : [['--connect', 'false']]),
+        ['--connect', 'false'],
         ['--chart-version', '0.24.2'],
         ['--values', 'values.yaml'],
         ...(isUpgrade ? [['--upgrade', '']] : []),
@@ -88,25 +88,26 @@ test('a shell passes exactly the intended arguments to vcluster', () => {
 describe('commands', () => {
   test('vcluster create', () =>
     expect(
-      vclusterCommand({ name: 'my-vcluster', namespace: 'team-x', isUpgrade: true }, '0.36.1', 'values.yaml'),
-    ).toBe(`vcluster create my-vcluster --namespace=team-x --chart-version=0.36.1 \\
-  --values=values.yaml --upgrade --driver=helm`))
+      vclusterCommand({ name: 'my-vcluster', namespace: 'team-x', isUpgrade: true }, '0.36.1', 'values.yaml')
+        .text,
+    ).toBe(`vcluster create my-vcluster --namespace=team-x --connect=false \\
+  --chart-version=0.36.1 --values=values.yaml --upgrade --driver=helm`))
 
   test('the host version is never passed to helm', () =>
-    expect(helmCommand({ name: 'a', namespace: 'b', isUpgrade: false }, '0.20.6')).not.toContain(
+    expect(helmCommand({ name: 'a', namespace: 'b', isUpgrade: false }, '0.20.6').text).not.toContain(
       'kube-version',
     ))
 })
 
 describe('helmCommand', () => {
   test('a first install creates the namespace', () =>
-    expect(helmCommand({ name: 'my-vcluster', namespace: 'team-x', isUpgrade: false }, '0.36.1'))
+    expect(helmCommand({ name: 'my-vcluster', namespace: 'team-x', isUpgrade: false }, '0.36.1').text)
       .toBe(`helm install my-vcluster vcluster --version=0.36.1 \\
   --repo=https://charts.loft.sh --namespace=team-x --create-namespace \\
   --values=values.yaml`))
 
   test('an upgrade requires the namespace', () =>
-    expect(helmCommand({ name: 'a', namespace: 'b', isUpgrade: true }, '0.24.2')).not.toContain(
+    expect(helmCommand({ name: 'a', namespace: 'b', isUpgrade: true }, '0.24.2').text).not.toContain(
       '--create-namespace',
     ))
 })

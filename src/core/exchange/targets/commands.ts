@@ -1,6 +1,13 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { Installer, Release } from '../../config.ts'
-import { command, type Option, type CommandPart } from '../../text/shell/command.ts'
+import {
+  type Command,
+  command,
+  type CommandPart,
+  inputFile,
+  type Option,
+  type Word,
+} from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 
 /** Names of the tools that install releases. */
@@ -26,7 +33,7 @@ export const helmDriver: Option = ['--driver', 'helm']
 export function connectCommand(
   config: Parameters<typeof installerOf>[0],
   ...parts: readonly CommandPart[]
-): string {
+): Command {
   const { name, namespace } = config.release
   const driver: Option = installerOf(config).tool === 'platform' ? ['--driver', 'platform'] : helmDriver
   return command('vcluster connect', name, ['--namespace', namespace], driver, ...parts)
@@ -38,24 +45,24 @@ export const chartSource = { repository: 'https://charts.loft.sh', chart: 'vclus
 /** A version of the vCluster chart, or the facts of a chart that may be the user's own. */
 export type InstalledChart =
   | string
-  | (Pick<Catalog, 'chartVersion'> &
-      Partial<Pick<Catalog, 'own'>> & {
-        /** Folder of the chart in an OCI registry; the public repository if missing. */
-        readonly folder?: string | null
-      })
+  | (Partial<Pick<Catalog, 'own'>> & {
+      readonly chartVersion: Word
+      /** Folder of the chart in an OCI registry; the public repository if missing. */
+      readonly folder?: string | null
+    })
 
-export const installedVersion = (chart: InstalledChart): string =>
+export const installedVersion = (chart: InstalledChart): Word =>
   typeof chart === 'string' ? chart : chart.chartVersion
 
 /** Options that pass values files; later ones win. */
-export const valuesFiles = (...files: readonly string[]): readonly Option[] =>
-  files.map((file) => ['--values', file] as const)
+export const valuesFiles = (...files: readonly Word[]): readonly Option[] =>
+  files.map((file) => ['--values', inputFile(file)] as const)
 
 /**
  * The command that installs or upgrades a release of a chart version, or of the user's own chart, with values files (default:
  * `values.yaml`; later ones win).
  */
-export const helmCommand = (release: Release, chart: InstalledChart, ...files: readonly string[]): string =>
+export const helmCommand = (release: Release, chart: InstalledChart, ...files: readonly Word[]): Command =>
   helmWith(release, chart, valuesFiles(...(files.length > 0 ? files : ['values.yaml'])))
 
 /**
@@ -64,7 +71,7 @@ export const helmCommand = (release: Release, chart: InstalledChart, ...files: r
  * Without `--reset-values`, Helm keeps all old values if the files contain none (helm/helm pkg/action/upgrade.go, `reuseValues`), so an
  * upgrade back to the chart defaults would change nothing.
  */
-export const helmWith = (release: Release, chart: InstalledChart, values: readonly Option[]): string =>
+export const helmWith = (release: Release, chart: InstalledChart, values: readonly Option[]): Command =>
   release.isUpgrade
     ? command('helm upgrade --install', ...upgradeParts(release, chart, values))
     : command(
@@ -89,7 +96,7 @@ const upgradeParts = (
 ]
 
 /** Changes a release that must exist: with `--install`, a wrong name would create an empty virtual cluster. */
-export const helmUpgrade = (release: Release, chart: InstalledChart, ...files: readonly string[]): string =>
+export const helmUpgrade = (release: Release, chart: InstalledChart, ...files: readonly Word[]): Command =>
   command('helm upgrade', ...upgradeParts(release, chart, valuesFiles(...files)))
 
 /** The chart, its version and its repository, as Helm expects them. */
@@ -110,12 +117,12 @@ export function chartParts(chart: InstalledChart): readonly (string | Option)[] 
 export const vclusterCommand = (
   release: Release,
   chart: InstalledChart,
-  ...files: readonly string[]
-): string => createCommand(release, chart, valuesFiles(...files), release.isUpgrade ? [] : [notConnected])
+  ...files: readonly Word[]
+): Command => createCommand(release, chart, valuesFiles(...files), [notConnected])
 
 /**
  * Without this option, the CLI only connects to a virtual cluster that already has the name, as if it had created it, instead of rejecting
- * the name (loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1).
+ * the name. After an upgrade, it would switch the context, and may not return (loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1).
  */
 export const notConnected: Option = ['--connect', 'false']
 
@@ -123,8 +130,8 @@ export const notConnected: Option = ['--connect', 'false']
 export const platformCommand = (
   release: Release,
   chart: InstalledChart,
-  ...files: readonly string[]
-): string => createCommand(release, chart, valuesFiles(...files), [['--driver', 'platform']])
+  ...files: readonly Word[]
+): Command => createCommand(release, chart, valuesFiles(...files), [['--driver', 'platform'], notConnected])
 
 /** `vcluster create` with any options for the values. */
 export const createCommand = (
@@ -132,7 +139,7 @@ export const createCommand = (
   chart: InstalledChart,
   values: readonly Option[],
   options: readonly Option[],
-): string =>
+): Command =>
   command(
     'vcluster create',
     name,
@@ -148,7 +155,7 @@ export const createCommand = (
 export const argoCommand = (
   { name, namespace }: Pick<Installer, 'name' | 'namespace'>,
   verb: string,
-): string =>
+): Command =>
   command(
     `argocd app ${verb}`,
     name,

@@ -2,7 +2,7 @@ import { t, translate } from '../../../i18n/index.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
 import type { Settings } from '../../cluster/topology/topology.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { command, type Command } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 
 /** How a virtual cluster gets its licence before the control plane starts with the features that need it. */
@@ -10,7 +10,7 @@ export interface PlatformConnection {
   readonly title: string
   /** Which features need it. */
   readonly reason: string
-  readonly commands: readonly string[]
+  readonly commands: readonly Command[]
   readonly note: string
   /** The Secret that the commands create; null if the tool does. */
   readonly secret: { readonly name: string; readonly namespace: string } | null

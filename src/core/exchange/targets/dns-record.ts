@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { type ApiName, apiNameIn } from '../../cluster/topology/api-name.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 
 /** The DNS record that the user must create for the API server. */
@@ -30,15 +30,15 @@ const gateways = 'gateways.gateway.networking.k8s.io'
 
 function showAddress({ through }: ApiName, effective: JsonObject, { name, namespace }: Release): string {
   if (through !== 'gateway')
-    return command('kubectl get', `${through === 'ingress' ? 'ingress' : 'service'}/${name}`, [
+    return commandText('kubectl get', `${through === 'ingress' ? 'ingress' : 'service'}/${name}`, [
       '--namespace',
       namespace,
     ])
   const [parent] = read.maps(effective, pathOf('controlPlane.tlsRoute.parentRefs'))
   const gateway = read.text(parent, ['name'])
   return gateway === ''
-    ? command('kubectl get', gateways, ['--all-namespaces'])
-    : command('kubectl get', `${gateways}/${gateway}`, [
+    ? commandText('kubectl get', gateways, ['--all-namespaces'])
+    : commandText('kubectl get', `${gateways}/${gateway}`, [
         '--namespace',
         read.text(parent, ['namespace']) || namespace,
       ])

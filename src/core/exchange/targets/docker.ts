@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { command, type Option } from '../../text/shell/command.ts'
+import { command, type Command, type CommandPart, type Option, type Word } from '../../text/shell/command.ts'
 import { type InstalledChart, installedVersion, valuesFiles } from './commands.ts'
 import type { InstallerTool } from './installer-tool.ts'
 import { seeNodes, type HostlessSetup, type HostlessStep } from './hostless-step.ts'
@@ -7,16 +7,16 @@ import { seeNodes, type HostlessSetup, type HostlessStep } from './hostless-step
 // Source of all commands: loft-sh/vcluster pkg/cli/create_docker.go, delete_docker.go, snapshot_docker.go@v0.37.0-rc.1.
 
 /** A command of the vCluster CLI for a Docker cluster, whichever driver was chosen last. */
-export const inDocker = (verb: string, ...parts: readonly (string | Option)[]): string =>
+export const inDocker = (verb: string, ...parts: readonly CommandPart[]): Command =>
   command(`vcluster ${verb}`, ...parts, ['--driver', 'docker'])
 
 /** The file is not optional: the CLI keeps no earlier values, and an upgrade deletes the workers that it does not find in them. */
 const create = (
   name: string,
   chart: InstalledChart,
-  files: readonly string[],
+  files: readonly Word[],
   ...options: readonly Option[]
-): string =>
+): Command =>
   inDocker('create', name, ...valuesFiles(...files), ...options, ['--chart-version', installedVersion(chart)])
 
 export const keepFile = (): string =>

@@ -3,7 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { controlPlaneIn } from '../../cluster/topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
-import { command, into, type Option } from '../../text/shell/command.ts'
+import { commandText, into, type Option } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { InstalledChart } from './commands.ts'
 import { hclQuote, valuesArgument } from './hcl-quote.ts'
@@ -34,7 +34,7 @@ export function newMembers(
 
 /** Waits until so many members are ready. */
 export const waitForMembers = ({ ref }: EtcdMembers, ready: number, namespace: string): string =>
-  command(
+  commandText(
     'kubectl wait',
     ref,
     ['--for', `jsonpath={.status.readyReplicas}=${ready}`],
@@ -64,10 +64,10 @@ const edits = {
 } as const
 
 export const printOneReplica = (content: keyof typeof edits, ...files: readonly string[]): string =>
-  command('sed', edits[content], ...files)
+  commandText('sed', edits[content], ...files)
 
 /** Commands that pass their output to the next one. */
-export const piped = (...commands: readonly string[]): string => commands.join(' |\n  ')
+export const pipedText = (...commands: readonly string[]): string => commands.join(' |\n  ')
 
 /** Terraform merges this file into `main.tf` because of its name (developer.hashicorp.com/terraform/language/files/override). */
 const override = 'first_member_override.tf'
@@ -76,7 +76,7 @@ export const terraformOverride = {
   write: (
     valuesFiles: readonly string[],
     chart: InstalledChart,
-  ): string => `${command('cat', into(override))} <<'EOF'
+  ): string => `${commandText('cat', into(override))} <<'EOF'
 resource "helm_release" "vcluster" {
   values = [
 ${valuesFiles.map(valuesArgument).join('\n')}
@@ -84,5 +84,5 @@ ${valuesFiles.map(valuesArgument).join('\n')}
   ]
 }
 EOF`,
-  remove: (): string => command('rm', override),
+  remove: (): string => commandText('rm', override),
 }

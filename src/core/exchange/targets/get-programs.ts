@@ -1,4 +1,4 @@
-import { command, inlineCommand, into } from '../../text/shell/command.ts'
+import { commandText, inlineCommand, into } from '../../text/shell/command.ts'
 
 /** The operating system of the person who installs. */
 export type System = 'macos' | 'linux' | 'windows'
@@ -14,7 +14,7 @@ interface Program {
 /** Saves a program that is a single file. */
 const fromUrl = (name: string, url: string): readonly string[] => [
   inlineCommand('curl', { shell: `-fL "${url}"` }, into(name)),
-  command('sudo install', name, '/usr/local/bin'),
+  commandText('sudo install', name, '/usr/local/bin'),
 ]
 
 const github = 'https://github.com'
@@ -45,7 +45,7 @@ const programs = {
     brew: 'helm',
     winget: 'Helm.Helm',
     linux: () => [
-      command('curl', {
+      commandText('curl', {
         shell: '-fL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
       }),
     ],
@@ -75,8 +75,9 @@ export const programTitles = (ids: readonly ProgramId[]): string =>
 /** The commands that install programs. */
 export function getPrograms(system: System, ids: readonly ProgramId[], chartVersion: string): string {
   const wanted: readonly Program[] = ids.map((id) => programs[id])
-  if (system === 'macos') return command('brew install', ...wanted.map(({ brew }) => brew))
-  if (system === 'windows') return wanted.map(({ winget }) => command('winget install', winget)).join('\n')
+  if (system === 'macos') return commandText('brew install', ...wanted.map(({ brew }) => brew))
+  if (system === 'windows')
+    return wanted.map(({ winget }) => commandText('winget install', winget)).join('\n')
   return [
     "arch=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')",
     ...wanted.flatMap(({ linux }) => linux(chartVersion)),
@@ -84,4 +85,4 @@ export function getPrograms(system: System, ids: readonly ProgramId[], chartVers
 }
 
 /** Creates a cluster with kind, and points kubectl to it. */
-export const createLocalCluster = (): string => command('kind create cluster')
+export const createLocalCluster = (): string => commandText('kind create cluster')

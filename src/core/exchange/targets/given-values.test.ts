@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
+import { expanded, inputFile } from '../../text/shell/command.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { giveValues } from './given-values.ts'
 
@@ -19,7 +20,7 @@ test('Helm reads them from its input', () =>
 
 test('secrets stay in a file', () =>
   expect(give('helm', { a: 'b' }, true)).toEqual({
-    options: [['--values', 'values.yaml']],
+    options: [['--values', inputFile('values.yaml')]],
     input: '',
     inFile: 'secret',
   }))
@@ -42,7 +43,7 @@ test.each<[string, JsonObject]>([
   ['an empty map', { a: {} }],
 ])('the vCluster CLI gets base64 for %s', (_, whole) => {
   const { options, input } = give('vcluster', whole)
-  expect(options).toEqual([['--values', { shell: '"$values"' }]])
+  expect(options).toEqual([['--values', expanded('$values')]])
   expect(input).toBe(dumpYaml(whole))
 })
 

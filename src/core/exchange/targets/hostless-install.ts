@@ -45,7 +45,7 @@ function filesFor(
   const [rejection] = view.rejections
   return {
     ok: true,
-    files: [{ name: script, text: `${commands ?? ''}\n`, language: 'shell' }, values],
+    files: [{ name: script, text: `${commands?.text ?? ''}\n`, language: 'shell' }, values],
     notes: [
       ...(rejection ? [t`vCluster rejects these values: ${rejection.message}`] : []),
       ...inlineSecretNotes(input),

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { command } from '../../text/shell/command.ts'
+import { command, type Command } from '../../text/shell/command.ts'
 import type { Machines } from '../../cluster/assumptions/machines.ts'
 import type { InstalledChart } from './commands.ts'
 
@@ -19,7 +19,7 @@ export interface HostlessStep {
   /** The expected result, in a few words. */
   readonly result: string
   readonly note: string
-  readonly commands: string
+  readonly commands: Command
 }
 
 /** Machines that run no workloads are no nodes. */

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { Config, Release } from '../../config.ts'
-import { command, type Option } from '../../text/shell/command.ts'
+import { commandText, type Option } from '../../text/shell/command.ts'
 import { applyCommands, kustomizeCommands } from './apply.ts'
 import {
   argoCommand,
@@ -15,7 +15,7 @@ import {
 import {
   type EtcdMembers,
   newMembers,
-  piped,
+  pipedText,
   printOneReplica,
   replicasOption,
   terraformOverride,
@@ -67,18 +67,18 @@ const byValues = (
   ],
 })
 
-const fromInput = command('kubectl apply', ['--filename', '-'])
+const fromInput = commandText('kubectl apply', ['--filename', '-'])
 
 /** Tools with an object that contains the values. */
 const byObjects = (
   after: (installation: InstallPlace) => readonly string[] = () => [],
 ): Pick<FileInstaller, 'install' | 'installOne'> => ({
   install: (installation) => [
-    ...installation.files.map((file) => command('kubectl apply', ['--filename', file])),
+    ...installation.files.map((file) => commandText('kubectl apply', ['--filename', file])),
     ...after(installation),
   ],
   installOne: (installation) => [
-    piped(printOneReplica('values', ...installation.files), fromInput),
+    pipedText(printOneReplica('values', ...installation.files), fromInput),
     ...after(installation),
   ],
 })
@@ -96,7 +96,7 @@ const applyObjects = (installation: InstallPlace, files: readonly string[]): rea
     releaseIn(installation),
     installation.manifests.flatMap(({ object }) => (object ? [object] : [])),
     files.map((file) => ['--filename', file]),
-    command,
+    commandText,
   )
 
 /** Rendered objects. `print` writes them with one replica. */
@@ -107,7 +107,7 @@ const byHand = (
   install: (installation) => applyObjects(installation, named(installation.files)),
   installOne(installation) {
     const commands = applyObjects(installation, ['-'])
-    return [...commands.slice(0, -1), piped(...print(installation.files), commands.at(-1) ?? '')]
+    return [...commands.slice(0, -1), pipedText(...print(installation.files), commands.at(-1) ?? '')]
   },
   note: withoutHelm(),
 })
@@ -118,10 +118,10 @@ const folder = 'manifests/'
 /** By target ID. */
 const installers: Readonly<Record<string, () => FileInstaller>> & { readonly helm: () => FileInstaller } = {
   helm: () => ({
-    ...byValues(({ config, chart }, values) => helmWith(config.release, placed(config, chart), values)),
+    ...byValues(({ config, chart }, values) => helmWith(config.release, placed(config, chart), values).text),
     // The command may have read the values from its input, which is gone.
     installAll: ({ config, chart }, count) => [
-      command(
+      commandText(
         'helm upgrade',
         config.release.name,
         ...chartParts(placed(config, chart)),
@@ -133,17 +133,20 @@ const installers: Readonly<Record<string, () => FileInstaller>> & { readonly hel
     note: t`Helm prints “STATUS: deployed” and does not wait for the pods.`,
   }),
   vcluster: () => ({
-    ...byValues(({ config, chart }, values) => createCommand(config.release, chart, values, [notConnected])),
+    ...byValues(
+      ({ config, chart }, values) => createCommand(config.release, chart, values, [notConnected]).text,
+    ),
     note: t`The CLI installs the chart and does not wait for the pods.`,
   }),
   platform: () => ({
-    ...byValues(({ config, chart }, values) =>
-      createCommand(config.release, chart, values, [['--driver', 'platform']]),
+    ...byValues(
+      ({ config, chart }, values) =>
+        createCommand(config.release, chart, values, [['--driver', 'platform']]).text,
     ),
     note: t`The platform installs it. The CLI waits, then points kubectl to the new cluster.`,
   }),
   argocd: () => ({
-    ...byObjects(({ config }) => [argoCommand(applicationOf(config), 'sync')]),
+    ...byObjects(({ config }) => [argoCommand(applicationOf(config), 'sync').text]),
     note: t`If another Application creates this one, sync that one instead of applying the file.`,
   }),
   flux: () => ({
@@ -152,20 +155,20 @@ const installers: Readonly<Record<string, () => FileInstaller>> & { readonly hel
     isLate: true,
   }),
   terraform: () => ({
-    install: () => [command('terraform init'), command('terraform apply')],
+    install: () => [commandText('terraform init'), commandText('terraform apply')],
     installOne: ({ files, chart }) => [
       terraformOverride.write(files.filter(isValues), chart),
-      command('terraform init'),
-      command('terraform apply'),
+      commandText('terraform init'),
+      commandText('terraform apply'),
       terraformOverride.remove(),
     ],
     note: t`Terraform shows a plan, asks for confirmation and waits for the pods.`,
   }),
   kustomize: () => ({
-    install: (installation) => kustomizeCommands(releaseIn(installation), command),
+    install: (installation) => kustomizeCommands(releaseIn(installation), commandText),
     installOne: (installation) => [
-      ...kustomizeCommands(releaseIn(installation), command).slice(0, -1),
-      piped(command('kubectl kustomize', '.'), printOneReplica('manifests'), fromInput),
+      ...kustomizeCommands(releaseIn(installation), commandText).slice(0, -1),
+      pipedText(commandText('kubectl kustomize', '.'), printOneReplica('manifests'), fromInput),
     ],
     note: withoutHelm(),
   }),
@@ -179,7 +182,7 @@ const installers: Readonly<Record<string, () => FileInstaller>> & { readonly hel
       () => [folder],
       () => [
         // Without a separator, the objects would become one.
-        command('awk', 'FNR == 1 {print "---"} 1', { shell: `${folder}*.yaml` }),
+        commandText('awk', 'FNR == 1 {print "---"} 1', { shell: `${folder}*.yaml` }),
         printOneReplica('manifests'),
       ],
     ),
@@ -196,7 +199,7 @@ const installerFor = (target: string): FileInstaller =>
 /** Waits until a tool has created an object. */
 const waitForObject = (target: string, ref: string, namespace: string): readonly string[] =>
   installerFor(target).isLate
-    ? [command('kubectl wait', ref, ['--for', 'create'], ['--timeout', '5m'], ['--namespace', namespace])]
+    ? [commandText('kubectl wait', ref, ['--for', 'create'], ['--timeout', '5m'], ['--namespace', namespace])]
     : []
 
 /** Whether the command waits for the pods, and then points kubectl to the virtual cluster. */
@@ -236,7 +239,7 @@ export function installStages(
     },
     {
       commands: [
-        ...(isConnected ? [command('vcluster disconnect')] : []),
+        ...(isConnected ? [commandText('vcluster disconnect')] : []),
         ...(installAll?.(installation, members.count) ?? install(existing)),
         ...ready(members.count),
       ].join('\n'),

@@ -7,7 +7,7 @@ import { footprint } from '../../cluster/footprint/footprint.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { readingInput, type Script, scriptOf, type Shell, usingVariable } from '../../text/shell/script.ts'
 import { joiningNodes } from '../../cluster/assumptions/node-plan.ts'
 import { lookAtHost, remediesFor, type Remedy, toConfirm } from './check-host.ts'
@@ -157,8 +157,8 @@ function stepsWithoutHost(
       readsFiles: step.id === 'install' && input === '',
       script:
         step.id === 'install' && input !== ''
-          ? readingInput(saveSettings, commands, input, 'posix')
-          : scriptOf(commands, deploymentMode === 'docker' ? shell : 'posix'),
+          ? readingInput(saveSettings, commands.text, input, 'posix')
+          : scriptOf(commands.text, deploymentMode === 'docker' ? shell : 'posix'),
     }),
   )
 }
@@ -201,8 +201,11 @@ function checkStep(mustBeFree: boolean, wanted: WantedInstallation, shell: Shell
 function freeName(wanted: WantedInstallation): InstallStage {
   const { namespace } = wanted.config.release
   const [commands, answer] = needsNamespace(wanted)
-    ? [command('kubectl get', 'statefulsets,deployments', ['--namespace', namespace]), 'No resources found']
-    : [command('kubectl get', 'namespace', namespace), 'not found']
+    ? [
+        commandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace]),
+        'No resources found',
+      ]
+    : [commandText('kubectl get', 'namespace', namespace), 'not found']
   return {
     commands,
     note: t`The last command should print “${answer}”. If it does not, choose another name: this tool would change the existing installation.`,
@@ -219,7 +222,7 @@ function nodesStep({ config }: WantedInstallation, shell: Shell): readonly Insta
     title: missing === 1 ? t`Add a node` : t`Add ${missing} nodes`,
     result: t`${nodes.to} nodes, all Ready`,
   } as const
-  return [plainStep(step, [command('kubectl get', 'nodes')], shell)]
+  return [plainStep(step, [commandText('kubectl get', 'nodes')], shell)]
 }
 
 /** What must exist before the first pod starts, in the order of the checks. */
@@ -254,8 +257,10 @@ function licenceStep(
   const { title, reason: result, note, commands, secret } = platform
   const { namespace, isUpgrade } = wanted.config.release
   const isFirstInNamespace = secret?.namespace === namespace && !isUpgrade && !needsNamespace(wanted)
-  const first = isFirstInNamespace ? [command('kubectl create namespace', namespace)] : []
-  return [plainStep({ id: 'licence', title, result, note }, [...first, ...commands], shell)]
+  const first = isFirstInNamespace ? [commandText('kubectl create namespace', namespace)] : []
+  return [
+    plainStep({ id: 'licence', title, result, note }, [...first, ...commands.map(({ text }) => text)], shell),
+  ]
 }
 
 /** Saves the files in the user's repository. */
@@ -270,9 +275,9 @@ function commitStep(wanted: WantedInstallation, shell: Shell): InstallStep {
           : t`Save the files in your repository, and commit them`,
     },
     [
-      command('git add', ...files),
-      command('git commit', ...describeCommit(wanted).map((text) => ['--message', text] as const)),
-      command('git push'),
+      commandText('git add', ...files),
+      commandText('git commit', ...describeCommit(wanted).map((text) => ['--message', text] as const)),
+      commandText('git push'),
     ],
     shell,
   )
@@ -311,8 +316,8 @@ function seeStep(target: string, wanted: WantedInstallation, shell: Shell): Inst
   return plainStep(
     { id: 'see', title: t`Wait until it runs`, result, note },
     [
-      ...(connects(target) ? [command('vcluster disconnect')] : []),
-      command('kubectl get', 'pods', ['--namespace', config.release.namespace]),
+      ...(connects(target) ? [commandText('vcluster disconnect')] : []),
+      commandText('kubectl get', 'pods', ['--namespace', config.release.namespace]),
     ],
     shell,
   )
@@ -328,7 +333,7 @@ function dnsStep({ effective, config }: WantedInstallation, shell: Shell): reado
 const connectStep = ({ config }: WantedInstallation, shell: Shell): InstallStep =>
   plainStep(
     { id: 'connect', title: t`Connect`, result: t`kubectl then uses the virtual cluster` },
-    [connectCommand(config)],
+    [connectCommand(config).text],
     shell,
   )
 
@@ -339,7 +344,7 @@ function workersStep({ effective, config }: WantedInstallation, shell: Shell): r
     read.list(effective, ['privateNodes', 'autoNodes']).length === 0
   if (!isManual || config.release.isUpgrade) return []
   const note = t`Run the printed command as root on each node. Keep it secret: anyone who has it can add a node.`
-  return [plainStep({ id: 'workers', title: t`Join nodes`, note }, [joinWorker()], shell)]
+  return [plainStep({ id: 'workers', title: t`Join nodes`, note }, [joinWorker().text], shell)]
 }
 
 function usersStep({ effective, config }: WantedInstallation, shell: Shell): readonly InstallStep[] {

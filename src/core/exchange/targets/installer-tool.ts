@@ -1,10 +1,11 @@
 import type { Installer, Release } from '../../config.ts'
+import type { Command, Word } from '../../text/shell/command.ts'
 import type { InstalledChart } from './commands.ts'
 
 /** What to do with a tool, and the commands for it in order. */
 export interface ToolStep {
   readonly text: string
-  readonly commands: readonly string[]
+  readonly commands: readonly Command[]
   /** What to know before the next step. */
   readonly note?: string
 }
@@ -19,7 +20,9 @@ interface InstalledRelease {
 interface ChangedRelease extends InstalledRelease {
   readonly chart: InstalledChart
   /** The values file, for tools without files of their own. */
-  readonly file: string
+  readonly file: Word
+  /** The user's own file with the object of the tool. */
+  readonly objectFile?: Word | undefined
   /** Further values files, which win over it. Leaving one out would reset its settings. */
   readonly laterFiles?: readonly string[]
   /** An earlier step has paused the tool. */
@@ -30,13 +33,19 @@ interface ChangedRelease extends InstalledRelease {
 
 /** How a tool treats the releases that it has installed. */
 export interface InstallerTool {
+  /** The setting with which the tool rolls back or syncs without being asked. */
+  readonly automation?: {
+    readonly setting: string
+    readonly off: (installer: Installer) => ToolStep
+    /** Applies the file in which the setting is back. */
+    readonly on?: (installer: Installer) => readonly Command[]
+    /** Without the setting, the tool undoes no manual change either. */
+    readonly isPause?: true
+  }
   /** The command that upgrades a release with values files; missing if the tool has files of its own. */
-  readonly upgrade?: (
-    release: Release,
-    chart: InstalledChart,
-    file: string,
-    ...later: readonly string[]
-  ) => string
+  readonly upgrade?:
+    | ((release: Release, chart: InstalledChart, file: Word, ...later: readonly string[]) => Command)
+    | undefined
   readonly apply: (changed: ChangedRelease) => readonly ToolStep[]
   /** Removes the release so that the tool does not install it again. Its pods are still terminating afterwards. */
   readonly remove: (installed: InstalledRelease) => readonly ToolStep[]

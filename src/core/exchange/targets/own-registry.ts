@@ -1,6 +1,7 @@
+import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { MirroredImage } from '../../cluster/topology/images.ts'
 import type { Config } from '../../config.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { chartSource, type InstalledChart } from './commands.ts'
 
@@ -26,18 +27,18 @@ export const placed = (
 /** The commands that copy all images, and without internet access the chart, into the user's own registry. */
 export function mirrorCommands(
   config: Pick<Config, 'overrides'>,
-  chart: Exclude<InstalledChart, string>,
+  chart: Pick<Catalog, 'chartVersion' | 'own'>,
   images: readonly MirroredImage[],
 ): string {
   const folder = ownChartFolder(config)
   const { repository, chart: name } = chartSource
   return [
-    ...images.map(({ from, to }) => command('docker buildx imagetools create', ['--tag', to], from)),
+    ...images.map(({ from, to }) => commandText('docker buildx imagetools create', ['--tag', to], from)),
     ...(folder === null || chart.own
       ? []
       : [
-          command('helm pull', name, ['--version', chart.chartVersion], ['--repo', repository]),
-          command('helm push', `${name}-${chart.chartVersion}.tgz`, folder),
+          commandText('helm pull', name, ['--version', chart.chartVersion], ['--repo', repository]),
+          commandText('helm push', `${name}-${chart.chartVersion}.tgz`, folder),
         ]),
   ].join('\n')
 }

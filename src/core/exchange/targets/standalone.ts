@@ -1,6 +1,17 @@
 import { t } from '../../../i18n/index.ts'
-import { command, inlineCommand, into, shellQuote } from '../../text/shell/command.ts'
+import {
+  command,
+  type Command,
+  inputFile,
+  into,
+  joined,
+  outputFile,
+  shellQuote,
+  type Word,
+  wordText,
+} from '../../text/shell/command.ts'
 import type { Machines } from '../../cluster/assumptions/machines.ts'
+import { commandLines, sequence, shellCode } from '../../text/shell/compose.ts'
 import { type InstalledChart, installedVersion } from './commands.ts'
 import type { InstallerTool } from './installer-tool.ts'
 import { seeNodes, type HostlessStep, type HostlessSetup } from './hostless-step.ts'
@@ -12,25 +23,27 @@ export const dataFolder = '/var/lib/vcluster'
 const unit = 'vcluster.service'
 
 /** Runs the install script of a version, or the latest one. Its options and their values are separate words. */
-function installScript(chart: InstalledChart | null, ...words: readonly string[]): string {
-  const release = chart === null ? 'latest/download' : `download/v${installedVersion(chart)}`
-  const url = `https://github.com/loft-sh/vcluster/releases/${release}/install-standalone.sh`
-  const run = inlineCommand('sh', { shell: `-s -- ${words.map(shellQuote).join(' ')}` })
-  return `${inlineCommand('curl', { shell: '-sSfL' }, url)} \\\n  | ${run}`
+function installScript(chart: InstalledChart | null, ...words: readonly string[]): Command {
+  const release = chart === null ? 'latest/download' : joined('download/v', installedVersion(chart))
+  const url = joined('https://github.com/loft-sh/vcluster/releases/', release, '/install-standalone.sh')
+  const run = command('sh -s', { shell: `-- ${words.map(shellQuote).join(' ')}` })
+  return shellCode`${command('curl -sSfL', url)} \
+  | ${run}`
 }
 
-export const serviceCommand = (verb: 'restart' | 'start' | 'stop' | 'is-active'): string =>
+export const serviceCommand = (verb: 'restart' | 'start' | 'stop' | 'is-active'): Command =>
   command(`systemctl ${verb}`, unit)
 
 const makeFolder = command('mkdir', ['--parents'], '/etc/vcluster')
 
 /** The command that saves its input as the settings. */
-export const saveSettings = `${makeFolder}\n${command('tee', settingsFile, into('/dev/null'))}`
+export const saveSettings = commandLines(makeFolder, command('tee', settingsFile, into('/dev/null'))).text
 
 /** Keeps the old settings for a rollback. */
-const copySettings = (file: string): string => command('cp', ['--backup', 'numbered'], file, settingsFile)
+const copySettings = (file: Word): Command =>
+  command('cp', ['--backup', 'numbered'], inputFile(file), outputFile(settingsFile))
 
-const applySettings = (file: string): readonly string[] => [copySettings(file), serviceCommand('restart')]
+const applySettings = (file: Word): readonly Command[] => [copySettings(file), serviceCommand('restart')]
 
 /** Embedded etcd needs a licence, which vCluster Platform provides. */
 const licence = ['--platform-host', 'PLATFORM_URL', '--platform-access-key', 'ACCESS_KEY']
@@ -40,10 +53,10 @@ function install({ name, chart, machines, file }: HostlessSetup): HostlessStep {
   return {
     id: 'install',
     title: machines.all.length === 1 ? t`Install` : t`Install on the first machine`,
-    commands: [
+    commands: commandLines(
       ...(file === null ? [] : [makeFolder, copySettings(file)]),
       installScript(chart, '--vcluster-name', name, ...(isLicensed ? licence : [])),
-    ].join('\n'),
+    ),
     result: '',
     note: [
       ...(isLicensed
@@ -65,19 +78,19 @@ function portsOf({ all, controlPlanes, store }: Machines): string {
 const check = (machines: Machines): HostlessStep => ({
   id: 'check',
   title: machines.all.length === 1 ? t`Check the machine, as root` : t`Check each machine, as root`,
-  commands: [
+  commands: commandLines(
     command('systemctl is-active', unit, 'kubelet'),
     command('ls', '/etc/vcluster'),
     command('swapon', ['--show']),
     command('sysctl', 'fs.inotify.max_user_watches'),
-  ].join('\n'),
+  ),
   result: t`inactive twice, no such folder, no swap, 524288 or more`,
   note: `${t`If a service is active or the folder exists, stop: the machine is in use.`} ${t`It needs systemd, iptables, a unique host name, and access to GitHub and ghcr.io.`} ${portsOf(machines)}`,
 })
 
-export const joinWorker = (): string => command('vcluster token create', ['--expires', '1h'])
+export const joinWorker = (): Command => command('vcluster token create', ['--expires', '1h'])
 
-export const joinControlPlane = (): string =>
+export const joinControlPlane = (): Command =>
   command(`${dataFolder}/bin/vcluster-cli token create`, ['--control-plane'], ['--expires', '1h'])
 
 function joinSteps({ controlPlanes, workers }: Machines): readonly HostlessStep[] {
@@ -102,7 +115,7 @@ function joinSteps({ controlPlanes, workers }: Machines): readonly HostlessStep[
 const connect = (): HostlessStep => ({
   id: 'connect',
   title: t`Connect from your computer`,
-  commands: [
+  commands: commandLines(
     command('scp', `root@MACHINE:${dataFolder}/kubeconfig.yaml`, '.'),
     command(
       'kubectl get',
@@ -110,7 +123,7 @@ const connect = (): HostlessStep => ({
       ['--kubeconfig', 'kubeconfig.yaml'],
       ['--server', 'https://MACHINE:8443'],
     ),
-  ].join('\n'),
+  ),
   result: t`the same nodes`,
   note: t`Replace MACHINE. If kubectl rejects the certificate, add that name to controlPlane.proxy.extraSANs.`,
 })
@@ -127,12 +140,12 @@ export const standaloneSteps = (setup: HostlessSetup): readonly HostlessStep[] =
 export const standaloneTool: InstallerTool = {
   // Inferred: the script replaces the program, and keeps data and settings.
   upgrade: ({ name }, chart, file) =>
-    [copySettings(file), installScript(chart, '--vcluster-name', name), serviceCommand('restart')].join('\n'),
+    sequence(copySettings(file), installScript(chart, '--vcluster-name', name), serviceCommand('restart')),
   apply: ({ file, laterFiles = [] }) => [
     ...(laterFiles.length > 0
       ? [
           {
-            text: t`Standalone reads only one file. Merge ${[file, ...laterFiles].join(', ')} into merged.yaml.`,
+            text: t`Standalone reads only one file. Merge ${[wordText(file), ...laterFiles].join(', ')} into merged.yaml.`,
             commands: [],
           },
         ]

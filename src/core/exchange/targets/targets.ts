@@ -142,3 +142,4 @@ export const targets: readonly Target[] = [
 ]
 
 /** Entry point of the targets: files and commands for installation tools. Loaded only for exports. */
+export { toolOf } from './tools.ts'

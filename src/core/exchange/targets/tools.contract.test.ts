@@ -13,7 +13,12 @@ const installerFor = (tool: Installer['tool']): Installer => ({ tool, name: 'tea
 
 /** Each command on a single line. */
 const linesOf = (texts: readonly string[]): readonly string[] =>
-  texts.flatMap((text) => text.replaceAll(/ \\\n +/g, ' ').split('\n'))
+  texts.flatMap((text) =>
+    text
+      .replaceAll(/ \\\n +/g, ' ')
+      .split('\n')
+      .map((line) => line.trim().replace(/ &&$/, '')),
+  )
 
 const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =>
   linesOf(blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])))
@@ -51,7 +56,7 @@ async function sectionOf(id: string, tool: Installer['tool']): Promise<readonly 
   return commandsIn(sections.find((section) => section.id === id)?.blocks ?? [])
 }
 
-const isOfTool = (text: string): boolean => /^(?:flux|argocd|kubectl patch) /.test(text)
+const isOfTool = (text: string): boolean => /^(?:flux|argocd|kubectl patch application)/.test(text)
 
 describe('runbook and diagnosis use the same commands', () => {
   test.each<[tool: Installer['tool'], command: string]>([
@@ -61,7 +66,7 @@ describe('runbook and diagnosis use the same commands', () => {
     ],
     [
       'vcluster',
-      'vcluster create blue --namespace=tenants --chart-version=VERSION --values=values.yaml --upgrade --driver=helm',
+      'vcluster create blue --namespace=tenants --connect=false --chart-version=VERSION --values=values.yaml --upgrade --driver=helm',
     ],
     ['flux', 'flux reconcile helmrelease team-a --with-source --namespace=gitops'],
     ['argo-cd', 'argocd app sync team-a --app-namespace=gitops'],
@@ -69,7 +74,7 @@ describe('runbook and diagnosis use the same commands', () => {
     ['cluster-api', 'kubectl apply --filename=team-a.yaml'],
     [
       'platform',
-      'vcluster create blue --namespace=tenants --driver=platform --chart-version=VERSION --values=values.yaml --upgrade',
+      'vcluster create blue --namespace=tenants --driver=platform --connect=false --chart-version=VERSION --values=values.yaml --upgrade',
     ],
   ])('%s applies values: %s', async (tool, command) => {
     const { catalog } = await runbookCase('0.36')
@@ -102,7 +107,9 @@ describe('runbook and diagnosis use the same commands', () => {
       await diagnosed('walpb: crc mismatch\n10.0.0.7 is healthy', tool),
     ]
     const around = all.map((commands) => {
-      const index = commands.findIndex((text) => text.startsWith('vcluster restore '))
+      const index = commands.findIndex((text) =>
+        /^(?:vcluster restore|kubectl delete "pvc\/\$claim") /.test(text),
+      )
       expect(index).toBeGreaterThanOrEqual(0)
       return [commands.slice(0, index).findLast(isOfTool), commands.slice(index).find(isOfTool)]
     })

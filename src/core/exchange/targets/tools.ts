@@ -1,12 +1,21 @@
 import { t } from '../../../i18n/index.ts'
 import type { Installer, Release } from '../../config.ts'
-import { command, inlineCommand } from '../../text/shell/command.ts'
+import {
+  command,
+  type Command,
+  inlineCommand,
+  inputFile,
+  isCallOf,
+  outputFile,
+  type Word,
+} from '../../text/shell/command.ts'
 import {
   argoCommand,
   helmDriver,
   helmUpgrade,
   type InstalledChart,
   platformCommand,
+  valuesFiles,
   vclusterCommand,
 } from './commands.ts'
 import { dockerTool } from './docker.ts'
@@ -36,14 +45,8 @@ const helm: InstallerTool = {
   ],
 }
 
-/** The CLI points kubectl to the virtual cluster, but further commands are for the host cluster. */
-const byCli =
-  (create: typeof vclusterCommand): NonNullable<InstallerTool['upgrade']> =>
-  (release, chart, ...files) =>
-    `${create(release, chart, ...files)}\n${command('vcluster disconnect')}`
-
 const vcluster: InstallerTool = {
-  ...withValuesFile(byCli(vclusterCommand)),
+  ...withValuesFile(vclusterCommand),
   // By default, the CLI also deletes the first volume of each StatefulSet, and a namespace that it created, with everything in it
   // (loft-sh/vcluster pkg/cli/delete_helm.go@v0.20.0,v0.36.1).
   remove: ({ release: { name, namespace } }) => [
@@ -64,13 +67,32 @@ const vcluster: InstallerTool = {
   ],
 }
 
-const fluxCommand = ({ name, namespace }: Installer, verb: string, ...options: readonly [string][]): string =>
-  command(`flux ${verb} helmrelease`, name, ...options, ['--namespace', namespace])
+const fluxCommand = (
+  { name, namespace }: Installer,
+  verb: string,
+  ...options: readonly [string][]
+): Command => command(`flux ${verb} helmrelease`, name, ...options, ['--namespace', namespace])
 
 /** Shows which commits Flux has applied: its own commands only use the HelmRelease in the cluster, which follows Git within minutes. */
-const showCommits = (): string => command('flux get kustomizations', ['--all-namespaces'])
+const showCommits = (): Command => command('flux get kustomizations', ['--all-namespaces'])
 
 const flux: InstallerTool = {
+  // Source: fluxcd/helm-controller docs/spec/v2, "Upgrade remediation".
+  automation: {
+    setting: 'spec.upgrade.remediation',
+    off: ({ name, namespace }) => ({
+      text: t`After a failed upgrade, Flux would roll back or uninstall. Remove spec.upgrade.remediation from the HelmRelease, and commit that.`,
+      commands: [
+        command(
+          'kubectl get',
+          `helmrelease.helm.toolkit.fluxcd.io/${name}`,
+          ['--output', 'jsonpath={.spec.upgrade.remediation}'],
+          ['--namespace', namespace],
+        ),
+      ],
+      note: t`Continue when this prints nothing.`,
+    }),
+  },
   // `--with-source` only updates the chart (fluxcd/flux2 cmd/flux/resume.go, reconcile_helmrelease.go).
   apply: ({ installer, isPaused }) => [
     {
@@ -106,14 +128,33 @@ const flux: InstallerTool = {
 }
 
 /** The user's file is the only place that still has the sync policy after a pause. */
-const applyFile = (installer: Installer): string =>
-  command('kubectl apply', ['--filename', installer.fileName ?? objectFile(installer)])
+const applyFile = (installer: Installer, file: Word = installer.fileName ?? objectFile(installer)): Command =>
+  command('kubectl apply', ['--filename', inputFile(file)])
+
+const stopSyncs = ({ name, namespace }: Installer): Command =>
+  command(
+    'kubectl patch',
+    `application.argoproj.io/${name}`,
+    ['--type', 'merge'],
+    ['--patch', '{"spec":{"syncPolicy":{"automated":null}}}'],
+    ['--namespace', namespace],
+  )
 
 const argoCd: InstallerTool = {
-  apply: ({ installer, isPaused }) => [
+  automation: {
+    setting: 'spec.syncPolicy.automated',
+    off: (installer) => ({
+      text: t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
+      commands: [stopSyncs(installer)],
+      note: t`If another Application creates this one, pause that one first.`,
+    }),
+    on: (installer) => [applyFile(installer)],
+    isPause: true,
+  },
+  apply: ({ installer, isPaused, objectFile: file }) => [
     {
       text: t`Commit the changed Application, then apply and sync it.`,
-      commands: [applyFile(installer), argoCommand(installer, 'sync')],
+      commands: [applyFile(installer, file), argoCommand(installer, 'sync')],
       note: [
         ...(isPaused ? [t`The file also restores the sync policy.`] : []),
         t`If another Application creates this one, sync that one instead of applying the file.`,
@@ -121,17 +162,9 @@ const argoCd: InstallerTool = {
     },
   ],
   gitOps: {
-    pause: ({ name, namespace }) => ({
+    pause: (installer) => ({
       text: t`Pause Argo CD, or it undoes the next steps`,
-      commands: [
-        command(
-          'kubectl patch',
-          `application.argoproj.io/${name}`,
-          ['--type', 'merge'],
-          ['--patch', '{"spec":{"syncPolicy":{"automated":null}}}'],
-          ['--namespace', namespace],
-        ),
-      ],
+      commands: [stopSyncs(installer)],
       note: t`If another Application creates this one, pause that one first.`,
     }),
     resume: (installer) => ({
@@ -152,12 +185,20 @@ const argoCd: InstallerTool = {
 }
 
 const terraform: InstallerTool = {
+  // Source: hashicorp/terraform-provider-helm docs/resources/release.md.
+  automation: {
+    setting: 'atomic = true',
+    off: () => ({
+      text: t`After a failed upgrade, Helm would roll back. Remove atomic = true from the helm_release.`,
+      commands: [],
+    }),
+  },
   apply: ({ purpose }) => [
     {
       text: t`Apply the changed configuration.`,
       commands: [
-        command('terraform plan', ['-out', `${purpose}.plan`]),
-        command('terraform apply', `${purpose}.plan`),
+        command('terraform plan', ['-out', outputFile(`${purpose}.plan`)]),
+        command('terraform apply', inputFile(`${purpose}.plan`)),
       ],
     },
   ],
@@ -172,10 +213,10 @@ const terraform: InstallerTool = {
 }
 
 const clusterApi: InstallerTool = {
-  apply: ({ installer }) => [
+  apply: ({ installer, objectFile: file }) => [
     {
       text: t`Apply the changed VCluster.`,
-      commands: [applyFile(installer)],
+      commands: [applyFile(installer, file)],
     },
   ],
   // The Cluster owns the VCluster, and usually has its name. The provider deletes the first claim with the VCluster
@@ -192,7 +233,7 @@ const clusterApi: InstallerTool = {
 const firstClaim = (name: string): string => `data-${name}-0`
 
 const platform: InstallerTool = {
-  ...withValuesFile(byCli(platformCommand)),
+  ...withValuesFile(platformCommand),
   // The CLI finds the virtual cluster in the projects of the platform, not in a namespace (loft-sh/vcluster pkg/cli/delete_platform.go).
   remove: ({ installer }) => [
     {
@@ -216,13 +257,39 @@ export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> 
   docker: dockerTool,
 }
 
+/** Helm would delete the objects of a wrapper chart if it got the bare one, so the dependency changes instead. */
+const wrapperChart: InstallerTool = {
+  ...helm,
+  upgrade: undefined,
+  apply: ({ installer: { chartFolder = 'CHART_FOLDER' }, release, file, laterFiles = [] }) => [
+    {
+      text: t`Apply the changed values.`,
+      commands: [
+        command('helm dependency update', chartFolder),
+        command(
+          'helm upgrade',
+          release.name,
+          chartFolder,
+          ...valuesFiles(file, ...laterFiles),
+          ['--reset-values'],
+          ['--namespace', release.namespace],
+        ),
+      ],
+    },
+  ],
+}
+
+/** How the release of an installer is changed. */
+export const toolOf = ({ tool, wrapper }: Pick<Installer, 'tool' | 'wrapper'>): InstallerTool =>
+  wrapper !== undefined && tool === 'helm' ? wrapperChart : installerTools[tool]
+
 /** The command with which a tool upgrades a release; null if it upgrades from files of its own. */
 export const upgradeCommand = (
   { tool }: Pick<Installer, 'tool'>,
   release: Release,
   chart: InstalledChart,
-  file = 'values.yaml',
-): string | null => installerTools[tool].upgrade?.({ ...release, isUpgrade: true }, chart, file) ?? null
+  file: Word = 'values.yaml',
+): Command | null => installerTools[tool].upgrade?.({ ...release, isUpgrade: true }, chart, file) ?? null
 
 /** Whether a tool undoes manual changes. */
 export const isGitOps = ({ tool }: Pick<Installer, 'tool'>): boolean =>
@@ -232,9 +299,12 @@ export const isGitOps = ({ tool }: Pick<Installer, 'tool'>): boolean =>
  * Whether commands change what Flux or Argo CD would change back, or compete with them. Pause them before, and resume them afterwards.
  * Volume claims are not in Git, and pods are recreated anyway.
  */
-export const isUndone = (commands: string): boolean =>
-  /^(?:kubectl (?:scale|delete (?:deployment|service|statefulset))|helm (?:rollback|upgrade)|vcluster restore)\b/m.test(
-    commands,
+export const isUndone = ({ calls }: Pick<Command, 'calls'>): boolean =>
+  calls.some(
+    (call) =>
+      isCallOf(call, 'kubectl scale', 'helm rollback', 'helm upgrade', 'vcluster restore') ||
+      (isCallOf(call, 'kubectl delete', 'kubectl patch') &&
+        ['deployment', 'service', 'statefulset'].includes(call.args[1]?.split('/')[0] ?? '')),
   )
 
 /**

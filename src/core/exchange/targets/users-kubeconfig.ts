@@ -3,7 +3,7 @@ import { apiFiles, apiFlag } from '../../cluster/topology/api-flags.ts'
 import { apiNameIn } from '../../cluster/topology/api-name.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, into, type Option } from '../../text/shell/command.ts'
+import { commandText, into, type Option } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 
 const file = 'oidc.kubeconfig'
@@ -17,7 +17,7 @@ const scopes: ReadonlyMap<string, string> = new Map([
 ])
 
 const config = (verb: string, entry: string, ...options: readonly Option[]): string =>
-  command(`kubectl config ${verb}`, entry, ['--kubeconfig', file], ...options)
+  commandText(`kubectl config ${verb}`, entry, ['--kubeconfig', file], ...options)
 
 /** The commands that write a kubeconfig without credentials, with which users sign in. Null without OIDC. */
 export function usersKubeconfig(
@@ -39,7 +39,7 @@ export function usersKubeconfig(
     title: t`Create the kubeconfig for users`,
     note: notes.join(' '),
     commands: [
-      command(
+      commandText(
         'kubectl get',
         'configmap/kube-root-ca.crt',
         ['--namespace', 'default'],

@@ -1,14 +1,15 @@
 import { t, translate } from '../../../i18n/index.ts'
+import type { Change } from '../../text/shell/changes.ts'
 import type { Cause, RepairStep } from './symptoms/symptom.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
 import type { Case } from './case.ts'
-import { isAboutVcluster, isLocalCommand, isReading, assumesVcluster } from './claims.ts'
+import { isAboutVcluster, assumesVcluster } from './claims.ts'
 import { fitsValues } from './causes/conditions.ts'
-import { adaptCommand, type CommandContext, isEtcdctl, reachEtcd } from './command-context.ts'
+import { adaptCommand, changeOfCommand, type CommandContext } from './command-context.ts'
 import { dockerNameIn } from './evidence/deployment-mode.ts'
 import type { LikelyCause } from './causes/likely-causes.ts'
 import { type FileFacts, ownConditions } from './causes/refute.ts'
-import { fill, fillPattern, type CommandNames, namesFor } from './names.ts'
+import { type CommandNames, fill, fillPattern, namesFor, wordIfValid } from './names.ts'
 import { type FailedNode, findFailedNode, isMemberMissing, whatIf } from './node-failure.ts'
 import { notesOn } from './notes.ts'
 import {
@@ -93,7 +94,6 @@ export function answerFor({ cause, index, isShown }: LikelyCause, one: Case, fac
   )
   const { steps, isWithheld } = allowedSteps(ownSteps, mayChange, target)
   const isNameless = subject.name === undefined && /\$(?:POD|MEMBER)\b/.test(cause.title)
-  const reach = commandContext.isEmbedded && isEtcdctl(cause.check) ? reachEtcd(commandContext) : []
   const isDelicate = isIncomplete && steps.some(({ edits = false }) => edits)
   return {
     id: `${symptom.id}/${index}`,
@@ -104,7 +104,7 @@ export function answerFor({ cause, index, isShown }: LikelyCause, one: Case, fac
     setting,
     rule: failedNode !== null || isIncomplete ? null : (cause.rule ?? null),
     check: {
-      command: [...reach, adaptCommand(cause.check, commandContext)].join('\n'),
+      command: adaptCommand(cause.check, commandContext).text,
       expected: cause.expected === undefined ? null : localise(cause.expected),
     },
     never: [
@@ -117,11 +117,9 @@ export function answerFor({ cause, index, isShown }: LikelyCause, one: Case, fac
     ],
     steps:
       failedNode === null
-        ? stepsFor(
-            isAssumed && !condition ? steps.map(onlyForVcluster) : steps,
-            cause.check,
-            commandContext,
-          ).map((step) => ({ ...step, text: withOwnPaths(step.text, facts.pathFor) }))
+        ? stepsFor(isAssumed && !condition ? steps.map(onlyForVcluster) : steps, commandContext).map(
+            (step) => ({ ...step, text: withOwnPaths(step.text, facts.pathFor) }),
+          )
         : [whatIf(failedNode, commandContext.files)],
     notes: notesOn(cause, { isAssumed, isWithheld }, names, one),
     failedNode,
@@ -183,6 +181,7 @@ function deliveryFor(names: CommandNames, mayChange: boolean, one: Case): Comman
   const { installer, isEmbedded, context: kubeContext, cluster, namespace } = target
   const [file = 'vcluster.yaml', ...laterFiles] = question.files ?? []
   const isForHost = isFromInside(target) && isBefore(details.problem.symptom.stage, 'consequence')
+  const hostContext = isForHost ? undefined : kubeContext
   return {
     installer,
     isInstallerKnown: Boolean(question.installer),
@@ -190,12 +189,15 @@ function deliveryFor(names: CommandNames, mayChange: boolean, one: Case): Comman
     files: [file, ...laterFiles],
     names,
     isEmbedded,
-    context: isForHost ? undefined : kubeContext,
+    context: hostContext,
     mayChange,
     sectionOf: (id) => {
-      // After a failure, only people know whether a machine is off.
-      if (!cluster || namespace === undefined || context.deploymentMode || id === 'failures') return []
-      const runbook = question.runbookFor?.({ name: cluster.name, namespace }, installer)
+      if (!cluster || namespace === undefined || context.deploymentMode) return []
+      const runbook = question.runbookFor?.(
+        { name: cluster.name, namespace },
+        installer,
+        wordIfValid('context', hostContext),
+      )
       return runbook?.sections.find((section) => section.id === id)?.blocks ?? []
     },
   }
@@ -208,9 +210,10 @@ function allowedSteps(
   { isNamed, isConflict, isOther }: DiagnosedCluster,
 ): { readonly steps: readonly RepairStep[]; readonly isWithheld: boolean } {
   const mayConnect = isNamed && !isConflict && !isOther
-  const isAllowed = (command: string): boolean =>
-    mayChange || isReading(command) || (mayConnect && isLocalCommand(command))
-  const end = steps.findIndex(({ commands = [] }) => !commands.every(isAllowed))
+  const allowed: readonly Change[] = mayConnect ? ['nothing', 'machine'] : ['nothing']
+  const isHarmless = ({ commands = [], members }: RepairStep): boolean =>
+    members === undefined && commands.every((command) => allowed.includes(changeOfCommand(command)))
+  const end = mayChange ? -1 : steps.findIndex((step) => !isHarmless(step))
   return end < 0 ? { steps, isWithheld: false } : { steps: steps.slice(0, end), isWithheld: true }
 }
 

@@ -172,7 +172,9 @@ export function choicesFor(
   })
   const commandOf = (check: string): string => {
     const own = deploymentMode ? (hostlessCommand(check, deploymentMode) ?? 'log') : check
-    return deploymentMode && own === 'log' ? logCommand(deploymentMode, names.VC) : printCommand(own, names)
+    return deploymentMode && own === 'log'
+      ? logCommand(deploymentMode, names.VC)
+      : printCommand(own, names).text
   }
   return symptomChoices.flatMap((group) =>
     group.choices

@@ -16,21 +16,3 @@ export const isAboutVcluster = ({ title, settings = [], check, steps = [] }: Cau
   [title, check, ...settings, ...steps.flatMap(({ text, commands = [] }) => [text, ...commands])].some(
     assumesVcluster,
   )
-
-/** Commands that only read. Everything else changes something: the cluster, the values or the reader's kubeconfig. */
-const reading: readonly RegExp[] = [
-  /^(?:kubectl|oc) (?:get|describe|logs|top|wait|auth (?:can-i|whoami)|explain|version|config (?:get-contexts|current-context|view)|port-forward)\b/,
-  /^helm (?:list|get|history|status|template|show)\b/,
-  /^etcdctl (?:member list|endpoint (?:status|health))/,
-  /^kubectl exec \S+ .*-- (?:df|ls|cat|etcdctl (?:member list|endpoint (?:status|health)))\b/,
-  /^vcluster (?:list|version|certs check|token list|snapshot get|platform list)\b/,
-  /^vcluster connect \S+ .*-- kubectl (?:get|describe|logs|top)\b/,
-  /^(?:vcluster-wizard|cat|df|ls|curl --insecure|docker ps|journalctl|nslookup) /,
-  /^log$/,
-]
-
-export const isReading = (command: string): boolean => reading.some((pattern) => pattern.test(command))
-
-/** Commands that change only the reader's own computer, such as the kubeconfig. */
-export const isLocalCommand = (command: string): boolean =>
-  /^vcluster (?:connect \S+(?: --[\w=$-]+)*$|disconnect|platform login)|^docker logout/.test(command)

@@ -1,12 +1,14 @@
 import type { Installer } from '../../config.ts'
 import type { DeploymentMode } from '../../cluster/topology/without-host.ts'
-import type { RepairStep } from './symptoms/symptom.ts'
 import type { RunbookBlock } from '../runbook/runbook.ts'
-import { command, inner, into, type Option, type CommandPart } from '../../text/shell/command.ts'
+import { command, type Command, inner, type Option } from '../../text/shell/command.ts'
 import { recordNamespace } from '../../exchange/targets/tools.ts'
 import { fill, type CommandNames, wordIfValid } from './names.ts'
 import { forEveryShape } from './selectors.ts'
 import { logCommand } from '../../exchange/targets/log-command.ts'
+import type { Change } from '../../text/shell/changes.ts'
+import { verbatim } from '../../text/shell/compose.ts'
+import { type EtcdAccess, etcdctl, usualEtcd } from '../runbook/stores/etcd-access.ts'
 
 /** How commands and values reach the cluster. */
 export interface CommandContext {
@@ -25,17 +27,17 @@ export interface CommandContext {
   /** The text proves the cause and the cluster, so commands may change something. */
   readonly mayChange: boolean
   /** A section of the runbook of this cluster; empty without its values. */
-  readonly sectionOf: (id: NonNullable<RepairStep['runbook']>) => readonly RunbookBlock[]
+  readonly sectionOf: (id: 'back-up' | 'restore') => readonly RunbookBlock[]
 }
 
 /** Words as in a shell: spaces separate them, except within single quotes. */
 const wordsIn = (text: string): readonly string[] =>
   (text.match(/(?:'[^']*'|[^\s'])+/g) ?? []).map((word) => word.replaceAll("'", ''))
 
-function partOf(word: string, names: CommandNames): string | Option {
+function partOf(word: string, fillIn: (word: string) => string): string | Option {
   const [, name, value] = /^(--?[\w-]+)(?:=(.*))?$/s.exec(word) ?? []
-  if (name === undefined) return fill(word, names)
-  return value === undefined ? [name] : [name, fill(value, names)]
+  if (name === undefined) return fillIn(word)
+  return value === undefined ? [name] : [name, fillIn(value)]
 }
 
 /** The option of each tool for the kubectl context. */
@@ -45,33 +47,62 @@ const contextOption: Readonly<Record<string, string>> = {
   vcluster: '--context',
 }
 
-/** A command of the tables with names, quoted for a shell. Names are filled in afterwards, so they can only be single words. */
-export function printCommand(text: string, names: CommandNames, context?: string): string {
-  const words = wordsIn(forEveryShape(text, names))
+/** A command of the tables. `fillIn` replaces the names in each word, so a name can never become several words. */
+function parseCommand(
+  text: string,
+  fillIn: (word: string) => string,
+  ...options: readonly Option[]
+): Command {
+  const [program = '', ...words] = wordsIn(text)
   const end = words.includes('--') ? words.indexOf('--') : words.length
-  const option = context === undefined ? undefined : contextOption[words[0] ?? '']
-  const own: readonly CommandPart[] = [
-    ...words.slice(1, end).map((word) => partOf(word, names)),
-    ...(option !== undefined && context !== undefined
-      ? [[option, wordIfValid('context', context) ?? 'CONTEXT'] as const]
-      : []),
-  ]
-  const others = words.slice(end + 1).map((word) => partOf(word, names))
-  return command(words[0] ?? '', ...own, ...(others.length > 0 ? [inner(...others)] : []))
+  const [own = [], others = []] = [words.slice(0, end), words.slice(end + 1)].map((some) =>
+    some.map((word) => partOf(word, fillIn)),
+  )
+  return command(program, ...own, ...options, ...(others.length > 0 ? [inner(...others)] : []))
 }
 
-export const isEtcdctl = (text: string): boolean => text.startsWith('etcdctl ')
+/** The most that a command of the tables changes. */
+export function changeOfCommand(text: string): Change {
+  return text === 'log' ? 'nothing' : (parseCommand(text, (word) => word).calls[0]?.changes ?? 'cluster')
+}
 
-const local = '--endpoints=https://127.0.0.1:2379'
+const contextWord = (context: string): string => wordIfValid('context', context) ?? 'CONTEXT'
 
-/** What `reachEtcd` saves. */
-export const certificateFiles = ['etcd-ca.crt', 'etcd-client.crt', 'etcd-client.key'] as const
+/** A command of the tables with names, quoted for a shell. */
+export function printCommand(text: string, names: CommandNames, context?: string): Command {
+  const option = contextOption[wordsIn(text)[0] ?? '']
+  const options: readonly Option[] =
+    option !== undefined && context !== undefined ? [[option, contextWord(context)]] : []
+  return parseCommand(forEveryShape(text, names), (word) => fill(word, names), ...options)
+}
 
-/** Where the certificates are: in the pods of deployed etcd (their mounts in the chart), or in the current directory. */
-const certificates = {
-  pod: '--cacert=/run/config/pki/etcd-ca.crt --cert=/run/config/pki/etcd-peer.crt --key=/run/config/pki/etcd-peer.key',
-  here: '--cacert=etcd-ca.crt --cert=etcd-client.crt --key=etcd-client.key',
-} as const
+const isEtcdctl = (text: string): boolean => text.startsWith('etcdctl ')
+
+type EtcdContext = Pick<CommandContext, 'names' | 'isEmbedded' | 'context'>
+
+export const diagnosedEtcd = ({ names, isEmbedded, context }: EtcdContext): EtcdAccess =>
+  usualEtcd(
+    {
+      config: { release: { name: names.VC, namespace: names.NS } },
+      context: context && contextWord(context),
+    },
+    isEmbedded,
+  )
+
+/** Runs in a member that works. The addresses of the other members exist only within the host cluster. */
+function inEtcd(text: string, etcdContext: EtcdContext): Command {
+  const { names, isEmbedded } = etcdContext
+  const [, verb = '', ...parts] = wordsIn(text).filter(
+    (word) => !isEmbedded || !['--cluster', '--endpoints=$MEMBERS'].includes(word),
+  )
+  const { healthy } = names.members
+  return etcdctl(
+    diagnosedEtcd(etcdContext),
+    healthy && `pod/${healthy}`,
+    verb,
+    ...parts.map((word) => partOf(word, (one) => fill(one, names))),
+  )
+}
 
 /** A command of the tables as this installation needs it. Without a record of Helm, the Argo CD Application has the values. */
 export function adaptCommand(
@@ -83,17 +114,9 @@ export function adaptCommand(
     context,
     deploymentMode,
   }: Pick<CommandContext, 'installer' | 'names' | 'isEmbedded' | 'context' | 'deploymentMode'>,
-): string {
-  if (text === 'log') return logCommand(deploymentMode ?? 'standalone', names.VC)
-  if (isEtcdctl(text))
-    return isEmbedded
-      ? // The addresses of the other members exist only within the host cluster.
-        printCommand(`${text.replace(' --cluster', '')} ${local} ${certificates.here}`, names)
-      : printCommand(
-          `kubectl exec $ETCD-0 --namespace=$NS -- ${text} ${local} ${certificates.pod}`,
-          names,
-          context,
-        )
+): Command {
+  if (text === 'log') return verbatim(logCommand(deploymentMode ?? 'standalone', names.VC), 'nothing')
+  if (isEtcdctl(text)) return inEtcd(text, { names, isEmbedded, context })
   if (!text.startsWith('helm ')) return printCommand(text, names, context)
   const namespace = recordNamespace(installer, { namespace: names.NS })
   if (namespace === null && /^helm (?:get|history|list)\b/.test(text))
@@ -104,23 +127,4 @@ export function adaptCommand(
       ['--namespace', installer.namespace],
     )
   return printCommand(text, { ...names, NS: namespace ?? names.NS }, context)
-}
-
-/** Opens a connection to embedded etcd, with the client certificate of vCluster's own debug shell (`etcdAccess` in core/operate/runbook). */
-export function reachEtcd({ names }: Pick<CommandContext, 'names'>): readonly string[] {
-  const fetch = (key: string, file: string): string =>
-    command(
-      'kubectl get',
-      `secret/${names.VC}-certs`,
-      ['--output', `go-template={{index .data "${key}" | base64decode}}`],
-      ['--namespace', names.NS],
-      into(file),
-    )
-  return [
-    `${command('kubectl port-forward', `pod/${names.VC}-0`, '2379:2379', ['--namespace', names.NS])} &`,
-    'umask 077',
-    ...['etcd-ca.crt', 'etcd-healthcheck-client.crt', 'etcd-healthcheck-client.key'].map((key, index) =>
-      fetch(key, certificateFiles[index] ?? ''),
-    ),
-  ]
 }

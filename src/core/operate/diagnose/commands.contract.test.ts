@@ -4,7 +4,7 @@ import { callFaults, commandFaults } from '../../text/shell/call-faults.fixture.
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import tools from '../../text/shell/tools.json' with { type: 'json' }
 import { symptomChoices } from './choices.ts'
-import { adaptCommand, reachEtcd } from './command-context.ts'
+import { adaptCommand, changeOfCommand } from './command-context.ts'
 import { namesFor } from './names.ts'
 import { changingCommand } from './recorded-cases.setup.ts'
 
@@ -20,8 +20,6 @@ const names = namesFor({
   namespace: 'tenants',
 })
 
-const tool = (text: string): string => text.split(' ')[0] ?? ''
-
 test.each([
   ['helm', false],
   ['flux', true],
@@ -36,12 +34,10 @@ test.each([
   const commands = [...new Set([...checks, ...repairs])]
     .filter((one) => one !== 'apply' && one !== 'log')
     .map((text) => adaptCommand(text, commandContext))
-    .filter((text) => Object.hasOwn(tools, tool(text)))
+    .filter(({ calls }) => calls.every(({ program }) => Object.hasOwn(tools, program)))
+    .map(({ text }) => text)
   expect(commands.length).toBeGreaterThan(100)
-  const reach = reachEtcd(commandContext).map((text) => text.replace(/ &$/, ''))
-  expect(
-    runCommands([...commands, ...reach.filter((text) => tool(text) === 'kubectl')]).flatMap(callFaults),
-  ).toEqual([])
+  expect(runCommands(commands).flatMap(callFaults)).toEqual([])
 })
 
 test('no command guesses a pod or the kind of the control plane', () => {
@@ -57,13 +53,18 @@ test('no command guesses a pod or the kind of the control plane', () => {
   } as const
   const commands = [...new Set([...checks, ...repairs])]
     .filter((text) => text.startsWith('kubectl ') && !/\$(?:MEMBER|STS|PVC)\b/.test(text))
-    .map((text) => adaptCommand(text, commandContext))
+    .map((text) => adaptCommand(text, commandContext).text)
   expect(commands.filter((text) => /[ /]team-a-0\b|statefulset\/team-a(?!-)/.test(text))).toEqual([])
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
 })
 
 test('a check changes nothing', () => {
   expect(checks.flatMap((text) => changingCommand(text) ?? [])).toEqual([])
+  expect(
+    checks.filter(
+      (text) => changeOfCommand(text) === 'cluster' && !/^psql --(?:list|command='select )/.test(text),
+    ),
+  ).toEqual([])
 })
 
 test('every command in a sentence is right', () => {

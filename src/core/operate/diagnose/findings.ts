@@ -3,7 +3,7 @@ import type { Cause, Symptom } from './symptoms/symptom.ts'
 import { answerFor, type CauseAnswer } from './answers.ts'
 import type { Case, DiagnosisRun } from './case.ts'
 import { problemDetailsOf } from './causes/circumstances.ts'
-import { isAboutVcluster, isReading } from './claims.ts'
+import { isAboutVcluster } from './claims.ts'
 import type { DiagnosedMessage, Seen } from './diagnosis.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import { excerptAt } from './excerpt.ts'
@@ -14,6 +14,7 @@ import { findNextOutput } from './next-output.ts'
 import { describeConflict } from './notes.ts'
 import type { ObjectSymptom } from './causes/problems.ts'
 import { fileFactsOf } from './causes/refute.ts'
+import { changeOfCommand } from './command-context.ts'
 import { diagnosedClusterOf } from './target-cluster.ts'
 import { causesFor } from './without-host.ts'
 import type { LineSubject } from './evidence/subject.ts'
@@ -93,7 +94,9 @@ export function findingFor(
     isGuess && symptom.isGeneral && !details.isOurs && possible[0] && isAboutVcluster(possible[0].cause)
   const isUseful =
     !isElsewhere &&
-    isReading(likeliest.cause.check) &&
+    changeOfCommand(likeliest.cause.check) === 'nothing' &&
+    // The name of the Application is not known.
+    !likeliest.cause.check.startsWith('argocd ') &&
     first.condition?.includesCheck !== true &&
     !hasOutputOf(command, context.evidence) &&
     !(target.cluster && isPartOfRelease(likeliest.cause.check, subject)) &&

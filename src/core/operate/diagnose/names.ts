@@ -7,13 +7,15 @@ import type { LineSubject } from './evidence/subject.ts'
 
 /**
  * Names for texts and commands. `$VC` is the release, `$ETCD` the StatefulSet of etcd, `$POD` any pod with a fault, and `$MEMBER` one of the
- * control plane or etcd, with `$STS` and `$PVC`.
+ * control plane or etcd, with `$STS` and `$PVC`. `$MEMBERS` has the addresses of all members of etcd.
  */
 export interface CommandNames extends Readonly<Record<Word, string>> {
   /** Whose pod `$POD` is; null if it may be anybody's. */
   readonly podOwner: PodOwner | null
   /** The volume claims of all pods of `$STS`. */
   readonly claims: readonly string[]
+  /** Pods of etcd; null if the text does not show which one it is. */
+  readonly members: { readonly broken: string | null; readonly healthy: string | null }
 }
 
 export type PodOwner = 'control-plane' | 'etcd' | 'coredns' | 'workload'
@@ -23,6 +25,7 @@ const words = [
   'VC',
   'POD',
   'MEMBER',
+  'MEMBERS',
   'ETCD',
   'STS',
   'PVC',
@@ -129,6 +132,27 @@ function claimsOf(
     .map((pod) => `data-${pod}`)
 }
 
+/** By the output of `etcdctl endpoint health`, and by the subject. */
+function membersOf(
+  etcd: string,
+  member: string,
+  { evidence, subject }: NameSources,
+): CommandNames['members'] {
+  const states = (evidence?.raw ?? []).flatMap((line) => {
+    const [, pod = '', index = '', state] =
+      /\/\/([\w-]+)-(\d{1,2})\.\S+ is (healthy|unhealthy)\b/.exec(line) ?? []
+    return pod === etcd ? [[`${pod}-${index}`, state] as const] : []
+  })
+  const withState = (wanted: string): readonly string[] =>
+    [...new Map(states)].flatMap(([pod, state]) => (state === wanted ? [pod] : []))
+  const [healthy, unhealthy] = [withState('healthy'), withState('unhealthy')]
+  const isSubject =
+    member.replace(/-\d+$/, '') === etcd && [member, `data-${member}`].includes(subject.name ?? '')
+  const broken =
+    isSubject && !healthy.includes(member) ? member : unhealthy.length === 1 ? unhealthy[0] : undefined
+  return { broken: broken ?? null, healthy: healthy[0] ?? null }
+}
+
 function podOwnerOf({ subject: { role }, isUnproven = false }: NameSources): PodOwner | null {
   if (isUnproven || role === 'other') return null
   return role === 'unknown' ? 'control-plane' : role
@@ -142,12 +166,21 @@ export function namesFor(sources: NameSources): CommandNames {
   const member = memberOf(subject, release)
   const statefulSet = member.replace(/-\d+$/, '')
   const [, kind, object] = /\b([A-Z]\w+) "([^"]+)" in namespace "/.exec(line) ?? []
+  const namespace = wordIfValid('namespace', sources.namespace) ?? 'NAMESPACE'
+  const etcd = isEmbedded ? release : `${release}-etcd`
+  const claims = claimsOf(statefulSet, sources)
+  // A fault between members needs several of them.
+  const addresses = Array.from(
+    { length: Math.max(3, claims.length) },
+    (_, index) => `https://${etcd}-${index}.${etcd}-headless.${namespace}:2379`,
+  )
   return {
-    NS: wordIfValid('namespace', sources.namespace) ?? 'NAMESPACE',
+    NS: namespace,
     VC: release,
     POD: podOf(subject, release) ?? 'POD',
     MEMBER: member,
-    ETCD: isEmbedded ? release : `${release}-etcd`,
+    MEMBERS: addresses.join(','),
+    ETCD: etcd,
     STS: statefulSet,
     PVC: `data-${member}`,
     NODE: wordIfValid('name', subject.kind === 'node' ? subject.name : subject.node) ?? 'NODE',
@@ -157,7 +190,8 @@ export function namesFor(sources: NameSources): CommandNames {
     VERSION: wordIfValid('version', sources.chartVersion) ?? versionIn(evidence?.raw ?? []) ?? 'VERSION',
     SETTING: sources.setting ?? 'a setting',
     podOwner: podOwnerOf(sources),
-    claims: claimsOf(statefulSet, sources),
+    claims,
+    members: membersOf(etcd, member, sources),
   }
 }
 

@@ -191,6 +191,6 @@ export function findNextOutput(
     ...(line === undefined || deploymentMode ? [] : aboutMessage(line, evidence)),
     ...aboutObject(subject, names, evidence),
     ...(deploymentMode ? [events] : lastResorts),
-  ].map((check) => printCommand(check, names, isForHost(check) ? undefined : context))
-  return commands.find((command) => !hasOutputOf(command, evidence)) ?? printCommand(events, names)
+  ].map((check) => printCommand(check, names, isForHost(check) ? undefined : context).text)
+  return commands.find((command) => !hasOutputOf(command, evidence)) ?? printCommand(events, names).text
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { commandText } from '../../text/shell/command.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
 import type { VirtualCluster } from './evidence/clusters.ts'
 import type { Evidence, SeenObject } from './evidence/evidence.ts'
@@ -60,8 +60,9 @@ export function findFailedNode(
 /** What if shows what still works without the node, and the commands for this moment. */
 export const whatIf = ({ simulated }: FailedNode, files: readonly string[]): WordedStep => ({
   text: t`See what still works without this node, and what to do now.`,
+  changes: false,
   commands: [
-    command('vcluster-wizard whatif', ...files.map((file) => ['--file', file] as const), [
+    commandText('vcluster-wizard whatif', ...files.map((file) => ['--file', file] as const), [
       '--node-off',
       simulated,
     ]),

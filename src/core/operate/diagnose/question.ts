@@ -25,5 +25,9 @@ export interface DiagnosisInput {
   /** The symptom that was chosen before its output was pasted. */
   readonly choice?: string
   /** The runbook of the open file for a release, for backups and restores. */
-  readonly runbookFor?: (release: Pick<Release, 'name' | 'namespace'>, installer: Installer) => Runbook
+  readonly runbookFor?: (
+    release: Pick<Release, 'name' | 'namespace'>,
+    installer: Installer,
+    context?: string,
+  ) => Runbook
 }

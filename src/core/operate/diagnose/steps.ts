@@ -1,67 +1,67 @@
 import { t, translate } from '../../../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
+import { withPause } from '../runbook/installers.ts'
 import type { RunbookBlock } from '../runbook/runbook.ts'
-import { command } from '../../text/shell/command.ts'
 import type { ToolStep } from '../../exchange/targets/installer-tool.ts'
-import { installerTools, isGitOps, isUndone } from '../../exchange/targets/tools.ts'
+import { isGitOps, isUndone, toolOf } from '../../exchange/targets/tools.ts'
 import { dataFolder } from '../../exchange/targets/standalone.ts'
-import {
-  certificateFiles,
-  adaptCommand,
-  type CommandContext,
-  isEtcdctl,
-  reachEtcd,
-} from './command-context.ts'
+import { changesCluster, isCallOf } from '../../text/shell/command.ts'
+import { backUpMember, replaceMember } from '../runbook/stores/etcd-members.ts'
+import { backUpEtcd } from '../runbook/stores/etcd.ts'
+import { adaptCommand, type CommandContext, diagnosedEtcd } from './command-context.ts'
 import { fill } from './names.ts'
 
 /** A step with the names filled in, and its commands in order. */
 export interface WordedStep {
   readonly text: string
   readonly commands: readonly string[]
+  /** A command changes the cluster, so it is only for a cause that the check has confirmed. */
+  readonly changes: boolean
   /** The section of the runbook with the commands, which needs the values of the cluster. */
   readonly runbook?: RepairStep['runbook']
 }
 
+/** The same before its commands become text. */
+type Step = Pick<ToolStep, 'text' | 'commands'> & Pick<RepairStep, 'runbook'>
+
 const sentence = (text: string): string => (/[.:]$/.test(text) ? text : `${text}.`)
 
 /** A step with the tool that installed the release. */
-const wordedStepOf = ({ text, commands, note }: ToolStep): WordedStep => ({
+const wordedStepOf = ({ text, commands, note }: ToolStep): Step => ({
   text: note === undefined ? text : `${sentence(text)} ${note}`,
   commands,
 })
 
-/** The change must never create an empty cluster under a wrong name. */
-const withoutInstall = ({ commands, ...step }: WordedStep): WordedStep => ({
-  ...step,
-  commands: commands.map((text) => text.replace(/^helm upgrade --install /, 'helm upgrade ')),
-})
-
-/** Around the steps that use embedded etcd. The check may have opened the connection. */
-const connected = (
-  steps: readonly WordedStep[],
-  commandContext: CommandContext,
-  isOpen: boolean,
-): readonly WordedStep[] => [
-  ...(isOpen ? [] : [{ text: t`Connect to embedded etcd.`, commands: reachEtcd(commandContext) }]),
-  ...steps,
-  {
-    text: t`Delete the certificates, which open all data, and close the connection.`,
-    commands: commandContext.mayChange ? [command('rm', ...certificateFiles), 'kill %1'] : [],
-  },
-]
-
 /** A section of the runbook as steps. Texts belong to the command that follows them. */
-function wordedBlocks(lead: string, blocks: readonly RunbookBlock[]): readonly WordedStep[] {
-  const steps: WordedStep[] = []
+function wordedBlocks(lead: string, blocks: readonly RunbookBlock[]): readonly Step[] {
+  const steps: Step[] = []
   let texts = [lead]
   for (const block of blocks)
     if (block.kind === 'command') {
       const text = [...texts, ...(block.note === undefined ? [] : [block.note])].map(sentence).join(' ')
-      steps.push({ text, commands: [block.text] })
+      steps.push({ text, commands: [block] })
       texts = []
     } else if (block.kind === 'list') texts.push(...block.items)
     else if (block.kind !== 'table') texts.push(block.text)
   return texts.length > 0 ? [...steps, { text: texts.map(sentence).join(' '), commands: [] }] : steps
+}
+
+/** The procedure of a step; empty if it has none, or one that needs the values of the cluster. */
+function procedureOf(
+  { runbook, members }: RepairStep,
+  commandContext: CommandContext,
+): readonly RunbookBlock[] {
+  const { names, installer, isEmbedded, sectionOf } = commandContext
+  const etcd = diagnosedEtcd(commandContext)
+  const { healthy } = names.members
+  // A damaged member may still be ready.
+  if (runbook === 'back-up' && healthy !== null && !isEmbedded) return backUpEtcd(etcd, `pod/${healthy}`)
+  if (members === 'back-up-one') return backUpMember(etcd)
+  if (members === 'replace-one')
+    return withPause(replaceMember(etcd, names.members.broken, healthy), installer)
+  if (members === 'rejoin' && isEmbedded) return replaceMember(etcd, null, null)
+  // After a failure, only people know whether a machine is off.
+  return runbook === undefined || runbook === 'failures' ? [] : sectionOf(runbook)
 }
 
 /** All members of a StatefulSet need the same size. */
@@ -70,12 +70,12 @@ const forEachClaim = (text: string, { names }: CommandContext): readonly string[
     ? names.claims.map((claim) => text.replace('$PVC', claim))
     : [text]
 
-/** A step of the tables. Copying out of a pod is not needed where etcdctl runs outside. */
+/** A step of the tables. */
 function wordStep(
   step: RepairStep,
   commandContext: CommandContext,
-  [first, ...others]: readonly WordedStep[],
-): readonly WordedStep[] {
+  [first, ...others]: readonly Step[],
+): readonly Step[] {
   const { commands = [], runbook } = step
   const own = fill(translate(step.text), commandContext.names)
   if (first && commands.includes('apply'))
@@ -83,13 +83,12 @@ function wordStep(
       { text: isGitOps(commandContext.installer) ? `${own} ${first.text}` : own, commands: first.commands },
       ...others,
     ]
-  const blocks = runbook !== undefined && commandContext.mayChange ? commandContext.sectionOf(runbook) : []
+  const blocks = commandContext.mayChange ? procedureOf(step, commandContext) : []
   if (blocks.length > 0) return wordedBlocks(own, blocks)
-  const needed = commands.filter((one) => !commandContext.isEmbedded || !one.startsWith('kubectl cp '))
   return [
     {
       text: own,
-      commands: needed
+      commands: commands
         .flatMap((one) => forEachClaim(one, commandContext))
         .map((one) => adaptCommand(one, commandContext)),
       ...(runbook !== undefined && { runbook }),
@@ -98,12 +97,12 @@ function wordStep(
 }
 
 /** A repair must not change the chart version, so an unknown one is looked up before the first command that needs it. */
-function withVersionLookup(
-  steps: readonly WordedStep[],
-  commandContext: CommandContext,
-): readonly WordedStep[] {
-  const at = steps.findIndex(({ commands }) => commands.some((text) => text.includes('version=VERSION')))
-  if (at < 0) return steps
+function withVersionLookup(steps: readonly Step[], commandContext: CommandContext): readonly Step[] {
+  const at = steps.findIndex(({ commands }) =>
+    commands.some(({ calls }) => calls.some((call) => isCallOf(call, 'helm upgrade', 'vcluster create'))),
+  )
+  if (at < 0 || commandContext.names.VERSION !== 'VERSION' || commandContext.installer.wrapper !== undefined)
+    return steps
   // Source for Docker: loft-sh/vcluster cmd/vcluster/cmd/version.go.
   const lookup =
     commandContext.deploymentMode === 'docker'
@@ -121,14 +120,13 @@ function withVersionLookup(
  */
 export function stepsFor(
   steps: readonly RepairStep[],
-  check: string,
   commandContext: CommandContext,
 ): readonly WordedStep[] {
   const [file, ...laterFiles] = commandContext.files
   const { installer, names, mayChange, isInstallerKnown, deploymentMode } = commandContext
-  const tool = installerTools[deploymentMode ?? installer.tool]
+  const tool = toolOf({ ...installer, tool: deploymentMode ?? installer.tool })
   const all = steps.flatMap(({ commands = [] }) => commands)
-  const gitOps = all.some(isUndone) ? tool.gitOps : undefined
+  const gitOps = all.some((one) => isUndone(adaptCommand(one, commandContext))) ? tool.gitOps : undefined
   // Without the object of Flux or Argo CD, its commands may be about another one. They follow Git anyway.
   const isLeftToGit = !deploymentMode && isGitOps(installer) && !isInstallerKnown && !gitOps
   const applied: readonly ToolStep[] = isLeftToGit
@@ -142,7 +140,7 @@ export function stepsFor(
         isPaused: gitOps !== undefined,
         purpose: 'fix',
       })
-  const apply = applied.map((step) => withoutInstall(wordedStepOf(step)))
+  const apply = applied.map(wordedStepOf)
   const formatted = steps.map((step) => wordStep(step, commandContext, apply))
   const edited = steps.findLastIndex(({ edits = false }) => edits) + 1
   const isApplied = all.includes('apply')
@@ -152,11 +150,14 @@ export function stepsFor(
     .flat()
     .some(({ commands }) => commands.length > 0)
   if (edited > 0 && !isApplied && mayChange) formatted.splice(isLast ? formatted.length : edited, 0, apply)
-  const usesEtcd = commandContext.isEmbedded && [check, ...all].some(isEtcdctl)
   const repair = withVersionLookup(formatted.flat(), commandContext)
   return [
     ...(gitOps ? [wordedStepOf(gitOps.pause(installer))] : []),
-    ...(usesEtcd ? connected(repair, commandContext, isEtcdctl(check)) : repair),
+    ...repair,
     ...(gitOps && !isApplied && edited === 0 ? [wordedStepOf(gitOps.resume(installer))] : []),
-  ]
+  ].map(({ commands, ...step }: Step) => ({
+    ...step,
+    commands: commands.map(({ text }) => text),
+    changes: commands.some(changesCluster),
+  }))
 }

@@ -103,6 +103,7 @@ function installerOf(
     tool,
     name: wordIfValid('name', installer?.name ?? own?.name ?? release.name) ?? 'NAME',
     namespace: wordIfValid('namespace', installer?.namespace ?? own?.namespace ?? namespace) ?? 'NAMESPACE',
+    ...(installer?.wrapper !== undefined && { wrapper: installer.wrapper }),
     ...(installer?.storageNamespace !== undefined && {
       storageNamespace: wordIfValid('namespace', installer.storageNamespace) ?? 'NAMESPACE',
     }),

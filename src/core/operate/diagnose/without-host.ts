@@ -69,7 +69,9 @@ function adapted(cause: Cause, deploymentMode: DeploymentMode, hasPod: boolean):
   const own = hostlessCommand(check, deploymentMode, hasPod)
   const adaptedSteps = steps.map((step): RepairStep | null => {
     const commands = (step.commands ?? []).map((one) => hostlessCommand(one, deploymentMode, hasPod))
-    return fits(step.text) && commands.every((one) => one !== null) ? { ...step, commands } : null
+    return fits(step.text) && step.members === undefined && commands.every((one) => one !== null)
+      ? { ...step, commands }
+      : null
   })
   // Later steps need the earlier ones, and none is safe without its warning.
   const end = never === undefined || fits(never) ? [...adaptedSteps, null].indexOf(null) : 0

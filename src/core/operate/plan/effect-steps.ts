@@ -1,12 +1,29 @@
 import { t } from '../../../i18n/index.ts'
+import type { ChangeEffect } from '../../cluster/changes/effect.ts'
 import type { StepName } from '../../cluster/changes/steps.ts'
-import { command, expanded, inner } from '../../text/shell/command.ts'
+import { command, type Command, expanded, inner } from '../../text/shell/command.ts'
 import { connectCommand } from '../../exchange/targets/commands.ts'
+import { fillIn } from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
-import { databaseBackup, stopAndStart, waitForNoPods } from '../runbook/back-up.ts'
-import { applyChange, type UpgradeContext, upgradeTitle, type Writer } from '../runbook/installers.ts'
+import { type AppliedChange, applyChange, upgradeTitle } from '../runbook/installers.ts'
 import { flagAt, safeName, type RunbookFacts, type NamedWorkload } from '../runbook/runbook-context.ts'
+import { databaseProcedures } from '../runbook/stores/database.ts'
+import { stopWorkload, waitForNoPods } from '../runbook/stores/procedure.ts'
 import { type RunbookBlock, kubectl, write } from '../runbook/write.ts'
+
+/** Input for the steps of one upgrade. */
+export interface UpgradeContext extends AppliedChange {
+  /** The running installation. */
+  readonly before: RunbookFacts
+  readonly effects: readonly ChangeEffect[]
+  /** Returns to the running installation; empty if that takes a restore. */
+  readonly rollback: readonly RunbookBlock[]
+}
+
+interface Writer {
+  readonly title: (context: UpgradeContext) => string
+  readonly blocks: (context: UpgradeContext) => readonly RunbookBlock[]
+}
 
 /** The running workloads that a step applies to. */
 function workloadsFor({ before, effects }: UpgradeContext, step: StepName): readonly NamedWorkload[] {
@@ -31,16 +48,14 @@ function sizesOf({ after }: UpgradeContext, { name }: NamedWorkload): ReadonlyMa
   )
 }
 
-function grow(journey: UpgradeContext, workload: NamedWorkload): string {
-  const sizes = sizesOf(journey, workload)
-  return workload.pods
-    .flatMap((pod) =>
-      [...sizes].map(([template, storage]) => {
-        const patch = JSON.stringify({ spec: { resources: { requests: { storage } } } })
-        return kubectl(journey.before, 'patch', `pvc/${template}-${pod}`, ['--patch', patch])
-      }),
-    )
-    .join('\n')
+function grow(context: UpgradeContext, workload: NamedWorkload): readonly Command[] {
+  const sizes = sizesOf(context, workload)
+  return workload.pods.flatMap((pod) =>
+    [...sizes].map(([template, storage]) => {
+      const patch = JSON.stringify({ spec: { resources: { requests: { storage } } } })
+      return kubectl(context.before, 'patch', `pvc/${template}-${pod}`, ['--patch', patch])
+    }),
+  )
 }
 
 const owners = 'custom-columns=CLAIM:.metadata.name,OWNER:.metadata.ownerReferences[*].name'
@@ -57,7 +72,7 @@ const areSpread = (facts: RunbookFacts): boolean => flagAt(facts, ['sync', 'toHo
  * Copies of resource types whose sync is disabled. Custom resources are named `certificates.cert-manager.io/v1` in the values, which kubectl
  * would read as an object called "v1". Sources: loft-sh/vcluster pkg/util/translate/single_namespace.go; `scope` in config/config.go.
  */
-function copiesOf({ before, effects }: UpgradeContext, verb: string): readonly string[] {
+function copiesOf({ before, effects }: UpgradeContext, verb: string): readonly Command[] {
   const { name, namespace } = before.config.release
   const paths = effects.filter(({ steps }) => steps.includes('delete-copies')).flatMap((one) => one.paths)
   return paths.map((path) => {
@@ -143,8 +158,8 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
   'move-data-first': {
     title: () => t`Stop the control plane and migrate the data`,
     blocks: ({ before }) => [
-      stopAndStart.stop(before, before.controlPlane),
-      ...(before.topology.store === 'external-database' ? databaseBackup.take(before) : []),
+      write.command(stopWorkload(before, before.controlPlane)),
+      ...(before.topology.store === 'external-database' ? databaseProcedures.backUp(before, []) : []),
       write.text(
         t`Copy the data to the new store with the tools of the database or of etcd. Do not start the control plane before the upgrade: with an empty store, it deletes all workloads.`,
       ),
@@ -152,18 +167,18 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
   },
   'retain-claims': {
     title: () => t`Make sure that the volumes are kept`,
-    blocks: (journey) =>
-      workloadsFor(journey, 'retain-claims').map((workload) =>
+    blocks: (context) =>
+      workloadsFor(context, 'retain-claims').map((workload) =>
         write.command(
           [
             kubectl(
-              journey.before,
+              context.before,
               'patch',
               workload.ref,
               ['--type', 'merge'],
               ['--patch', '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain"}}}'],
             ),
-            kubectl(journey.before, 'get', ...refs(workload), ['--output', owners]),
+            kubectl(context.before, 'get', ...refs(workload), ['--output', owners]),
           ],
           t`Continue when OWNER is <none> for every volume.`,
         ),
@@ -171,20 +186,20 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
   },
   'expand-claims': {
     title: () => t`Expand the volumes`,
-    blocks: (journey) =>
-      workloadsFor(journey, 'expand-claims').map((workload) =>
+    blocks: (context) =>
+      workloadsFor(context, 'expand-claims').map((workload) =>
         write.command(
-          [grow(journey, workload), kubectl(journey.before, 'get', ...refs(workload))],
+          [...grow(context, workload), kubectl(context.before, 'get', ...refs(workload))],
           t`Continue when CAPACITY shows the new size. The storage class must allow expansion.`,
         ),
       ),
   },
   'orphan-statefulset': {
     title: () => t`Delete the StatefulSet, but not its pods`,
-    blocks: (journey) => [
+    blocks: (context) => [
       write.command(
-        workloadsFor(journey, 'orphan-statefulset').map(({ ref }) =>
-          kubectl(journey.before, 'delete', ref, ['--cascade', 'orphan']),
+        workloadsFor(context, 'orphan-statefulset').map(({ ref }) =>
+          kubectl(context.before, 'delete', ref, ['--cascade', 'orphan']),
         ),
         t`The pods keep running. Without --cascade=orphan, Kubernetes would delete them.`,
       ),
@@ -208,12 +223,12 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
   },
   upgrade: {
     title: upgradeTitle,
-    blocks: (journey) => [
-      ...applyChange(journey),
-      ...(journey.effects.some(({ steps: asked }) => asked.includes('orphan-service'))
+    blocks: (context) => [
+      ...applyChange(context),
+      ...(context.effects.some(({ steps: asked }) => asked.includes('orphan-service'))
         ? [
             write.command(
-              kubectl(journey.after, 'rollout restart', journey.after.controlPlane.ref),
+              kubectl(context.after, 'rollout restart', context.after.controlPlane.ref),
               t`Skip this if the upgrade has already restarted the control plane. It reads the new Service only when it starts.`,
             ),
           ]
@@ -225,11 +240,11 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
       rollback.length > 0
         ? t`If it fails halfway: finish, or roll back at once`
         : t`If it fails halfway: finish at once`,
-    blocks: (journey) => [
+    blocks: (context) => [
       write.text(t`Changes that were not rejected are applied, and a pod that restarts now may stay down.`),
-      ...twoControlPlanes(journey),
-      ...recreated(journey),
-      ...journey.rollback,
+      ...twoControlPlanes(context),
+      ...recreated(context),
+      ...context.rollback,
     ],
   },
   'check-nodes': {
@@ -279,7 +294,7 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
     blocks: ({ before }) => [
       write.command(
         [
-          "TENANT_NAMESPACE='default'",
+          fillIn('TENANT_NAMESPACE', 'default'),
           connectCommand(
             before.config,
             inner('kubectl', 'rollout', 'restart', 'deployment,statefulset,daemonset', [
@@ -294,12 +309,12 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
   },
   'delete-copies': {
     title: () => t`Delete the copies on the host cluster`,
-    blocks: (journey) => [
-      ...(areSpread(journey.before)
-        ? [write.command("HOST_NAMESPACE='NAME'", t`Repeat these steps for each synced namespace.`)]
+    blocks: (context) => [
+      ...(areSpread(context.before)
+        ? [write.command(fillIn('HOST_NAMESPACE', 'NAME'), t`Repeat these steps for each synced namespace.`)]
         : []),
-      write.command(copiesOf(journey, 'get'), t`Check this list first: deleting volumes deletes their data.`),
-      write.command(copiesOf(journey, 'delete')),
+      write.command(copiesOf(context, 'get'), t`Check this list first: deleting volumes deletes their data.`),
+      write.command(copiesOf(context, 'delete')),
     ],
   },
 }

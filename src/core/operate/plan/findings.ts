@@ -5,6 +5,7 @@ import type { Finding } from '../../checks/rules/rule.ts'
 import type { Correction } from '../../cluster/changes/corrections.ts'
 import type { State } from '../../cluster/changes/state.ts'
 import { derive } from '../../derive.ts'
+import type { Path } from '../../text/json.ts'
 import { equals, formatPath, get } from '../../text/values/tree.ts'
 import { chartOf, type PlanInput, withValues } from './input.ts'
 
@@ -14,27 +15,36 @@ const aboutSupport: ReadonlySet<string> = new Set(['version-eol', 'version-suppo
 /** Faults of a version, whose fix only keeps what worked before. */
 const defects: ReadonlySet<string> = new Set(['version-defect', 'netpol-api-blocked'])
 
-const linted = new WeakMap<State['manifests'], readonly Finding[]>()
+/** What linting a state needs. */
+export type FindingsInput = Pick<PlanInput, 'config' | 'chart' | 'codec' | 'environment' | 'from'>
 
-/** The errors and warnings that `lint` has for a state. */
-function lint(input: PlanInput, side: State): readonly Finding[] {
-  const { config, codec, from } = input
+const linted = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
+
+/** The errors and warnings that `lint` has for a state. Each state of a plan is linted once. */
+function allFindings(input: FindingsInput, state: State): readonly Finding[] {
+  const { config, codec, from, environment } = input
+  const known = linted.get(input) ?? new Map<string, readonly Finding[]>()
+  const key = JSON.stringify([state.catalog.chartVersion, state.overrides])
   const asked = {
     ...config,
-    chart: side.catalog.minor,
-    overrides: side.overrides,
+    chart: state.catalog.minor,
+    overrides: state.overrides,
     text: '',
     release: { ...config.release, isUpgrade: false },
     cluster: { ...config.cluster, previous: null, tool: from.deploymentMode ?? config.cluster.tool },
   }
   const found =
-    linted.get(side.manifests) ??
-    derive(asked, chartOf(input, side), codec && { codec }).findings.filter(
-      ({ rule, severity }) => severity !== 'info' && !aboutSupport.has(rule),
-    )
-  linted.set(side.manifests, found)
+    known.get(key) ??
+    derive(asked, chartOf(input, state), {
+      ...(codec && { codec }),
+      ...environment?.(state),
+    }).findings.filter(({ severity }) => severity !== 'info')
+  linted.set(input, known.set(key, found))
   return found
 }
+
+const lint = (input: FindingsInput, state: State): readonly Finding[] =>
+  allFindings(input, state).filter(({ rule }) => !aboutSupport.has(rule))
 
 /** Paths change when settings move. Defects share one rule, and their first sentence is the same in all versions. */
 const keyOf = ({ rule, severity, message }: Finding): string =>
@@ -43,19 +53,19 @@ const keyOf = ({ rule, severity, message }: Finding): string =>
 /** The findings of a state that none of the others has. */
 export function findingsAdded(
   input: PlanInput,
-  side: State,
+  state: State,
   ...others: readonly State[]
 ): readonly Finding[] {
   const known = new Set(others.flatMap((other) => lint(input, other)).map(keyOf))
-  return lint(input, side).filter((finding) => !known.has(keyOf(finding)))
+  return lint(input, state).filter((finding) => !known.has(keyOf(finding)))
 }
 
 /** If the new values already answer a finding, their setting applies from the version on that needs it. */
-function fromNewValues(input: PlanInput, side: State, finding: Finding): Correction | null {
+function fromNewValues(input: PlanInput, state: State, finding: Finding): Correction | null {
   const [path] = finding.paths
   const value = path && get(input.to.overrides, path)
-  if (!path || value === undefined || !knows(side.catalog, path)) return null
-  if (equals(value, get(side.overrides, path) ?? null)) return null
+  if (!path || value === undefined || !knows(state.catalog, path)) return null
+  if (equals(value, get(state.overrides, path) ?? null)) return null
   if (lint(input, input.to).some((other) => keyOf(other) === keyOf(finding))) return null
   return { title: t`Take ${formatPath(path)} from the new values`, edits: [{ op: 'set', path, value }] }
 }
@@ -83,18 +93,59 @@ export function repairsOf(
   isWanted: (finding: Finding) => boolean = () => true,
 ): readonly Repair[] {
   const repairs: Repair[] = []
-  let side = given
+  let current = given
   while (repairs.length < maxRounds) {
-    const state = side
+    const state = current
     const [next] = findingsAdded(input, state, input.from)
       .filter(isWanted)
       .flatMap((finding) => {
-        const keep = fromNewValues(input, state, finding) ?? fromFix(finding)
-        return keep ? [{ ...keep, reason: finding.message }] : []
+        const correction = fromNewValues(input, state, finding) ?? fromFix(finding)
+        return correction ? [{ ...correction, reason: finding.message }] : []
       })
     if (!next) break
     repairs.push(next)
-    side = withValues(input, side, next.edits.reduce(applyEdit, side.overrides))
+    current = withValues(input, current, next.edits.reduce(applyEdit, current.overrides))
   }
   return repairs
+}
+
+/** A warning that a change introduces, with the chart version that it applies to. */
+export interface NewWarning {
+  readonly rule: string
+  readonly chart: string
+  readonly path: Path | null
+  readonly message: string
+}
+
+/** What `lint` reports for the new values, but not for the running ones. */
+export interface AddedFindings {
+  /** Kubernetes often rejects values with errors. */
+  readonly errors: readonly Finding[]
+  readonly warnings: readonly NewWarning[]
+}
+
+const idOf = (finding: Finding): string => JSON.stringify([keyOf(finding), finding.paths])
+
+/** @param intermediate these run only briefly, so only the defects of their versions count */
+export function newFindings(
+  input: FindingsInput,
+  to: State,
+  intermediate: readonly State[] = [],
+): AddedFindings {
+  const found = [to, ...intermediate].flatMap((state) =>
+    allFindings(input, state)
+      .filter(({ rule }) => state === to || rule === 'version-defect')
+      .map((finding) => ({ ...finding, chart: state.catalog.chartVersion })),
+  )
+  const seen = new Set(found.length === 0 ? [] : allFindings(input, input.from).map(idOf))
+  const added = found.filter((finding) => !seen.has(idOf(finding)))
+  return {
+    errors: added.filter(({ severity }) => severity === 'error'),
+    warnings: added
+      .filter(
+        (one, index) =>
+          one.severity === 'warning' && added.findIndex((other) => idOf(other) === idOf(one)) === index,
+      )
+      .map(({ rule, chart, paths, message }) => ({ rule, chart, path: paths[0] ?? null, message })),
+  }
 }

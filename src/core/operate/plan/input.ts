@@ -5,6 +5,8 @@ import type { State } from '../../cluster/changes/state.ts'
 import type { StepName } from '../../cluster/changes/steps.ts'
 import { stateAt } from '../../cluster/running-changes.ts'
 import type { Config, Edit, Installer, Release } from '../../config.ts'
+import type { DeriveEnvironment } from '../../derive.ts'
+import { toolOf } from '../../exchange/targets/tools.ts'
 import type { FastEncodings } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { type RunbookFacts, runbookFactsOf } from '../runbook/runbook-context.ts'
@@ -17,12 +19,21 @@ export interface PlanStep extends RunbookSection {
   readonly isOptional?: true
 }
 
-/** A state of the plan for which the reader needs a file. */
+/** A state whose values are in none of the user's files. */
 export interface PlanFile {
   readonly name: string
-  readonly side: State
+  readonly state: State
   /** It is the user's own HelmRelease, Application or Terraform file, and not only the values. */
   readonly isOwn: boolean
+}
+
+/** The files that a plan was made from. */
+export interface InputFiles {
+  /** No step writes to any of these. */
+  readonly all: readonly string[]
+  /** The files with the running and the new state, if the tool can take them as they are. */
+  readonly running?: string | undefined
+  readonly wanted?: string | undefined
 }
 
 export interface PlanInput {
@@ -34,15 +45,18 @@ export interface PlanInput {
   readonly chart: LoadedChart
   readonly installer: Installer
   readonly codec?: FastEncodings | undefined
+  /** The date and the team's rules with which a state is linted. */
+  readonly environment?: (state: State) => DeriveEnvironment
   /** Parts of `config.release` that are only assumed. Commands have NAME and NAMESPACE instead. */
   readonly unknown?: readonly ('name' | 'namespace')[]
   /** The running release has the values format before 0.20, and `from` is its conversion. */
   readonly isOld?: boolean
-  /** The user's own file is known, so that each version can have a copy of it. */
+  /** The user's own file with the object of the tool is known. */
   readonly hasOwnFile?: boolean
-  /** The name of the file with the running state, if it is not the one that the new state is applied from. */
-  readonly runningFile?: string | undefined
-  /** How the reader gets the files of an upgrade with intermediate versions. */
+  readonly files?: InputFiles
+  /** What was changed in `to`, because its chart rejects the user's file. */
+  readonly migrated?: readonly string[]
+  /** How the reader gets the files that the plan adds. */
   readonly saveFiles?: (files: readonly PlanFile[]) => readonly RunbookBlock[]
 }
 
@@ -52,15 +66,17 @@ export interface PlannedUpgrade extends Upgrade {
   readonly id: string
   /** What it upgrades to: `0.31`, `0.28.2` or `Kubernetes 1.34`; empty if only values change. */
   readonly name: string
-  /** What to know and to change before its commands. */
-  readonly intro: readonly RunbookBlock[]
-  /** Its values file. */
+  /** What is special about it, if it is one of several. */
+  readonly notes: readonly string[]
+  /** How its values differ from those before, if it is one of several. */
+  readonly changes: readonly string[]
+  /** The file that its commands apply. */
   readonly file: string
-  /** The values file of the state before, and the edit that it needs if it is the same file. */
-  readonly previous: { readonly file: string; readonly edit?: Edit }
+  /** The file that the plan adds for its values, if there is one. */
+  readonly added?: string | undefined
+  /** The edit of an upgrade of Kubernetes, which keeps the chart. */
+  readonly edit?: Edit
   readonly back: WayBack
-  /** The name of the backup before it, if the plan has several. */
-  readonly backupName?: string
   readonly isOptional?: true
 }
 
@@ -86,8 +102,8 @@ export const renderState = (
 })
 
 /** The same state with other values. */
-export const withValues = (input: PlanInput, side: State, overrides: JsonObject): State =>
-  renderState(input, chartOf(input, side), overrides)
+export const withValues = (input: PlanInput, state: State, overrides: JsonObject): State =>
+  renderState(input, chartOf(input, state), overrides)
 
 /** The release as the commands name it: a command with an assumed name could reach another virtual cluster. */
 export const shownRelease = ({ config: { release }, unknown = [] }: PlanInput): Release => ({
@@ -102,16 +118,17 @@ export function shownInstaller(input: PlanInput): Installer {
   const { name, namespace } = shownRelease(input)
   return {
     ...installer,
+    fileName: input.files?.wanted,
     ...(installer.name === config.release.name && { name }),
     ...(installer.namespace === config.release.namespace && { namespace }),
   }
 }
 
 /** A state with the names that the commands use. */
-export function shownState(input: PlanInput, side: State, release = shownRelease(input)): State {
+export function shownState(input: PlanInput, state: State, release = shownRelease(input)): State {
   const { name, namespace } = input.config.release
   const isSame = release.name === name && release.namespace === namespace
-  return isSame ? side : renderState(input, chartOf(input, side), side.overrides, release)
+  return isSame ? state : renderState(input, chartOf(input, state), state.overrides, release)
 }
 
 /** The names and the store of a state; null without a control plane in pods. */
@@ -122,14 +139,16 @@ export function planFacts(
 ): RunbookFacts | null {
   const { config, from } = input
   if (from.deploymentMode) return null
-  const side = shownState(input, state, release)
-  const { catalog, overrides, topology } = side
+  const shown = shownState(input, state, release)
+  const { catalog, overrides, topology } = shown
   const installer = shownInstaller(input)
+  const isPaused = toolOf(installer).automation?.isPause === true
   const previous = { chart: from.catalog.minor, values: {}, ...config.cluster.previous, installer }
   return runbookFactsOf({
     config: { ...config, release, cluster: { ...config.cluster, previous }, chart: catalog.minor, overrides },
-    view: { ...side, findings: [], checks: [] },
+    view: { ...shown, findings: [], checks: [] },
     catalog,
     topology,
+    isPaused,
   })
 }

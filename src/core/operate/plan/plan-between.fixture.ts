@@ -14,7 +14,7 @@ export async function planBetween(
   tool: Installer['tool'] = 'helm',
   release: Release = defaultConfig.release,
   installer: Installer = { tool, ...release },
-  unknown: NonNullable<PlanInput['unknown']> = [],
+  more: Partial<PlanInput> = {},
 ): Promise<Plan> {
   const minor = chart.split('.').slice(0, 2).join('.')
   const version = await loadVersion(next, minor)
@@ -31,6 +31,6 @@ export async function planBetween(
     to: stateOfConfig({ ...config, chart: next, overrides: after }, version),
     chart: version,
     installer,
-    unknown,
+    ...more,
   })
 }

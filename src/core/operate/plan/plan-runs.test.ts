@@ -23,7 +23,7 @@ describe.each(endsIfQuick(tools))('with %s', (tool) => {
   const share = tool === 'helm' ? cases : sampleUnlessFull(cases, 3, tools.indexOf(tool))
   test.each(share)('the whole plan runs in order: $name', async ({ from, to }) => {
     const [before, wanted] = [nestedValues(from[1]), nestedValues(to[1])]
-    const { steps, stops } = await planBetween([from[0], before, from[2]], [to[0], wanted], tool)
+    const { steps, intermediate } = await planBetween([from[0], before, from[2]], [to[0], wanted], tool)
     const edits = steps.flatMap((step) => step.edits ?? [])
     const { overrides } = apply({ ...defaultConfig, overrides: wanted }, { edits })
     const [first, last] = await Promise.all([renderedState(from[0], before), renderedState(to[0], overrides)])
@@ -46,8 +46,9 @@ describe.each(endsIfQuick(tools))('with %s', (tool) => {
       ? await renderedState(to[0], migrated.overrides)
       : last
     const faults = done.flatMap(({ id }, index) => {
-      const stop = stops.find((one) => id === `to-${one.to.catalog.minor}`)
-      const isMigrated = id === 'drop-flag' || id === 'delete-old-claims'
+      const stop = intermediate.find((one) => id === `to-${one.to.catalog.minor}`)
+      const isMigrated = done.slice(0, index + 1).some((step) => step.id === 'drop-flag')
+      if (id.startsWith('automation')) cluster.isManual = id.startsWith('automation-off')
       cluster.wanted = (stop?.to ?? (isMigrated ? afterMigration : last)).manifests
       return cluster.run(calls[index] ?? []).map((fault) => `${id}: ${fault}`)
     })

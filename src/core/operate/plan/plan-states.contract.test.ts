@@ -74,18 +74,18 @@ describe('recorded values', async () => {
     '$id from $minor to $target: each state passes lint, and each upgrade is safe',
     async ({ minor, values, target }) => {
       const catalog = (await loadCatalog(target)) as Catalog
-      const { hops, steps } = await planBetween([minor, values], [target, carry(values, catalog).values])
+      const { upgrades, steps } = await planBetween([minor, values], [target, carry(values, catalog).values])
       const commands = steps.flatMap(({ blocks }) => blocks.filter(({ kind }) => kind === 'command'))
       // Without a way, there is a reason and no command.
-      expect(hops.length > 0 || (commands.length === 0 && steps.at(-1)?.title.startsWith('Do not '))).toBe(
-        true,
-      )
-      const errors = await Promise.all(hops.map(({ to }) => errorsOf(to.catalog.minor, to.overrides)))
+      expect(
+        upgrades.length > 0 || (commands.length === 0 && steps.at(-1)?.title.startsWith('Do not ')),
+      ).toBe(true)
+      const errors = await Promise.all(upgrades.map(({ to }) => errorsOf(to.catalog.minor, to.overrides)))
       expect(errors.flat()).toEqual([])
-      expect(hops.flatMap(({ from, to }) => faultsOf(from, to))).toEqual([])
+      expect(upgrades.flatMap(({ from, to }) => faultsOf(from, to))).toEqual([])
       const ids = steps.map(({ id }) => id)
       expect(new Set(ids).size).toBe(ids.length)
-      for (const { id, from, to } of hops.filter((hop) => isDamaging(hop.to, hop.from))) {
+      for (const { id, from, to } of upgrades.filter((upgrade) => isDamaging(upgrade.to, upgrade.from))) {
         const index = ids.indexOf(id)
         expect(
           JSON.stringify(steps[index]?.blocks[0]),

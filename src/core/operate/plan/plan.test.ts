@@ -1,15 +1,18 @@
 import { expect, it, test } from 'vitest'
 import { apply } from '../../apply.ts'
+import { loadVersion } from '../../chart/load-version.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues, renderedState } from '../../cluster/changes/state.fixture.ts'
+import type { State } from '../../cluster/changes/state.ts'
 import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { newFindings } from './findings.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
 
 const ids = ({ steps }: Plan): readonly string[] => steps.map(({ id }) => id)
-const hops = (first: number, last: number): readonly string[] =>
+const upgrades = (first: number, last: number): readonly string[] =>
   Array.from({ length: last - first + 1 }, (_, index) => `to-0.${first + index}`)
 const commandsOf = ({ blocks }: PlanStep): string =>
   blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])).join('\n')
@@ -73,15 +76,15 @@ test('an upgrade over several minor versions has a step for each, and what it ne
     'check',
     'choose-the-time',
     'back-up',
-    ...hops(25, 26),
+    ...upgrades(25, 26),
     'snapshot-0.27',
-    ...hops(27, 28),
+    ...upgrades(27, 28),
     'snapshot-0.29',
     'to-0.29',
     'snapshot-0.30',
-    ...hops(30, 31),
+    ...upgrades(30, 31),
     'snapshot-0.32',
-    ...hops(32, 34),
+    ...upgrades(32, 34),
     'snapshot-0.35',
     'to-0.35',
     'upgrade',
@@ -99,10 +102,10 @@ it.each([
   ['0.22', { 'controlPlane.distro.k8s.version': 'v1.29.3' }],
   ['0.34', { 'snapshots.auto.schedule': '0 * * * *', 'snapshots.auto.volumes.enabled': true }],
 ])('each version on the way from %s accepts its values: %j', async (chart, places) => {
-  const { stops } = await planBetween([chart, nestedValues(places)], ['0.38', {}])
-  expect(stops.length).toBeGreaterThan(2)
-  expect(stops.flatMap(({ to }) => to.rejections)).toEqual([])
-  const kubernetes = stops.map(({ to }) => Number(kubernetesTagOf(to).split('.')[1]))
+  const { intermediate } = await planBetween([chart, nestedValues(places)], ['0.38', {}])
+  expect(intermediate.length).toBeGreaterThan(2)
+  expect(intermediate.flatMap(({ to }) => to.rejections)).toEqual([])
+  const kubernetes = intermediate.map(({ to }) => Number(kubernetesTagOf(to).split('.')[1]))
   const skips = kubernetes.filter(
     (minor, index) => index > 0 && ![0, 1].includes(minor - (kubernetes[index - 1] ?? 0)),
   )
@@ -200,24 +203,29 @@ test.each(['helm', 'vcluster', 'flux', 'argo-cd', 'terraform', 'cluster-api', 'p
   async (tool) => {
     const plan = await planBetween(['0.34', pinned('v1.33.4')], ['0.37', pinned('v1.33.4')], tool)
     const required = plan.steps.filter(({ isOptional }) => !isOptional)
-    expect(required.map(({ id }) => id)).toEqual([
+    expect(required.map(({ id }) => id).filter((id) => !id.startsWith('automation'))).toEqual([
       'check',
       'choose-the-time',
+      ...(tool === 'argo-cd' ? [] : ['cli']),
       'back-up',
-      ...hops(35, 36),
+      ...upgrades(35, 36),
       'upgrade',
       'roll-back',
       'restore',
     ])
-    expect(ids(plan).slice(required.length)).toEqual(
+    expect(
+      ids(plan)
+        .slice(required.length)
+        .filter((id) => !id.startsWith('automation')),
+    ).toEqual(
       ['1.34', '1.35', '1.36'].flatMap((minor) => [`snapshot-kubernetes-${minor}`, `kubernetes-${minor}`]),
     )
-    expect(plan.stops.map(({ to }) => kubernetesTagOf(to))).toEqual(['v1.33.4', 'v1.33.4'])
+    expect(plan.intermediate.map(({ to }) => kubernetesTagOf(to))).toEqual(['v1.33.4', 'v1.33.4'])
     const [check, , backUp, ...later] = plan.steps
-      .filter(({ id }) => !/^(?:snapshot|restore)/.test(id))
+      .filter(({ id }) => !/^(?:snapshot|restore|cli|automation)/.test(id))
       .map(commandsOf)
-    expect(check).toMatch(/^kubectl config current-context\n(?:helm history|argocd app get) my-vcluster/)
-    expect(backUp).toContain('vcluster snapshot create')
+    expect(check).toMatch(/^kubectl config current-context &&\n(?:helm history|argocd app get) my-vcluster/)
+    expect(backUp).toContain(tool === 'argo-cd' ? 'VolumeSnapshot' : 'vcluster snapshot create')
     expect(later.filter((text) => !text.includes('kubectl rollout status'))).toEqual([])
     expect(later.join('\n')).not.toMatch(/--install|--create-namespace|helm get values/)
   },
@@ -228,6 +236,7 @@ test('Kubernetes upgrades that the new values ask for are required', async () =>
   expect(ids(plan)).toEqual([
     'check',
     'choose-the-time',
+    'cli',
     'back-up',
     'kubernetes-1.33',
     'snapshot-kubernetes-1.34',
@@ -245,7 +254,7 @@ test('Helm reads the release where Flux stores it', async () => {
     .join('\n')
     .replaceAll('\\\n', '')
     .match(/^helm .*/gm)
-  expect(calls?.map((call) => call.includes('--namespace=records'))).toEqual([true, true])
+  expect(calls?.map((call) => call.includes('--namespace=records'))).toEqual([true])
 })
 
 test.each([
@@ -255,7 +264,9 @@ test.each([
   const { release } = defaultConfig
   const [before, after] = [nestedValues(three), nestedValues({ ...three, [size]: '20Gi' })]
   const installer = { tool: 'flux', ...release } as const
-  const { steps } = await planBetween(['0.34', before], ['0.36', after], 'flux', release, installer, unknown)
+  const { steps } = await planBetween(['0.34', before], ['0.36', after], 'flux', release, installer, {
+    unknown,
+  })
   const text = steps.map(commandsOf).join('\n')
   expect(text).toContain('pvc/data-NAME-etcd-2')
   expect(new Set(text.match(/(?<=--namespace=)\S+/g))).toEqual(new Set([namespace]))
@@ -280,4 +291,27 @@ test('a feature that needs a licence gets it before the upgrade, unless it runs 
   expect(added.filter((id) => id === 'licence' || id === 'upgrade')).toEqual(['licence', 'upgrade'])
   const kept = await planBetween(['0.35', licensed], ['0.36', licensed])
   expect(kept.steps.map(({ id }) => id)).not.toContain('licence')
+})
+
+test('a defect of the versions on the way is shown once', async () => {
+  const values = { sync: { fromHost: { runtimeClasses: { enabled: true } } } }
+  const chart = await loadVersion('0.24', '0.21')
+  if (!chart) throw new Error('no chart')
+  const [from, to] = [await renderedState('0.21', {}), await renderedState('0.24', values)]
+  const between = [await renderedState('0.22', values), await renderedState('0.23', values)]
+  const { warnings } = newFindings({ config: defaultConfig, chart, from }, to, between)
+  expect(warnings.filter(({ rule }) => rule === 'version-defect')).toMatchObject([
+    { chart: expect.stringMatching(/^0\.22\./) },
+  ])
+})
+
+test('each state is linted once', async () => {
+  const linted: string[] = []
+  const environment = ({ catalog, overrides }: State) => {
+    linted.push(JSON.stringify([catalog.chartVersion, overrides]))
+    return {}
+  }
+  await planBetween(['0.33', {}], ['0.36', {}], 'helm', undefined, undefined, { environment })
+  expect(linted).toHaveLength(4)
+  expect(new Set(linted).size).toBe(4)
 })

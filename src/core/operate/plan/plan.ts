@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEdit } from '../../apply.ts'
-import { type HostCheck, listHostChecks, lacksClusterRole, newChecks } from '../../checks/host-checks.ts'
+import { type HostCheck } from '../../checks/host-checks.ts'
 import type { Finding } from '../../checks/rules/rule.ts'
 import { isTestedWith } from '../../chart/facts/support.ts'
 import { type ChangeEffect, effect as effectOf, effectSummary } from '../../cluster/changes/effect.ts'
@@ -16,41 +16,48 @@ import type { State } from '../../cluster/changes/state.ts'
 import { carry, type IntermediateUpgrade, intermediateUpgrades } from '../../cluster/changes/intermediate.ts'
 import { dependsOnHost } from '../../cluster/changes/versions.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { isPrefix } from '../../text/values/tree.ts'
 import { waysBack } from './way-back.ts'
-import { findingsAdded, type Repair, repairsOf } from './findings.ts'
-import { editText, filesOf, kubernetesHops, usualFileName, versionHops } from './upgrades.ts'
+import { type AddedFindings, findingsAdded, newFindings, type Repair, repairsOf } from './findings.ts'
+import { chartUpgrades, editText, kubernetesUpgrades } from './upgrades.ts'
 import {
-  askedSteps,
   type PlanFile,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
   renderState,
-  shownRelease,
-  shownState,
   withValues,
 } from './input.ts'
-import { checkStep, withBackupNames } from './safety.ts'
-import { hopSteps } from './upgrade-steps.ts'
-import { checkBlocks, type RunbookBlock, write } from '../runbook/write.ts'
+import { type RunbookBlock, write } from '../runbook/write.ts'
+import { automationSteps } from './automation.ts'
+import { filesOf, takesValues, wantedFile } from './files.ts'
+import { conditionsOf, preparations } from './preparations.ts'
+import { withTables } from './table.ts'
+import { asOptional, type UpgradeStep, upgradeSteps } from './upgrade-steps.ts'
 
-export { usualFileName, type PlanFile, type PlanInput, type PlanStep }
+export { usualFileName } from './files.ts'
+export { newFindings, type NewWarning } from './findings.ts'
+export type { InputFiles, PlanFile, PlanInput, PlanStep } from './input.ts'
 
 /** The steps from the running to the new configuration. */
 export interface Plan {
+  /** Each upgrade with its own commands, for programs. */
   readonly steps: readonly PlanStep[]
-  /** Intermediate versions, if any. */
-  readonly stops: readonly IntermediateUpgrade[]
+  /** The same for people: upgrades that differ only in their version are one table. */
+  readonly shownSteps: readonly PlanStep[]
+  /** The upgrades to intermediate versions, if any. */
+  readonly intermediate: readonly IntermediateUpgrade[]
   /** The upgrades that the steps make, in order; none if there is no plan. */
-  readonly hops: readonly PlannedUpgrade[]
-  /** The file for each version, if there are intermediate ones. */
+  readonly upgrades: readonly PlannedUpgrade[]
+  /** The files for values that the user has in no file yet. */
   readonly files: readonly PlanFile[]
-  /** The new side after all corrections. */
+  /** The new state after all corrections. */
   readonly to: State
   /** The effects of the last upgrade after all corrections, or those that make the change impossible. */
   readonly effects: readonly ChangeEffect[]
   /** What the new configuration needs on the host cluster and the running one does not. */
   readonly conditions: readonly HostCheck[]
+  readonly findings: AddedFindings
   /** On part of the upgrade, the virtual cluster uses the Kubernetes version of the host, which is unknown, so it may be downgraded. */
   readonly hangsOnHost: boolean
 }
@@ -62,54 +69,97 @@ export interface Plan {
  */
 export function planOf(input: PlanInput): Plan {
   const { from, to } = input
-  const stops = [...(input.isOld ? [conversion(from)] : []), ...intermediateStates(input)]
-  const start = stops.at(-1)?.to ?? from
-  const hangsOnHost = [...stops, { from: start, to }].some((hop) => dependsOnHost(hop.from, hop.to))
-  const none = { steps: [], stops, hops: [], files: [], to, effects: [], conditions: [], hangsOnHost }
-  if (to.rejections.length > 0) return { ...none, steps: [fixValues(to)] }
-  const dead = stops.find((stop) => stop.open.length > 0 || errorsOf(input, stop.to).length > 0)
+  const intermediate = [...(input.isOld ? [conversion(from)] : []), ...intermediateStates(input)]
+  const between = intermediate.map((upgrade) => upgrade.to)
+  const start = between.at(-1) ?? from
+  const hangsOnHost = [...intermediate, { from: start, to }].some((one) => dependsOnHost(one.from, one.to))
+  const findings = newFindings(input, to, between)
+  const none = {
+    intermediate,
+    upgrades: [],
+    files: [],
+    to,
+    effects: [],
+    conditions: [],
+    findings,
+    hangsOnHost,
+  }
+  if (to.rejections.length > 0) return { ...none, ...only([fixValues(to)]) }
+  const dead = intermediate.find((one) => one.open.length > 0 || errorsOf(input, one.to).length > 0)
   if (dead)
-    return { ...none, effects: dead.open, steps: deadEnd(dead.to, dead.open, errorsOf(input, dead.to)) }
+    return { ...none, effects: dead.open, ...only(deadEnd(dead.to, dead.open, errorsOf(input, dead.to))) }
   const { corrections, settled, errors } = correct(input, start)
   const { effects, open } = settled
   const found = { ...none, to: settled.to, effects }
+  const invalid = invalidValues(start, to, findings.errors, corrections)
   if (open.length + errors.length > 0)
-    return { ...found, steps: [...corrections, ...deadEnd(settled.to, open, errors)] }
-  const isKept = settled.corrections.some(({ effect }) => effect.effect === 'kubernetes-skips')
+    return {
+      ...found,
+      ...only([...migration(input), ...invalid, ...corrections, ...deadEnd(settled.to, open, errors)]),
+    }
   const isUnchanged = isSame(start, settled.to)
-  const files = filesOf(input, stops, settled.to)
-  const required = versionHops(input, stops, isUnchanged ? null : upgradeOf(start, settled.to), files)
+  const files = filesOf(input, isUnchanged ? between : [...between, settled.to], corrections.length > 0)
+  const required = chartUpgrades(
+    input,
+    intermediate,
+    isUnchanged ? null : upgradeOf(start, settled.to),
+    files,
+  )
+  const upgrades = [...required, ...laterUpgrades(input, settled, isUnchanged, required.at(-1)?.file)]
+  if (upgrades.length === 0) return { ...found, ...only([...migration(input), ...corrections]) }
+  const conditions = from.deploymentMode ? [] : conditionsOf(input, settled.to)
+  const saving = files.added.length > 0 ? (input.saveFiles?.(files.added) ?? []) : []
+  const first = [
+    // The files are made from the user's own, so they come before any change to it.
+    ...(saving.length > 0
+      ? [{ id: 'save-files', title: t`Save the values that change`, blocks: saving }]
+      : []),
+    ...migration(
+      input,
+      between.length === 0
+        ? undefined
+        : takesValues(input)
+          ? files.each.at(-1)?.file
+          : files.added.at(-1)?.name,
+    ),
+    ...invalid,
+    // Without another change, the first upgrade of Kubernetes replaces the correction that keeps the running version.
+    ...(isUnchanged ? [] : corrections),
+  ]
+  const all = [...first, ...preparations(input, upgrades, conditions), ...clusterSteps(input, upgrades)]
+  const [steps, shownSteps] = [withoutRepeats(all), withoutRepeats(withTables(input, all))]
+  return { ...found, upgrades, files: files.added, conditions, steps, shownSteps }
+}
+
+const only = (steps: readonly PlanStep[]): Pick<Plan, 'steps' | 'shownSteps'> => ({
+  steps,
+  shownSteps: steps,
+})
+
+/** The upgrades of Kubernetes after those of the chart. They are optional unless the new values ask for them. */
+function laterUpgrades(
+  input: PlanInput,
+  settled: ReturnType<typeof correct>['settled'],
+  isUnchanged: boolean,
+  file = wantedFile(input),
+): readonly PlannedUpgrade[] {
+  const { from, to } = input
+  const isKept = settled.corrections.some(({ effect }) => effect.effect === 'kubernetes-skips')
   const stages = isKept
     ? kubernetesUpgradePath(settled.to, to)
     : from.catalog.minor === to.catalog.minor
       ? []
       : untestedKubernetes(settled.to, (overrides) => withValues(input, to, overrides), isTestedWith)
   const isAsked = isKept && (isUnchanged || isKubernetesAsked(from, to))
-  const later = kubernetesHops(input, settled.to, stages, required.at(-1)?.file)
-  const hops = withBackupNames([
-    ...required,
-    ...later.map((hop) => (isAsked ? hop : { ...hop, isOptional: true as const })),
-  ])
-  if (hops.length === 0) return { ...found, steps: corrections }
-  const conditions = from.deploymentMode ? [] : conditionsOf(input, settled.to)
-  const saving = files.length > 0 ? (input.saveFiles?.(files) ?? []) : []
-  const steps = [
-    // The files are made from the user's own, so they come before any change to it.
-    ...(saving.length > 0
-      ? [{ id: 'save-files', title: t`Save the file for each version`, blocks: saving }]
-      : []),
-    // Without another change, the first upgrade of Kubernetes replaces the correction that keeps the running version.
-    ...(isUnchanged ? [] : corrections),
-    ...preparations(input, hops, conditions),
-    ...upgradeSteps(input, hops),
-  ]
-  return { ...found, hops, files, conditions, steps }
+  return kubernetesUpgrades(input, settled.to, stages, file).map((upgrade) =>
+    isAsked ? upgrade : { ...upgrade, isOptional: true },
+  )
 }
 
 /** The upgrade of a release before 0.20 to its converted values. The old chart is not known, so only the restart is certain. */
-const conversion = (side: State): IntermediateUpgrade => ({
-  from: side,
-  to: side,
+const conversion = (state: State): IntermediateUpgrade => ({
+  from: state,
+  to: state,
   effects: [effectOf('api-away')],
   corrections: [],
   open: [],
@@ -119,13 +169,13 @@ const intermediateStates = (input: PlanInput): readonly IntermediateUpgrade[] =>
   intermediateUpgrades(input.from, input.to, {
     chart: input.chart,
     render: (chart, overrides) => renderState(input, chart, overrides),
-    repair: (side) => repairsOf(input, side),
+    repair: (state) => repairsOf(input, state),
   })
 
 const isError = ({ severity }: Finding): boolean => severity === 'error'
 
-const errorsOf = (input: PlanInput, side: State): readonly Finding[] =>
-  findingsAdded(input, side, input.from).filter(isError)
+const errorsOf = (input: PlanInput, state: State): readonly Finding[] =>
+  findingsAdded(input, state, input.from).filter(isError)
 
 /** Corrects the new values: the errors that the new version finds in the running ones, then all effects that a value removes. */
 function correct(input: PlanInput, start: State) {
@@ -146,89 +196,89 @@ function correct(input: PlanInput, start: State) {
   )
   const kept = settled.corrections.map((one) => ({ ...one, reason: effectSummary(one.effect.effect) }))
   return {
-    corrections: [...repairs, ...kept].map(correctionStep),
+    corrections: [...repairs, ...kept].map((one, index) => correctionStep(input, one, index)),
     settled,
     errors: ofVersion.length > 0 ? errorsOf(input, settled.to).filter(isOfVersion) : [],
   }
 }
 
-/** The steps before the first change, which only read. */
-function preparations(
-  input: PlanInput,
-  hops: readonly PlannedUpgrade[],
-  conditions: readonly HostCheck[],
-): readonly PlanStep[] {
-  const { catalog } = input.from
-  const window = {
-    id: 'choose-the-time',
-    title: t`Choose a maintenance window`,
-    blocks: [write.text(t`The API is unavailable during each upgrade. Workloads keep running.`)],
-  }
-  return [
-    checkStep(input, input.isOld ? t`0.19 or earlier` : (catalog.own?.version ?? catalog.chartVersion)),
-    ...(conditions.length > 0 ? [checkHost(conditions)] : []),
-    ...(hops.some((hop) => !hop.isOptional && askedSteps(hop).has('choose-the-time')) ? [window] : []),
-  ]
-}
-
 /** The way back comes right after the last required upgrade, because later steps may delete what it needs. */
-function upgradeSteps(input: PlanInput, hops: readonly PlannedUpgrade[]): readonly PlanStep[] {
-  const said = new Set<string>()
-  const isNew = (text: string): boolean => !said.has(text) && said.add(text).size > 0
-  const steps = hops
-    .flatMap((hop, index) => hopSteps(input, hop, hops.slice(0, index)))
-    .map((step) => ({ ...step, blocks: step.blocks.flatMap((block) => withoutRepeats(block, isNew)) }))
-  // The reader follows only one branch of the way back, so each keeps all that the upgrades have not said.
-  const back = waysBack(input, hops).map((step) => ({
-    ...step,
-    blocks: step.blocks.flatMap((block) => withoutNote(block, (note) => !said.has(note))),
-  }))
-  const last = hops.findLast(({ isOptional }) => !isOptional)?.id
-  const end = steps.findLastIndex(({ id }) => id === last || id === 'finish-or-roll-back')
-  return steps.toSpliced(end + 1, 0, ...back).filter(({ blocks }) => blocks.length > 0)
-}
-
-const withoutNote = (block: RunbookBlock, isKept: (note: string) => boolean): readonly RunbookBlock[] =>
-  block.kind !== 'command' || block.note === undefined || isKept(block.note)
-    ? [block]
-    : [write.command(block.text)]
-
-/** Says each thing once. Commands are repeated, except the change to a CLI that is already there. */
-function withoutRepeats(block: RunbookBlock, isNew: (text: string) => boolean): readonly RunbookBlock[] {
-  // A text with a colon introduces what follows it.
-  if (block.kind === 'text' || block.kind === 'warning')
-    return block.text.endsWith(':') || isNew(block.text) ? [block] : []
-  if (block.kind === 'command' && block.text.startsWith('vcluster upgrade') && !isNew(block.text)) return []
-  return withoutNote(block, isNew)
-}
-
-/** A condition is met if the running configuration has it as well, or facts about the host cluster say so. */
-function conditionsOf(input: PlanInput, to: State): readonly HostCheck[] {
-  const known = { ...input.config, release: { ...shownRelease(input), isUpgrade: true } }
-  const [before = [], after = []] = [input.from, to].map((state) => {
-    const objectsWith = (overrides: JsonObject): readonly JsonObject[] =>
-      withValues(input, state, overrides).manifests.flatMap(({ object }) => (object ? [object] : []))
-    return listHostChecks(known, {
-      ...shownState(input, state),
-      lacksClusterRole: lacksClusterRole(state, objectsWith),
-    })
-  })
-  return newChecks(
-    after.filter(({ isMet }) => isMet !== true),
-    before,
+function clusterSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly UpgradeStep[] {
+  const steps = upgradeSteps(input, upgrades).filter(({ blocks }) => blocks.length > 0)
+  const last = upgrades.findLast(({ isOptional }) => !isOptional)?.id
+  const end = steps.findLastIndex(
+    ({ id, isOptional }) => !isOptional && (id === last || id === 'finish-or-roll-back'),
   )
+  const all = steps.toSpliced(end + 1, 0, ...waysBack(input, upgrades))
+  return [undefined, true].flatMap((isOptional) => {
+    const own = all.filter((step) => step.isOptional === isOptional)
+    const around = automationSteps(
+      input,
+      upgrades.filter((one) => one.isOptional === isOptional),
+      own,
+    )
+    const named = around.map((step) => (isOptional ? asOptional({ ...step, id: `${step.id}-again` }) : step))
+    return [...named.slice(0, 1), ...own, ...named.slice(1)]
+  })
 }
 
-const checkHost = (conditions: readonly HostCheck[]): PlanStep => ({
-  id: 'check-host',
-  title: t`Check the host cluster`,
-  blocks: [
-    write.text(
-      t`The new values need the following. If something is missing, the feature that needs it will not work, and the upgrade may fail.`,
-    ),
-    ...checkBlocks(conditions),
-  ],
-})
+/** Says each thing once. The reader follows only one branch of the way back, so these keep all their texts. */
+function withoutRepeats(steps: readonly PlanStep[]): readonly PlanStep[] {
+  const said = new Set<string>()
+  return steps.map(({ id, title, blocks, edits, isOptional }) => {
+    const isBranch = id === 'roll-back' || id === 'restore'
+    const isNew = (text: string): boolean => !said.has(text) && (isBranch || said.add(text).size > 0)
+    const kept = blocks.flatMap((block): readonly RunbookBlock[] => {
+      if (block.kind === 'command')
+        return block.note === undefined || isNew(block.note) ? [block] : [write.command(block)]
+      const isRemark = block.kind === 'warning' || (block.kind === 'text' && !block.isLead)
+      return isRemark && !isBranch && !edits && !isNew(block.text) ? [] : [block]
+    })
+    return { id, title, blocks: kept, ...(edits && { edits }), ...(isOptional && { isOptional }) }
+  })
+}
+
+/** @param file has the migrated values, and the upgrades list their changes */
+const migration = ({ migrated = [], to }: PlanInput, file?: string): readonly PlanStep[] =>
+  migrated.length === 0
+    ? []
+    : [
+        {
+          id: 'change-file',
+          title: t`Change the new values, which chart ${to.catalog.chartVersion} would reject`,
+          blocks: file
+            ? [
+                write.text(
+                  t`${file} has them migrated. After the last upgrade, keep it in place of your file.`,
+                ),
+              ]
+            : write.list(migrated),
+        },
+      ]
+
+/** The errors of the new values that no correction removes, if the change makes them a problem. */
+function invalidValues(
+  start: State,
+  to: State,
+  errors: readonly Finding[],
+  corrections: readonly PlanStep[],
+): readonly PlanStep[] {
+  const corrected = corrections.flatMap(({ edits = [] }) => edits.map(({ path }) => path))
+  const left = errors.filter(
+    ({ paths }) => !paths.some((path) => corrected.some((one) => isPrefix(one, path))),
+  )
+  const paths = errors.flatMap((error) => error.paths.slice(0, 1))
+  return left.length > 0 &&
+    upgradeOf(start, to, paths).effects.some(({ effect }) => effect === 'value-invalid')
+    ? [
+        {
+          id: 'fix-errors',
+          title: t`Fix the errors in the new values`,
+          blocks: write.list(left.map(({ message }) => message)),
+        },
+      ]
+    : []
+}
 
 const fixValues = ({ rejections }: State): PlanStep => ({
   id: 'fix-values',
@@ -236,11 +286,11 @@ const fixValues = ({ rejections }: State): PlanStep => ({
   blocks: write.list(rejections.map(({ message }) => message)),
 })
 
-const correctionStep = ({ title, edits, reason }: Repair, index: number): PlanStep => ({
+const correctionStep = (input: PlanInput, { title, edits, reason }: Repair, index: number): PlanStep => ({
   id: `correct-${index + 1}`,
   title,
   edits,
-  blocks: [write.text(reason), ...write.list(edits.map(editText))],
+  blocks: [write.text(reason), ...write.list(edits.map((edit) => editText(input, edit)))],
 })
 
 /** No value removes this effect. */
@@ -257,17 +307,17 @@ const impossible = ({ effect }: ChangeEffect): PlanStep => ({
 
 /** Why there is no way to a state. */
 function deadEnd(
-  side: State,
+  state: State,
   open: readonly ChangeEffect[],
   errors: readonly Finding[],
 ): readonly PlanStep[] {
   const fatal = open.filter(({ effect }) => effect !== 'chart-refuses')
   if (fatal.length > 0) return fatal.map(impossible)
-  const reasons = (side.rejections.length > 0 ? side.rejections : errors).map(({ message }) => message)
+  const reasons = (state.rejections.length > 0 ? state.rejections : errors).map(({ message }) => message)
   return [
     {
       id: 'fix-running',
-      title: t`Do not upgrade to ${side.catalog.minor} yet`,
+      title: t`Do not upgrade to ${state.catalog.minor} yet`,
       blocks: [
         write.text(
           t`That version has errors with the running values. Change these settings first, then plan the upgrade again.`,

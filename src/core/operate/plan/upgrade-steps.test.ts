@@ -14,7 +14,7 @@ test.each(['deploy', 'embedded'])(
   async (store) => {
     const values = nestedValues({ [`${etcd}.${store}.enabled`]: true })
     const versions = async (from: string) =>
-      (await planBetween([from, values], ['0.29', values])).hops.map(({ to }) => to.catalog.chartVersion)
+      (await planBetween([from, values], ['0.29', values])).upgrades.map(({ to }) => to.catalog.chartVersion)
     expect([await versions('0.28.1'), await versions('0.28.2')]).toEqual([['0.28.2', '0.29.3'], ['0.29.3']])
   },
 )
@@ -29,8 +29,8 @@ test.each([
 ])('a pinned etcd %s', async (_, kept, tags) => {
   const on = { [`${etcd}.deploy.enabled`]: true }
   const pinned = nestedValues({ ...on, [`${etcd}.deploy.statefulSet.image.tag`]: '3.5.17-0' })
-  const { hops } = await planBetween(['0.27', pinned], ['0.30', nestedValues({ ...on, ...kept })])
-  expect(hops.map(({ to }) => etcdTagOf(to))).toEqual(tags)
+  const { upgrades } = await planBetween(['0.27', pinned], ['0.30', nestedValues({ ...on, ...kept })])
+  expect(upgrades.map(({ to }) => etcdTagOf(to))).toEqual(tags)
 })
 
 const isolated = { 'policies.networkPolicy.enabled': true, 'sync.toHost.ingresses.enabled': true }
@@ -42,7 +42,7 @@ test('the network policies of 0.31 are handled right before it, and the API stay
     'warnings-0.31',
   ])
   expect(stepOf(plan, 'warnings-0.31')).toContain(ingress)
-  expect(plan.hops.map(({ to }) => JSON.stringify(to.overrides).includes('8443'))).toEqual([
+  expect(plan.upgrades.map(({ to }) => JSON.stringify(to.overrides).includes('8443'))).toEqual([
     false,
     true,
     true,
@@ -57,7 +57,7 @@ test('an answer in the new values applies from the version on that needs it', as
     ['0.29', nestedValues(isolated)],
     ['0.33', nestedValues({ ...isolated, [ingress]: rules })],
   )
-  expect(plan.hops.map(({ to }) => get(to.overrides, pathOf(ingress)))).toEqual([
+  expect(plan.upgrades.map(({ to }) => get(to.overrides, pathOf(ingress)))).toEqual([
     undefined,
     rules,
     rules,
@@ -87,10 +87,7 @@ test('the CLI changes once for each version, before it is used', async () => {
 test('an own registry gets the images of each version first', async () => {
   const values = nestedValues({ 'controlPlane.advanced.defaultImageRegistry': 'registry.example.com' })
   const plan = await planBetween(['0.34', values], ['0.36', values])
-  expect([stepOf(plan, 'mirror-0.35'), stepOf(plan, 'mirror')]).toEqual([
-    expect.stringContaining(':0.35.3'),
-    expect.stringContaining(':0.36.1'),
-  ])
+  expect(stepOf(plan, 'mirror')).toMatch(/:0\.35\.3.*:0\.36\.1/)
 })
 
 test('private nodes are checked after each Kubernetes upgrade', async () => {
@@ -122,7 +119,7 @@ test('a feature gate that a later Kubernetes rejects is removed where it would s
     'controlPlane.distro.k8s.apiServer.extraArgs': ['--feature-gates=ValidatingAdmissionPolicy=true'],
   })
   const plan = await planBetween(['0.24', values], ['0.27', values])
-  expect(plan.hops.map(({ to }) => JSON.stringify(to.overrides)).join()).not.toContain(
+  expect(plan.upgrades.map(({ to }) => JSON.stringify(to.overrides)).join()).not.toContain(
     'ValidatingAdmissionPolicy',
   )
 })

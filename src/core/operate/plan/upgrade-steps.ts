@@ -2,17 +2,18 @@ import { t } from '../../../i18n/index.ts'
 import type { Finding } from '../../checks/rules/rule.ts'
 import { minorNumberOf } from '../../cluster/changes/state.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
-import { mirroredImages } from '../../cluster/topology/images.ts'
+import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
 import { platformConnection } from '../../exchange/targets/connect-platform.ts'
-import { mirrorCommands } from '../../exchange/targets/own-registry.ts'
-import { installerTools } from '../../exchange/targets/tools.ts'
-import { formatPath } from '../../text/values/tree.ts'
+import { toolOf } from '../../exchange/targets/tools.ts'
+import { equals, formatPath } from '../../text/values/tree.ts'
 import { platformBlocks } from '../runbook/install.ts'
-import type { UpgradeContext } from '../runbook/installers.ts'
-import { pointOfNoReturn, rollbackBlocks } from './way-back.ts'
+import type { AppliedChange } from '../runbook/installers.ts'
+import { type RunbookBlock, write } from '../runbook/write.ts'
+import { backUpBlocks, hasBackup, matchingCli, usesCli } from './backups.ts'
+import { planSteps, type UpgradeContext } from './effect-steps.ts'
+import { takesValues } from './files.ts'
 import { findingsAdded } from './findings.ts'
-import { editText } from './upgrades.ts'
 import {
   askedSteps,
   planFacts,
@@ -22,10 +23,22 @@ import {
   shownInstaller,
   shownRelease,
 } from './input.ts'
-import { backUpStep, hasBackup, withMatchingCli } from './safety.ts'
-import { planSteps } from './effect-steps.ts'
+import { editText, upgradesKubernetes } from './upgrades.ts'
+import { pointOfNoReturn, rollbackBlocks } from './way-back.ts'
 import { applyWithoutHost } from './without-host.ts'
-import { write } from '../runbook/write.ts'
+
+/** Words that stand for what differs between upgrades. */
+export type Variables = Pick<AppliedChange, 'version' | 'file'>
+
+/** A step, and what a table needs to know about it. */
+export interface UpgradeStep extends PlanStep {
+  readonly isBackup?: true
+  /** The upgrade that the step makes, and its commands for any version or file. */
+  readonly row?: {
+    readonly upgrade: PlannedUpgrade
+    readonly commands: (variables: Variables) => readonly RunbookBlock[]
+  }
+}
 
 /** Steps after which the cluster differs from Git. */
 const unlikeGit: ReadonlySet<StepName> = new Set([
@@ -36,76 +49,153 @@ const unlikeGit: ReadonlySet<StepName> = new Set([
   'orphan-service',
 ])
 
-/** All steps of one upgrade in order, from what must be prepared to what is cleaned up. `earlier` are the upgrades before it. */
-export function hopSteps(
-  input: PlanInput,
-  hop: PlannedUpgrade,
-  earlier: readonly PlannedUpgrade[],
-): readonly PlanStep[] {
-  const asked = askedSteps(hop)
-  const snapshot = (['snapshot', 'snapshot-etcd'] as const).find((name) => asked.has(name))
-  const isFirst = earlier.length === 0
-  const suffix = hop.id === 'upgrade' ? '' : `-${hop.id.replace(/^to-/, '')}`
-  const named = (step: PlanStep): PlanStep => ({ ...step, id: step.id + suffix })
-  const backUp = backUpStep(input, hop, isFirst)
-  const steps = [
-    ...[...licenceStep(input, hop), ...mirrorStep(input, hop), ...findingSteps(input, hop, earlier)].map(
-      named,
-    ),
-    ...(hasBackup(hop, isFirst)
-      ? [
-          isFirst
-            ? { ...backUp, id: snapshot ?? backUp.id }
-            : { ...backUp, id: `snapshot${suffix || `-${hop.to.catalog.minor}`}` },
-        ]
-      : []),
-    ...changeSteps(input, hop, asked).map((step) =>
-      step.id === 'upgrade' ? upgradeStep(input, hop, step) : named(step),
-    ),
-  ]
-  return hop.isOptional
-    ? steps.map((step) => ({ ...step, title: t`${step.title} (optional)`, isOptional: true }))
-    : steps
+/** The steps of all upgrades in order, each from what must be prepared to what is cleaned up. */
+export function upgradeSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly UpgradeStep[] {
+  const backups = upgrades.map((one, index) =>
+    hasBackup(one, index === 0) ? backUpBlocks(input, one) : null,
+  )
+  const changes = upgrades.map((one) => changeSteps(input, one))
+  // The CLI always has the version that runs, so the commands of all backups are the same.
+  const needsCli = usesCli(
+    [...backups, ...changes.flat().map(({ blocks }) => blocks)].flatMap((one) => one ?? []),
+  )
+  const isCliFirst = usesCli(backups[0] ?? [])
+  return upgrades.flatMap((upgrade, index) => {
+    const { id, from, to } = upgrade
+    const suffix = id === 'upgrade' ? '' : `-${id.replace(/^to-/, '')}`
+    const named = (step: PlanStep): PlanStep => ({ ...step, id: step.id + suffix })
+    const backup = backups[index]
+    const isNewCli = from.catalog.chartVersion !== to.catalog.chartVersion || (index === 0 && !isCliFirst)
+    const steps: readonly UpgradeStep[] = [
+      ...[...licenceStep(input, upgrade), ...findingSteps(input, upgrade, upgrades.slice(0, index))].map(
+        named,
+      ),
+      ...(index === 0 && isCliFirst
+        ? [{ id: 'cli', title: t`Use the vCluster CLI of the running version`, blocks: matchingCli(from) }]
+        : []),
+      ...(backup ? [backUpStep(upgrade, backup, index === 0 ? null : suffix)] : []),
+      ...(changes[index] ?? []).map((step) =>
+        step.commands
+          ? upgradeStep(input, upgrade, step.title, step.commands, needsCli && isNewCli)
+          : named(step),
+      ),
+    ]
+    return upgrade.isOptional ? steps.map(asOptional) : steps
+  })
 }
 
-function upgradeStep(input: PlanInput, hop: PlannedUpgrade, { title, blocks }: PlanStep): PlanStep {
-  const hasOwnTitle =
-    hop.name === '' ||
-    (hop.id === 'upgrade' && !installerTools[input.installer.tool].upgrade && hop.file === 'values.yaml')
+export const asOptional = <Step extends PlanStep>(step: Step): Step => ({
+  ...step,
+  title: t`${step.title} (optional)`,
+  isOptional: true,
+})
+
+/** @param suffix null for the first backup */
+function backUpStep(
+  upgrade: PlannedUpgrade,
+  blocks: readonly RunbookBlock[],
+  suffix: string | null,
+): UpgradeStep {
+  const { name, from, to } = upgrade
+  const asked = (['snapshot', 'snapshot-etcd'] as const).find((step) => askedSteps(upgrade).has(step))
+  return suffix === null
+    ? {
+        id: asked ?? (from.deploymentMode ? 'snapshot' : 'back-up'),
+        title: t`Back up`,
+        blocks,
+        isBackup: true,
+      }
+    : {
+        id: `snapshot${suffix || `-${to.catalog.minor}`}`,
+        title: t`Take a fresh backup before ${name || t`this upgrade`}`,
+        blocks,
+        isBackup: true,
+      }
+}
+
+type Commands = (variables: Variables) => readonly RunbookBlock[]
+
+function upgradeStep(
+  input: PlanInput,
+  upgrade: PlannedUpgrade,
+  title: string,
+  own: Commands,
+  isNewCli: boolean,
+): UpgradeStep {
+  const { id, name, from, to, notes, changes, file, added } = upgrade
+  const commands: Commands = (variables) => [
+    ...(isNewCli ? matchingCli(to, variables.version) : []),
+    ...own(variables),
+  ]
+  const isOnly = from.catalog === input.from.catalog && id === 'upgrade'
   return {
-    id: hop.id,
-    title: hasOwnTitle
-      ? title
-      : hop.id.startsWith('kubernetes-')
-        ? t`Upgrade Kubernetes to ${hop.id.slice('kubernetes-'.length)}`
-        : t`Upgrade to ${hop.name}`,
-    blocks: [...pointOfNoReturn(hop), ...hop.intro, ...withMatchingCli(hop.to, blocks)],
+    id,
+    title:
+      name === '' || (isOnly && !takesValues(input))
+        ? title
+        : upgrade.edit
+          ? t`Upgrade Kubernetes to ${id.slice('kubernetes-'.length)}`
+          : t`Upgrade to ${name}`,
+    blocks: [
+      ...pointOfNoReturn(upgrade),
+      ...(!isOnly && upgradesKubernetes(upgrade) && !upgrade.edit
+        ? [write.text(t`Kubernetes goes from ${kubernetesTagOf(from)} to ${kubernetesTagOf(to)}.`)]
+        : []),
+      ...notes.map(write.text),
+      ...(changes.length > 0
+        ? [write.lead(t`${added ?? file} has these changes:`), ...write.list(changes)]
+        : []),
+      ...editBlocks(input, upgrade),
+      ...commands({}),
+    ],
+    row: { upgrade, commands },
   }
 }
 
-/** The upgrade itself, and what its effects require before and after it. */
+/** How the reader changes the chart version, for tools with files of their own. */
+export const changeVersion = ({ installer }: PlanInput, file: string, version: string): string =>
+  installer.wrapper === undefined
+    ? t`Change ${file} to chart ${version}.`
+    : installer.tool === 'helm'
+      ? t`In Chart.yaml, set the vCluster dependency to ${version}. The values stay below ${installer.wrapper}.`
+      : t`In Chart.yaml, set the vCluster dependency to ${version}, raise the version of your chart, and run helm dependency update. The values stay below ${installer.wrapper}.`
+
+/** What the reader changes before the commands. */
+function editBlocks(
+  input: PlanInput,
+  { from, to, file, added, edit }: PlannedUpgrade,
+): readonly RunbookBlock[] {
+  const own = takesValues(input) || input.files?.wanted !== undefined ? file : t`your file`
+  if (edit) return [write.lead(t`In ${own}, set ${editText(input, edit)}`)]
+  if (takesValues(input)) return []
+  const isNew = !equals(from.overrides, to.overrides)
+  const values = added === undefined ? (isNew ? t`Use the new values.` : '') : t`Use the values in ${added}.`
+  return [write.lead(`${changeVersion(input, own, to.catalog.chartVersion)} ${values}`.trim())]
+}
+
+/** The upgrade itself, which has `commands`, and what its effects require before and after it. */
 function changeSteps(
   input: PlanInput,
-  hop: PlannedUpgrade,
-  asked: ReadonlySet<StepName>,
-): readonly PlanStep[] {
-  const { from, to, effects, file } = hop
-  if (input.from.deploymentMode)
-    return [
-      { id: 'upgrade', title: t`Apply the new values`, blocks: applyWithoutHost(input, from, to, file) },
-    ]
+  upgrade: PlannedUpgrade,
+): readonly (PlanStep & { readonly commands?: Commands })[] {
+  const { from, to, effects, file, back } = upgrade
+  if (input.from.deploymentMode) {
+    const commands: Commands = (variables) => applyWithoutHost(input, from, to, { file, ...variables })
+    return [{ id: 'upgrade', title: t`Apply the new values`, blocks: commands({}), commands }]
+  }
   const [before, after] = [planFacts(input, from), planFacts(input, to)]
   if (!before || !after) return []
+  const asked = askedSteps(upgrade)
   const installer = shownInstaller(input)
   // The plan has one maintenance window.
   const names = stepNames.filter(
     (name) => name === 'upgrade' || (asked.has(name) && name !== 'choose-the-time'),
   )
-  const pause = installerTools[installer.tool].gitOps?.pause(installer)
+  const pause = before.isPaused ? undefined : toolOf(installer).gitOps?.pause(installer)
   const firstByHand = pause && names.find((name) => unlikeGit.has(name))
   const rollback =
-    hop.back.kind === 'roll-back' && asked.has('finish-or-roll-back') ? rollbackBlocks(input, [hop]) : []
-  const journey: UpgradeContext = {
+    back.kind === 'roll-back' && asked.has('finish-or-roll-back') ? rollbackBlocks(input, [upgrade]) : []
+  const context: UpgradeContext = {
     before,
     after,
     effects,
@@ -117,7 +207,13 @@ function changeSteps(
   return names.flatMap((name) => {
     const writer = planSteps[name]
     if (!writer) return []
-    const step = { id: name, title: writer.title(journey), blocks: writer.blocks(journey) }
+    const commands: Commands = (variables) => writer.blocks({ ...context, ...variables })
+    const step = {
+      id: name,
+      title: writer.title(context),
+      blocks: commands({}),
+      ...(name === 'upgrade' && { commands }),
+    }
     return pause && name === firstByHand
       ? [{ id: 'pause', title: pause.text, blocks: [write.command(pause.commands, pause.note)] }, step]
       : [step]
@@ -126,8 +222,8 @@ function changeSteps(
 
 /** Provides the licence if the upgrade needs one for features that did not need it before. */
 function licenceStep(input: PlanInput, { from, to }: PlannedUpgrade): readonly PlanStep[] {
-  const [before = [], after = []] = [from, to].map((side) =>
-    proFeaturesInUse({ values: side.effective, minor: minorNumberOf(side) }),
+  const [before = [], after = []] = [from, to].map((state) =>
+    proFeaturesInUse({ values: state.effective, minor: minorNumberOf(state) }),
   )
   if (after.every(({ name }) => before.some((one) => one.name === name))) return []
   const platform = platformConnection(input.installer.tool, {
@@ -143,38 +239,26 @@ function licenceStep(input: PlanInput, { from, to }: PlannedUpgrade): readonly P
   return [{ id: 'licence', title: platform.title, blocks }]
 }
 
-/** Copies the images of a new version into the user's own registry. */
-function mirrorStep(
-  { config: { cluster } }: PlanInput,
-  { from, to, name }: PlannedUpgrade,
-): readonly PlanStep[] {
-  if (name === '' || to.deploymentMode) return []
-  const [before = [], after = []] = [from, to].map((side) =>
-    mirroredImages({ ...side, values: side.effective, cluster }),
-  )
-  const added = after.filter((image) => !before.some((one) => one.to === image.to))
-  if (added.length === 0) return []
-  const blocks = [write.command(mirrorCommands(to, to.catalog, added))]
-  return [{ id: 'mirror', title: t`Copy the images of ${name} to your registry`, blocks }]
-}
-
 /** The warnings that a new version brings, at the first upgrade that has them. */
 function findingSteps(
   input: PlanInput,
-  hop: PlannedUpgrade,
+  upgrade: PlannedUpgrade,
   earlier: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
-  if (hop.name === '') return []
+  if (upgrade.name === '') return []
   const before = [input.from, ...earlier.map(({ to }) => to)]
-  const found = findingsAdded(input, hop.to, ...before).filter(({ severity }) => severity === 'warning')
+  const found = findingsAdded(input, upgrade.to, ...before).filter(({ severity }) => severity === 'warning')
   if (found.length === 0) return []
-  const blocks = found.flatMap((finding) => [write.warning(finding.message), ...advice(finding, hop)])
-  return [{ id: 'warnings', title: t`Before ${hop.name}: resolve its warnings`, blocks }]
+  const blocks = found.flatMap((finding) => [write.warning(finding.message), ...advice(input, finding)])
+  return [{ id: 'warnings', title: t`Before ${upgrade.name}: resolve its warnings`, blocks }]
 }
 
-function advice({ fix, paths: [path] }: Finding, { file }: PlannedUpgrade): PlanStep['blocks'] {
+function advice(input: PlanInput, { fix, paths: [path] }: Finding): PlanStep['blocks'] {
   const edits = fix?.patch.edits ?? []
   if (fix && edits.length > 0)
-    return [write.text(t`${fix.title}, in ${file} and all later values:`), ...write.list(edits.map(editText))]
-  return path ? [write.text(t`The setting is ${formatPath(path)}, in ${file} and all later values.`)] : []
+    return [
+      write.lead(t`${fix.title}, from this version on:`),
+      ...write.list(edits.map((edit) => editText(input, edit))),
+    ]
+  return path ? [write.text(t`The setting is ${formatPath(path)}.`)] : []
 }

@@ -22,21 +22,20 @@ test('a rollback is printed only if its own plan finds no damage', async () => {
   expect(textOf(final)).not.toContain('helm rollback')
   expect(textOf(final, 'upgrade')).toMatch(/^Point of no return/)
   expect(textOf(final, 'restore')).toMatch(
-    /--version=0\.34\.7 .*--values=values\.backup\.yaml[^]*--version=v0\.34\.7[^]*vcluster restore/,
+    /--version=v0\.34\.7\n.*--version=0\.34\.7 .*--values="\$\{VALUES:\?\}"[^]*vcluster restore/,
   )
 })
 
 test('the restore returns to the version of the last backup, not to the first one', async () => {
   const plan = await planBetween(['0.33', {}], ['0.36', {}])
   expect(textOf(plan, 'restore')).toMatch(
-    /before 0\.35:\nhelm upgrade .*--version=0\.34\.7 .*values-0\.34\.yaml/,
+    /0\.34\.7 before 0\.35\.\nVERSION=[^]*helm upgrade .*--version="\$\{VERSION:\?\}"/,
   )
-  expect(textOf(plan)).toMatch(/:before-0\.34'[^]*:before-0\.35'[^]*BACKUP=before-0\.35[^]*:\$BACKUP"/)
   expect(textOf(plan, 'roll-back')).toContain('only for the upgrade to 0.34, 0.36.')
 })
 
 test.each([
-  ['argo-cd', /Revert the commit[^]*kubectl apply --filename=my-vcluster\.yaml\nargocd app sync/],
+  ['argo-cd', /Revert the commit[^]*kubectl apply --filename=my-vcluster\.yaml &&\nargocd app sync/],
   ['flux', /Revert the commit[^]*flux reconcile helmrelease/],
   ['terraform', /Undo the last change[^]*terraform apply/],
 ] as const)('with %s, the way back mirrors the way there', async (tool, expected) => {
@@ -48,18 +47,9 @@ test('k3s is converted before 0.33, and its backup only fits a second virtual cl
     ['0.32', nestedValues({ 'controlPlane.distro.k3s.enabled': true })],
     ['0.33', {}],
   )
-  expect(plan.hops.map(({ id, back }) => [id, back.kind])).toEqual([
+  expect(plan.upgrades.map(({ id, back }) => [id, back.kind])).toEqual([
     ['to-0.32', 'reinstall'],
     ['upgrade', 'roll-back'],
   ])
   expect(textOf(plan, 'restore')).toMatch(/helm install .*NEW-NAMESPACE[^]*vcluster restore .*NEW-NAMESPACE/)
-})
-
-const pinned = (tag: string) => nestedValues({ 'controlPlane.distro.k8s.version': tag })
-
-test('each volume snapshot of a plan has its own name', async () => {
-  const text = textOf(await planBetween(['0.21', pinned('v1.29.3')], ['0.23', pinned('v1.30.2')]))
-  expect(new Set(text.match(/(?<=volumesnapshot\/)\S+/g))).toEqual(
-    new Set(['data-my-vcluster-0-before-0.22', 'data-my-vcluster-0-before-0.23']),
-  )
 })

@@ -1,21 +1,16 @@
 import { t } from '../../../i18n/index.ts'
 import type { State } from '../../cluster/changes/state.ts'
-import { command } from '../../text/shell/command.ts'
+import { command, type Command } from '../../text/shell/command.ts'
 import { machinesOf } from '../../cluster/assumptions/machines.ts'
 import { inDocker } from '../../exchange/targets/docker.ts'
 import { serviceCommand } from '../../exchange/targets/standalone.ts'
 import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
+import type { AppliedChange } from '../runbook/installers.ts'
 import { type PlanInput, shownInstaller, shownRelease } from './input.ts'
-import {
-  type OnMachines,
-  restoreBlocks,
-  snapshotBlocks,
-  toolBlocks,
-  upgradeWarning,
-} from '../runbook/without-host.ts'
-import { type RunbookBlock, write } from '../runbook/write.ts'
+import { type OnMachines, restoreBlocks, snapshotBlocks, upgradeWarning } from '../runbook/without-host.ts'
+import { type RunbookBlock, toolBlocks, write } from '../runbook/write.ts'
 
-const look = ({ from }: PlanInput): readonly string[] => [
+const look = ({ from }: PlanInput): readonly Command[] => [
   from.deploymentMode === 'docker' ? inDocker('list') : serviceCommand('is-active'),
   command('kubectl get', 'nodes'),
 ]
@@ -39,13 +34,13 @@ function onMachines(input: PlanInput, { catalog, overrides }: State): OnMachines
   return machines && { config, catalog, machines }
 }
 
-export function snapshotWithoutHost(input: PlanInput, side: State): readonly RunbookBlock[] {
-  const cluster = onMachines(input, side)
+export function snapshotWithoutHost(input: PlanInput, state: State): readonly RunbookBlock[] {
+  const cluster = onMachines(input, state)
   return cluster ? snapshotBlocks(cluster) : []
 }
 
-export function restoreWithoutHost(input: PlanInput, side: State): readonly RunbookBlock[] {
-  const cluster = onMachines(input, side)
+export function restoreWithoutHost(input: PlanInput, state: State): readonly RunbookBlock[] {
+  const cluster = onMachines(input, state)
   return cluster ? restoreBlocks(cluster) : []
 }
 
@@ -54,16 +49,17 @@ export function applyWithoutHost(
   input: PlanInput,
   from: State,
   { catalog }: State,
-  file: string,
+  { file = 'values.yaml', version = catalog.chartVersion }: Pick<AppliedChange, 'file' | 'version'>,
 ): readonly RunbookBlock[] {
   const [installer, release] = [shownInstaller(input), shownRelease(input)]
   const { deploymentMode } = input.from
   const isNewVersion = from.catalog.chartVersion !== catalog.chartVersion
-  const changed = { installer, release, chart: catalog, file, isPaused: false }
+  const chart = { chartVersion: version }
+  const changed = { installer, release, chart, file, isPaused: false }
   return [
     ...(isNewVersion && deploymentMode === installer.tool ? [upgradeWarning({ deploymentMode })] : []),
     ...(isNewVersion && installer.tool === 'standalone'
-      ? [write.command(upgradeCommand(installer, release, catalog, file) ?? '')]
+      ? [write.command(upgradeCommand(installer, release, chart, file) ?? [])]
       : toolBlocks(installerTools[installer.tool].apply({ ...changed, purpose: 'upgrade' }))),
     write.command(look(input), t`The same result as before.`),
   ]

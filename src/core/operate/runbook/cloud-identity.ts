@@ -4,7 +4,7 @@ import type { Release } from '../../config.ts'
 import { parseDnsLabel, parseDnsSubdomain } from '../../text/formats/names.ts'
 import { sha256 } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, expanded } from '../../text/shell/command.ts'
+import { commandText, expanded } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { safeName } from './runbook-context.ts'
 
@@ -78,7 +78,7 @@ const trustPolicy = (statement: JsonObject): string =>
 
 const annotate = ({ namespace, name }: ServiceAccount, annotation: string): readonly [string, string] => [
   t`Then, in the virtual cluster:`,
-  command('kubectl annotate', 'serviceaccount', name, ['--namespace', namespace], expanded(annotation)),
+  commandText('kubectl annotate', 'serviceaccount', name, ['--namespace', namespace], expanded(annotation)),
 ]
 
 const withVariables = (): string => t`Set the variables, and bind the identity:`
@@ -101,7 +101,7 @@ export const identityMethods: readonly IdentityMethod[] = [
       ],
       [
         withVariables(),
-        command(
+        commandText(
           'aws eks create-pod-identity-association',
           ['--cluster-name', expanded('$HOST_CLUSTER')],
           ['--role-arn', expanded('$ROLE_ARN')],
@@ -132,7 +132,7 @@ export const identityMethods: readonly IdentityMethod[] = [
     steps: ({ namespace, name }, inside) => [
       [
         withVariables(),
-        command(
+        commandText(
           'gcloud iam service-accounts add-iam-policy-binding',
           expanded('$IAM_ACCOUNT_EMAIL'),
           ['--role', 'roles/iam.workloadIdentityUser'],
@@ -148,7 +148,7 @@ export const identityMethods: readonly IdentityMethod[] = [
     steps: (onHost, inside) => [
       [
         withVariables(),
-        command(
+        commandText(
           'az identity federated-credential create',
           ['--name', safeName(onHost.namespace, onHost.name).replaceAll('.', '-')],
           ['--identity-name', expanded('$IDENTITY')],

@@ -19,6 +19,8 @@ interface Pod {
 export interface ModelCluster {
   /** What the tool installs from the reader's files; null once the reader has removed the release from them. */
   wanted: readonly Manifest[] | null
+  /** The reader's file has no sync policy, so applying it resumes nothing. */
+  isManual: boolean
   /** Follows the commands, and returns what they break. */
   readonly run: (calls: readonly Call[]) => readonly string[]
   /** What is left half changed. */
@@ -35,7 +37,7 @@ const claimsOf = ({ claimTemplates }: Workload, pod: string): readonly string[] 
 
 /** Commands that change nothing in the host cluster, or nothing that matters here. */
 const harmless =
-  /^(?:kubectl (?:get|describe|logs|top|cp|port-forward|version|config|auth|annotate|kustomize|create|rollout restart)|helm (?:version|show|status|get|history|list|pull|push)|vcluster (?:platform login|version|upgrade|snapshot|certs|token|list)|flux get|argocd app get|terraform (?:init|plan)|etcdctl|etcdutl|pg_dump|pg_restore|mysqldump|mysql|openssl|docker)\b/
+  /^(?:kubectl (?:get|describe|logs|top|cp|port-forward|version|config|auth|annotate|kustomize|create|run|rollout restart)|helm (?:version|show|status|get|history|list|pull|push)|vcluster (?:platform login|version|upgrade|snapshot|certs|token|list)|flux get|argocd app get|terraform (?:init|plan)|etcdctl|etcdutl|pg_dump|pg_restore|mysqldump|mysql|openssl|docker|gzip|chmod|mv)\b/
 
 /** Commands for objects of the release, which must exist. */
 const needsObjects = /^kubectl (?:get|describe|logs|exec|cp|port-forward|rollout|scale|patch|delete|wait)\b/
@@ -143,10 +145,10 @@ export function clusterModel(tool: Installer['tool'], running: readonly Manifest
       for (const ref of refs)
         if (known.has(ref) && !exists(ref) && option(args, '--for') !== 'delete')
           faults.push(`no longer exists: ${text}`)
-    if (verb === 'apply') {
-      if (file === '-') applyInput(input)
-      else if (tool === 'argo-cd') {
-        open.delete('paused tool')
+    if (file === '-') applyInput(input)
+    else if (verb === 'apply') {
+      if (tool === 'argo-cd') {
+        if (!cluster.isManual) open.delete('paused tool')
         hasOneReplica = false
       } else apply(cluster.wanted)
     } else if (verb === 'scale') {
@@ -214,6 +216,7 @@ export function clusterModel(tool: Installer['tool'], running: readonly Manifest
 
   const cluster: ModelCluster = {
     wanted: running,
+    isManual: false,
     run(calls) {
       faults = []
       for (const call of calls) step(call)

@@ -1,12 +1,15 @@
 import { t } from '../../../i18n/index.ts'
 import { takeOver } from '../../chart/facts/failure-times.ts'
 import { leaseOf } from '../../cluster/failures/installation.ts'
-import { command, expanded } from '../../text/shell/command.ts'
+import { command, type Command, expanded } from '../../text/shell/command.ts'
+import { assign, onExit, procedure, shellCode } from '../../text/shell/compose.ts'
+import { rollout } from './installers.ts'
 import { runtimeNames, type RunbookFacts } from './runbook-context.ts'
-import { execEtcdctl, type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
+import { deployedAccess, etcdctl } from './stores/etcd-access.ts'
+import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
 
 /** Sets `leader` to the name of the pod that holds the Lease. */
-function findLeader(facts: RunbookFacts): readonly string[] {
+function findLeader(facts: RunbookFacts): readonly Command[] {
   const { lease, leaseNamespace, holderSuffix } = runtimeNames(facts)
   const holder = command(
     'kubectl get',
@@ -14,7 +17,11 @@ function findLeader(facts: RunbookFacts): readonly string[] {
     ['--output', 'jsonpath={.spec.holderIdentity}'],
     ['--namespace', leaseNamespace],
   )
-  return [`leader=$(${holder})`, `leader=\${leader%${holderSuffix}}`, 'echo "$leader"']
+  return [
+    assign('leader', holder),
+    assign('leader', { shell: `\${leader%${holderSuffix}}` }),
+    shellCode`echo "$leader"`,
+  ]
 }
 
 function controlPlaneBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
@@ -52,7 +59,7 @@ function etcdBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
       [
         kubectl(facts, 'delete', `pod/${last}`),
         kubectl(facts, 'rollout status', etcd.ref, ['--timeout', '10m']),
-        execEtcdctl(facts, etcd, 'endpoint health', ['--cluster']),
+        etcdctl(deployedAccess(facts, etcd), null, 'endpoint health', ['--cluster']),
       ],
       t`The API keeps responding, the member comes back with its data, and every endpoint is healthy.`,
     ),
@@ -67,13 +74,11 @@ const owners =
  * virtual cluster (measured with kubectl 1.34.3; loft-sh/vcluster pkg/util/translate/translate.go@v0.36.1, `GetOwnerReference`).
  */
 function drainBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
-  const { controlPlane, etcd } = facts
-  if (controlPlane.replicas < 2) return []
+  if (facts.controlPlane.replicas < 2) return []
   const findNode = [
     ...findLeader(facts),
-    `node=$(${kubectl(facts, 'get', expanded('pod/$leader'), ['--output', 'jsonpath={.spec.nodeName}'])})`,
+    assign('node', kubectl(facts, 'get', expanded('pod/$leader'), ['--output', 'jsonpath={.spec.nodeName}'])),
   ]
-  const workloads = etcd ? [etcd, controlPlane] : [controlPlane]
   return [
     write.text(
       t`Then drain a node. This evicts all pods on it, including those of other virtual clusters, so do it in a maintenance window.`,
@@ -92,7 +97,8 @@ function drainBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
       t`The pods on the node of the leader. Those with the CONTROLLER <none> would not be recreated, so the drain evicts nothing while there are any: delete them first, or add --force to delete them with the drain.`,
     ),
     write.command(
-      [
+      procedure(
+        onExit(command('kubectl uncordon', expanded('$node'))),
         command(
           'kubectl drain',
           expanded('$node'),
@@ -100,11 +106,10 @@ function drainBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
           ['--delete-emptydir-data'],
           ['--timeout', '5m'],
         ),
-        command('kubectl uncordon', expanded('$node')),
-        ...workloads.map(({ ref }) => kubectl(facts, 'rollout status', ref, ['--timeout', '10m'])),
-      ],
+      ),
       t`The drain finishes, and the API keeps responding. "Cannot evict pod": a disruption budget allows no evictions. The node accepts pods again, even if the drain failed.`,
     ),
+    write.command(rollout(facts)),
   ]
 }
 

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { dnsIn, dnsLabels } from '../../cluster/topology/workloads.ts'
 import { lacksHost } from '../../cluster/topology/missing-values.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, into, shellQuote } from '../../text/shell/command.ts'
+import { command, type Command, inputFile, into, shellQuote } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { connectCommand, toolNames } from '../../exchange/targets/commands.ts'
 import { type PlatformConnection, platformConnection } from '../../exchange/targets/connect-platform.ts'
@@ -10,6 +10,7 @@ import { dnsRecord } from '../../exchange/targets/dns-record.ts'
 import { connects, installStages, usualFiles } from '../../exchange/targets/install-files.ts'
 import { targetFor, terraformFile } from '../../exchange/targets/tool-targets.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
+import { procedure, shellCode, verbatim } from '../../text/shell/compose.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { kubectlSelector, objectName, flagAt, runtimeNames, type RunbookFacts } from './runbook-context.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
@@ -76,7 +77,12 @@ function byKubectl(facts: RunbookFacts): readonly RunbookBlock[] {
   return [
     write.text(t`Or with kubectl alone:`),
     write.command(
-      ['umask 077', kubectl(facts, 'get', secret, ['--output', output], into(kubeConfig))],
+      [
+        procedure(
+          shellCode`umask 077`,
+          kubectl(facts, 'get', secret, ['--output', output], into(kubeConfig)),
+        ),
+      ],
       t`A kubeconfig with full access to the virtual cluster. "not found": the control plane is not ready yet.`,
     ),
     ...(server === ''
@@ -88,7 +94,7 @@ function byKubectl(facts: RunbookFacts): readonly RunbookBlock[] {
         ]
       : [write.text(t`The kubeconfig points to ${server}.`)]),
     write.command(
-      command('kubectl get', 'namespaces', ['--kubeconfig', kubeConfig]),
+      command('kubectl get', 'namespaces', ['--kubeconfig', inputFile(kubeConfig)]),
       t`The namespaces of the virtual cluster, not those of the host cluster.`,
     ),
   ]
@@ -110,7 +116,13 @@ function dnsCheck(facts: RunbookFacts): readonly RunbookBlock[] {
 /** The DNS record of the API server; null if it needs none. */
 export const dnsSection: SectionWriter = ({ view, config }) => {
   const record = dnsRecord(view.effective, config.release)
-  return record && { id: 'dns', title: record.title, blocks: [write.command(record.command, record.note)] }
+  return (
+    record && {
+      id: 'dns',
+      title: record.title,
+      blocks: [write.command(verbatim(record.command, 'nothing'), record.note)],
+    }
+  )
 }
 
 /** How to connect to the virtual cluster. */
@@ -134,8 +146,12 @@ export const connect: SectionWriter = (facts) => {
 /** Provides the licence. `first`: commands that must run before. */
 export const platformBlocks = (
   { reason, note, commands }: PlatformConnection,
-  first: readonly string[] = [],
-): readonly RunbookBlock[] => [write.text(`${reason}. ${note}`), write.command([...first, ...commands])]
+  first: readonly Command[] = [],
+): readonly RunbookBlock[] => [
+  ...first.map((one) => write.command(one)),
+  write.lead(`${reason}. ${note}`),
+  write.command(commands),
+]
 
 /** The first installation; null if the release exists already. */
 export const installSection: SectionWriter = (facts) => {
@@ -170,7 +186,7 @@ export const installSection: SectionWriter = (facts) => {
             : t`Save ${names} in the current directory.`,
       ),
       ...(platform ? platformBlocks(platform, namespace) : []),
-      ...stages.map(({ commands, note }) => write.command(commands, note)),
+      ...stages.map(({ commands, note }) => write.command(verbatim(commands, 'cluster'), note)),
       ...(connects(target)
         ? [write.command(command('vcluster disconnect'), t`kubectl uses the host cluster again.`)]
         : []),

@@ -1,36 +1,24 @@
 import { t } from '../../../i18n/index.ts'
-import type { ChangeEffect } from '../../cluster/changes/effect.ts'
 import type { Installer } from '../../config.ts'
+import { connectCommand } from '../../exchange/targets/commands.ts'
 import { placed } from '../../exchange/targets/own-registry.ts'
-import { installerTools, isUndone } from '../../exchange/targets/tools.ts'
+import { installerTools, isUndone, toolOf } from '../../exchange/targets/tools.ts'
+import { type Command, inner, type Word } from '../../text/shell/command.ts'
 import type { NamedWorkload, RunbookFacts } from './runbook-context.ts'
-import { type RunbookBlock, kubectl, write } from './write.ts'
+import { waitForRollout } from './stores/procedure.ts'
+import { kubectl, type RunbookBlock, toolBlocks, write } from './write.ts'
 
-/** Input for the steps of one change. */
-export interface UpgradeContext {
-  /** The running installation. */
-  readonly before: RunbookFacts
+/** A change of the chart or the values, as the tool that installed the release applies it. */
+export interface AppliedChange {
   /** The installation after the change. */
   readonly after: RunbookFacts
-  readonly effects: readonly ChangeEffect[]
   readonly installer: Installer
   /** An earlier step has paused Flux or Argo CD. */
   readonly isPaused: boolean
-  /** The values file of the new installation. */
-  readonly file: string
-  /** Returns to the running installation; empty if that takes a restore. */
-  readonly rollback: readonly RunbookBlock[]
-}
-
-export interface Writer {
-  readonly title: (journey: UpgradeContext) => string
-  readonly blocks: (journey: UpgradeContext) => readonly RunbookBlock[]
-}
-
-/** What the upgrade itself needs. */
-export interface UpgradeNeeds extends Pick<UpgradeContext, 'after' | 'installer' | 'isPaused'> {
-  /** The values file, if it is not `values.yaml`. */
-  readonly file?: string
+  /** The values file, or the tool's own file; by default, the usual one. */
+  readonly file?: Word | undefined
+  /** The chart version, if a variable has it. */
+  readonly version?: Word | undefined
 }
 
 /** In the order in which they become ready. */
@@ -38,15 +26,15 @@ export const workloadsToWatch = ({ etcd, controlPlane }: RunbookFacts): readonly
   etcd ? [etcd, controlPlane] : [controlPlane]
 
 /** Waits until all pods are ready. */
-export const rollout = (facts: RunbookFacts): readonly string[] =>
-  workloadsToWatch(facts).map(({ ref }) => kubectl(facts, 'rollout status', ref, ['--timeout', '10m']))
+export const rollout = (facts: RunbookFacts): readonly Command[] =>
+  workloadsToWatch(facts).map((workload) => waitForRollout(facts, workload))
 
 /** What a plan says about an upgrade with a tool, and the commands that it needs besides those of the tool. */
 interface ToolUpgrade {
-  readonly title: (change: Pick<UpgradeNeeds, 'isPaused'>) => string
+  readonly title: (change: Pick<AppliedChange, 'isPaused'>) => string
   readonly note?: () => string
   /** Must succeed before the pods are replaced. */
-  readonly wait?: (change: UpgradeNeeds) => string
+  readonly wait?: (change: AppliedChange) => Command
 }
 
 const upgrades: Readonly<Record<Installer['tool'], ToolUpgrade>> = {
@@ -85,7 +73,7 @@ const upgrades: Readonly<Record<Installer['tool'], ToolUpgrade>> = {
 }
 
 /** The title of an upgrade with a tool. */
-export const upgradeTitle = (change: Pick<UpgradeNeeds, 'installer' | 'isPaused'>): string =>
+export const upgradeTitle = (change: Pick<AppliedChange, 'installer' | 'isPaused'>): string =>
   upgrades[change.installer.tool].title(change)
 
 /** Applies a change of the values with the tool that installed the release. */
@@ -93,33 +81,37 @@ export function toolCommands({
   installer,
   isPaused,
   after,
-  file = 'values.yaml',
-}: UpgradeNeeds): readonly RunbookBlock[] {
-  const steps = installerTools[installer.tool].apply({
+  file,
+  version,
+}: AppliedChange): readonly RunbookBlock[] {
+  const chart = placed(after.config, after.catalog)
+  const steps = toolOf(installer).apply({
     installer,
     release: after.config.release,
-    chart: placed(after.config, after.catalog),
-    file,
+    chart: { ...chart, chartVersion: version ?? chart.chartVersion },
+    file: file ?? 'values.yaml',
+    objectFile: file,
     isPaused,
     purpose: 'upgrade',
   })
   return steps.map((step) => write.command(step.commands, step.note ?? upgrades[installer.tool].note?.()))
 }
 
-/** The same, and waits for the pods. */
-export function applyChange(change: UpgradeNeeds): readonly RunbookBlock[] {
+/** The same, then waits for the pods, and asks the API for something that it reads from the store. */
+export function applyChange(change: AppliedChange): readonly RunbookBlock[] {
   const { wait } = upgrades[change.installer.tool]
+  const ask = connectCommand(change.after.config, inner('kubectl', 'get', 'namespaces'))
   return [
     ...toolCommands(change),
     // After a rejected upgrade, the old pods are ready as well.
     write.command(
-      [...(wait ? [wait(change)] : []), ...rollout(change.after)],
-      t`After each upgrade, continue only if it had no error and all pods are ready.`,
+      [...(wait ? [wait(change)] : []), ...rollout(change.after), ask],
+      t`Continue only if the upgrade had no error, and the API lists its namespaces.`,
     ),
   ]
 }
 
-const isUndoneBlock = (block: RunbookBlock): boolean => block.kind === 'command' && isUndone(block.text)
+const isUndoneBlock = (block: RunbookBlock): boolean => block.kind === 'command' && isUndone(block)
 
 /**
  * Pauses the tool around the blocks with commands that it would undo. `changed` applies changed values afterwards, which also resumes the
@@ -137,10 +129,9 @@ export function withPause(
   const [pause, resume] = [gitOps.pause(installer), gitOps.resume(installer)]
   return [
     ...blocks.slice(0, first),
-    write.text(`${pause.text}:`),
-    write.command(pause.commands, pause.note),
+    ...toolBlocks([{ ...pause, text: `${pause.text}:` }]),
     ...blocks.slice(first, end),
-    ...(changed ?? [write.text(resume.text), write.command(resume.commands, resume.note)]),
+    ...(changed ?? toolBlocks([{ ...resume, text: `${t`If there was no error:`} ${resume.text}` }])),
     ...blocks.slice(end),
   ]
 }

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { RunbookBlock, Runbook } from './write.ts'
+import type { PastedBlock, Runbook, RunbookBlock } from './write.ts'
 
 /**
  * Puts text on one line of Markdown, with no other meaning than its characters. GitHub and GitLab turn `@name`, `#1` and addresses into
@@ -25,8 +25,8 @@ function fenced(text: string, language: string): string {
 /** A row of a table, with the text of each cell escaped. */
 export const tableRow = (cells: readonly string[]): string => `| ${cells.map(markdownText).join(' | ')} |`
 
-function commandMarkdown({ text, language, note }: Extract<RunbookBlock, { kind: 'command' }>): string {
-  const code = fenced(text, language)
+function commandMarkdown({ text, note }: PastedBlock): string {
+  const code = fenced(text, 'sh')
   return note === undefined ? code : `${code}\n\n${markdownText(note)}`
 }
 

@@ -4,7 +4,8 @@ import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
 import { storeName } from '../../cluster/topology/stores.ts'
 import { failureTable, installationOf, verdictOf } from '../../cluster/failures/index.ts'
 import type { Json, Path } from '../../text/json.ts'
-import { command, expanded } from '../../text/shell/command.ts'
+import { command, type Command, expanded } from '../../text/shell/command.ts'
+import { fillIn } from '../../text/shell/compose.ts'
 import { formatPath, get } from '../../text/values/tree.ts'
 import { type RunbookFacts, flagAt } from './runbook-context.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
@@ -88,7 +89,7 @@ export const immutableSettings: SectionWriter = (facts) => ({
   ],
 })
 
-const certs = ({ config }: RunbookFacts, verb: string): string =>
+const certs = ({ config }: RunbookFacts, verb: string): Command =>
   command(`vcluster certs ${verb}`, config.release.name, ['--namespace', config.release.namespace])
 
 /** The first patch releases of older minor versions that renew certificates while they run; all of 0.34 and later do. */
@@ -136,7 +137,7 @@ const deadNode = (): readonly RunbookBlock[] => [
   ),
   write.command(
     [
-      "NODE='name-of-the-dead-node'",
+      fillIn('NODE', 'name-of-the-dead-node'),
       command('kubectl get', 'nodes'),
       command('kubectl taint', 'node', expanded('$NODE'), taint),
     ],

@@ -1,7 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { placementRules, topologyKeysOf } from '../../cluster/topology/placement.ts'
 import type { Platform } from '../../config.ts'
-import { command, type Option } from '../../text/shell/command.ts'
+import { command, type Command, type Option } from '../../text/shell/command.ts'
+import { verbatim } from '../../text/shell/compose.ts'
+import { groupBy } from '../../text/values/group-by.ts'
 import { read } from '../../text/values/tree.ts'
 import { kubectlSelector, type RunbookFacts, type NamedWorkload } from './runbook-context.ts'
 import { type RunbookBlock, checkBlocks, type SectionWriter, write } from './write.ts'
@@ -30,7 +32,7 @@ function storageBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
   ]
 }
 
-function nodeCommand(workload: NamedWorkload): string {
+function nodeCommand(workload: NamedWorkload): Command {
   const shown = distinct([
     ...topologyKeysOf(workload),
     'kubernetes.io/hostname',
@@ -62,12 +64,11 @@ const zonesFor = (workload: NamedWorkload): number =>
 /** Workloads with the same node requirements share a command. */
 function nodeBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
   const all = workloads(facts)
-  return distinct(all.map(nodeCommand)).map((shared) => {
-    const sharing = all.filter((workload) => nodeCommand(workload) === shared)
+  return [...groupBy(all, (workload) => nodeCommand(workload).text).values()].map((sharing) => {
     const needs = sharing.map(nodesFor).join('; ')
     const zones = Math.max(...sharing.map(zonesFor))
     return write.command(
-      shared,
+      sharing.slice(0, 1).map(nodeCommand),
       zones > 1
         ? t`Ready nodes in at least ${zones} zones: ${needs}. Each of them has a value for the labels that spread the pods.`
         : t`Ready nodes: ${needs}. Each of them has a value for the labels that spread the pods.`,
@@ -75,7 +76,7 @@ function nodeBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
   })
 }
 
-const canCreate = (resource: string, ...options: readonly Option[]): string =>
+const canCreate = (resource: string, ...options: readonly Option[]): Command =>
   command('kubectl auth can-i', 'create', resource, ...options)
 
 /** Checks permissions for the rendered objects. Those for cluster roles are the ones most often missing. */
@@ -110,7 +111,9 @@ function openErrors({ view }: RunbookFacts): readonly RunbookBlock[] {
 /** What this installation always needs first, such as copies of the images and the namespace of its Secrets. */
 const preparation = ({ view }: RunbookFacts): readonly RunbookBlock[] =>
   view.checks.flatMap(({ help, title }) =>
-    help?.kind === 'preparation' ? [write.command(help.text, t`Afterwards: ${title}.`)] : [],
+    help?.kind === 'preparation'
+      ? [write.command(verbatim(help.text, 'cluster'), t`Afterwards: ${title}.`)]
+      : [],
   )
 
 /** Checks before the installation. */

@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
-import { command } from '../../text/shell/command.ts'
+import { command, type Command } from '../../text/shell/command.ts'
 import type { ToolStep } from '../../exchange/targets/installer-tool.ts'
 import { installerTools } from '../../exchange/targets/tools.ts'
 import { read } from '../../text/values/tree.ts'
-import { waitForNoPods } from './back-up.ts'
 import { flagAt, safeName, type RunbookFacts, type NamedWorkload } from './runbook-context.ts'
-import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
+import { waitForNoPods } from './stores/procedure.ts'
+import { kubectl, type RunbookBlock, type SectionWriter, toolBlocks, write } from './write.ts'
 
 const workloadsToWatch = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
   etcd ? [controlPlane, etcd] : [controlPlane]
@@ -31,7 +31,7 @@ function removal(facts: RunbookFacts): readonly RunbookBlock[] {
           ),
         ]
       : []),
-    ...steps.flatMap(({ text, commands, note }) => [write.text(text), write.command(commands, note)]),
+    ...toolBlocks(steps),
   ]
 }
 
@@ -63,7 +63,7 @@ function leftNamespaces(facts: RunbookFacts): readonly RunbookBlock[] {
 }
 
 /** A StatefulSet labels its claims like its pods. */
-const listClaims = (facts: RunbookFacts, { selector }: NamedWorkload): string =>
+const listClaims = (facts: RunbookFacts, { selector }: NamedWorkload): Command =>
   kubectl(facts, 'get', 'pvc', ['--selector', selector])
 
 /** What to do with the claims of the StatefulSets. Some are deleted with them, or by the tool. */

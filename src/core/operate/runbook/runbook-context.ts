@@ -143,8 +143,10 @@ export interface RunbookInput {
   /** The catalog of the chart; `chartVersion` is the version to install. */
   readonly catalog: Catalog
   readonly topology: Topology
-  /** Tells the backups of one plan apart: `before-0.29`. A restore reads it from `$BACKUP`, so that one serves all of them. */
-  readonly backupName?: string | undefined
+  /** Flux or Argo CD undo nothing at the moment, so no procedure needs to pause them. */
+  readonly isPaused?: boolean
+  /** The kubectl context of the host cluster, if it is not the current one. */
+  readonly context?: string | undefined
 }
 
 /** Everything that the sections need, with the names from the manifests. */

@@ -38,8 +38,7 @@ function filesFor({ config, catalog, view }: RunbookInput, tool: Installer['tool
   const input = { config, catalog, view, secrets: null, options: { ociChart: null } }
   const result = targets.find(({ id }) => id === targetFor[tool])?.files(input as never)
   if (result?.ok !== true) throw new Error('no files')
-  // The backup of a database, which its stand-in does not write.
-  return { 'database.sql': '', ...Object.fromEntries(result.files.map(({ name, text }) => [name, text])) }
+  return Object.fromEntries(result.files.map(({ name, text }) => [name, text]))
 }
 
 const commandsOf = ({ blocks }: RunbookSection): readonly string[] =>

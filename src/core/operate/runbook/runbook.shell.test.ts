@@ -79,12 +79,17 @@ function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>
 /** Objects that the runbook creates. */
 function ownObjects(calls: readonly Call[]): ReadonlySet<string> {
   const objects = calls.flatMap(({ input }) => (input === '' ? [] : loadAll(input)))
-  return new Set(
-    objects.map((object) => {
-      const { kind, metadata } = object as { kind: string; metadata: { name: string } }
-      return `${kind.toLowerCase()}/${metadata.name}`
-    }),
-  )
+  const created = objects.map((object) => {
+    const { kind, metadata } = object as { kind: string; metadata: { name: string } }
+    // A restore is given the name of a backup.
+    return [metadata.name, metadata.name.replace(/backup-\d+-\d+$/, 'NAME')].map(
+      (name) => `${kind.toLowerCase()}/${name}`,
+    )
+  })
+  const helpers = calls
+    .filter(({ args }) => args[0] === 'run')
+    .map(({ args }) => `pod/${args.find((arg) => arg.endsWith('-restore'))}`)
+  return new Set([...created.flat(), ...helpers])
 }
 
 function checked(input: RunbookInput): readonly Call[] {
@@ -178,7 +183,7 @@ describe('restore', () => {
   test('each member of deployed etcd is restored into its own claim', async () => {
     const input = await runbookCase('0.36', { overrides: sampleValues['deployed etcd']?.[0] ?? {} })
     const calls = callsOf(runbook(input))
-    const restores = calls.filter(({ program, args }) => program === 'etcdutl' && args[1] === 'restore')
+    const restores = calls.filter(({ program, args }) => program === 'etcdutl' && args[2] === 'NAME')
     expect(restores.map(({ args }) => option(args, '--name'))).toEqual([
       'my-vcluster-etcd-0',
       'my-vcluster-etcd-1',
@@ -189,7 +194,7 @@ describe('restore', () => {
       expect(option(args, '--initial-cluster')).toContain(
         `${option(args, '--name') ?? ''}=${option(args, '--initial-advertise-peer-urls') ?? ''}`,
       )
-    const pods = loadAll(calls.find(({ args }) => args[0] === 'apply')?.input ?? '')
+    const pods = calls.flatMap(({ args }) => loadAll(option(args, '--overrides') ?? ''))
     expect(pods).toMatchObject(
       [0, 1, 2].map((at) => ({
         spec: { volumes: [{ persistentVolumeClaim: { claimName: `data-my-vcluster-etcd-${at}` } }] },
@@ -199,13 +204,13 @@ describe('restore', () => {
 
   test('a volume snapshot is restored into the claim of the StatefulSet', async () => {
     const input = await runbookCase('0.20')
-    const [taken, restored] = callsOf(runbook(input)).filter(({ args }) => args[0] === 'apply')
+    const [taken, restored] = callsOf(runbook(input)).filter((call) => call.input !== '')
     expect(load(taken?.input ?? '')).toMatchObject({
       spec: { source: { persistentVolumeClaimName: 'data-my-vcluster-0' } },
     })
     expect(load(restored?.input ?? '')).toMatchObject({
       metadata: { name: 'data-my-vcluster-0', labels: { app: 'vcluster', release: 'my-vcluster' } },
-      spec: { accessModes: ['ReadWriteOnce'], dataSource: { name: 'data-my-vcluster-0' } },
+      spec: { accessModes: ['ReadWriteOnce'], dataSource: { name: 'data-my-vcluster-0-NAME' } },
     })
   })
 })

@@ -23,9 +23,9 @@ const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =>
 
 describe('backup', () => {
   test.each([
-    ['0.20', 'embedded SQLite', 'kind: VolumeSnapshot'],
-    ['0.23', 'embedded etcd', 'kind: VolumeSnapshot'],
-    ['0.24', 'k0s', 'kind: VolumeSnapshot'],
+    ['0.20', 'embedded SQLite', '"kind":"VolumeSnapshot"'],
+    ['0.23', 'embedded etcd', '"kind":"VolumeSnapshot"'],
+    ['0.24', 'k0s', '"kind":"VolumeSnapshot"'],
     ['0.24', 'embedded SQLite', 'vcluster snapshot my-vcluster'],
     ['0.30', 'embedded SQLite', 'vcluster snapshot create my-vcluster'],
     ['0.36', 'embedded etcd', 'vcluster snapshot get my-vcluster'],
@@ -43,7 +43,9 @@ describe('backup', () => {
     ['0.34', ['vcluster snapshot create', 'vcluster restore']],
   ])('snapshot commands of %s name the driver where they accept one', async (chart, verbs) => {
     const blocks = await Promise.all(['back-up', 'restore'].map((id) => blocksOf(id, chart)))
-    const commands = commandsIn(blocks.flat()).filter((text) => text.includes('--driver=helm'))
+    const commands = commandsIn(blocks.flat())
+      .flatMap((text) => text.split(/(?<!\\)\n/))
+      .filter((text) => text.includes('--driver=helm'))
     expect(commands.flatMap((text) => /vcluster (?:snapshot \w+|restore)/.exec(text) ?? [])).toEqual(verbs)
   })
 
@@ -53,7 +55,7 @@ describe('backup', () => {
         ['back-up', 'restore'].map((id) => blocksOf(id, chart, { overrides: of('deployed etcd') })),
       ),
     )
-    expect(all.flatMap(commandsIn).filter((text) => /^vcluster /m.test(text))).toEqual([])
+    expect(all.flatMap(commandsIn).filter((text) => /^ *vcluster /m.test(text))).toEqual([])
   })
 })
 
@@ -101,6 +103,7 @@ describe('sections', () => {
 test('the first member of embedded etcd starts alone', async () => {
   const commands = commandsIn(await blocksOf('install', '0.36', { overrides: of('embedded etcd') }))
   expect(commands).toEqual([
+    'kubectl create namespace vcluster-my-vcluster',
     expect.stringContaining('kubectl create secret generic vcluster-platform-api-key'),
     expect.stringMatching(/--set=\S+\.replicas=1\nkubectl wait [^]*readyReplicas}=1/),
     expect.stringMatching(/^helm upgrade [^]*--reuse-values[^]*replicas=3[^]*readyReplicas}=3/),
@@ -119,7 +122,7 @@ describe.each([
   ])('%s of %s pauses the tool before anything that it would undo', async (id, name) => {
     const commands = commandsIn(await blocksOf(id, '0.36', { overrides: of(name) }, by))
     const undone = commands.flatMap((text, index) =>
-      /^(?:kubectl (?:scale|delete statefulset)|vcluster restore)/m.test(text) ? [index] : [],
+      /^ *(?:kubectl (?:scale|delete statefulset)|vcluster restore)/m.test(text) ? [index] : [],
     )
     const [paused, resumed] = [pause, resume].map((words) =>
       commands.findIndex((text) => text.startsWith(words)),

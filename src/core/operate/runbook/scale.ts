@@ -1,9 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
+import { expanded } from '../../text/shell/command.ts'
+import { fillIn } from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
 import { applyChange, withPause } from './installers.ts'
 import type { NamedWorkload, RunbookFacts } from './runbook-context.ts'
+import { gap, jsonWord } from './stores/procedure.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
 
 const setting = 'controlPlane.statefulSet.highAvailability.replicas'
@@ -37,7 +40,7 @@ function growBlocks(facts: RunbookFacts, workload: NamedWorkload): readonly Runb
         t`The volumes of ${workload.ref} are deleted with their StatefulSet. Set their retention policy to Retain and upgrade before you expand them.`,
       ),
     ]
-  const patch = { shell: `'{"spec":{"resources":{"requests":{"storage":"'"$SIZE"'"}}}}'` }
+  const patch = jsonWord({ spec: { resources: { requests: { storage: gap } } } }, expanded('$SIZE'))
   const refs = claims.map((claim) => `pvc/${claim}`)
   const installer = installerOf(facts.config)
   return [
@@ -46,7 +49,7 @@ function growBlocks(facts: RunbookFacts, workload: NamedWorkload): readonly Runb
     ),
     write.command(
       [
-        "SIZE='20Gi'",
+        fillIn('SIZE', '20Gi'),
         ...refs.map((ref) => kubectl(facts, 'patch', ref, ['--patch', patch])),
         kubectl(facts, 'get', ...refs),
       ],

@@ -1,13 +1,13 @@
 import { t } from '../../../i18n/index.ts'
-import { inner } from '../../text/shell/command.ts'
+import { type Command, inner } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { connectCommand } from '../../exchange/targets/commands.ts'
-import { installerTools } from '../../exchange/targets/tools.ts'
+import { toolOf } from '../../exchange/targets/tools.ts'
 import { flagAt, type RunbookFacts } from './runbook-context.ts'
-import { kubectl, type SectionWriter, write } from './write.ts'
+import { kubectl, type SectionWriter, toolBlocks, write } from './write.ts'
 
 /** Runs kubectl in the virtual cluster, without changing the context. */
-const inside = ({ config }: RunbookFacts, ...words: readonly string[]): string =>
+const inside = ({ config }: RunbookFacts, ...words: readonly string[]): Command =>
   connectCommand(config, inner('kubectl', ...words))
 
 /** A pod in the virtual cluster, and where it runs. */
@@ -44,9 +44,7 @@ export const upgradeSection: SectionWriter = (facts) => {
       write.text(
         t`Back up first. Then open the values file in the wizard as a running cluster, and choose another version or change settings: it shows the safe steps, and what cannot be changed.`,
       ),
-      ...installerTools[installer.tool]
-        .apply({ ...changed, purpose: 'upgrade' })
-        .flatMap(({ text, commands, note }) => [write.text(text), write.command(commands, note)]),
+      ...toolBlocks(toolOf(installer).apply({ ...changed, purpose: 'upgrade' })),
     ],
   }
 }

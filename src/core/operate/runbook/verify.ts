@@ -1,16 +1,8 @@
 import { plural, t } from '../../../i18n/index.ts'
 import { command } from '../../text/shell/command.ts'
 import { objectName, runtimeNames, type RunbookFacts, type NamedWorkload } from './runbook-context.ts'
-import {
-  etcdAccess,
-  execEtcdctl,
-  type RunbookBlock,
-  helmForRelease,
-  isRecorded,
-  kubectl,
-  type SectionWriter,
-  write,
-} from './write.ts'
+import { connected, etcdAccess, etcdctl, localEtcdctl, provideCertificates } from './stores/etcd-access.ts'
+import { type RunbookBlock, helmForRelease, isRecorded, kubectl, type SectionWriter, write } from './write.ts'
 
 const etcdPods = ({ replicas }: NamedWorkload): string =>
   replicas > 1
@@ -69,29 +61,34 @@ function leaderBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
 }
 
 function storeBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
-  const { etcd, controlPlane, topology } = facts
+  const { etcd, controlPlane } = facts
+  const access = etcdAccess(facts)
   const table = ['--write-out', 'table'] as const
-  if (etcd && etcd.pods.length > 0 && topology.store === 'deployed-etcd')
+  if (!access) return []
+  if (etcd && access.container)
     return [
       write.command(
         [
-          execEtcdctl(facts, etcd, 'endpoint health', ['--cluster']),
-          execEtcdctl(facts, etcd, 'member list', table),
-          execEtcdctl(facts, etcd, 'endpoint status', ['--cluster'], table),
+          etcdctl(access, null, 'member list', table),
+          etcdctl(access, null, 'endpoint status', ['--cluster'], table),
+          etcdctl(access, null, 'endpoint health', ['--cluster']),
         ],
         t`Every endpoint is healthy, ${etcd.replicas} of ${etcd.replicas} members are started, and exactly one is the leader. A missing member has lost its data or cannot reach the others on port 2380.`,
       ),
     ]
-  const access = etcdAccess(facts)
-  if (!access) return []
   return [
     write.text(t`Query etcd from your machine, with an etcdctl of the same minor version as the server.`),
-    ...access.preparation,
+    ...provideCertificates(access),
     write.command(
-      [access.etcdctl('endpoint health'), access.etcdctl('member list', table)],
-      topology.store === 'embedded-etcd'
-        ? t`The endpoint is healthy; ${controlPlane.replicas} members are started and none is a learner.`
-        : t`The endpoint is healthy; all members are started and none is a learner.`,
+      connected(
+        access,
+        access.ref,
+        localEtcdctl(access, 'endpoint health'),
+        localEtcdctl(access, 'member list', table),
+      ),
+      access.ref === null
+        ? t`The endpoint is healthy; all members are started and none is a learner.`
+        : t`The endpoint is healthy; ${controlPlane.replicas} members are started and none is a learner.`,
     ),
   ]
 }

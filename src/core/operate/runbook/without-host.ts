@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { answersWithout, machineFailures } from '../../cluster/failures/machines.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
-import { command, expanded, shellQuote } from '../../text/shell/command.ts'
+import { command, inputFile, outputFile, shellQuote, variable } from '../../text/shell/command.ts'
 import { usualInstaller } from '../../cluster/assumptions/assume.ts'
 import type { Machines } from '../../cluster/assumptions/machines.ts'
 import { inDocker } from '../../exchange/targets/docker.ts'
@@ -12,19 +12,18 @@ import {
   joinWorker,
   serviceCommand,
 } from '../../exchange/targets/standalone.ts'
-import type { ToolStep } from '../../exchange/targets/installer-tool.ts'
 import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
 import { hostlessInstallSteps } from '../../exchange/targets/hostless-install.ts'
+import { procedure, verbatim } from '../../text/shell/compose.ts'
 import type { RunbookInput } from './runbook-context.ts'
-import { type RunbookBlock, type RunbookSection, write } from './write.ts'
+import { chooseBackup, nameBackup, newBackup, printBackup } from './stores/procedure.ts'
+import { restoreSnapshot, type Snapshots, takeSnapshot } from './stores/snapshots.ts'
+import { type RunbookBlock, type RunbookSection, toolBlocks, write } from './write.ts'
 
 /** A cluster without a host cluster, and its version. */
 export interface OnMachines extends Pick<RunbookInput, 'config' | 'catalog'> {
   readonly machines: Machines
 }
-
-export const toolBlocks = (steps: readonly ToolStep[]): readonly RunbookBlock[] =>
-  steps.flatMap(({ text, commands, note }) => [write.text(text), write.command(commands, note)])
 
 function install({ config, catalog, machines }: OnMachines): readonly RunbookSection[] {
   if (config.release.isUpgrade) return []
@@ -45,9 +44,12 @@ function install({ config, catalog, machines }: OnMachines): readonly RunbookSec
   )
 }
 
-const snapshotUrl = "SNAPSHOT_URL='s3://BUCKET/KEY'"
-const url = expanded('$SNAPSHOT_URL')
-const archiveOf = (name: string): string => `./${name}.tar.gz`
+/** As root on a control-plane machine. */
+const standaloneSnapshots = (name: string): Snapshots => ({
+  name,
+  hasStatus: true,
+  run: (verb, url) => command(`vcluster ${verb}`, ['--standalone'], url),
+})
 
 /** Both modes have snapshots since 0.34. */
 const hasSnapshots = ({ catalog }: OnMachines): boolean => isAtLeast(catalog.minor, '0.34')
@@ -57,18 +59,16 @@ export function snapshotBlocks(cluster: OnMachines): readonly RunbookBlock[] {
   const { name } = cluster.config.release
   if (!hasSnapshots(cluster))
     return [write.warning(t`Snapshots need vCluster 0.34. Until then, keep all manifests in Git.`)]
-  if (cluster.machines.deploymentMode === 'docker')
+  if (cluster.machines.deploymentMode === 'standalone')
     return [
-      write.command(inDocker('snapshot create', name, archiveOf(name)), t`The cluster stops meanwhile.`),
+      write.text(t`Run this as root on a control-plane machine. The snapshot contains no volumes.`),
+      ...takeSnapshot(standaloneSnapshots(name)),
     ]
+  const take = inDocker('snapshot create', name, outputFile(newBackup))
   return [
     write.command(
-      [
-        snapshotUrl,
-        command('vcluster snapshot create', ['--standalone'], url),
-        command('vcluster snapshot get', ['--standalone'], url),
-      ],
-      t`As root on a control-plane machine. Repeat the last command until the snapshot is completed. It contains no volumes.`,
+      procedure(nameBackup(`./${name}-`, '.tar.gz'), take, printBackup),
+      t`The cluster stops meanwhile.`,
     ),
   ]
 }
@@ -80,8 +80,9 @@ export function restoreBlocks(cluster: OnMachines): readonly RunbookBlock[] {
   const { name } = config.release
   if (machines.deploymentMode === 'docker')
     return [
+      chooseBackup(),
       write.command(
-        inDocker('restore', `${name}-restored`, archiveOf(name)),
+        inDocker('restore', `${name}-restored`, inputFile(variable('BACKUP'))),
         t`A second cluster with the state of the snapshot.`,
       ),
     ]
@@ -94,8 +95,8 @@ export function restoreBlocks(cluster: OnMachines): readonly RunbookBlock[] {
           ),
         ]
       : []),
-    write.command(
-      [snapshotUrl, command('vcluster restore', ['--standalone'], url)],
+    ...restoreSnapshot(
+      standaloneSnapshots(name),
       t`It stops the service, restores and starts it. If DNS fails afterwards, restart the service once more.`,
     ),
   ]
@@ -126,7 +127,7 @@ function changes({ config, catalog, machines }: OnMachines): readonly RunbookSec
       blocks: [
         write.text(t`Take a snapshot first. Upgrade one minor version at a time, and replace VERSION.`),
         upgradeWarning(machines),
-        write.command(upgradeCommand(installer, release, 'VERSION', file) ?? ''),
+        write.command(upgradeCommand(installer, release, 'VERSION', file) ?? []),
       ],
     },
   ]
@@ -146,7 +147,7 @@ function operateDocker({ config: { release } }: OnMachines): readonly RunbookSec
     {
       id: 'logs',
       title: t`Read the log`,
-      blocks: [write.command(logCommand('docker', name))],
+      blocks: [write.command(verbatim(logCommand('docker', name), 'nothing'))],
     },
   ]
 }
@@ -176,7 +177,7 @@ function operateStandalone({ config: { release }, machines }: OnMachines): reado
       title: t`Read the log`,
       blocks: [
         write.command(
-          logCommand('standalone', release.name),
+          verbatim(logCommand('standalone', release.name), 'nothing'),
           t`If the service restarts every 5 seconds, the first error names the cause.`,
         ),
       ],

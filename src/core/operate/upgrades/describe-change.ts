@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { effectSummary } from '../../cluster/changes/effect.ts'
 import {
   countUpgrades,
   type ChangeEffect,
@@ -57,7 +58,7 @@ export function groupNote(group: EffectGroup, { from, to, effects, missing, plan
     ...(note === '' || upgrades === 1
       ? []
       : [
-          note.includes('etcd')
+          effects.some(({ effect, part }) => part === 'etcd' && effectSummary(effect) === note)
             ? t`This applies to each upgrade that changes etcd.`
             : t`This applies to each of the ${upgrades} upgrades.`,
         ]),

@@ -116,7 +116,7 @@ export function changeMarkdown(
   const isTooLong =
     file !== null && !isHidden && diffText(file.before, file.after).length > 2 * longestComment
   const diff = file && !isHidden && !isTooLong ? diffOf(file, [from.overrides, to.overrides]) : ''
-  const sections = plan.steps.map((step, index) => ({ ...step, title: `${index + 1}. ${step.title}` }))
+  const sections = plan.shownSteps.map((step, index) => ({ ...step, title: `${index + 1}. ${step.title}` }))
   const parts = [
     diff === '' || !file ? '' : folded(t`Changes in ${markdownText(file.name)}`, diffBlock(diff)),
     sections.length === 0 ? '' : folded(t`The plan`, runbookMarkdown({ title: t`Plan`, sections }, 3)),

@@ -101,8 +101,8 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
       next: null,
       ahead: [],
     }
-  const hops = minors.filter((one) => compareMinors(one, minor) > 0 && compareMinors(one, latest) <= 0)
-  const target = hops.at(-1)
+  const newer = minors.filter((one) => compareMinors(one, minor) > 0 && compareMinors(one, latest) <= 0)
+  const target = newer.at(-1)
   const isLeaving32 = target !== undefined && !isAtLeast(minor, '0.33') && isAtLeast(target, '0.33')
   const following = await versionOf(target ?? minor)
   const needsPatch =
@@ -114,9 +114,11 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
   const to = { convert: current, patch: now, minor: following }[kind]
   const isK3s = get(from.effective, k3s) === true
   const ahead = [
-    ...(isK3s && kind !== 'convert' && hops.some((one) => isAtLeast(one, '0.33')) ? [laterConversion()] : []),
+    ...(isK3s && kind !== 'convert' && newer.some((one) => isAtLeast(one, '0.33'))
+      ? [laterConversion()]
+      : []),
     ...(get(from.effective, k0s) === true && !isAtLeast(minor, '0.26') ? [endOfK0s()] : []),
-    ...keptKubernetes(from, (await versionOf(hops[0] ?? minor)) ?? now),
+    ...keptKubernetes(from, (await versionOf(newer[0] ?? minor)) ?? now),
   ]
   if (!to || (kind === 'patch' && !isNewer(to, from))) return { blockers: [], next: null, ahead }
   const adapted =
@@ -142,12 +144,12 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
   const effects = isPartial ? [] : last.rejections.length > 0 ? effectsOf(from, last) : plan.effects
   const version = to.catalog.chartVersion
   const fixes = adapted.blockers.length + corrections.length
-  const later = kind === 'minor' ? hops.length - 1 : hops.length
+  const later = kind === 'minor' ? newer.length - 1 : newer.length
   return {
     blockers: [
       ...adapted.blockers,
       ...corrections.map(correction),
-      ...plan.stops
+      ...plan.intermediate
         .flatMap(({ corrections: first }) => first)
         .map(({ title }) => ({ title, text: title, isOpen: true })),
       ...effects.filter(({ severity }) => severity === 'error').map(damage),

@@ -2,13 +2,15 @@ import type { State } from '../../cluster/changes/index.ts'
 import { rewriteFile } from '../../exchange/import/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { minimise } from '../../text/values/coalesce.ts'
-import { valuesYaml } from '../../text/values/write-yaml.ts'
+import { dumpYaml, valuesYaml } from '../../text/values/write-yaml.ts'
 
 /** What a step changes in the user's file. */
 interface Step extends Pick<State, 'catalog'> {
   /** The release to update, if the file installs several. */
   readonly release: string
   readonly values: JsonObject
+  /** The key below which a wrapper chart has the values. */
+  readonly wrapper?: string | undefined
   /** Objects of other files, from which the file takes values. */
   readonly around?: readonly JsonObject[]
 }
@@ -27,14 +29,15 @@ export interface StepFile {
 /** The user's own file for a step: only the lines of the version and of changed values differ. */
 export async function stepFile(
   file: string | null,
-  { release, catalog, values, around = [] }: Step,
+  { release, catalog, values, wrapper, around = [] }: Step,
 ): Promise<StepFile> {
   const version = catalog.chartVersion
   const own = file === null ? null : await rewriteFile(file, { release, values, version, around })
+  const minimal = minimise(catalog.defaults, values)
   return own && !own.open.includes('values')
     ? { text: own.text, kind: 'file', hasVersion: !own.open.includes('version') }
     : {
-        text: valuesYaml(catalog, minimise(catalog.defaults, values)),
+        text: wrapper === undefined ? valuesYaml(catalog, minimal) : dumpYaml({ [wrapper]: minimal }),
         kind: 'values',
         hasVersion: false,
         ...(own?.hasSecret && { hasSecret: true }),

@@ -4,7 +4,7 @@ import tools from './tools.json' with { type: 'json' }
 export interface Call {
   readonly program: string
   readonly args: readonly string[]
-  /** Its standard input; recorded for `kubectl apply` only. */
+  /** Its standard input; recorded for `--filename=-` only. */
   readonly input: string
 }
 
@@ -62,7 +62,7 @@ function kubectlFaults(
 }
 
 /** Programs whose arguments are not in the table. */
-export const unchecked = 'openssl cat rm sh ls df base64 bash uname scp sysctl tee'.split(' ')
+export const unchecked = 'openssl cat rm sh ls df base64 bash uname scp sysctl tee mv chmod gzip'.split(' ')
 
 /** Why the tool would reject a call, or do something else than it says; empty if it is right. */
 export function callFaults({ program, args }: Pick<Call, 'program' | 'args'>): readonly string[] {

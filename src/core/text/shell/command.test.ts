@@ -2,24 +2,28 @@ import fc from 'fast-check'
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { callFaults } from './call-faults.fixture.ts'
-import { command, expanded, inlineCommand, inner, into, shellQuote } from './command.ts'
+import { commandText, expanded, inlineCommand, inner, into, shellQuote } from './command.ts'
 
 test.each([
-  ['arguments', command('kubectl get', 'pods'), 'kubectl get pods'],
-  ['an option is one word', command('a b', ['--c', 'd e'], ['--f']), `a b --c='d e' --f`],
+  ['arguments', commandText('kubectl get', 'pods'), 'kubectl get pods'],
+  ['an option is one word', commandText('a b', ['--c', 'd e'], ['--f']), `a b --c='d e' --f`],
   [
     'text for the shell',
-    command('a', expanded('$B'), ['--c', expanded('$D')], into('e f')),
+    commandText('a', expanded('$B'), ['--c', expanded('$D')], into('e f')),
     `a "$B" --c="$D" > 'e f'`,
   ],
-  ['an inner command', command('a', 'b', inner('c', '-d', ['--e', 'f']), ['--g']), 'a b --g -- c -d --e=f'],
-  ['names like options', command('a', '-n', 'b', ['--c', 'd']), 'a --c=d -- -n b'],
-  ['no arguments', command('a b'), 'a b'],
+  [
+    'an inner command',
+    commandText('a', 'b', inner('c', '-d', ['--e', 'f']), ['--g']),
+    'a b --g -- c -d --e=f',
+  ],
+  ['names like options', commandText('a', '-n', 'b', ['--c', 'd']), 'a --c=d -- -n b'],
+  ['no arguments', commandText('a b'), 'a b'],
 ])('%s', (_, text, expected) => expect(text).toBe(expected))
 
 test('a long command continues on the next line, with its first argument on the first', () => {
   const parts = ['b'.repeat(80), ['--c', 'd'.repeat(40)], ['--e', 'f'.repeat(40)], ['--g']] as const
-  expect(command('a', ...parts)).toBe(
+  expect(commandText('a', ...parts)).toBe(
     `a ${'b'.repeat(80)} \\\n  --c=${'d'.repeat(40)} \\\n  --e=${'f'.repeat(40)} --g`,
   )
   expect(inlineCommand('a', ...parts)).not.toContain('\n')

@@ -10,19 +10,32 @@ const programs = [...Object.keys(tools), ...unchecked]
 /** The pod in the Lease while the commands run. */
 export const leader = 'some-leader'
 
-/** A stand-in that records its arguments and returns the leader as the Lease would. */
+/** What other commands look for in the output of a program. */
+const outputs: Readonly<Record<string, string>> = {
+  kubectl: `${leader}-external-vcluster-controller`,
+  vcluster: 'Completed',
+  gzip: '-- Dump completed',
+}
+
+/** A stand-in that records its arguments. Calls that begin with `$failing` fail. */
 const stub = (program: string): string => `${program}() {
   input=''
   case "$*" in
-    apply*--filename=-*) while IFS= read -r line; do input="$input$line
+    *--filename=-*) while IFS= read -r line || test -n "$line"; do input="$input$line
 "; done ;;
   esac
   printf '%s\\0' "$#" ${program} "$@" "$input" >&3
-  printf '%s' '${leader}-external-vcluster-controller'
+  case "${program} $*" in "$failing"*) return 1 ;; esac
+  printf '%s' '${outputs[program] ?? ''}'
 }`
 
-/** The only programs that really run: they edit files for the next one. */
-const editors = ['sed', 'awk'].map((name) => `${name}=$(command -v ${name})\n${name}() { "$${name}" "$@"; }`)
+/** The only programs that really run: they edit files and text for the next one. */
+const editors = ['sed', 'awk', 'grep', 'tail', 'mktemp', 'date'].map(
+  (name) => `${name}=$(command -v ${name})\n${name}() { "$${name}" "$@"; }`,
+)
+
+/** No time passes, and no process is left to end. */
+const instant = ['sleep() { wait; }', 'kill() { :; }', "failing='no program'"]
 
 /** The stand-ins are functions, whose names have no folder. */
 const withoutFolder = (commands: string): string =>
@@ -41,11 +54,13 @@ export function runGroups(
   files: Readonly<Record<string, string>> = {},
 ): readonly (readonly Call[])[] {
   const folder = mkdtempSync(join(tmpdir(), 'commands-'))
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
+  for (const [name, text] of Object.entries({ NAME: 'a backup', ...files }))
+    writeFileSync(join(folder, name), text)
   const commands = groups.flatMap((group) => [separator, ...group.map(withoutFolder)])
   const script = [
     'set -eu',
     ...editors,
+    ...instant,
     ...programs.map(stub),
     'PATH=/nowhere',
     'exec 3>calls',

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { command, expanded } from './command.ts'
+import { commandText, expanded } from './command.ts'
 import { isPasteable, powershellText, readingInput, scriptText, usingVariable } from './script.ts'
 
 const run = (script: string): string => execFileSync('/bin/sh', { input: script, encoding: 'utf8' })
@@ -20,16 +20,16 @@ test.each(texts)('a variable has the text in base64: %j', (text) => {
 })
 
 test.each([
-  ['lines that continue', command('a', 'b'.repeat(80), ['--c']), `a ${'b'.repeat(80)} \`\n  --c`],
-  ['quoted text', command('a', ['--b', "it's ’so’"]), "a --b='it''s ’’so’’'"],
-  ['a variable', command('a', ['--b', expanded('$values')]), 'a --b="$values"'],
+  ['lines that continue', commandText('a', 'b'.repeat(80), ['--c']), `a ${'b'.repeat(80)} \`\n  --c`],
+  ['quoted text', commandText('a', ['--b', "it's ’so’"]), "a --b='it''s ’’so’’'"],
+  ['a variable', commandText('a', ['--b', expanded('$values')]), 'a --b="$values"'],
   ['a pipe', 'a | b', null],
   ['an assignment', 'a=b', null],
-  ['double quotes, which Windows PowerShell loses', command('a', '{"b":1}'), null],
+  ['double quotes, which Windows PowerShell loses', commandText('a', '{"b":1}'), null],
 ])('PowerShell: %s', (_, text, expected) => expect(powershellText(text)).toBe(expected))
 
 test('PowerShell passes a text to a program, as UTF-8 if it must be', () => {
-  const reader = command('helm install', 'a', ['--values', '-'])
+  const reader = commandText('helm install', 'a', ['--values', '-'])
   expect(scriptText(readingInput(reader, '', 'a: 1\n', 'powershell'))).toBe(
     "@'\na: 1\n'@ | helm install a --values=-",
   )

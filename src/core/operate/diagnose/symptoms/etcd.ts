@@ -60,17 +60,10 @@ export const etcdSymptoms: readonly Symptom[] = [
         expected: 'A majority of the members is healthy.',
         never: 'Do not delete the volumes of the other members: they hold the only copy.',
         steps: [
-          { text: 'Find the ID of the member in the message.', commands: ['etcdctl member list'] },
+          { text: 'Back up the data of the healthy members.', runbook: 'back-up' },
           {
-            text: 'Replace its old entry with a new one.',
-            commands: [
-              'etcdctl member remove MEMBER_ID',
-              'etcdctl member add $MEMBER --peer-urls=https://$MEMBER.$ETCD-headless.$NS:2380',
-            ],
-          },
-          {
-            text: 'Restart its pod, which then joins and copies the data.',
-            commands: ['kubectl delete pod/$MEMBER --namespace=$NS'],
+            text: 'Replace the member with an empty one, which copies the data from the others.',
+            members: 'replace-one',
           },
         ],
       },
@@ -88,22 +81,21 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A member started with an empty volume and formed its own cluster',
-        proof: 'IS LEADER',
-        check: 'etcdctl endpoint status --cluster --write-out=table',
-        expected: 'The members with the data show the higher revision.',
-        never: 'Never delete the volume of the member with the higher revision: it holds the data.',
+        proof: 'IS LEADER|"ClusterID"',
+        check: 'etcdctl endpoint status --write-out=fields --endpoints=$MEMBERS',
+        expected:
+          'ClusterID differs between the members. Those with the data usually have the higher revision.',
+        never:
+          'Delete no volume before you know which member has the data. An empty one may have the larger DBSize.',
         steps: [
-          { text: 'Take a snapshot of the member with the higher revision.', runbook: 'back-up' },
           {
-            text: 'Remove the separate member from the cluster.',
-            commands: ['etcdctl member list', 'etcdctl member remove MEMBER_ID'],
+            text: 'Back up a member that has the data.',
+            members: 'back-up-one',
           },
           {
-            text: 'Delete only its own volume claim and pod, so that it joins again.',
-            commands: [
-              'kubectl delete pvc/data-SEPARATE_POD --wait=false --namespace=$NS',
-              'kubectl delete pod/SEPARATE_POD --namespace=$NS',
-            ],
+            text: 'Make the members one cluster again, with that data.',
+            members: 'rejoin',
+            runbook: 'restore',
           },
         ],
       },
@@ -156,12 +148,18 @@ export const etcdSymptoms: readonly Symptom[] = [
         expected: 'The answer shows whether a majority of the members is healthy.',
         never: 'Do not delete the volume while it may hold the last copy.',
         steps: [
-          { text: 'Copy the data directory before anything else.', runbook: 'back-up' },
           {
-            text: 'With a healthy majority, remove this member, and let it join again with an empty volume.',
-            commands: ['etcdctl member list', 'etcdctl member remove MEMBER_ID'],
+            text: 'Back up a member that still runs. Its data is newer than any earlier backup.',
+            runbook: 'back-up',
           },
-          { text: 'Without one, restore the latest snapshot.', runbook: 'restore' },
+          {
+            text: 'With a healthy majority, replace the damaged member with an empty one.',
+            members: 'replace-one',
+          },
+          {
+            text: 'Only without a healthy majority: restore that backup, or the latest one if no member runs.',
+            runbook: 'restore',
+          },
         ],
       },
     ],
@@ -276,12 +274,10 @@ export const etcdSymptoms: readonly Symptom[] = [
         expected: 'A majority of the members is healthy.',
         never: 'Delete nothing before a majority is healthy.',
         steps: [
+          { text: 'Back up the data of the healthy members.', runbook: 'back-up' },
           {
-            text: 'Delete the volume claim and the pod of this member only. It then joins as a new member.',
-            commands: [
-              'kubectl delete pvc/$PVC --wait=false --namespace=$NS',
-              'kubectl delete pod/$MEMBER --namespace=$NS',
-            ],
+            text: 'Replace the member with an empty one, which copies the data from the others.',
+            members: 'replace-one',
           },
         ],
       },
@@ -347,7 +343,11 @@ export const etcdSymptoms: readonly Symptom[] = [
         steps: [
           { text: 'Bring a node or pod back: a majority elects a leader by itself.' },
           {
-            text: 'Only if the volumes of the majority are lost: restore the latest backup.',
+            text: 'If that fails, back up the member that still runs. It needs no quorum for that, and has the newest data.',
+            runbook: 'back-up',
+          },
+          {
+            text: 'Only if the volumes of the majority are lost: delete their claims and pods, wait for the new claims, and restore that backup. Use an earlier one only if no member runs.',
             runbook: 'restore',
           },
         ],
@@ -391,11 +391,11 @@ export const etcdSymptoms: readonly Symptom[] = [
         expected: 'DB SIZE is close to 2 GB, and ERRORS shows NOSPACE.',
         never: 'Do not delete the volume or files of etcd, and do not defragment all members at once.',
         steps: [
-          { text: 'Save a snapshot, and copy it out of the pod.', runbook: 'back-up' },
+          { text: 'Back up the virtual cluster.', runbook: 'back-up' },
           { text: 'Read the current revision.', commands: ['etcdctl endpoint status --write-out=json'] },
           {
-            text: 'Remove older revisions, then free their space. Repeat the second command in each member, one after the other.',
-            commands: ['etcdctl compaction REVISION', 'etcdctl defrag'],
+            text: 'Remove older revisions, then free their space. With embedded etcd, repeat the second command with the pod of each member.',
+            commands: ['etcdctl compaction REVISION', 'etcdctl defrag --cluster --command-timeout=5m'],
           },
           { text: 'Clear the alarm: etcd accepts writes again.', commands: ['etcdctl alarm disarm'] },
           {
@@ -416,7 +416,11 @@ export const etcdSymptoms: readonly Symptom[] = [
           { text: 'Back up the virtual cluster.', runbook: 'back-up' },
           {
             text: 'Remove old revisions, and clear the alarm.',
-            commands: ['etcdctl compaction REVISION', 'etcdctl defrag', 'etcdctl alarm disarm'],
+            commands: [
+              'etcdctl compaction REVISION',
+              'etcdctl defrag --cluster --command-timeout=5m',
+              'etcdctl alarm disarm',
+            ],
           },
         ],
       },

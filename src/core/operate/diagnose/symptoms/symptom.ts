@@ -120,4 +120,6 @@ export interface RepairStep {
   readonly commands?: readonly string[]
   /** The section of the runbook with the commands of this step. */
   readonly runbook?: 'back-up' | 'restore' | 'failures'
+  /** Its commands are one of the runbook's procedures for the members of etcd. */
+  readonly members?: 'replace-one' | 'back-up-one' | 'rejoin'
 }

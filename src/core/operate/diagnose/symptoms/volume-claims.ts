@@ -24,7 +24,9 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
             text: 'Set the reclaim policy of the volume to Retain first. VOLUME in the table is its name.',
             commands: ['kubectl patch pv VOLUME --patch={"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'],
           },
-          { text: 'Take a snapshot that does not stop the control plane.', runbook: 'back-up' },
+          {
+            text: 'Take a backup that does not stop the control plane: with vcluster snapshot or etcdctl, not with a VolumeSnapshot.',
+          },
           {
             text: 'Then plan a short downtime to attach the volume again, or restore the backup.',
             runbook: 'restore',

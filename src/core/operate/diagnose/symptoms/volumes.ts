@@ -138,9 +138,10 @@ export const volumeSymptoms: readonly Symptom[] = [
         never: 'Never do this with the only member or with SQLite: the data would be lost.',
         steps: [
           { text: 'Add a node in the zone of the volume: the member then continues with its data.' },
+          { text: 'Otherwise, back up the data of the healthy members.', runbook: 'back-up' },
           {
-            text: 'If the volume is lost and a majority of the members is healthy, replace the member: remove it, then delete its own claim and pod.',
-            commands: ['etcdctl member list', 'etcdctl member remove MEMBER_ID'],
+            text: 'Only if the volume is lost: replace the member with an empty one.',
+            members: 'replace-one',
           },
         ],
       },

@@ -1,0 +1,97 @@
+import { t } from '../../../i18n/index.ts'
+import type { State } from '../../cluster/changes/state.ts'
+import type { Installer } from '../../config.ts'
+import { objectFile } from '../../exchange/targets/tool-targets.ts'
+import { installerTools, toolOf } from '../../exchange/targets/tools.ts'
+import { equals } from '../../text/values/tree.ts'
+import { type RunbookBlock, write } from '../runbook/write.ts'
+import { type PlanFile, type PlanInput, type PlannedUpgrade, shownInstaller } from './input.ts'
+
+/** Names of the files from which tools install. */
+const ownNames: Partial<Record<Installer['tool'], readonly [stem: string, ending: string]>> = {
+  flux: ['helmrelease', 'yaml'],
+  'argo-cd': ['application', 'yaml'],
+  terraform: ['main', 'tf'],
+}
+
+/** The name of the user's file without a version, if it is not known. */
+export const usualFileName = (tool: Installer['tool']): string =>
+  (ownNames[tool] ?? ['values', 'yaml']).join('.')
+
+/** Whether the tool gets a values file in its command. Others have files of their own, which the reader changes. */
+export const takesValues = ({ installer }: PlanInput): boolean => toolOf(installer).upgrade !== undefined
+
+/** A name that no input has, in any folder and any case. */
+function freeName({ files }: PlanInput, stem: string, ending: string): string {
+  const taken = new Set(files?.all.map((file) => file.split(/[\\/]/).at(-1)?.toLowerCase()))
+  let name = stem
+  while (taken.has(`${name}.${ending}`)) name += '.new'
+  return `${name}.${ending}`
+}
+
+/** The file from which the new state is applied. */
+export function wantedFile(input: PlanInput): string {
+  const { files, installer } = input
+  if (files?.wanted !== undefined) return files.wanted
+  return takesValues(input) || toolOf(installer) !== installerTools[installer.tool]
+    ? freeName(input, 'values', 'yaml')
+    : objectFile(shownInstaller(input))
+}
+
+/** The user's own file while it has a state before the new one. Applied too early, the new one would skip versions. */
+export const runningFile = (input: PlanInput): string => input.files?.running ?? wantedFile(input)
+
+/** The files of the upgrades to some states, and those among them that the plan adds. */
+export interface StateFiles {
+  readonly each: readonly Pick<PlannedUpgrade, 'file' | 'added'>[]
+  readonly added: readonly PlanFile[]
+}
+
+/**
+ * A file is added only for values that are in no file yet.
+ * @param states the intermediate ones, then the new one
+ * @param isCorrected the reader edits the new values before the first upgrade
+ */
+export function filesOf(input: PlanInput, states: readonly State[], isCorrected: boolean): StateFiles {
+  const { from, files, installer, isOld = false } = input
+  const last = states.at(-1)
+  const isMigrated = states.length > 1 && (input.migrated ?? []).length > 0
+  const known: (readonly [name: string, state: State])[] = []
+  if (last && !isMigrated) known.push([wantedFile(input), last])
+  if (files?.running !== undefined && !isOld && !(files.running === files.wanted && isCorrected))
+    known.push([files.running, from])
+  const added: PlanFile[] = []
+
+  function add(state: State): string {
+    const own = input.hasOwnFile ? ownNames[installer.tool] : undefined
+    const [stem, ending] = own ?? ['values', 'yaml']
+    const name = freeName(input, `${stem}-${state.catalog.minor}`, ending)
+    added.push({ name, state, isOwn: own !== undefined })
+    known.push([name, state])
+    return name
+  }
+
+  const each = states.map((state, index) => {
+    if (takesValues(input)) {
+      const [name] = known.find(([, other]) => equals(other.overrides, state.overrides)) ?? []
+      return name === undefined ? { file: add(state), added: added.at(-1)?.name } : { file: name }
+    }
+    if (state === last && !isMigrated) return { file: wantedFile(input) }
+    const isKept = equals((states[index - 1] ?? from).overrides, state.overrides) && !(isOld && index === 0)
+    return { file: runningFile(input), added: isKept ? undefined : add(state) }
+  })
+  return { each, added }
+}
+
+/** Tells the reader under which name the commands expect a file of the user, if they cannot use its own. */
+export function nameFileBlocks(input: PlanInput): readonly RunbookBlock[] {
+  const { files, installer } = input
+  if (files?.wanted !== undefined || installer.tool === 'flux' || installer.tool === 'terraform') return []
+  return [
+    write.text(
+      takesValues(input)
+        ? t`Save the new values as ${wantedFile(input)} in the current directory.`
+        : t`Save your file as ${wantedFile(input)} in the current directory, or use its name in the commands.`,
+    ),
+  ]
+}

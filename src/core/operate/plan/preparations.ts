@@ -1,0 +1,146 @@
+import { t } from '../../../i18n/index.ts'
+import { listHostChecks, newChecks } from '../../checks/host-checks.ts'
+import type { State } from '../../cluster/changes/state.ts'
+import type { HostCheck } from '../../cluster/needs/check.ts'
+import { lacksClusterRole } from '../../cluster/needs/permissions.ts'
+import { mirroredImages } from '../../cluster/topology/images.ts'
+import { argoCommand } from '../../exchange/targets/commands.ts'
+import { mirrorCommands } from '../../exchange/targets/own-registry.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { command } from '../../text/shell/command.ts'
+import { verbatim } from '../../text/shell/compose.ts'
+import { workloadsToWatch } from '../runbook/installers.ts'
+import type { RunbookFacts } from '../runbook/runbook-context.ts'
+import {
+  checkBlocks,
+  helmForRelease,
+  isRecorded,
+  kubectl,
+  type RunbookBlock,
+  write,
+} from '../runbook/write.ts'
+import { nameFileBlocks } from './files.ts'
+import {
+  askedSteps,
+  planFacts,
+  type PlanInput,
+  type PlannedUpgrade,
+  type PlanStep,
+  shownInstaller,
+  shownRelease,
+  shownState,
+  withValues,
+} from './input.ts'
+import { permissionsStep } from './permissions.ts'
+import { checkWithoutHost } from './without-host.ts'
+
+function placeholderBlocks({ unknown = [], from, installer }: PlanInput): readonly RunbookBlock[] {
+  const words = unknown
+    .filter((part) => part === 'name' || !from.deploymentMode)
+    .map((part) => part.toUpperCase())
+  const lacksFolder = installer.tool === 'helm' && installer.wrapper !== undefined && !installer.chartFolder
+  return [
+    ...(words.length > 0
+      ? [write.text(t`In all commands, replace ${words.join(', ')} with the values of your virtual cluster.`)]
+      : []),
+    ...(lacksFolder
+      ? [write.text(t`In all commands, replace CHART_FOLDER with the folder of your chart.`)]
+      : []),
+  ]
+}
+
+/** Unlike `helm list`, `helm history` fails if the release is missing. */
+function releaseBlocks(input: PlanInput, running: RunbookFacts, version: string): readonly RunbookBlock[] {
+  const found = isRecorded(running)
+    ? helmForRelease(running, 'history', ['--max', '1'])
+    : argoCommand(shownInstaller(input), 'get')
+  const replicas = kubectl(running, 'get', ...workloadsToWatch(running).map(({ ref }) => ref))
+  return [
+    write.command(
+      [command('kubectl config current-context'), found, replicas],
+      input.installer.wrapper === undefined
+        ? t`The host cluster, chart ${version} without errors, and all replicas ready. Otherwise, stop: this plan is not for this release.`
+        : t`The host cluster, your chart without errors, and all replicas ready. Its Chart.lock must have vCluster ${version}. Otherwise, stop: this plan is not for this release.`,
+    ),
+  ]
+}
+
+/** The first step in the cluster, which only reads. */
+function checkStep(input: PlanInput): PlanStep {
+  const { catalog } = input.from
+  const version = input.isOld ? t`0.19 or earlier` : (catalog.own?.version ?? catalog.chartVersion)
+  const running = planFacts(input, input.from)
+  return {
+    id: 'check',
+    title: t`Check what runs`,
+    blocks: [
+      ...placeholderBlocks(input),
+      ...nameFileBlocks(input),
+      ...(running ? releaseBlocks(input, running, version) : checkWithoutHost(input, version)),
+    ],
+  }
+}
+
+/** What the new state needs on the host cluster. A condition is met if the running one has it as well, or facts about the host say so. */
+export function conditionsOf(input: PlanInput, to: State): readonly HostCheck[] {
+  const known = { ...input.config, release: { ...shownRelease(input), isUpgrade: true } }
+  const [before = [], after = []] = [input.from, to].map((state) => {
+    const objectsWith = (overrides: JsonObject): readonly JsonObject[] =>
+      withValues(input, state, overrides).manifests.flatMap(({ object }) => (object ? [object] : []))
+    return listHostChecks(known, {
+      ...shownState(input, state),
+      lacksClusterRole: lacksClusterRole(state, objectsWith),
+    })
+  })
+  return newChecks(
+    after.filter(({ isMet }) => isMet !== true),
+    before,
+  )
+}
+
+const checkHost = (conditions: readonly HostCheck[]): PlanStep => ({
+  id: 'check-host',
+  title: t`Check the host cluster`,
+  blocks: [
+    write.text(
+      t`The new values need the following. If something is missing, the feature that needs it will not work, and the upgrade may fail.`,
+    ),
+    ...checkBlocks(conditions),
+  ],
+})
+
+/** Copies the images of all new versions into the user's own registry. */
+function mirrorStep(
+  { config: { cluster } }: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+): readonly PlanStep[] {
+  const blocks = upgrades.flatMap(({ from, to, name }) => {
+    if (name === '' || to.deploymentMode) return []
+    const [before = [], after = []] = [from, to].map((state) =>
+      mirroredImages({ ...state, values: state.effective, cluster }),
+    )
+    const added = after.filter((image) => !before.some((one) => one.to === image.to))
+    return added.length > 0 ? [write.command(verbatim(mirrorCommands(to, to.catalog, added), 'machine'))] : []
+  })
+  return blocks.length > 0 ? [{ id: 'mirror', title: t`Copy the new images to your registry`, blocks }] : []
+}
+
+/** The steps before the first change of the virtual cluster. */
+export function preparations(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+  conditions: readonly HostCheck[],
+): readonly PlanStep[] {
+  const window = {
+    id: 'choose-the-time',
+    title: t`Choose a maintenance window`,
+    blocks: [write.text(t`The API is unavailable during each upgrade. Workloads keep running.`)],
+  }
+  return [
+    checkStep(input),
+    ...(conditions.length > 0 ? [checkHost(conditions)] : []),
+    ...mirrorStep(input, upgrades),
+    ...permissionsStep(input, upgrades),
+    ...(upgrades.some((one) => !one.isOptional && askedSteps(one).has('choose-the-time')) ? [window] : []),
+  ]
+}

@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest'
+import type { Installer } from '../../config.ts'
+import { runCommands } from '../../text/shell/run-commands.setup.ts'
+import { sampleValues } from '../runbook/sample-values.fixture.ts'
+import { planBetween } from './plan-between.fixture.ts'
+import type { PlanInput, PlanStep } from './plan.ts'
+
+const release = { name: 'a', namespace: 'b', isUpgrade: true }
+const etcd = sampleValues['deployed etcd']?.[0] ?? {}
+const planFor = (installer: Partial<Installer>, values = etcd, more: Partial<PlanInput> = {}) =>
+  planBetween(
+    ['0.26', values],
+    ['0.38', values],
+    'helm',
+    release,
+    { tool: 'helm', ...release, ...installer },
+    more,
+  )
+
+const commandsOf = (step: PlanStep | undefined): readonly string[] =>
+  step?.blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])) ?? []
+const isForward = ({ id }: PlanStep): boolean => id !== 'roll-back' && id !== 'restore'
+
+/** Does what the words of a table say. */
+function follow(step: PlanStep, all: readonly PlanStep[]): readonly string[] {
+  const named = (pattern: RegExp, text: string) => all[Number(pattern.exec(text)?.[1]) - 1]
+  const rows = step.blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
+  const own = commandsOf(named(/commands of step (\d+)/, JSON.stringify(step.blocks)) ?? step)
+  if (rows.length === 0) return own
+  return rows.flatMap((row) => [
+    ...commandsOf(named(/Repeat step (\d+)/, row.join(' '))),
+    ...row.filter((cell) => /^[A-Z]+=/.test(cell)),
+    ...own,
+  ])
+}
+
+const ran = (commands: readonly string[]): readonly string[] =>
+  runCommands(commands)
+    .map(({ program, args }) => [program, ...args].join(' ').replaceAll(/work\.\w+|\d{8}-\d{6}/g, 'NEW'))
+    .filter((line) => !line.startsWith('kubectl port-forward'))
+
+test.each([
+  ['helm', etcd],
+  ['helm', { controlPlane: { distro: { k3s: { enabled: false } } } }],
+  ['vcluster', {}],
+  ['flux', etcd],
+  ['argo-cd', {}],
+  ['standalone', etcd],
+] as const)('following the table runs the commands of all its upgrades: %s', async (tool, values) => {
+  const files = { all: ['old.yaml', 'new.yaml'], running: 'old.yaml', wanted: 'new.yaml' }
+  const { steps, shownSteps } = await planBetween(
+    ['0.26', values],
+    ['0.38', values === etcd ? etcd : {}],
+    tool,
+    release,
+    { tool, ...release },
+    { files },
+  )
+  expect(shownSteps.length).toBeLessThan(steps.length - 8)
+  expect(ran(shownSteps.filter(isForward).flatMap((step) => follow(step, shownSteps)))).toEqual(
+    ran(steps.filter(isForward).flatMap(commandsOf)),
+  )
+})
+
+test('values that never change need no further file', async () => {
+  const { files, upgrades } = await planFor({})
+  expect(files).toEqual([])
+  expect(new Set(upgrades.map(({ file }) => file))).toEqual(new Set(['values.yaml']))
+})
+
+test.each(['flux', 'argo-cd', 'terraform'] as const)(
+  '%s does nothing by itself during the upgrades',
+  async (tool) => {
+    const { shownSteps } = await planFor({ tool, isAutomatic: true }, etcd, { hasOwnFile: true })
+    expect(shownSteps.map(({ id }) => id)).toEqual([
+      'check',
+      'automation-off',
+      expect.stringMatching(/^(?:back-up|snapshot)/),
+      'to-0.27',
+      'roll-back',
+      'restore',
+      'automation-on',
+    ])
+    const manual = await planFor({ tool }, etcd, { hasOwnFile: true })
+    expect(manual.steps.filter(({ id }) => id.startsWith('automation'))).toEqual([])
+  },
+)
+
+test('a wrapper chart is upgraded through its dependency', async () => {
+  const { steps } = await planFor({ wrapper: 'vcluster', chartFolder: 'charts/tenant' })
+  const helm = ran(steps.flatMap(commandsOf)).filter((line) => /^helm (?:upgrade|dependency)/.test(line))
+  expect(new Set(helm)).toEqual(
+    new Set([
+      'helm dependency update charts/tenant',
+      'helm upgrade a charts/tenant --values=values.yaml --reset-values --namespace=b',
+    ]),
+  )
+})
+
+test('an own Role gets what a later version needs, before the first upgrade', async () => {
+  const own = { rbac: { role: { enabled: false } } }
+  const { steps } = await planBetween(['0.29', own], ['0.30', own])
+  expect(steps[1]).toMatchObject({ id: 'permissions-role' })
+  expect(JSON.stringify(steps[1])).toContain('endpointslices.discovery.k8s.io: create')
+  const usual = await planBetween(['0.29', {}], ['0.30', {}])
+  expect(usual.steps.map(({ id }) => id)).not.toContain('permissions-role')
+})

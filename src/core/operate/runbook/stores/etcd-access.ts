@@ -1,0 +1,165 @@
+import { t } from '../../../../i18n/index.ts'
+import {
+  type Command,
+  command,
+  inner,
+  inputFile,
+  into,
+  type Word,
+  type Option,
+} from '../../../text/shell/command.ts'
+import { onExit, procedure, shellCode } from '../../../text/shell/compose.ts'
+import { read } from '../../../text/values/tree.ts'
+import {
+  argumentOf,
+  clientPort,
+  type NamedWorkload,
+  type RunbookFacts,
+  type SecretKey,
+  secretOfFile,
+} from '../runbook-context.ts'
+import { type CommandPlace, kubectl, type RunbookBlock, write } from '../write.ts'
+import { createWorkFolder, removeWorkFolder, withWorkFolder, workFile } from './procedure.ts'
+
+type Three<Item> = readonly [authority: Item, certificate: Item, key: Item]
+
+/** An etcd, and how commands reach it. */
+export interface EtcdAccess extends CommandPlace {
+  /** The StatefulSet of its members, for which kubectl picks a ready pod; null for an external etcd. */
+  readonly ref: string | null
+  readonly endpoint: string
+  /** Where the client certificates are; null if only the user has them. */
+  readonly secrets: Three<SecretKey> | null
+  /** The container of deployed etcd, and the certificates in it. Other pods have no etcdctl. */
+  readonly container?: { readonly name: string; readonly files: Three<string> }
+}
+
+const loopback = (port: string): string => `https://127.0.0.1:${port}`
+
+/**
+ * Embedded or deployed etcd as every chart has it by default. The client certificate of embedded etcd is that of vCluster's debug shell.
+ * Sources: loft-sh/vcluster pkg/util/debugshell/embedded_etcd.go@v0.36.1, pkg/certs/constants.go@v0.20.6,v0.36.1.
+ */
+export function usualEtcd({ config, context }: CommandPlace, isEmbedded: boolean): EtcdAccess {
+  const { name } = config.release
+  const client = isEmbedded ? 'etcd-healthcheck-client' : 'etcd-server'
+  const each = <Item>(from: (key: string) => Item): Three<Item> => [
+    from('etcd-ca.crt'),
+    from(`${client}.crt`),
+    from(`${client}.key`),
+  ]
+  return {
+    config,
+    context,
+    ref: isEmbedded ? `statefulset/${name}` : `statefulset/${name}-etcd`,
+    endpoint: loopback('2379'),
+    secrets: each((key) => ({ secret: `${name}-certs`, key })),
+    ...(!isEmbedded && { container: { name: 'etcd', files: each((key) => `/run/config/pki/${key}`) } }),
+  }
+}
+
+function secretsOf(workload: NamedWorkload, files: Three<string>): Three<SecretKey> | null {
+  const [authority, certificate, key] = files.map((file) => secretOfFile(workload, file))
+  return authority && certificate && key ? [authority, certificate, key] : null
+}
+
+/** The etcd of a configuration; null if there is none, or no pod to reach it through. */
+export function etcdAccess(facts: RunbookFacts): EtcdAccess | null {
+  const { topology, controlPlane, etcd, config, context, view } = facts
+  if (topology.store === 'embedded-etcd') return controlPlane.pods.length > 0 ? usualEtcd(facts, true) : null
+  if (topology.store === 'external-etcd') {
+    const section = read.map(view.effective, ['controlPlane', 'backingStore', 'etcd', 'external'])
+    const file = (field: string): string => read.scalar(section, ['tls', field])
+    const endpoint = `https://${read.scalar(section, ['endpoint']).replace(/^https:\/\//, '')}`
+    const secrets = secretsOf(controlPlane, [file('caFile'), file('certFile'), file('keyFile')])
+    return { config, context, ref: null, endpoint, secrets }
+  }
+  return etcd && etcd.pods.length > 0 ? deployedAccess(facts, etcd) : null
+}
+
+export function deployedAccess(facts: RunbookFacts, etcd: NamedWorkload): EtcdAccess {
+  const file = (flag: string): string => argumentOf(etcd.container, flag)
+  const files = [file('trusted-ca-file'), file('cert-file'), file('key-file')] as const
+  return {
+    config: facts.config,
+    context: facts.context,
+    ref: etcd.ref,
+    endpoint: loopback(clientPort(facts)),
+    secrets: secretsOf(etcd, files),
+    container: { name: etcd.containerName, files },
+  }
+}
+
+/** The client certificates on the reader's machine. */
+const certificateFiles = ['ca.crt', 'client.crt', 'client.key'] as const
+
+/** Asks for the certificates if no Secret has them. */
+export const provideCertificates = ({ secrets }: EtcdAccess): readonly RunbookBlock[] =>
+  secrets
+    ? []
+    : [
+        write.text(
+          t`Put the CA, the client certificate and its key into the current directory as ${certificateFiles.join(', ')}.`,
+        ),
+      ]
+
+/** The options of etcdctl. An option among the parts may name other endpoints. */
+function connection({ endpoint }: EtcdAccess, parts: readonly (Word | Option)[], files: readonly Word[]) {
+  const hasOwn = parts.some((part) => Array.isArray(part) && part[0] === '--endpoints')
+  const options = ['--cacert', '--cert', '--key'].map((name, index): Option => [name, files[index] ?? ''])
+  return hasOwn ? options : [['--endpoints', endpoint] as const, ...options]
+}
+
+/** Runs etcdctl on the reader's machine, within `connected`. */
+export const localEtcdctl = (etcd: EtcdAccess, verb: string, ...parts: readonly (Word | Option)[]): Command =>
+  command(
+    `etcdctl ${verb}`,
+    ...parts,
+    ...connection(
+      etcd,
+      parts,
+      etcd.secrets ? certificateFiles.map(workFile) : certificateFiles.map(inputFile),
+    ),
+  )
+
+/** A procedure with a work folder, the certificates in it, and a forwarded port. None of them outlives it. */
+export function connected(etcd: EtcdAccess, through: Word | null, ...commands: readonly Command[]): Command {
+  const fetch = (etcd.secrets ?? []).map(({ secret, key }, index) =>
+    kubectl(
+      etcd,
+      'get',
+      `secret/${secret}`,
+      ['--output', `go-template={{index .data ${JSON.stringify(key)}|base64decode}}`],
+      into(workFile(certificateFiles[index] ?? '')),
+    ),
+  )
+  if (through === null) return withWorkFolder(...fetch, ...commands)
+  const port = etcd.endpoint.split(':').at(-1) ?? ''
+  return procedure(
+    createWorkFolder,
+    shellCode`${kubectl(etcd, 'port-forward', through, port, ['--address', '127.0.0.1'])} &`,
+    onExit(removeWorkFolder, shellCode`kill $!`),
+    ...fetch,
+    // If the port was taken, another etcd might answer.
+    shellCode`sleep 3; kill -0 $!`,
+    ...commands,
+  )
+}
+
+/** Runs etcdctl once: in a member of deployed etcd, else on the reader's machine. `member` is `pod/NAME`; by default, a ready one. */
+export function etcdctl(
+  etcd: EtcdAccess,
+  member: Word | null,
+  verb: string,
+  ...parts: readonly (Word | Option)[]
+): Command {
+  const { container, ref } = etcd
+  if (!container || ref === null) return connected(etcd, member ?? ref, localEtcdctl(etcd, verb, ...parts))
+  return kubectl(
+    etcd,
+    'exec',
+    member ?? ref,
+    ['--container', container.name],
+    inner('etcdctl', ...verb.split(' '), ...parts, ...connection(etcd, parts, container.files)),
+  )
+}

@@ -1,0 +1,199 @@
+import { t } from '../../../../i18n/index.ts'
+import { volumeOf } from '../../../cluster/topology/workloads.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import {
+  type Command,
+  command,
+  expanded,
+  inner,
+  inputFile,
+  joined,
+  outputFile,
+  type Word,
+  type Option,
+} from '../../../text/shell/command.ts'
+import { forEach } from '../../../text/shell/compose.ts'
+import { get, read } from '../../../text/values/tree.ts'
+import { argumentOf, type NamedWorkload, type RunbookFacts } from '../runbook-context.ts'
+import { kubectl, type RunbookBlock, write } from '../write.ts'
+import {
+  connected,
+  deployedAccess,
+  type EtcdAccess,
+  etcdAccess,
+  etcdctl,
+  localEtcdctl,
+  provideCertificates,
+} from './etcd-access.ts'
+import {
+  type BackupProcedures,
+  chooseBackup,
+  chosenBackup,
+  gap,
+  jsonWord,
+  keepBackup,
+  keepItSafe,
+  restoreByHand,
+  runAgain,
+  startWorkload,
+  stopWorkload,
+  withWorkFolder,
+  workFile,
+} from './procedure.ts'
+
+const snapshot = workFile('snapshot')
+
+/**
+ * Saves a snapshot of one member, also without a quorum. Only a restore checks its SHA-256: `snapshot status` accepts changed bits.
+ * @param member `pod/NAME`; by default, a ready one
+ */
+export const backUpEtcd = (
+  etcd: EtcdAccess,
+  member: Word | null,
+  extra: readonly Command[] = [],
+): readonly RunbookBlock[] => [
+  write.text(t`Use etcdctl and etcdutl of the same minor version as etcd.`),
+  ...provideCertificates(etcd),
+  write.command(
+    connected(
+      etcd,
+      member ?? etcd.ref,
+      localEtcdctl(etcd, 'snapshot save', outputFile(snapshot), ['--command-timeout', '5m']),
+      command('etcdutl snapshot restore', inputFile(snapshot), ['--data-dir', outputFile(workFile('trial'))]),
+      ...keepBackup(etcd, snapshot, '.db'),
+      ...extra,
+    ),
+    keepItSafe(),
+  ),
+]
+
+/** `kubectl cp` needs a shell and tar, which the etcd images do not have. */
+const helperImage = 'busybox:stable'
+const member = expanded('$member')
+
+/** Settings that the helper pod copies from the etcd pod or container, if they are not empty. */
+const same = (node: JsonObject, ...keys: readonly string[]): JsonObject =>
+  Object.fromEntries(
+    keys.flatMap((key) => {
+      const value = get(node, [key]) ?? ''
+      return Object.keys(value).length === 0 ? [] : [[key, value]]
+    }),
+  )
+
+/** A pod that mounts the claim of a member while etcd is stopped. */
+const helperPod = ({ pod, container }: NamedWorkload, template: string, mountPath: string): Word =>
+  jsonWord(
+    {
+      spec: {
+        automountServiceAccountToken: false,
+        terminationGracePeriodSeconds: 1,
+        ...same(pod, 'serviceAccountName', 'nodeSelector', 'tolerations', 'securityContext'),
+        containers: [
+          {
+            name: 'restore',
+            image: helperImage,
+            command: ['sleep', '3600'],
+            ...same(container, 'securityContext', 'resources'),
+            volumeMounts: [{ name: 'data', mountPath }],
+          },
+        ],
+        volumes: [{ name: 'data', persistentVolumeClaim: { claimName: `${template}-${gap}` } }],
+      },
+    },
+    member,
+  )
+
+/**
+ * A restore resets revisions, which would confuse API servers and controllers that have seen later ones. etcdutl can prevent this since 3.5.10
+ * (etcd-io/etcd CHANGELOG-3.5.md).
+ */
+function bump(etcd: NamedWorkload): readonly Option[] {
+  const [, minor = 0, patch = 0] =
+    /:v?3\.(\d+)\.(\d+)/.exec(read.scalar(etcd.container, ['image']))?.map(Number) ?? []
+  return minor > 5 || (minor === 5 && patch >= 10)
+    ? [['--bump-revision', '1000000000'], ['--mark-compacted']]
+    : []
+}
+
+/** Verifies the backup, and writes the data of one member into the work folder. */
+function unpack(etcd: NamedWorkload): Command {
+  const argument = (key: string): string => argumentOf(etcd.container, key)
+  const [start = '', ...rest] = argument('initial-advertise-peer-urls').split('$(NAME)')
+  return command(
+    'etcdutl snapshot restore',
+    inputFile(chosenBackup),
+    ['--name', member],
+    ['--data-dir', outputFile(workFile('$member'))],
+    ['--initial-cluster', argument('initial-cluster')],
+    ['--initial-cluster-token', argument('initial-cluster-token')],
+    ['--initial-advertise-peer-urls', joined(start, ...rest.flatMap((text) => [member, text]))],
+    ...bump(etcd),
+  )
+}
+
+/** A new volume has nothing to keep. */
+const swap = 'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"; mv restored member'
+
+/** Copies the data of a member into its volume, and puts it in place only when it is complete. */
+function install(facts: RunbookFacts, etcd: NamedWorkload, template: string, folder: string) {
+  const helper = `${etcd.name}-restore`
+  const ref = `pod/${helper}`
+  const remove = kubectl(facts, 'delete', ref, ['--ignore-not-found'])
+  return [
+    forEach(
+      'member',
+      etcd.pods,
+      remove,
+      kubectl(
+        facts,
+        'run',
+        helper,
+        ['--image', helperImage],
+        ['--overrides', helperPod(etcd, template, folder)],
+      ),
+      kubectl(facts, 'wait', ref, ['--for', 'condition=Ready'], ['--timeout', '5m']),
+      kubectl(facts, 'exec', ref, inner('rm', '-rf', `${folder}/restored`)),
+      kubectl(facts, 'cp', inputFile(workFile('$member/member')), `${helper}:${folder}/restored`),
+      kubectl(facts, 'exec', ref, inner('sh', '-ec', swap, folder)),
+    ),
+    remove,
+  ]
+}
+
+/**
+ * Restores all members of deployed etcd from one snapshot; empty if they have no claims. Source: etcd documentation, "Disaster recovery"
+ * of 3.5 and 3.6. `npm run test:rehearsal` runs these commands.
+ */
+function restoreMembers(facts: RunbookFacts, etcd: NamedWorkload): readonly RunbookBlock[] {
+  const folder = argumentOf(etcd.container, 'data-dir')
+  const mount = read.maps(etcd.container, ['volumeMounts']).find(({ mountPath }) => mountPath === folder)
+  const volume = volumeOf(etcd, read.scalar(mount ?? {}, ['name']))
+  if (volume?.kind !== 'claims' || etcd.pods.length === 0 || etcd.pods.length < etcd.replicas) return []
+  return [
+    chooseBackup(),
+    write.command(
+      withWorkFolder(
+        forEach('member', etcd.pods, unpack(etcd)),
+        ...stopWorkload(facts, facts.controlPlane),
+        ...stopWorkload(facts, etcd),
+        ...install(facts, etcd, volume.template, folder),
+        ...startWorkload(facts, etcd),
+        etcdctl(deployedAccess(facts, etcd), null, 'endpoint health', ['--cluster']),
+        ...startWorkload(facts, facts.controlPlane),
+      ),
+      `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${runAgain()}`,
+    ),
+  ]
+}
+
+/** Deployed or external etcd, with its own tools. */
+export const etcdProcedures: BackupProcedures = {
+  backUp(facts, extra) {
+    const etcd = etcdAccess(facts)
+    return etcd ? backUpEtcd(etcd, null, extra) : []
+  },
+  restore(facts) {
+    if (facts.topology.store === 'deployed-etcd') return facts.etcd ? restoreMembers(facts, facts.etcd) : []
+    return restoreByHand(facts, write.text(t`Restore your etcd cluster from the backup, with its own tools.`))
+  },
+}

@@ -1,0 +1,111 @@
+import { t } from '../../../../i18n/index.ts'
+import type { Json } from '../../../text/json.ts'
+import {
+  type Command,
+  command,
+  expanded,
+  inputFile,
+  into,
+  joined,
+  outputFile,
+  type Word,
+} from '../../../text/shell/command.ts'
+import { assign, fillIn, onExit, procedure, shellCode } from '../../../text/shell/compose.ts'
+import type { NamedWorkload, RunbookFacts } from '../runbook-context.ts'
+import { type CommandPlace, kubectl, type RunbookBlock, write } from '../write.ts'
+
+/** How the data of a store is saved and brought back. Both can run again, also after a failure half-way. */
+export interface BackupProcedures {
+  /** @param extra commands that save more, after the data */
+  readonly backUp: (facts: RunbookFacts, extra: readonly Command[]) => readonly RunbookBlock[]
+  /** Verifies the backup before it stops anything, and starts the control plane only if all went well. */
+  readonly restore: (facts: RunbookFacts) => readonly RunbookBlock[]
+}
+
+/** The backup that a restore reads. */
+export const chosenBackup = expanded('$BACKUP')
+
+export const chooseBackup = (): RunbookBlock =>
+  write.command(fillIn('BACKUP', 'NAME'), t`Replace NAME with the name that the backup printed.`)
+
+/** The name that a backup writes. It has the time in it, so it is never that of an earlier one. */
+export const newBackup = expanded('$backup')
+
+export const nameBackup = (start: Word, end = ''): Command =>
+  assign('backup', joined(start, expanded('$(date +%Y%m%d-%H%M%S)'), ...(end === '' ? [] : [end])))
+
+export const printBackup = shellCode`echo "Backup: $backup"`
+
+/** A file in the work folder of a procedure. */
+export const workFile = (name: string): Word => expanded(`$work/${name}`)
+
+/** In the current directory, so that moving a file out of it cannot fail half-way. */
+export const createWorkFolder = shellCode`work=$(mktemp -d ./work.XXXXXX)`
+export const removeWorkFolder = shellCode`rm -rf "$work"`
+
+/** A procedure with a private folder, which is gone afterwards. */
+export const withWorkFolder = (...commands: readonly Command[]): Command =>
+  procedure(createWorkFolder, onExit(removeWorkFolder), ...commands)
+
+/** Gives a verified file of the work folder its final name. Until then, nothing looks like a backup. */
+export const keepBackup = ({ config }: CommandPlace, file: Word, ending: string): readonly Command[] => [
+  nameBackup(`${config.release.name}-`, ending),
+  command('chmod', '600', file),
+  command('mv -n', inputFile(file), outputFile(newBackup)),
+  printBackup,
+]
+
+/** Saves the output of a command beside a backup, if that command succeeds. */
+export const saveBeside = ({ config }: CommandPlace, print: Command): readonly Command[] => [
+  assign('values', print),
+  assign('file', joined(`${config.release.name}-`, expanded('$(date +%Y%m%d-%H%M%S)'), '.values.yaml')),
+  shellCode`umask 077`,
+  command('printf', String.raw`%s\n`, expanded('$values'), into(expanded('$file'))),
+  shellCode`echo "Values: $file"`,
+]
+
+export const keepItSafe = (): string =>
+  t`The backup is verified if "Backup:" and its name appear. It contains all Secrets: keep a private copy outside this cluster.`
+
+export const runAgain = (): string =>
+  t`After an error, the control plane may be stopped: remove the cause, and run the block again.`
+
+/** Waits until a workload has no pods left. Succeeds if there are none, measured with kubectl 1.23.6, 1.30.3 and 1.34.3. */
+export const waitForNoPods = (place: CommandPlace, { selector }: NamedWorkload): Command =>
+  kubectl(place, 'wait', 'pod', ['--for', 'delete'], ['--selector', selector], ['--timeout', '5m'])
+
+export const scaleTo = (place: CommandPlace, { ref }: NamedWorkload, replicas: number): Command =>
+  kubectl(place, 'scale', ref, ['--replicas', String(replicas)])
+
+export const waitForRollout = (place: CommandPlace, { ref }: Pick<NamedWorkload, 'ref'>): Command =>
+  kubectl(place, 'rollout status', ref, ['--timeout', '10m'])
+
+export const stopWorkload = (place: CommandPlace, workload: NamedWorkload): readonly Command[] => [
+  scaleTo(place, workload, 0),
+  waitForNoPods(place, workload),
+]
+
+export const startWorkload = (place: CommandPlace, workload: NamedWorkload): readonly Command[] => [
+  scaleTo(place, workload, workload.replicas),
+  waitForRollout(place, workload),
+]
+
+/** Stands for a variable in an object that becomes a word. */
+export const gap = '\0'
+
+/** An object as JSON, with variables in place of its gaps. Unlike a here-document, it can be pasted with any indentation. */
+export function jsonWord(object: Json, ...variables: readonly Word[]): Word {
+  const [first = '', ...others] = JSON.stringify(object).split(String.raw`\u0000`)
+  return joined(first, ...others.flatMap((text, index) => [variables[index] ?? '', text]))
+}
+
+/** For a store whose commands are not known here. */
+export const restoreByHand = (facts: RunbookFacts, how: RunbookBlock): readonly RunbookBlock[] => [
+  write.lead(t`Make sure that the backup is complete, then stop the control plane:`),
+  write.command(stopWorkload(facts, facts.controlPlane)),
+  how,
+  write.lead(
+    t`Start the control plane only if the restore had no error. With an empty store, it deletes all workloads:`,
+  ),
+  write.command(startWorkload(facts, facts.controlPlane)),
+]

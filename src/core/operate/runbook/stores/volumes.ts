@@ -1,0 +1,125 @@
+import { t } from '../../../../i18n/index.ts'
+import { type Command, command, expanded, type Word } from '../../../text/shell/command.ts'
+import { forEach, onExit, piped, procedure } from '../../../text/shell/compose.ts'
+import { read } from '../../../text/values/tree.ts'
+import { objectName, type RunbookFacts } from '../runbook-context.ts'
+import { kubectl, write } from '../write.ts'
+import {
+  type BackupProcedures,
+  chooseBackup,
+  gap,
+  jsonWord,
+  nameBackup,
+  printBackup,
+  restoreByHand,
+  runAgain,
+  scaleTo,
+  startWorkload,
+  stopWorkload,
+} from './procedure.ts'
+
+const apiGroup = 'snapshot.storage.k8s.io'
+const claim = expanded('$claim')
+
+/** Claims with the files of the store. */
+function dataClaims({ controlPlane, data }: RunbookFacts): readonly string[] {
+  if (data?.kind === 'claim') return [data.name]
+  return data?.kind === 'claims' ? controlPlane.pods.map((pod) => `${data.template}-${pod}`) : []
+}
+
+const create = (facts: RunbookFacts, object: Word): Command =>
+  piped(command('printf', '%s', object), kubectl(facts, 'create', ['--filename', '-']))
+
+const waitUntilReady = (facts: RunbookFacts, backup: string): Command =>
+  kubectl(
+    facts,
+    'wait',
+    expanded(`volumesnapshot/$claim-${backup}`),
+    ['--for', 'jsonpath={.status.readyToUse}=true'],
+    ['--timeout', '10m'],
+  )
+
+const snapshot = (): Word =>
+  jsonWord(
+    {
+      apiVersion: `${apiGroup}/v1`,
+      kind: 'VolumeSnapshot',
+      metadata: { name: gap },
+      spec: { source: { persistentVolumeClaimName: gap } },
+    },
+    expanded('$claim-$backup'),
+    claim,
+  )
+
+/** The claim that the StatefulSet would create, restored from its snapshot. */
+function restoredClaim({ controlPlane }: RunbookFacts, template: string): Word {
+  const own = controlPlane.claimTemplates.find((one) => objectName(one) === template)
+  return jsonWord(
+    {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: gap, labels: controlPlane.matchLabels },
+      spec: { ...read.map(own ?? {}, ['spec']), dataSource: { apiGroup, kind: 'VolumeSnapshot', name: gap } },
+    },
+    claim,
+    expanded('$claim-$BACKUP'),
+  )
+}
+
+/** Snapshots of the storage driver; none if the data is not on volume claims. Source: Kubernetes documentation, "Volume Snapshots". */
+export const volumeProcedures: BackupProcedures = {
+  backUp(facts, extra) {
+    const claims = dataClaims(facts)
+    if (claims.length === 0) return []
+    const { controlPlane } = facts
+    return [
+      write.text(
+        t`Take a snapshot of the volume while nothing writes to it. The storage driver must support VolumeSnapshots. The API is unavailable meanwhile; workloads keep running.`,
+      ),
+      write.command(
+        procedure(
+          kubectl(facts, 'get', `volumesnapshots.${apiGroup}`),
+          nameBackup('backup-'),
+          onExit(scaleTo(facts, controlPlane, controlPlane.replicas)),
+          ...stopWorkload(facts, controlPlane),
+          forEach('claim', claims, create(facts, snapshot()), waitUntilReady(facts, '$backup')),
+          printBackup,
+          ...startWorkload(facts, controlPlane),
+          ...extra,
+        ),
+        t`The backup is complete if "Backup:" and its name appear. If the cluster has no VolumeSnapshots, copy the volume with the tools of your storage.`,
+      ),
+    ]
+  },
+  restore(facts) {
+    const { controlPlane, data } = facts
+    const claims = dataClaims(facts)
+    // The user created this claim, so its size and class are not known here.
+    if (data?.kind === 'claim')
+      return restoreByHand(
+        facts,
+        write.text(
+          t`Delete the PersistentVolumeClaim ${data.name}, and create one with the same name, size and class that has the VolumeSnapshot of the backup as its dataSource.`,
+        ),
+      )
+    if (data?.kind !== 'claims' || claims.length === 0) return []
+    return [
+      write.warning(t`This deletes the volumes with the current data.`),
+      chooseBackup(),
+      write.command(
+        procedure(
+          forEach('claim', claims, waitUntilReady(facts, '$BACKUP')),
+          ...stopWorkload(facts, controlPlane),
+          forEach(
+            'claim',
+            claims,
+            kubectl(facts, 'delete', expanded('pvc/$claim'), ['--ignore-not-found']),
+            create(facts, restoredClaim(facts, data.template)),
+          ),
+          ...startWorkload(facts, controlPlane),
+        ),
+        runAgain(),
+      ),
+    ]
+  },
+}

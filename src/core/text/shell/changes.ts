@@ -1,0 +1,59 @@
+/** The most that a command can change: nothing, files and settings of the reader's machine, or a cluster with its data. */
+export type Change = 'nothing' | 'machine' | 'cluster'
+
+/** The verbs of each program that are less than a change of a cluster. An empty verb stands for all. */
+const verbs: Readonly<Record<Exclude<Change, 'cluster'>, Readonly<Record<string, readonly string[]>>>> = {
+  nothing: {
+    kubectl: [
+      'api-resources',
+      'auth',
+      'config current-context',
+      'config get-contexts',
+      'config view',
+      'describe',
+      'explain',
+      'get',
+      'kustomize',
+      'logs',
+      'port-forward',
+      'rollout status',
+      'top',
+      'version',
+      'wait',
+    ],
+    helm: ['get', 'history', 'list', 'show', 'status', 'template', 'version'],
+    vcluster: ['certs check', 'list', 'platform list', 'snapshot get', 'token list', 'version'],
+    flux: ['get'],
+    argocd: ['app get', 'cluster list', 'proj get'],
+    etcdctl: ['endpoint', 'member list'],
+    docker: ['info', 'logs', 'manifest inspect', 'ps'],
+    systemctl: ['is-active', 'status'],
+    ...all('awk cat curl date df grep journalctl ls nslookup openssl printf sed swapon tail vcluster-wizard'),
+  },
+  machine: {
+    kubectl: ['config'],
+    helm: ['dependency', 'pull'],
+    vcluster: ['connect', 'disconnect', 'platform login', 'upgrade'],
+    terraform: ['init', 'plan'],
+    etcdctl: ['snapshot save'],
+    docker: ['logout'],
+    ...all('etcdutl gzip mv mysqldump pg_dump'),
+  },
+}
+
+function all(programs: string): Record<string, readonly string[]> {
+  return Object.fromEntries(programs.split(' ').map((program) => [program, ['']]))
+}
+
+/** Whether the arguments of a program begin with a verb, which may have several words. */
+export const hasVerb = (args: readonly string[], verb: string): boolean =>
+  verb === '' || verb.split(' ').every((word, index) => args[index] === word)
+
+/** What a program changes with these arguments. Anything that the table does not know may change a cluster. */
+export function changeOfCall(program: string, args: readonly string[]): Change {
+  const isListed = (change: keyof typeof verbs): boolean =>
+    Object.hasOwn(verbs[change], program) &&
+    (verbs[change][program] ?? []).some((verb) => hasVerb(args, verb))
+  if (isListed('nothing')) return 'nothing'
+  return isListed('machine') ? 'machine' : 'cluster'
+}

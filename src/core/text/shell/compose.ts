@@ -1,0 +1,75 @@
+import type { Change } from './changes.ts'
+import { type Command, shellQuote, type Word, wordText } from './command.ts'
+
+const isCommand = (part: Command | Word): part is Command => typeof part === 'object' && 'calls' in part
+
+/** Shell syntax around commands and words. Strings are quoted. */
+export const shellCode = (syntax: TemplateStringsArray, ...parts: readonly (Command | Word)[]): Command => ({
+  text: String.raw(syntax, ...parts.map((part) => (isCommand(part) ? part.text : wordText(part)))),
+  calls: parts.filter(isCommand).flatMap(({ calls }) => calls),
+})
+
+/** Commands of which only the text and their worst change are known. */
+export const verbatim = (text: string, changes: Change): Command => ({
+  text,
+  calls: [{ program: '', args: [], reads: [], writes: [], changes }],
+})
+
+const join = (commands: readonly Command[], separator: string): Command => ({
+  text: commands.map(({ text }) => text).join(separator),
+  calls: commands.flatMap(({ calls }) => calls),
+})
+
+/** Commands that run one after the other, whether or not the previous one failed. */
+export const commandLines = (...commands: readonly Command[]): Command => join(commands, '\n')
+
+/** Commands that stop at the first error. Variables at the start cannot fail. A procedure must come last: `&&` would turn off its `set -e`. */
+export function sequence(...commands: readonly Command[]): Command {
+  const start = Math.max(
+    0,
+    commands.findIndex(({ calls }) => calls.length > 0),
+  )
+  return commandLines(...commands.slice(0, start), join(commands.slice(start), ' &&\n'))
+}
+
+/** Commands that pass their output to the next one. Only the last one can fail the pipeline. */
+export const piped = (...commands: readonly Command[]): Command => join(commands, ' |\n  ')
+
+/** Sets a variable to a word, or to the output of a command. */
+export const assign = (name: string, value: Word | Command): Command =>
+  isCommand(value) ? shellCode`${name}=$(${value})` : shellCode`${name}=${value}`
+
+/** A variable for the reader to fill in. The quotation marks keep any text together. */
+export const fillIn = (name: string, example: string): Command =>
+  assign(name, { shell: `'${example.replaceAll("'", '')}'` })
+
+function indented(commands: readonly Command[]): Command {
+  const { text, calls } = commandLines(...commands)
+  // A newline in quotation marks is part of a word.
+  const lines = `\n${text}`.replaceAll(/\\'|'[^']*'|\n/g, (found) => (found === '\n' ? '\n  ' : found))
+  return { text: `${lines}\n`, calls }
+}
+
+/**
+ * Commands in a subshell that ends at the first error or unset variable, so that the reader's own shell stays open and unchanged. A shell
+ * reads all of it before it runs anything, so a password prompt cannot swallow the rest.
+ */
+export const procedure = (...commands: readonly Command[]): Command =>
+  shellCode`(${indented([shellCode`set -eu`, ...commands])})`
+
+/** A loop within a procedure. The words are written out, because zsh does not split variables. */
+export const forEach = (name: string, words: readonly string[], ...commands: readonly Command[]): Command =>
+  shellCode`for ${name} in ${{ shell: words.map(shellQuote).join(' ') }}; do${indented(commands)}done`
+
+/** Repeats a command within a procedure until it succeeds, and fails after 10 minutes. */
+export const waitUntil = (condition: Command): Command =>
+  commandLines(
+    shellCode`tries=0`,
+    shellCode`until ${condition}; do${indented([shellCode`test $((tries += 1)) -lt 60`, shellCode`sleep 10`])}done`,
+  )
+
+/** Runs when a procedure ends, also after an error. */
+export function onExit(...commands: readonly Command[]): Command {
+  const { text, calls } = join(commands, '; ')
+  return { text: `trap ${shellQuote(text)} EXIT`, calls }
+}
