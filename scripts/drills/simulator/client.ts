@@ -39,11 +39,18 @@ export function connectToLab({ folder, server, token }: Lab): LabClient {
 
   async function call(method: string, path: string, body?: object) {
     const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json'
-    const headers = { authorization: `Bearer ${token}`, 'content-type': type, accept: 'application/json' }
+    const json = body ? JSON.stringify(body) : ''
+    const headers = {
+      authorization: `Bearer ${token}`,
+      accept: 'application/json',
+      'content-type': type,
+      // Node.js does not add it to a DELETE.
+      'content-length': Buffer.byteLength(json),
+    }
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       request(server + path, { method, agent, headers }, resolve)
         .on('error', reject)
-        .end(body && JSON.stringify(body))
+        .end(json)
     })
     return { status: response.statusCode ?? 0, body: await text(response) }
   }

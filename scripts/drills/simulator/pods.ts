@@ -3,7 +3,7 @@ import { mapInLanes } from '../lanes.ts'
 import type { LabClient, LabEvent } from './client.ts'
 import { type ContainerReport, missingReference, type PodContext, startContainer } from './containers.ts'
 import { hasReadyCondition, kubernetesNow } from './objects.ts'
-import type { Faults } from './settings.ts'
+import { type Faults, rehearsalPrefix } from './settings.ts'
 
 let addresses = 1
 const nextAddress = (): string => `10.200.${(++addresses >> 8) & 255}.${addresses & 255}`
@@ -67,7 +67,8 @@ async function syncPod(context: PodContext): Promise<void> {
     spec: { nodeName },
   } = pod
   const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`
-  if (!nodeName || faults.silent?.includes(nodeName)) return
+  if (!nodeName || faults.silent?.includes(nodeName) || metadata.namespace?.startsWith(rehearsalPrefix))
+    return
   if (metadata.deletionTimestamp) {
     await client.send('DELETE', `${path}?gracePeriodSeconds=0`)
     return

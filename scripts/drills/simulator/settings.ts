@@ -22,6 +22,8 @@ export const defaultNodes: LabSettings['nodes'] = [
 ]
 export const kubeletVersion = '1.34.3'
 export const labProvisioner = 'lab'
+/** In namespaces that start with this, the rehearsal is the kubelet. */
+export const rehearsalPrefix = 'rehearsal-'
 
 export const readLabSetting = <Name extends keyof LabSettings>(lab: Lab, name: Name): LabSettings[Name] =>
   JSON.parse(readFileSync(join(lab.folder, `${name}.json`), 'utf8')) as LabSettings[Name]

@@ -1,0 +1,111 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
+import { readLab } from './drills/kubeconfig.ts'
+import { connectToLab } from './drills/simulator/client.ts'
+import { messageOf } from './rehearsal/programs.ts'
+import { assertLab } from './rehearsal/release.ts'
+import { scenariosOfDatabases } from './rehearsal/scenarios/database.ts'
+import { scenariosOfEtcd } from './rehearsal/scenarios/etcd.ts'
+import { scenariosOfEveryStore } from './rehearsal/scenarios/every-store.ts'
+import { rehearse, type Scenario, type Settings } from './rehearsal/stage.ts'
+import { databaseOf } from './rehearsal/stores/database.ts'
+import { mariadb, postgresql } from './rehearsal/stores/dialects.ts'
+import { etcdIn } from './rehearsal/stores/etcd.ts'
+import type { Store, StoreKind } from './rehearsal/stores/store.ts'
+import { type Shell, shells } from './rehearsal/terminal.ts'
+
+/**
+ * `npm run test:rehearsal -- --kubeconfig FILE --etcd FOLDER`: runs the backups, restores and repairs that the command line prints against
+ * real etcd, PostgreSQL and MariaDB, and compares the data.
+ *
+ *   --kubeconfig FILE  the file that `scripts/drills/lab.sh start` wrote
+ *   --etcd FOLDER      contains etcd, etcdctl and etcdutl (`scripts/rehearsal/get-etcd.sh`); repeat it for each version
+ *   --cli FILE         the built command line (release/vcluster-wizard.js)
+ *   --only ID          a store, a scenario or both, such as mariadb, cut-file or etcd-3.5/cut-file; can be repeated
+ *   --shell NAME       bash, dash or zsh (bash)
+ *   --interruptions N  at how many calls of kubectl a procedure is interrupted (4)
+ *
+ * Needs Linux with user namespaces, and on the PATH: kubectl, helm, openssl, busybox, and the servers and clients of both databases.
+ * Exit code: 0 if all scenarios pass, 1 if not, 2 if nothing was run.
+ */
+
+interface Entry {
+  readonly id: string
+  readonly run: () => Promise<void>
+}
+
+function exit(message: string): never {
+  console.error(message)
+  process.exit(2)
+}
+
+const { values: options } = parseArgs({
+  options: {
+    kubeconfig: { type: 'string' },
+    etcd: { type: 'string', multiple: true },
+    cli: {
+      type: 'string',
+      default: fileURLToPath(new URL('../release/vcluster-wizard.js', import.meta.url)),
+    },
+    only: { type: 'string', multiple: true },
+    shell: { type: 'string', default: 'bash' },
+    interruptions: { type: 'string', default: '4' },
+  },
+})
+const opened = readLab(options.kubeconfig)
+if (!opened.ok) exit(opened.reason)
+if (!existsSync(options.cli)) exit(`${options.cli} does not exist.`)
+if (!Object.hasOwn(shells, options.shell)) exit(`--shell must be one of ${Object.keys(shells).join(', ')}.`)
+if (!/^\d+$/.test(options.interruptions)) exit('--interruptions must be a number.')
+const settings: Settings = {
+  lab: opened.lab,
+  client: connectToLab(opened.lab),
+  cli: resolve(options.cli),
+  shell: options.shell as Shell,
+  interruptions: Number(options.interruptions),
+}
+
+const entriesOf = <Kind extends Store>(kind: StoreKind<Kind>, own: readonly Scenario<Kind>[]): Entry[] =>
+  [...scenariosOfEveryStore, ...own].map((scenario) => ({
+    id: `${kind.id}/${scenario.id}`,
+    run: () => rehearse(settings, kind, scenario),
+  }))
+
+const failingEtcd = (reason: string): Entry[] =>
+  [...scenariosOfEveryStore, ...scenariosOfEtcd].map(({ id }) => ({
+    id: `etcd/${id}`,
+    run: () => Promise.reject(new Error(reason)),
+  }))
+
+const entries = options.etcd
+  ? []
+  : failingEtcd('pass --etcd with a folder that contains etcd, etcdctl and etcdutl')
+for (const folder of options.etcd ?? []) {
+  const kind = await etcdIn(folder).catch(messageOf)
+  entries.push(...(typeof kind === 'string' ? failingEtcd(kind) : entriesOf(kind, scenariosOfEtcd)))
+}
+for (const dialect of [postgresql, mariadb])
+  entries.push(...entriesOf(databaseOf(dialect), scenariosOfDatabases))
+
+const isNamed = ({ id }: Entry, name: string) => [id, ...id.split('/')].includes(name)
+for (const name of options.only ?? [])
+  if (!entries.some((entry) => isNamed(entry, name)))
+    exit(`No scenario is called ${name}. These exist:\n${entries.map(({ id }) => id).join('\n')}`)
+const chosen = entries.filter((entry) => options.only?.some((name) => isNamed(entry, name)) ?? true)
+
+await assertLab(settings.client).catch((error: unknown) => exit(messageOf(error)))
+// The exit event ends the servers.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1))
+
+let failed = 0
+for (const { id, run } of chosen) {
+  const begin = Date.now()
+  const failure = await run().then(() => undefined, messageOf)
+  const title = `${id} (${Math.round((Date.now() - begin) / 1000)} s)`
+  console.log(failure === undefined ? `pass  ${title}` : `FAIL  ${title}: ${failure.replaceAll(/\s+/g, ' ')}`)
+  if (failure !== undefined) failed++
+}
+console.log(`${chosen.length - failed} passed, ${failed} failed`)
+process.exitCode = failed === 0 ? 0 : 1

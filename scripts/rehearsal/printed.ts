@@ -1,0 +1,72 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { joinContinuedLines } from '../drills/command-line.ts'
+import { adaptOldBlock } from './old-output.ts'
+import type { Release } from './release.ts'
+import type { Terminal } from './terminal.ts'
+
+// The only source of commands: the output of the command line. A block is what a user pastes at once.
+
+export interface Procedures {
+  readonly backup: readonly string[]
+  readonly restore: readonly string[]
+}
+
+interface Step {
+  readonly id?: string
+  readonly commands?: readonly string[]
+}
+
+interface Diagnosis {
+  readonly symptom?: string
+  readonly answers?: readonly {
+    readonly title: string
+    readonly check: { readonly command: string } | null
+    readonly steps: readonly Step[]
+    readonly notes: readonly string[]
+  }[]
+}
+
+/** `helm upgrade` would download the chart, and the release already has the version of the backup. */
+const blocksOf = (steps: readonly Step[]): readonly string[] =>
+  steps
+    .flatMap(({ commands = [] }) => commands)
+    .filter((block) => !block.includes('helm upgrade'))
+    .map(adaptOldBlock)
+
+export async function printedByPlan(
+  release: Release,
+  [from, to]: readonly [string, string],
+): Promise<Procedures> {
+  const args = ['--from=v.yaml', '--to=v.yaml', `--from-chart=${from}`, `--chart=${to}`]
+  const { plan } = await release.wizard<{ plan: readonly Step[] }>('plan', ...args)
+  const backup = plan.find(({ id = '' }) => id === 'back-up' || id.startsWith('snapshot'))
+  const restore = plan.find(({ id }) => id === 'restore')
+  if (!backup || !restore) throw new Error(`the plan from ${from} to ${to} lacks a backup or a restore`)
+  return { backup: blocksOf([backup]), restore: blocksOf([restore]) }
+}
+
+async function firstAnswer(release: Release, text: string) {
+  writeFileSync(join(release.folder, 'log.txt'), text)
+  const { symptom, answers = [] } = await release.wizard<Diagnosis>('diagnose', 'log.txt', '--file=v.yaml')
+  if (!answers[0]) throw new Error(`diagnose has no answer (symptom: ${symptom ?? 'none'})`)
+  return answers[0]
+}
+
+/** Gives `diagnose` a log, then also the output of the check that it asks for. Returns the blocks of its first answer. */
+export async function printedByDiagnose(
+  release: Release,
+  terminal: Terminal,
+  log: string,
+): Promise<readonly string[]> {
+  let answer = await firstAnswer(release, log)
+  if (answer.check) {
+    const check = adaptOldBlock(answer.check.command)
+    const { output } = await terminal.paste(check)
+    answer = await firstAnswer(release, `${log}$ ${joinContinuedLines(check)}\n${output}`)
+  }
+  const blocks = blocksOf(answer.steps)
+  if (blocks.length === 0)
+    throw new Error(`diagnose prints no commands for "${answer.title}". ${answer.notes.join(' ')}`)
+  return blocks
+}

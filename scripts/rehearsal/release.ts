@@ -1,0 +1,106 @@
+import { randomBytes } from 'node:crypto'
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { StatefulSet } from 'kubernetes-types/apps/v1.js'
+import type { StorageClass } from 'kubernetes-types/storage/v1.js'
+import { stringify } from 'yaml'
+import { kubeconfigOfLab, type Lab } from '../drills/kubeconfig.ts'
+import type { LabClient } from '../drills/simulator/client.ts'
+import { kubeletVersion, labProvisioner, rehearsalPrefix } from '../drills/simulator/settings.ts'
+import { outputOf, run } from './programs.ts'
+
+/** A Helm release in a namespace of its own. */
+export interface Release {
+  readonly name: string
+  readonly namespace: string
+  /** Holds everything of one scenario. */
+  readonly folder: string
+  /** With these, kubectl and Helm reach only the lab. */
+  readonly env: Readonly<Record<string, string>>
+  /** The real kubectl, in the namespace. */
+  readonly kubectl: (...args: string[]) => Promise<string>
+  /** The JSON output of the command line for this release. Its values are in `v.yaml`. */
+  readonly wizard: <Output>(...args: string[]) => Promise<Output>
+  /** Installs or upgrades. */
+  readonly apply: (values: object, chart: string) => Promise<void>
+  /** Whether all StatefulSets and Deployments have pods, and all of those are ready. */
+  readonly isRunning: () => Promise<boolean>
+}
+
+interface Rendered {
+  readonly docs: readonly { readonly object?: { readonly kind: string } }[]
+}
+
+export async function createRelease(lab: Lab, client: LabClient, cli: string): Promise<Release> {
+  const name = 'v'
+  const namespace = rehearsalPrefix + randomBytes(3).toString('hex')
+  const folder = mkdtempSync(join(tmpdir(), `${namespace}-`))
+  const env = { PATH: process.env['PATH'] ?? '', HOME: folder, KUBECONFIG: join(folder, 'kubeconfig') }
+  writeFileSync(env.KUBECONFIG, kubeconfigOfLab(lab), { mode: 0o600 })
+  const options = { cwd: folder, env }
+  const inNamespace = `--namespace=${namespace}`
+  await client.send('POST', '/api/v1/namespaces', { metadata: { name: namespace } })
+
+  async function wizard<Output>(...args: string[]): Promise<Output> {
+    // Exit code 1 also stands for findings.
+    const { stdout, stderr } = await run(
+      [process.execPath, cli, ...args, `--name=${name}`, inNamespace, '--output=json'],
+      options,
+    )
+    if (!stdout.startsWith('{')) throw new Error(`${args[0]} printed no JSON: ${stderr || stdout}`)
+    writeFileSync(join(folder, `${args[0]}.json`), stdout)
+    return JSON.parse(stdout) as Output
+  }
+
+  /** The only template of the chart is our own rendering, so that nothing is downloaded. */
+  async function apply(values: object, chart: string): Promise<void> {
+    writeFileSync(join(folder, 'v.yaml'), stringify(values))
+    const { docs } = await wizard<Rendered>(
+      'render',
+      '--file=v.yaml',
+      `--chart=${chart}`,
+      `--kube-version=${kubeletVersion}`,
+    )
+    // Objects outside the namespace would outlive the scenario.
+    const objects = docs.flatMap(({ object }) =>
+      object && !object.kind.startsWith('Cluster') ? [object] : [],
+    )
+    const manifests = objects.map((one) => JSON.stringify(one, null, 1)).join('\n---\n')
+    const version = /"chart": "vcluster-([^"]+)"/.exec(manifests)?.[1]
+    mkdirSync(join(folder, 'chart/templates'), { recursive: true })
+    writeFileSync(
+      join(folder, 'chart/Chart.yaml'),
+      stringify({ apiVersion: 'v2', name: 'vcluster', version }),
+    )
+    writeFileSync(join(folder, 'chart/templates/all.yaml'), manifests.replaceAll('{{', '{{"{{"}}'))
+    await outputOf(['helm', 'upgrade', '--install', name, './chart', '--values=v.yaml', inNamespace], options)
+  }
+
+  const list = (kind: string) => client.list<StatefulSet>(`/apis/apps/v1/namespaces/${namespace}/${kind}`)
+  async function isRunning(): Promise<boolean> {
+    const workloads = [...(await list('statefulsets')), ...(await list('deployments'))]
+    return workloads.every(
+      ({ metadata, spec: { replicas = 1 }, status }) =>
+        replicas > 0 &&
+        status.observedGeneration === metadata.generation &&
+        [status.replicas, status.readyReplicas, status.updatedReplicas].every((count) => count === replicas),
+    )
+  }
+
+  const kubectl = (...args: string[]) => outputOf(['kubectl', inNamespace, ...args], options)
+  return { name, namespace, folder, env, kubectl, wizard, apply, isRunning }
+}
+
+export async function removeNamespace(client: LabClient, namespace: string): Promise<void> {
+  await client.send('DELETE', `/api/v1/namespaces/${namespace}`)
+  // No kubelet is left to confirm that the pods have stopped.
+  await client.send('DELETE', `/api/v1/namespaces/${namespace}/pods?gracePeriodSeconds=0`)
+}
+
+/** Only reads. @throws if the server is not one that the simulator has prepared */
+export async function assertLab(client: LabClient): Promise<void> {
+  const classes = await client.list<StorageClass>('/apis/storage.k8s.io/v1/storageclasses')
+  if (!classes.some(({ provisioner }) => provisioner === labProvisioner))
+    throw new Error('The cluster is not a lab: it has no simulated storage.')
+}

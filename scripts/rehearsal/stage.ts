@@ -1,0 +1,139 @@
+import { cpSync, existsSync, mkdirSync, rmSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import type { Lab } from '../drills/kubeconfig.ts'
+import type { LabClient } from '../drills/simulator/client.ts'
+import { createJudge, type Judge } from './judge.ts'
+import { createShim, type Shim } from './kubectl/shim.ts'
+import { type Kubelet, startKubelet } from './kubelet/kubelet.ts'
+import { createNetwork } from './kubelet/network.ts'
+import { printedByPlan, type Procedures } from './printed.ts'
+import { findProgram, messageOf, waitFor } from './programs.ts'
+import { createRelease, type Release, removeNamespace } from './release.ts'
+import { account, type Store, type StoreKind } from './stores/store.ts'
+import { openTerminal, type Shell, type Terminal } from './terminal.ts'
+
+export interface Settings {
+  readonly lab: Lab
+  readonly client: LabClient
+  readonly cli: string
+  readonly shell: Shell
+  /** At how many calls of kubectl a procedure is interrupted. */
+  readonly interruptions: number
+}
+
+/** A running virtual cluster, and a user's terminal. */
+export interface Stage<Kind extends Store = Store> {
+  readonly settings: Settings
+  readonly release: Release
+  readonly store: Kind
+  readonly kubelet: Kubelet
+  readonly shim: Shim
+  readonly terminal: Terminal
+  /** The terminal's current directory. */
+  readonly directory: string
+  readonly judge: Judge
+  readonly printed: Procedures
+  /** Upgrades the release to the store's current values. */
+  readonly upgrade: () => Promise<void>
+}
+
+export interface Scenario<Kind extends Store = Store> {
+  readonly id: string
+  /** Runs before the installation. */
+  readonly prepare?: (store: Kind) => void
+  /** @throws with the reason if the printed commands fail it */
+  readonly play: (stage: Stage<Kind>) => Promise<void>
+}
+
+type Cleanup = () => unknown
+
+/** Plays a scenario on a stage of its own. A failed one keeps its folder, with the transcript and all logs. */
+export async function rehearse<Kind extends Store>(
+  settings: Settings,
+  kind: StoreKind<Kind>,
+  scenario: Scenario<Kind>,
+): Promise<void> {
+  const { lab, client, cli, shell } = settings
+  for (const program of ['kubectl', 'helm', 'script', shell, ...kind.programs]) findProgram(program)
+  const release = await createRelease(lab, client, cli)
+  const cleanups: Cleanup[] = [() => removeNamespace(client, release.namespace)]
+  try {
+    const stage = await setStage(settings, release, kind, scenario, cleanups)
+    await scenario.play(stage).finally(() => {
+      if (stage.kubelet.errors.length > 0) throw new Error(`the kubelet failed: ${stage.kubelet.errors[0]}`)
+    })
+    cleanups.unshift(() => rmSync(release.folder, { recursive: true, maxRetries: 3 }))
+  } catch (error) {
+    throw new Error(`${messageOf(error)} (see ${release.folder})`, { cause: error })
+  } finally {
+    for (const cleanup of cleanups.toReversed()) await cleanup()
+  }
+}
+
+function keepOnlyLogs(kubeletFolder: string, destination: string): void {
+  const pods = join(kubeletFolder, 'pods')
+  const large = /\/(?:root|volumes)$/
+  if (existsSync(pods)) cpSync(pods, destination, { recursive: true, filter: (path) => !large.test(path) })
+  rmSync(kubeletFolder, { recursive: true, maxRetries: 3 })
+}
+
+async function setStage<Kind extends Store>(
+  settings: Settings,
+  release: Release,
+  { open, charts, etcdFolder }: StoreKind<Kind>,
+  scenario: Scenario<Kind>,
+  cleanups: Cleanup[],
+): Promise<Stage<Kind>> {
+  const { lab, client, shell } = settings
+  const { namespace, folder, env } = release
+  const [kubeletFolder, directory, temporary] = [
+    join(folder, 'kubelet'),
+    join(folder, 'user'),
+    join(folder, 'tmp'),
+  ]
+  for (const one of [kubeletFolder, directory, temporary]) mkdirSync(one)
+  cleanups.push(() => keepOnlyLogs(kubeletFolder, join(folder, 'pods')))
+
+  const network = createNetwork(client, namespace)
+  const store = await open(release, network)
+  cleanups.push(store.close)
+  scenario.prepare?.(store)
+  const judge = createJudge(release, store)
+  const { startControlPlane } = judge
+  const kubelet = startKubelet({
+    client,
+    namespace,
+    folder: kubeletFolder,
+    network,
+    etcdFolder,
+    startControlPlane,
+  })
+  cleanups.push(kubelet.stop)
+
+  async function upgrade(): Promise<void> {
+    await release.apply(store.values, charts[0])
+    await waitFor('the pods of the release', release.isRunning)
+    judge.takeStarts()
+  }
+  await upgrade()
+  const printed = await printedByPlan(release, charts)
+
+  const shim = createShim(join(folder, 'shim'), { lab, kubeletFolder })
+  const terminal = await openTerminal({
+    shell,
+    cwd: directory,
+    transcript: join(folder, 'transcript.txt'),
+    env: {
+      ...env,
+      ...shim.env,
+      PATH: [shim.folder, etcdFolder, env['PATH']].filter(Boolean).join(delimiter),
+      TMPDIR: temporary,
+      // A command without a host must not reach a server of this machine.
+      PGHOST: temporary,
+      MYSQL_UNIX_PORT: join(temporary, 'socket'),
+    },
+  })
+  cleanups.push(terminal.close)
+  terminal.password = account.password
+  return { settings, release, store, kubelet, shim, terminal, directory, judge, printed, upgrade }
+}
