@@ -1,107 +1,34 @@
 import { beforeAll, describe as suite, expect, test } from 'vitest'
 import { endsIfQuick, endsUnlessFull, testDepth } from '../../../test-depth.setup.ts'
 import { apply } from '../../apply.ts'
-import { type Catalog, installedCatalog, minors } from '../../chart/catalog/catalog.ts'
+import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { describe } from '../../chart/catalog/fields.ts'
-import { validateValues } from '../../chart/catalog/validate.ts'
 import type { Config } from '../../config.ts'
-import { minorOf } from '../../text/formats/minor.ts'
-import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { rejectedValues as kubernetes } from '../language/rejected-values.ts'
-import { loadVersion } from '../../chart/load-version.ts'
-import { derive } from '../../derive.ts'
-import { partialView } from '../../derive-values.ts'
-import { type Rendered, renderConfig, type LoadedChart } from '../../chart/render-config.ts'
-import { buildRuleInput } from '../rule-input.ts'
+import type { Path } from '../../text/json.ts'
 import { exampleConfig } from './example-config.ts'
-import { runRules } from './findings.ts'
+import { catalogOf, chartsOf, derivedFindings, fixesOf, quickFindings } from './examples.fixture.ts'
 import { rules } from './index.ts'
-import { allUnsure } from './questions.ts'
-import { rejectedObjects } from './rejected-objects.ts'
-import type { Example, Finding, Fix, Rule } from './rule.ts'
-
-const versions = new Map<string, LoadedChart>()
-for (const minor of minors) {
-  const version = await loadVersion(minor)
-  if (version) versions.set(minor, version)
-}
+import { recordFixes } from './record-fixes.fixture.ts'
+import type { Finding, Fix, Rule } from './rule.ts'
+import { faultsOfTexts, isPlain, repeatsTitle } from './texts.fixture.ts'
 
 const show = (config: Config): string => JSON.stringify(config)
-const runs = new Map<string, readonly Finding[]>()
 
-/** Cached, because several tests need the findings of the same configuration. */
-function run(config: Config): readonly Finding[] {
-  const key = show(config)
-  const found = runs.get(key) ?? compute(config)
-  runs.set(key, found)
-  return found
-}
-
-function versionOf(chart: string): LoadedChart {
-  const version = versions.get(chart)
-  if (!version) throw new Error(`no facts for ${chart}`)
-  return version
-}
-
-const catalogOf = (chart: string): Catalog => versionOf(chart).catalog
-
-/** Inputs of the rules that check the rendered objects. */
-const ofObjects = new Set(
-  rejectedObjects.flatMap(({ examples }) =>
-    [...examples.bad, ...examples.good].map(({ overrides }) => JSON.stringify(overrides)),
-  ),
-)
-
-/** Only few rules use the render, and rendering every example would take minutes. */
-function needsRender({ overrides, release, cluster, host }: Config): boolean {
-  if (cluster.previous || host) return true
-  if (ofObjects.has(JSON.stringify(overrides))) return true
-  return JSON.stringify(overrides).includes(':null') || (release.name + release.namespace).length > 57
-}
-
-/** The effective values without untouched sections. These are always valid, and checking them is slow. */
-function touched(values: JsonObject, overrides: JsonObject): JsonObject {
-  const kept = Object.keys(overrides).filter((key) => Object.hasOwn(values, key))
-  return Object.fromEntries(
-    kept.map((key) => {
-      const [value, given] = [values[key] ?? null, overrides[key]]
-      return [key, isObject(value) && isObject(given) ? touched(value, given) : value]
-    }),
-  )
-}
-
-function renderedWhereUsed(config: Config, version: LoadedChart): Rendered {
-  if (needsRender(config)) return renderConfig(config, version)
-  const catalog = installedCatalog(config, version.catalog)
-  const { minimal, effective } = partialView(config, catalog)
-  return {
-    catalog,
-    minimal,
-    effective,
-    rejections: validateValues(catalog, touched(effective, config.overrides)),
-    result: null,
+/** Several tests need the findings of the same configuration. */
+function cached(find: typeof quickFindings): (config: Config) => readonly Finding[] {
+  const runs = new Map<string, readonly Finding[]>()
+  return (config) => {
+    const key = show(config)
+    const found = runs.get(key) ?? find(config, rules)
+    runs.set(key, found)
+    return found
   }
 }
 
-/** At night, the findings are those that the user gets. Other runs skip the slow parts of `derive`. */
-function compute(config: Config, asked = rules): readonly Finding[] {
-  const running = versions.get(config.cluster.previous?.chart ?? '') ?? null
-  const version = { ...versionOf(config.chart), running }
-  // Without answers, some findings would be questions.
-  if (testDepth === 'full')
-    return derive({ ...config, confirmedChecks: [...config.confirmedChecks, ...allUnsure] }, version, {
-      kubernetes,
-      only: asked,
-    }).findings
-  return runRules(buildRuleInput(config, version, { kubernetes }, renderedWhereUsed(config, version)), asked)
-}
-
-function chartsOf(rule: Rule, example: Example): readonly string[] {
-  if (example.chart !== undefined) return [example.chart]
-  const from = minorOf(rule.versions?.from ?? null) ?? 0
-  const to = minorOf(rule.versions?.to ?? null) ?? Infinity
-  return minors.filter((chart) => (minorOf(chart) ?? 0) >= from && (minorOf(chart) ?? 0) <= to)
-}
+/** At night, the findings are those that the user gets. */
+const compute = testDepth === 'full' ? derivedFindings : quickFindings
+const quickRun = cached(quickFindings)
+const run = testDepth === 'full' ? cached(derivedFindings) : quickRun
 
 const cases = (rule: Rule, kind: 'bad' | 'good'): readonly (readonly Config[])[] =>
   rule.examples[kind].map((example) =>
@@ -125,11 +52,6 @@ const errors = (config: Config): readonly string[] =>
     .filter(({ severity }) => severity === 'error')
     .map(({ rule }) => rule)
 
-const fixesOf = (finding: Finding): readonly Fix[] => [
-  ...(finding.fix ? [finding.fix] : []),
-  ...(finding.alternatives ?? []),
-]
-
 /** Whether the chart version has this setting. Maps and lists of any content have every key. */
 function exists(catalog: Catalog, path: Path): boolean {
   return path.some((_, end) => {
@@ -146,24 +68,6 @@ function faultsOfPaths(rule: Rule, config: Config): readonly string[] {
       .map((path) => `${config.chart} has no ${path.join('.')}`),
     ...(field !== undefined && paths.length > 0 ? [`${rule.id} names both a field and paths`] : []),
   ])
-}
-
-function faultsOfTexts({ id, title, why, docs, examples }: Rule): readonly string[] {
-  const texts = `${title} ${why}`
-  const conditions = {
-    'the id must be two or more words in kebab-case': /^[a-z][a-z0-9]*(-[a-z0-9]+)+$/.test(id),
-    'the title must start with a capital letter': /^([A-Z"]|etcd|k0s|k3s|gp2)/.test(title),
-    'the title must not end with a full stop': !title.endsWith('.'),
-    'the title must have 7 to 60 characters': title.length >= 7 && title.length <= 60,
-    '`why` must have more than 20 characters': why.length > 20,
-    '`why` must end with a full stop': why.endsWith('.'),
-    'write "PersistentVolumeClaim" or "volume" instead of "claim"': !/\bclaims?\b/i.test(texts),
-    'leave out "simply"': !/\bsimply\b/i.test(texts),
-    '`docs` must name a source': docs.length > 0,
-    '`examples.bad` must have an example': examples.bad.length > 0,
-    '`examples.good` must have an example': examples.good.length > 0,
-  }
-  return Object.entries(conditions).flatMap(([condition, isMet]) => (isMet ? [] : [`${id}: ${condition}`]))
 }
 
 /** Warnings about what the user wrote, which an invalid value only hides. */
@@ -200,34 +104,24 @@ function faultsOfFix(rule: Rule, config: Config, finding: Finding, fix: Fix): re
   return faults.map((fault) => `"${fix.title}" ${fault}: ${show(cured)}`)
 }
 
-const isPlain = (message: string): boolean =>
-  /^["\w-].*[.?]$/s.test(message) && !/undefined|NaN|\[object/.test(message)
-
-const fillers = new Set(
-  `a an and are as at be but by can do does for from has have in is it its may no not of on or so than that the there this to will with
-  would`.split(/\s+/),
-)
-
-/** The words that carry meaning, without their endings. Numbers do not count: "3 members" says no more than "members". */
-const stemsOf = (text: string): ReadonlySet<string> =>
-  new Set(
-    (text.toLowerCase().match(/\p{L}+(?:[./-][\p{L}\d]+)*/gu) ?? [])
-      .filter((word) => !fillers.has(word))
-      .map((word) => word.replace(/(?:ing|ed|es|e|s)$/, '')),
-  )
-
-/** Whether the message has three quarters of the words of the title, and fewer than three of its own. */
-function repeatsTitle({ title, message }: Finding): boolean {
-  const known = stemsOf(title)
-  const words = [...stemsOf(message)]
-  const repeated = words.filter((word) => known.has(word)).length
-  return repeated >= known.size * 0.75 && words.length - repeated < 3
-}
-
 const textOf = ({ title, message }: Finding): string => `${title}: ${message}`
 
 const isRule = (value: unknown): value is Rule =>
   typeof value === 'object' && value !== null && 'check' in value && 'examples' in value
+
+const modules: readonly { readonly record: string; readonly exported: readonly Rule[] }[] = Object.entries(
+  import.meta.glob<Record<string, unknown>>(['./*.ts', '!./*.{test,fixture}.ts', '!./index.ts'], {
+    eager: true,
+  }),
+)
+  .map(([file, module]) => ({
+    record: file.replace(/\.ts$/, '.fixes.txt'),
+    exported: Object.values(module)
+      .flat()
+      .filter(isRule)
+      .toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+  }))
+  .filter(({ exported }) => exported.length > 0)
 
 suite('every rule', () => {
   test('has a unique id', () => {
@@ -236,11 +130,7 @@ suite('every rule', () => {
   })
 
   test('is part of the exported list', () => {
-    const modules = import.meta.glob<Record<string, unknown>>(['./*.ts', '!./*.test.ts'], { eager: true })
-    const inFolder = Object.entries(modules)
-      .filter(([file]) => file !== './index.ts')
-      .toSorted(([a], [b]) => (a < b ? -1 : 1))
-      .flatMap(([, module]) => Object.values(module).flat().filter(isRule))
+    const inFolder = modules.flatMap(({ exported }) => exported)
     expect(inFolder.map(({ id }) => id).toSorted()).toEqual(rules.map(({ id }) => id).toSorted())
   })
 })
@@ -298,5 +188,22 @@ suite.each(rules.map((rule) => [rule.id, rule] as const))('%s', (_id, rule) => {
       ),
     )
     expect(faults).toEqual([])
+  })
+})
+
+suite('recorded fixes', () => {
+  const files = Object.keys(import.meta.glob('./**/*.fixes.txt'))
+
+  // The name contains the ids, so that `-t ID` also compares the record of that rule.
+  for (const { record, exported } of modules)
+    test(`of ${exported.map(({ id }) => id).join(', ')} are unchanged`, async () => {
+      const text = recordFixes(exported, quickRun)
+      if (text === null && !files.includes(record)) return
+      expect(text, `Delete ${record}: its module has no fixes`).not.toBeNull()
+      await expect(text).toMatchFileSnapshot(record)
+    })
+
+  test('belong to a module', () => {
+    expect(files.filter((file) => !modules.some(({ record }) => record === file))).toEqual([])
   })
 })

@@ -1,0 +1,100 @@
+import { type Catalog, installedCatalog, minors } from '../../chart/catalog/catalog.ts'
+import { validateValues } from '../../chart/catalog/validate.ts'
+import { loadVersion } from '../../chart/load-version.ts'
+import { type LoadedChart, renderConfig, type Rendered } from '../../chart/render-config.ts'
+import type { Config } from '../../config.ts'
+import { partialView } from '../../derive-values.ts'
+import { derive } from '../../derive.ts'
+import { minorOf } from '../../text/formats/minor.ts'
+import { isObject, type JsonObject } from '../../text/json.ts'
+import { rejectedValues as kubernetes } from '../language/rejected-values.ts'
+import { buildRuleInput } from '../rule-input.ts'
+import { runRules } from './findings.ts'
+import { allUnsure } from './questions.ts'
+import { rejectedObjects } from './rejected-objects.ts'
+import type { Example, Finding, Fix, Rule } from './rule.ts'
+
+const versions = new Map<string, LoadedChart>()
+for (const minor of minors) {
+  const version = await loadVersion(minor)
+  if (version) versions.set(minor, version)
+}
+
+/** The catalog of a minor version. */
+export const catalogOf = (chart: string): Catalog => loaded(chart).catalog
+
+/** The chart versions to which an example applies. */
+export function chartsOf(rule: Rule, example: Example): readonly string[] {
+  if (example.chart !== undefined) return [example.chart]
+  const from = minorOf(rule.versions?.from ?? null) ?? 0
+  const to = minorOf(rule.versions?.to ?? null) ?? Infinity
+  return minors.filter((chart) => (minorOf(chart) ?? 0) >= from && (minorOf(chart) ?? 0) <= to)
+}
+
+/** The fix of a finding, followed by its alternatives. */
+export const fixesOf = (finding: Finding): readonly Fix[] => [
+  ...(finding.fix ? [finding.fix] : []),
+  ...(finding.alternatives ?? []),
+]
+
+/** The findings that the user gets. Without answers, some of them would be questions. */
+export const derivedFindings = (config: Config, asked: readonly Rule[]): readonly Finding[] =>
+  derive({ ...config, confirmedChecks: [...config.confirmedChecks, ...allUnsure] }, versionOf(config), {
+    kubernetes,
+    only: asked,
+  }).findings
+
+/** The findings without the slow parts of `derive`. */
+export function quickFindings(config: Config, asked: readonly Rule[]): readonly Finding[] {
+  const version = versionOf(config)
+  return runRules(buildRuleInput(config, version, { kubernetes }, renderedWhereUsed(config, version)), asked)
+}
+
+function loaded(chart: string): LoadedChart {
+  const version = versions.get(chart)
+  if (!version) throw new Error(`no facts for ${chart}`)
+  return version
+}
+
+const versionOf = ({ chart, cluster }: Config): LoadedChart => ({
+  ...loaded(chart),
+  running: versions.get(cluster.previous?.chart ?? '') ?? null,
+})
+
+function renderedWhereUsed(config: Config, version: LoadedChart): Rendered {
+  if (needsRender(config)) return renderConfig(config, version)
+  const catalog = installedCatalog(config, version.catalog)
+  const { minimal, effective } = partialView(config, catalog)
+  return {
+    catalog,
+    minimal,
+    effective,
+    rejections: validateValues(catalog, touched(effective, config.overrides)),
+    result: null,
+  }
+}
+
+/** Inputs of the rules that check the rendered objects. */
+const ofObjects = new Set(
+  rejectedObjects.flatMap(({ examples }) =>
+    [...examples.bad, ...examples.good].map(({ overrides }) => JSON.stringify(overrides)),
+  ),
+)
+
+/** Only few rules use the render, and rendering every example would take minutes. */
+function needsRender({ overrides, release, cluster, host }: Config): boolean {
+  if (cluster.previous || host) return true
+  if (ofObjects.has(JSON.stringify(overrides))) return true
+  return JSON.stringify(overrides).includes(':null') || (release.name + release.namespace).length > 57
+}
+
+/** The effective values without untouched sections. These are always valid, and checking them is slow. */
+function touched(values: JsonObject, overrides: JsonObject): JsonObject {
+  const kept = Object.keys(overrides).filter((key) => Object.hasOwn(values, key))
+  return Object.fromEntries(
+    kept.map((key) => {
+      const [value, given] = [values[key] ?? null, overrides[key]]
+      return [key, isObject(value) && isObject(given) ? touched(value, given) : value]
+    }),
+  )
+}

@@ -1,0 +1,88 @@
+import { apply } from '../../apply.ts'
+import type { Config } from '../../config.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { groupBy } from '../../text/values/group-by.ts'
+import { diff, equals, formatPath } from '../../text/values/tree.ts'
+import { exampleConfig } from './example-config.ts'
+import { fixesOf } from './examples.fixture.ts'
+import type { Finding, Rule } from './rule.ts'
+
+type Run = (config: Config) => readonly Finding[]
+
+const header = '# Findings and fixes of the bad examples. Generated: see "Add a rule" in CONTRIBUTING.md.\n'
+
+/** The text of a `.fixes.txt` file: what the rules report for their bad examples, and what each fix changes. Null if none has a fix. */
+export function recordFixes(rules: readonly Rule[], run: Run): string | null {
+  const found = rules.map((rule) => ({ id: rule.id, reports: reportsOf(rule, run) }))
+  if (!found.some(({ reports }) => reports.some(({ finding }) => finding.fix))) return null
+  const sections = found.map(({ id, reports }) => {
+    const entries = [...groupBy(reports, entryOf)].map(([entry, same]) => {
+      const numbers = new Set(same.map(({ number }) => number))
+      return `  example ${[...numbers].join(', ')}: ${entry}\n`
+    })
+    return `${id}\n${entries.join('')}`
+  })
+  return [header, ...sections].join('\n')
+}
+
+interface Report {
+  /** Position of the bad example, from 1. */
+  readonly number: number
+  readonly config: Config
+  readonly finding: Finding
+}
+
+const reportsOf = (rule: Rule, run: Run): readonly Report[] =>
+  rule.examples.bad.flatMap((example, index) => {
+    const config = exampleConfig(rule, example)
+    return run(config)
+      .filter((finding) => finding.rule === rule.id)
+      .map((finding) => ({ number: index + 1, config, finding }))
+  })
+
+const entryOf = ({ config, finding }: Report): string =>
+  [
+    `${finding.severity}: ${finding.message}`,
+    ...fixesOf(finding).flatMap(({ kind, title, short, patch }) => [
+      `    ${kind}: ${title}${short === undefined ? '' : ` (${short})`}`,
+      ...changesOf(config, apply(config, patch)).map((change) => `      ${change}`),
+    ]),
+  ].join('\n')
+
+/** Fields outside the values start with `@`: `@release.name`. */
+function changesOf({ overrides: before, ...rest }: Config, { overrides: after, ...changed }: Config) {
+  return [
+    ...linesOf([], asJson(rest), asJson(changed)).map((line) => `@${line}`),
+    ...linesOf([], before, after),
+  ]
+}
+
+const asJson = (fields: object): JsonObject => JSON.parse(JSON.stringify(fields)) as JsonObject
+
+/** A line for each changed value. Lists and texts of several lines show only the part that differs. */
+function linesOf(path: Path, before: Json | undefined, after: Json | undefined): readonly string[] {
+  if (equals(before, after)) return []
+  if (isObject(before) && isObject(after))
+    return diff(before, after).flatMap((one) => linesOf([...path, ...one.path], one.before, one.after))
+  if (Array.isArray(before) && Array.isArray(after))
+    return before.length === after.length
+      ? before.flatMap((item, index) => linesOf([...path, String(index)], item, after[index]))
+      : [splice(formatPath(path), 'item', before, after)]
+  if (typeof before === 'string' && typeof after === 'string' && before.includes('\n'))
+    return [splice(formatPath(path), 'line', before.split('\n'), after.split('\n'))]
+  return [`${formatPath(path)}: ${shown(before)} -> ${shown(after)}`]
+}
+
+function splice(place: string, unit: string, before: readonly Json[], after: readonly Json[]): string {
+  const start = sharedLength(before, after)
+  const end = sharedLength(before.slice(start).toReversed(), after.slice(start).toReversed())
+  const middle = (items: readonly Json[]): string => shown(items.slice(start, items.length - end))
+  return `${place}, from ${unit} ${start + 1}: ${middle(before)} -> ${middle(after)}`
+}
+
+function sharedLength(one: readonly Json[], other: readonly Json[]): number {
+  const at = one.findIndex((item, index) => !equals(item, other[index]))
+  return at === -1 ? one.length : at
+}
+
+const shown = (value: Json | undefined): string => (value === undefined ? 'unset' : JSON.stringify(value))
