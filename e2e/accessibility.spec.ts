@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { steps } from '../src/wizard/index.ts'
+import { steps } from '../src/wizard/steps/index.ts'
 import { faultsIn } from './looks.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test, type Wizard } from './page.ts'

@@ -1,4 +1,4 @@
-import { steps } from '../src/wizard/index.ts'
+import { steps } from '../src/wizard/steps/index.ts'
 import { expectFit } from './overflow.ts'
 import { expect, test } from './page.ts'
 

@@ -59,12 +59,18 @@ if (!opened.ok) exit(opened.reason)
 if (!existsSync(options.cli)) exit(`${options.cli} does not exist.`)
 if (!Object.hasOwn(shells, options.shell)) exit(`--shell must be one of ${Object.keys(shells).join(', ')}.`)
 if (!/^\d+$/.test(options.interruptions)) exit('--interruptions must be a number.')
+let isStopped = false
+const stopped = new Promise<never>((_, reject) => {
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => reject(new Error('stopped')))
+})
+stopped.catch(() => (isStopped = true))
 const settings: Settings = {
   lab: opened.lab,
   client: connectToLab(opened.lab),
   cli: resolve(options.cli),
   shell: options.shell as Shell,
   interruptions: Number(options.interruptions),
+  stopped,
 }
 
 const entriesOf = <Kind extends Store>(kind: StoreKind<Kind>, own: readonly Scenario<Kind>[]): Entry[] =>
@@ -96,8 +102,6 @@ for (const name of options.only ?? [])
 const chosen = entries.filter((entry) => options.only?.some((name) => isNamed(entry, name)) ?? true)
 
 await assertLab(settings.client).catch((error: unknown) => exit(messageOf(error)))
-// The exit event ends the servers.
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1))
 
 let failed = 0
 for (const { id, run } of chosen) {
@@ -106,6 +110,7 @@ for (const { id, run } of chosen) {
   const title = `${id} (${Math.round((Date.now() - begin) / 1000)} s)`
   console.log(failure === undefined ? `pass  ${title}` : `FAIL  ${title}: ${failure.replaceAll(/\s+/g, ' ')}`)
   if (failure !== undefined) failed++
+  if (isStopped) process.exit(1)
 }
 console.log(`${chosen.length - failed} passed, ${failed} failed`)
 process.exitCode = failed === 0 ? 0 : 1

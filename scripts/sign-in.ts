@@ -13,9 +13,9 @@ import { parse, stringify } from 'yaml'
 import { usersKubeconfig } from '../src/core/exchange/targets/users-kubeconfig.ts'
 import { type Config, get, type Json, type JsonObject, manifestsYaml } from '../src/core/index.ts'
 import { pathOf, read } from '../src/core/text/values/tree.ts'
-import { charts, clicked, firstVisit, viewOf } from '../src/wizard/choose/wander.fixture.ts'
-import { apiServerArgs } from '../src/wizard/steps/access-flags.ts'
-import { filledIn } from '../src/wizard/steps/access.fixture.ts'
+import { charts, clicked, firstVisit, viewOf } from '../src/wizard/actions/wander.fixture.ts'
+import { apiServerArgs } from '../src/wizard/steps/access/flags.ts'
+import { filledIn } from '../src/wizard/steps/access/access.fixture.ts'
 
 /**
  * Starts a real API server on loopback with what the audit log and the sign-in of Access write (`npm run test:sign-in`). Needs etcd,

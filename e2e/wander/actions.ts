@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import fc from 'fast-check'
-import type { FieldEntry, FieldFormat } from '../../src/wizard/step.ts'
+import type { FieldEntry, FieldFormat } from '../../src/wizard/form/step.ts'
 
 interface StepFields {
   readonly id: string

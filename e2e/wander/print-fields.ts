@@ -1,5 +1,5 @@
-import { steps } from '../../src/wizard/index.ts'
-import { anchorOf, fieldsOf, pages } from '../../src/wizard/pages.ts'
+import { steps } from '../../src/wizard/steps/index.ts'
+import { anchorOf, fieldsOf, pages } from '../../src/wizard/steps/pages.ts'
 
 // A program of its own, because Playwright cannot load the JSON modules that the step tables import.
 const tables = pages.map((step) => ({

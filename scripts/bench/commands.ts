@@ -5,8 +5,8 @@ import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { createMessageConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node'
 import { defaultConfig } from '../../src/core/index.ts'
-import { allPresets } from '../../src/wizard/presets/presets.ts'
-import { writeStartingPoint } from '../../src/wizard/presets/write.ts'
+import { allPresets } from '../../src/wizard/steps/start/presets.ts'
+import { writeStartingPoint } from '../../src/wizard/steps/start/write.ts'
 import { percentile } from './core.ts'
 
 const program = resolve('release/vcluster-wizard.js')

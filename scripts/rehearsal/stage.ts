@@ -19,6 +19,8 @@ export interface Settings {
   readonly shell: Shell
   /** At how many calls of kubectl a procedure is interrupted. */
   readonly interruptions: number
+  /** Rejects when the user stops the rehearsal, which then cleans up. */
+  readonly stopped: Promise<never>
 }
 
 /** A running virtual cluster, and a user's terminal. */
@@ -59,7 +61,7 @@ export async function rehearse<Kind extends Store>(
   const cleanups: Cleanup[] = [() => removeNamespace(client, release.namespace)]
   try {
     const stage = await setStage(settings, release, kind, scenario, cleanups)
-    await scenario.play(stage).finally(() => {
+    await Promise.race([scenario.play(stage), settings.stopped]).finally(() => {
       if (stage.kubelet.errors.length > 0) throw new Error(`the kubelet failed: ${stage.kubelet.errors[0]}`)
     })
     cleanups.unshift(() => rmSync(release.folder, { recursive: true, maxRetries: 3 }))

@@ -61,7 +61,7 @@ async function showFirstView(root: HTMLElement): Promise<void> {
 async function preloadSharedModules(): Promise<void> {
   await preloadValues()
   await yieldToMain()
-  await import('../wizard/pages.ts')
+  await import('../wizard/steps/pages.ts')
 }
 
 /** Loads the translations, the rules and templates, and then the team's rules. They occupy the main thread, so the form is shown first. */

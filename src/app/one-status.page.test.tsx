@@ -15,8 +15,8 @@ import {
   type Platform,
   readiness,
 } from '../core/index.ts'
-import { allPresets } from '../wizard/presets/presets.ts'
-import { writeStartingPoint } from '../wizard/presets/write.ts'
+import { allPresets } from '../wizard/steps/start/presets.ts'
+import { writeStartingPoint } from '../wizard/steps/start/write.ts'
 import type { WizardState } from './base/state/store.ts'
 import { fixSeveral } from './findings/fix-several.ts'
 import { openPage } from './page.fixture.tsx'

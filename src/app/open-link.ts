@@ -6,7 +6,7 @@ import {
   isPackageId,
   markMissing,
 } from '../core/index.ts'
-import { recogniseStart } from '../wizard/presets/choose.ts'
+import { recogniseStart } from '../wizard/steps/start/follow.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
 import { isSameConfig } from './base/text/describe-config.ts'
 import { recentDrafts } from './base/state/drafts.ts'

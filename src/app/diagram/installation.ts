@@ -6,7 +6,7 @@ import {
   type PlannedInstallation,
   podsHit,
 } from '../../core/cluster/failures/index.ts'
-import { steps } from '../../wizard/index.ts'
+import { steps } from '../../wizard/steps/index.ts'
 import { go, useView } from '../base/routing/route.ts'
 import { memoSelector, useDeferredSelector } from '../base/state/store.ts'
 import { largeView, useTrial } from '../base/state/what-if.ts'

@@ -22,11 +22,11 @@ import {
   parseIp,
   parseNetworks,
   type AccessMethod,
-} from '../../wizard/access.ts'
-import { parseAddress } from '../../wizard/address.ts'
-import { entryChoice } from '../../wizard/choose/choices.ts'
-import { hasQuota } from '../../wizard/isolation.ts'
-import type { FieldGroup } from '../../wizard/step.ts'
+} from '../../wizard/steps/access/methods.ts'
+import { parseAddress } from '../../wizard/steps/access/address.ts'
+import { entryChoice } from '../../wizard/actions/choices.ts'
+import { hasQuota } from '../../wizard/steps/isolation/policies.ts'
+import type { FieldGroup } from '../../wizard/form/step.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { makeChoice } from '../base/state/make-choice.ts'
 import { markInUse } from '../base/state/field-in-use.ts'

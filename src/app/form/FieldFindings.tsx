@@ -1,7 +1,7 @@
 import { createContext, use } from 'react'
 import type { Finding } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import type { FieldEntry } from '../../wizard/step.ts'
+import type { FieldEntry } from '../../wizard/form/step.ts'
 import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
 import { useDeepSelector } from '../base/state/store.ts'
 import styles from './FieldFindings.module.css'

@@ -2,8 +2,8 @@ import { useEffect, useMemo, useState } from 'react'
 import { type Path, proFeatureAround } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Fold } from '../../ui/Group.tsx'
-import { anchorOf, questionId } from '../../wizard/pages.ts'
-import type { Decision, FieldGroup, FieldSet, StepEntry } from '../../wizard/step.ts'
+import { anchorOf, questionId } from '../../wizard/steps/pages.ts'
+import type { Decision, FieldGroup, FieldSet, StepEntry } from '../../wizard/form/step.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { setFold, useOpened } from '../base/routing/open-field.ts'
 import { withWas } from '../base/state/running-values.ts'
@@ -57,7 +57,7 @@ function useFirstVisit(id: string, entries: readonly StepEntry[], isSet: boolean
     visited.add(id)
     if (!isSet) return
     const paths = entries.flatMap(pathsOf)
-    import('../../wizard/presets/choose.ts')
+    import('../../wizard/steps/start/follow.ts')
       .then(({ isOwn }) => {
         if (isOwn(current().config, paths)) setFold(id, true)
       })

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { equals } from '../../core/index.ts'
 import { RowsInput } from '../../ui/RowsInput.tsx'
-import { type RowShape, shapeOf } from '../../wizard/rows.ts'
+import { type RowShape, shapeOf } from '../../wizard/form/rows.ts'
 import type { ControlProps } from './controls.tsx'
 import { messages } from './messages.ts'
 import { faultOf, rowsCodec, spread } from './rows-codec.ts'

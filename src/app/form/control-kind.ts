@@ -1,6 +1,6 @@
 import { equals, type Field, type Json } from '../../core/index.ts'
-import { shapeOf } from '../../wizard/rows.ts'
-import type { FieldEntry } from '../../wizard/step.ts'
+import { shapeOf } from '../../wizard/form/rows.ts'
+import type { FieldEntry } from '../../wizard/form/step.ts'
 import { fitsRows } from './rows-codec.ts'
 
 /** Text areas, which can replace any other control. */

@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { type Config, defaultConfig, loadLifetimes } from '../../core/index.ts'
-import { distros } from '../../wizard/choices.ts'
+import { distros } from '../../wizard/form/conditions.ts'
 import { undo } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
 

@@ -1,6 +1,6 @@
 import { aboutNodes, type Finding, type Path } from '../../core/index.ts'
-import { namespacesPart } from '../../wizard/isolation-network.ts'
-import { type FieldPlace, fieldPlacesOf, partFields } from '../../wizard/pages.ts'
+import { namespacesPart } from '../../wizard/steps/isolation/network.ts'
+import { type FieldPlace, fieldPlacesOf, partFields } from '../../wizard/steps/pages.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { isEntryShown } from './shown.ts'

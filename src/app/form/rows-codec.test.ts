@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Field, Json } from '../../core/index.ts'
-import { type RowShape, shapeOf } from '../../wizard/rows.ts'
+import { type RowShape, shapeOf } from '../../wizard/form/rows.ts'
 import { fitsRows, type Row, rowsCodec } from './rows-codec.ts'
 
 function shape(key: string, type: Field['type'], of: Field['type'] = 'any'): RowShape {

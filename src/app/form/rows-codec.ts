@@ -1,7 +1,7 @@
 import { equals, formats, isObject, type Json, type JsonObject, listOf, asMap } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { InputRow } from '../../ui/RowsInput.tsx'
-import type { RowColumn, RowShape } from '../../wizard/rows.ts'
+import type { RowColumn, RowShape } from '../../wizard/form/rows.ts'
 import { type ControlCodec, type ControlReading, inputText } from './codecs.ts'
 
 /** An entry of a map or an item of a list while it is being edited. */

@@ -1,8 +1,8 @@
 import { createContext } from 'react'
 import { equals, get } from '../../core/index.ts'
-import { isSyncing } from '../../wizard/field.ts'
-import { hasFields } from '../../wizard/pages.ts'
-import type { CellEntry, ChoiceEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/step.ts'
+import { isSyncing } from '../../wizard/form/field.ts'
+import { hasFields } from '../../wizard/steps/pages.ts'
+import type { CellEntry, ChoiceEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/form/step.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { factsOf } from '../base/text/setting-facts.ts'
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Cluster } from '../../core/index.ts'
 import { type HostFacts, hostClusterOf } from '../../core/cluster/host/index.ts'
 import { languageId, translate } from '../../i18n/index.ts'
-import { platforms } from '../../wizard/choices.ts'
+import { platforms } from '../../wizard/form/conditions.ts'
 import { readingMessages as messages } from './reading-messages.ts'
 
 type Answers = ReturnType<typeof hostClusterOf>

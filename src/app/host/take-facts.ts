@@ -5,7 +5,7 @@ import {
   type HostReading,
   updateFacts,
 } from '../../core/cluster/host/index.ts'
-import { withHostCluster } from '../../wizard/presets/choose.ts'
+import { withHostCluster } from '../../wizard/steps/start/follow.ts'
 
 const questions = ['platform', 'kubeVersion', 'nodes', 'zones'] as const
 

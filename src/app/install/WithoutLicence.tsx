@@ -1,6 +1,6 @@
 import type { Fix } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { backingStoreChoice } from '../../wizard/choose/choices.ts'
+import { backingStoreChoice } from '../../wizard/actions/choices.ts'
 import { keepingFocus } from '../base/components/keep-focus.ts'
 import { makeChoice } from '../base/state/make-choice.ts'
 import { applyPatch, useWizard } from '../base/state/store.ts'

@@ -6,10 +6,10 @@ import { CopyButton } from '../../ui/CopyButton.tsx'
 import { PathCode, RichText } from '../../ui/Text.tsx'
 import { helpAt } from '../../wizard/help/index.ts'
 import { titleAt } from '../../wizard/help/title-at.ts'
-import { steps } from '../../wizard/index.ts'
-import { fieldPlaceOf } from '../../wizard/pages.ts'
-import { pathText } from '../../wizard/path-text.ts'
-import { catalogTree } from '../../wizard/catalog-tree.ts'
+import { steps } from '../../wizard/steps/index.ts'
+import { fieldPlaceOf } from '../../wizard/steps/pages.ts'
+import { pathText } from '../../wizard/search/path-text.ts'
+import { catalogTree } from '../../wizard/search/catalog-tree.ts'
 import {
   allowedText,
   defaultText,
@@ -17,7 +17,7 @@ import {
   typeText,
   versionsText,
   wizardEntry,
-} from '../../wizard/setting-words.ts'
+} from '../../wizard/help/setting-words.ts'
 import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
 import { settingsAddress } from '../base/routing/setting-address.ts'
 import { factsAt } from '../base/text/setting-facts.ts'

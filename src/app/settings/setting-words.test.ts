@@ -18,7 +18,7 @@ import {
   typeText,
   versionsText,
   wizardEntry,
-} from '../../wizard/setting-words.ts'
+} from '../../wizard/help/setting-words.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { controlKind } from '../form/control-kind.ts'
 

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { listFields, loadCatalog, minors, type Catalog, type JsonObject } from '../../core/index.ts'
-import { pathText } from '../../wizard/path-text.ts'
-import { catalogTree, type TreeNode } from '../../wizard/catalog-tree.ts'
+import { pathText } from '../../wizard/search/path-text.ts'
+import { catalogTree, type TreeNode } from '../../wizard/search/catalog-tree.ts'
 import {
   treeNodeAt,
   patternOf,

@@ -9,9 +9,9 @@ import {
   type JsonObject,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { TreeNode } from '../../wizard/catalog-tree.ts'
+import type { TreeNode } from '../../wizard/search/catalog-tree.ts'
 import { titleAt } from '../../wizard/help/title-at.ts'
-import { pathText } from '../../wizard/path-text.ts'
+import { pathText } from '../../wizard/search/path-text.ts'
 import { treeMessages as messages } from './messages.ts'
 
 const maxLength = 60

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { readPath } from '../../core/index.ts'
-import { pathText } from '../../wizard/path-text.ts'
+import { pathText } from '../../wizard/search/path-text.ts'
 
 test.each([
   ['controlPlane.statefulSet.image.tag', ['controlPlane', 'statefulSet', 'image', 'tag']],

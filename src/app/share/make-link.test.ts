@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { apply, defaultConfig, loadCatalog } from '../../core/index.ts'
-import { allPresets } from '../../wizard/presets/presets.ts'
-import { withPreset, withHostCluster } from '../../wizard/presets/choose.ts'
+import { allPresets } from '../../wizard/steps/start/presets.ts'
+import { withPreset, withHostCluster } from '../../wizard/steps/start/follow.ts'
 import { previewLink } from './make-link.ts'
 
 const catalog = await loadCatalog(defaultConfig.chart)

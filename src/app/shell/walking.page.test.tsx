@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
-import { steps } from '../../wizard/index.ts'
+import { steps } from '../../wizard/steps/index.ts'
 import { notify } from '../base/state/notices.ts'
 import { openPage } from '../page.fixture.tsx'
 import { applyPatch } from '../base/state/store.ts'

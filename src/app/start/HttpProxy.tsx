@@ -2,14 +2,14 @@ import { useState } from 'react'
 import { type Config, diff, type Parsed, toEdit } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { fieldIds, TextInput } from '../../ui/Field.tsx'
-import { withNeeds } from '../../wizard/choose/needs.ts'
+import { withNeeds } from '../../wizard/actions/needs.ts'
 import {
   parseExemptions,
   parseProxyUrl,
   proxyOf,
   withOwnExemptions,
   withProxyUrl,
-} from '../../wizard/proxy.ts'
+} from '../../wizard/steps/start/proxy.ts'
 import { LabelledInput } from '../base/components/LabelledInput.tsx'
 import { applyPatch, current, useWizard, type WizardState } from '../base/state/store.ts'
 import { useDraft } from '../base/state/use-draft.ts'

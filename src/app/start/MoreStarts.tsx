@@ -1,6 +1,6 @@
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { others } from '../../wizard/presets/presets.ts'
+import { others } from '../../wizard/steps/start/presets.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import Purpose from '../base/components/Purpose.tsx'

@@ -1,5 +1,5 @@
 import { type Config, isAtLeast, type Platform, deploymentModeOf } from '../../core/index.ts'
-import { hostlessPresets } from '../../wizard/presets/presets.ts'
+import { hostlessPresets } from '../../wizard/steps/start/presets.ts'
 import { chooseHost, chooseDeploymentMode, platformOfMode } from '../base/state/starting-point.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import checkStyles from '../../ui/CheckList.module.css'
-import { presetOptions } from '../../wizard/presets/presets.ts'
+import { presetOptions } from '../../wizard/steps/start/presets.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { choosePresetOption } from '../base/state/starting-point.ts'
 import { useWizard } from '../base/state/store.ts'

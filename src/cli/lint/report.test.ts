@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
-import { mainPresets } from '../../wizard/presets/presets.ts'
-import { writeStartingPoint } from '../../wizard/presets/write.ts'
+import { mainPresets } from '../../wizard/steps/start/presets.ts'
+import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
 import { tryRun } from '../try-run.fixture.ts'
 
 const lint = async (text: string, ...options: string[]): Promise<string> =>

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
 import { listFields } from '../../core/chart/catalog/lifetimes.ts'
 import { genericText } from '../../core/chart/catalog/schema.ts'
-import { fieldsOf, pages } from '../pages.ts'
+import { fieldsOf, pages } from '../steps/pages.ts'
 import { helpAt, helpEntryAt, tables } from './index.ts'
 import { titleAt } from './title-at.ts'
 

@@ -1,7 +1,7 @@
 /** Entry point of the help texts. Load it with `import()`, because the first page does not need it. */
 import { type Path, patternAt, patternTree } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import type { Help, HelpEntry } from '../step.ts'
+import type { Help, HelpEntry } from '../form/step.ts'
 import { advanced, corednsHelp, distroHelp, exposureHelp, standaloneHelp } from './control-plane.ts'
 import {
   deploy,
@@ -29,7 +29,7 @@ import {
 import { availabilitySettings, diskSettings, placementSettings, podSettings } from './pods.ts'
 import { backingStore, controlPlaneSections, statefulSetSettings, storeSettings } from './stores.ts'
 import { syncFromHost, syncGatewayApi, syncGatewaysHelp, syncPods, syncToHost } from './sync.ts'
-export { type Help, type HelpEntry } from '../step.ts'
+export { type Help, type HelpEntry } from '../form/step.ts'
 
 /**
  * Help for every setting and section, by area. No path is in two tables. Source: the values and the manual of vCluster.

@@ -1,4 +1,4 @@
-import type { Help } from '../step.ts'
+import type { Help } from '../form/step.ts'
 import { under, policyRulesHelp } from './object-settings.ts'
 
 /** A registry server for containerd: one of a mirror's hosts, or its fallback. */

@@ -1,4 +1,4 @@
-import type { Help } from '../step.ts'
+import type { Help } from '../form/step.ts'
 
 /** Location of a product's API in the host cluster. `usual` as in "Empty means …". */
 export const apiService = (name: string, usual: string): Help => ({

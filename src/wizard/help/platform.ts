@@ -1,4 +1,4 @@
-import type { Help } from '../step.ts'
+import type { Help } from '../form/step.ts'
 import {
   apiService,
   labelMap,

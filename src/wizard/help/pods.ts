@@ -1,4 +1,4 @@
-import type { Help } from '../step.ts'
+import type { Help } from '../form/step.ts'
 import { under } from './object-settings.ts'
 
 /** Images, security contexts, probes and other settings of the control-plane pods. */

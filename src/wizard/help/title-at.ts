@@ -1,6 +1,6 @@
 import type { Path } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { fieldsOf, pages } from '../pages.ts'
+import { fieldsOf, pages } from '../steps/pages.ts'
 import { helpEntryAt } from './index.ts'
 
 /** Of two fields for one path, the first gives the title. */

@@ -10,13 +10,13 @@ import {
   readPath,
 } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { catalogTree, type TreeNode } from '../catalog-tree.ts'
+import { catalogTree, type TreeNode } from './catalog-tree.ts'
 import { helpAt } from '../help/index.ts'
 import { titleAt } from '../help/title-at.ts'
-import { steps } from '../index.ts'
-import { choiceFor, fieldPlaceOf, partFields } from '../pages.ts'
-import { pathText } from '../path-text.ts'
-import { kindAt } from '../synced-kinds.ts'
+import { steps } from '../steps/index.ts'
+import { choiceFor, fieldPlaceOf, partFields } from '../steps/pages.ts'
+import { pathText } from './path-text.ts'
+import { kindAt } from '../steps/workloads/synced-kinds.ts'
 
 /** An answer to a search that is not a setting: a chapter of the runbook or a view. */
 export interface Guide {

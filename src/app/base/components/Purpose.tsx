@@ -1,7 +1,7 @@
 import { confirm, purposeOf } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import { fieldIds, SelectInput } from '../../../ui/Field.tsx'
-import { intents } from '../../../wizard/choices.ts'
+import { intents } from '../../../wizard/form/conditions.ts'
 import { LabelledInput } from './LabelledInput.tsx'
 import { applyPatch, current, useWizard } from '../state/store.ts'
 

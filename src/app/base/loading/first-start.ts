@@ -8,7 +8,7 @@ export type FirstStart = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
 export const firstStartId = 'first-start'
 
 async function computeFirstStart(config: Config): Promise<FirstStart> {
-  const { writeStartingPoint } = await import('../../../wizard/presets/write.ts')
+  const { writeStartingPoint } = await import('../../../wizard/steps/start/write.ts')
   const choice = { presetId: 'ha', presetOptions: [] }
   const { text, values } = writeStartingPoint(choice, config)
   return { chart: config.chart, overrides: values, text, start: { ...choice, text, isGiven: true } }

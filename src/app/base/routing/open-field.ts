@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { Path } from '../../../core/index.ts'
-import type { FieldPlace } from '../../../wizard/pages.ts'
+import type { FieldPlace } from '../../../wizard/steps/pages.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { go } from './route.ts'
 import { openSetting } from './setting-address.ts'
@@ -26,7 +26,7 @@ export function setFold(id: string, open: boolean): void {
 /** Opens and focuses the field of a value, or its entry under "All settings" if no step has it. */
 export const openField = (path: Path): void =>
   // The first page does not need the contents of the steps.
-  void import('../../../wizard/pages.ts').then(
+  void import('../../../wizard/steps/pages.ts').then(
     ({ fieldPlaceOf }) => openPlace(path, fieldPlaceOf(path)),
     reportLoadFailure,
   )

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 import type { DecodedLink } from '../../../core/index.ts'
-import { steps } from '../../../wizard/index.ts'
+import { steps } from '../../../wizard/steps/index.ts'
 import { isLink, reviewFragment } from './link-fragment.ts'
 import { addressKey, readInTab, storeInTab } from '../state/storage.ts'
 

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { Path } from '../../../core/index.ts'
-import { pathText } from '../../../wizard/path-text.ts'
+import { pathText } from '../../../wizard/search/path-text.ts'
 import { currentAddress, go } from './route.ts'
 
 /** Address of a setting or section without the `#`; of the list of all settings for the empty path. */

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../core/index.ts'
-import { fieldPlaceOf } from '../../../wizard/pages.ts'
+import { fieldPlaceOf } from '../../../wizard/steps/pages.ts'
 
 /**
  * The step where a finding can be fixed: that of its field, the first step for release and cluster, or the installation if no step has the field.

@@ -4,7 +4,7 @@ import { loadAnyChart } from '../loading/chart-version.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { targetConfig, current, useWizard, whenState } from './store.ts'
 
-type Versions = typeof import('../../../wizard/choose/version.ts')
+type Versions = typeof import('../../../wizard/steps/distro/version.ts')
 
 let latest = 0
 
@@ -25,7 +25,7 @@ async function changeVersion(
   const turn = ++latest
   try {
     const [versions, { knownCatalogs, makeChoices }] = await Promise.all([
-      import('../../../wizard/choose/version.ts'),
+      import('../../../wizard/steps/distro/version.ts'),
       import('./make-choice.ts'),
     ])
     const config = targetConfig(current())

@@ -1,5 +1,5 @@
 import { type DeploymentMode, deploymentModeOf } from '../../../core/index.ts'
-import { steps } from '../../../wizard/index.ts'
+import { steps } from '../../../wizard/steps/index.ts'
 import { targetConfig, useWizard } from './store.ts'
 
 /** How the cluster runs without a host cluster; null if it runs as pods. */

@@ -1,7 +1,7 @@
 import { apply, type Catalog, type Config, type JsonObject, type Patch } from '../../../core/index.ts'
-import type { Charts, FormChoice } from '../../../wizard/choose/choice.ts'
-import { choose } from '../../../wizard/choose/choose.ts'
-import { patchTo } from '../../../wizard/choose/choices.ts'
+import type { Charts, FormChoice } from '../../../wizard/actions/choice.ts'
+import { choose } from '../../../wizard/actions/choose.ts'
+import { patchTo } from '../../../wizard/actions/choices.ts'
 import { rememberChoice } from './last-choice.ts'
 import { applyPatch, current, manifestsAt, targetConfig } from './store.ts'
 

@@ -1,6 +1,6 @@
 import type { Changes, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
 import { get, partialView } from '../../../core/index.ts'
-import { summaryOfBlock } from '../../../wizard/block-words.ts'
+import { summaryOfBlock } from '../../../wizard/help/block-words.ts'
 import type { WizardState } from './store.ts'
 import { runningMessages as messages } from '../messages.ts'
 

@@ -6,8 +6,8 @@ import {
   type Platform,
 } from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
-import { platforms } from '../../../wizard/choices.ts'
-import { allPresets, presetOptions } from '../../../wizard/presets/presets.ts'
+import { platforms } from '../../../wizard/form/conditions.ts'
+import { allPresets, presetOptions } from '../../../wizard/steps/start/presets.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { type Notice, notify } from './notices.ts'
 import { afterFirstPaint } from '../loading/first-paint.tsx'
@@ -19,8 +19,8 @@ import { newConfig } from './support.ts'
 /** Applying a choice needs the YAML writer, which is loaded after the first paint. */
 async function load() {
   const [presets, choices, making] = await Promise.all([
-    import('../../../wizard/presets/choose.ts'),
-    import('../../../wizard/choose/choices.ts'),
+    import('../../../wizard/steps/start/follow.ts'),
+    import('../../../wizard/actions/choices.ts'),
     import('./make-choice.ts'),
   ])
   return { ...presets, ...choices, ...making }

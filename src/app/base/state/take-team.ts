@@ -5,7 +5,7 @@ import { isSameConfig } from '../text/describe-config.ts'
 import { notify } from './notices.ts'
 import { openDialog } from './open-dialog.ts'
 import { applyPatch, current, setTeam, start } from './store.ts'
-import { follow } from '../../../wizard/presets/choose.ts'
+import { follow } from '../../../wizard/steps/start/follow.ts'
 import { changeNewConfig, newConfig } from './support.ts'
 import { showTeamFile, teamTitle } from './team.ts'
 

@@ -1,6 +1,6 @@
 import { isObject, type Cluster, type Json, type Config, equals } from '../../../core/index.ts'
 import { plural, t, translate } from '../../../i18n/index.ts'
-import { platforms } from '../../../wizard/choices.ts'
+import { platforms } from '../../../wizard/form/conditions.ts'
 import { current } from '../state/store.ts'
 
 const leaves = (value: Json): number =>

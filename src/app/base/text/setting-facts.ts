@@ -1,5 +1,5 @@
 import { type Catalog, describe, type Field, get, type Path } from '../../../core/index.ts'
-import { pathText } from '../../../wizard/path-text.ts'
+import { pathText } from '../../../wizard/search/path-text.ts'
 
 const cache = new WeakMap<Catalog, Map<string, Field | null>>()
 /** Limits the cache, because users can create any number of keys. */

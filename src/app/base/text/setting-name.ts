@@ -1,8 +1,8 @@
 import { formatPath, type Path } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
-import { steps } from '../../../wizard/index.ts'
-import { fieldsOf, pages } from '../../../wizard/pages.ts'
-import { stores } from '../../../wizard/stores.ts'
+import { steps } from '../../../wizard/steps/index.ts'
+import { fieldsOf, pages } from '../../../wizard/steps/pages.ts'
+import { stores } from '../../../wizard/steps/backing-store/stores.ts'
 
 const etcd = 'controlPlane.backingStore.etcd.deploy.'
 

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react'
 import { translate } from '../../../i18n/index.ts'
-import { steps } from '../../../wizard/index.ts'
+import { steps } from '../../../wizard/steps/index.ts'
 import { markInUse } from '../state/field-in-use.ts'
 import { rememberChoice } from '../state/last-choice.ts'
 

@@ -8,10 +8,10 @@ import {
 } from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
 import { PathCode } from '../../../ui/Text.tsx'
-import { distros } from '../../../wizard/choices.ts'
-import { steps } from '../../../wizard/index.ts'
-import { fieldsOf, pages, fieldPlaceOf } from '../../../wizard/pages.ts'
-import { stores } from '../../../wizard/stores.ts'
+import { distros } from '../../../wizard/form/conditions.ts'
+import { steps } from '../../../wizard/steps/index.ts'
+import { fieldsOf, pages, fieldPlaceOf } from '../../../wizard/steps/pages.ts'
+import { stores } from '../../../wizard/steps/backing-store/stores.ts'
 import styles from './ReviewGroups.module.css'
 
 interface ReviewRow {

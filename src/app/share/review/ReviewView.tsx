@@ -12,7 +12,7 @@ import {
 import { translate } from '../../../i18n/index.ts'
 import { Button, ButtonLink } from '../../../ui/Button.tsx'
 import { Tag } from '../../../ui/Text.tsx'
-import { intents, licences } from '../../../wizard/choices.ts'
+import { intents, licences } from '../../../wizard/form/conditions.ts'
 import { readableManifest } from '../../compare/sides.ts'
 import { describeCluster } from '../../base/text/describe-config.ts'
 import { countFindings, describeCounts } from '../../base/components/FindingCard.tsx'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { allPresets } from '../../../wizard/presets/presets.ts'
-import { writeStartingPoint } from '../../../wizard/presets/write.ts'
+import { allPresets } from '../../../wizard/steps/start/presets.ts'
+import { writeStartingPoint } from '../../../wizard/steps/start/write.ts'
 import { defaultConfig, type Installer } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { runGroups } from '../../text/shell/run-commands.setup.ts'

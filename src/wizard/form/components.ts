@@ -1,0 +1,103 @@
+import {
+  type Config,
+  isObject,
+  type Json,
+  type JsonObject,
+  quorum,
+  topologyOf,
+  type View,
+} from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { nodeAnswer, onDifferentNodes, spreadOver } from '../steps/scheduling/anti-affinity.ts'
+import { valueAt } from './conditions.ts'
+import type { ChoiceEntry, ConfigTest, Lens } from './step.ts'
+
+/** Components with their own pods. */
+export type PartId = 'controlPlane' | 'etcd' | 'coredns'
+
+const homes: Readonly<Record<PartId, string>> = {
+  controlPlane: 'controlPlane.statefulSet',
+  etcd: 'controlPlane.backingStore.etcd.deploy.statefulSet',
+  coredns: 'controlPlane.coredns.deployment',
+}
+
+/** The questions that keep the pods of each component on different nodes. */
+export const nodeRules: Readonly<Record<PartId, ChoiceEntry>> = {
+  controlPlane: onDifferentNodes({
+    choice: 'nodes-control-plane',
+    app: 'vcluster',
+    scheduling: `${homes.controlPlane}.scheduling`,
+    help: 'Required: a pod without a free node stays Pending.',
+  }),
+  etcd: onDifferentNodes({
+    choice: 'nodes-etcd',
+    app: 'vcluster-etcd',
+    scheduling: `${homes.etcd}.scheduling`,
+    help: 'Required: a member without a free node stays Pending.',
+  }),
+  coredns: spreadOver({
+    choice: 'nodes-coredns',
+    app: null,
+    path: `${homes.coredns}.topologySpreadConstraints`,
+    over: 'nodes',
+    help: 'With one node, the second pod stays Pending.',
+  }),
+}
+
+/** Number of pods of a component. */
+export function replicasOf(effective: JsonObject, part: PartId): number {
+  const path = part === 'coredns' ? `${homes.coredns}.replicas` : `${homes[part]}.highAvailability.replicas`
+  const value = valueAt(effective, path)
+  return typeof value === 'number' ? value : 1
+}
+
+/**
+ * How many running pods of a component can fail while the rest keeps working. Pods without a node do not run. etcd needs a majority of all
+ * members.
+ */
+export function mayFail({ chart }: Config, { effective, shortage }: View, part: PartId): number {
+  const count = replicasOf(effective, part)
+  const running = count - (shortage?.pods.filter((pod) => pod.part === part).length ?? 0)
+  const { store } = topologyOf(effective, chart)
+  // Several pods cannot share the file.
+  if (part === 'controlPlane' && store === 'sqlite') return 0
+  const hasQuorum = part === 'etcd' || (part === 'controlPlane' && store === 'embedded-etcd')
+  return Math.max(0, running - (hasQuorum ? quorum(count) : 1))
+}
+
+/** How the pods of a component are spread across nodes: `one per node`. */
+export function spreadText(effective: JsonObject, part: 'controlPlane' | 'etcd'): string {
+  const app = part === 'etcd' ? 'vcluster-etcd' : 'vcluster'
+  const answer = nodeAnswer(valueAt(effective, `${homes[part]}.scheduling.affinity`), app)
+  if (answer === 'always') return t`one per node`
+  if (answer === 'if-possible') return t`one per node if possible`
+  return answer === null ? t`custom rules` : t`any node`
+}
+
+const claimOf = (volume: Json | undefined): string | undefined => {
+  const claim =
+    isObject(volume) && isObject(volume['persistentVolumeClaim']) ? volume['persistentVolumeClaim'] : {}
+  const name = claim['claimName']
+  return typeof name === 'string' ? name : undefined
+}
+
+/** The name of an existing volume claim for the data of the control plane. */
+export const existingClaim: Lens = {
+  name: 'claim',
+  type: 'string',
+  read: (volumes) =>
+    claimOf(
+      Array.isArray(volumes) ? volumes.find((one) => isObject(one) && one['name'] === 'data') : undefined,
+    ),
+  write: (volumes, name) => {
+    const others: readonly Json[] = Array.isArray(volumes)
+      ? volumes.filter((one) => !isObject(one) || one['name'] !== 'data')
+      : []
+    // Without a name, the claim is a value to fill in.
+    return [{ name: 'data', persistentVolumeClaim: name === undefined ? {} : { claimName: name } }, ...others]
+  },
+}
+
+/** Holds if the control-plane pods claim volumes for their data. */
+export const claimsDisks: ConfigTest = ({ chart }, { effective }) =>
+  topologyOf(effective, chart).data === 'claim'

@@ -1,0 +1,195 @@
+import {
+  type Edit,
+  type Intent,
+  type Licence,
+  type Platform,
+  get,
+  isAtLeast,
+  type Json,
+  type JsonObject,
+  set,
+  toEdit,
+  unset,
+} from '../../core/index.ts'
+import type { ConfigTest } from './step.ts'
+
+interface DistroInfo {
+  readonly id: 'k8s' | 'k3s' | 'k0s'
+  readonly title: string
+  readonly description: string
+  /** Dotted path of the switch. The chart uses k8s if all switches are off. */
+  readonly enabled: string
+  /** Dotted path of its settings, which are set aside when another distribution is chosen. */
+  readonly path: string
+  /** Last minor version of the chart that has it; unset if the newest does. */
+  readonly to?: string
+  /** First minor version of the chart that deprecates it. */
+  readonly deprecatedFrom?: string
+}
+
+/**
+ * The distributions in display order. Source: the published charts.
+ * @checked 2026-12-17
+ */
+export const distros: readonly DistroInfo[] = [
+  {
+    id: 'k8s',
+    title: 'Kubernetes',
+    description: 'Upstream Kubernetes. The default, and the only distribution since chart 0.33.',
+    enabled: 'controlPlane.distro.k8s.enabled',
+    path: 'controlPlane.distro.k8s',
+  },
+  {
+    id: 'k3s',
+    title: 'k3s',
+    description:
+      'A single small binary. Only for virtual clusters that already run it; charts 0.25 to 0.32 can migrate them to Kubernetes.',
+    enabled: 'controlPlane.distro.k3s.enabled',
+    path: 'controlPlane.distro.k3s',
+    to: '0.32',
+    deprecatedFrom: '0.25',
+  },
+  {
+    id: 'k0s',
+    title: 'k0s',
+    description: 'A single binary. Only for virtual clusters that already run it; they cannot be migrated.',
+    enabled: 'controlPlane.distro.k0s.enabled',
+    path: 'controlPlane.distro.k0s',
+    to: '0.25',
+    deprecatedFrom: '0.25',
+  },
+]
+
+/** The distribution that the values switch on. */
+export const distroIn = (values: JsonObject): DistroInfo['id'] =>
+  distros.findLast(({ enabled }) => valueAt(values, enabled) === true)?.id ?? 'k8s'
+
+interface IntentInfo {
+  readonly id: Intent
+  readonly title: string
+  readonly description: string
+}
+
+export const intents: readonly IntentInfo[] = [
+  {
+    id: 'development',
+    title: 'Development',
+    description: 'Downtime and data loss are tolerable. Availability warnings are hidden.',
+  },
+  {
+    id: 'staging',
+    title: 'Staging',
+    description: 'It shows whether production will work, so it is checked like production.',
+  },
+  {
+    id: 'production',
+    title: 'Production',
+    description: 'People depend on it. Single points of failure and data risks are reported.',
+  },
+]
+
+interface LicenceInfo {
+  readonly id: Licence
+  readonly title: string
+  readonly description: string
+}
+
+/**
+ * What each licence includes. Source: the tiers of vCluster Platform in August 2026.
+ * @checked 2026-08-21
+ */
+export const licences: readonly LicenceInfo[] = [
+  {
+    id: 'none',
+    title: 'None',
+    description: 'Not connected to vCluster Platform: open-source features only.',
+  },
+  {
+    id: 'free',
+    title: 'Free tier',
+    description:
+      'Connected to vCluster Platform. Includes embedded etcd, private nodes and other free features.',
+  },
+  { id: 'paid', title: 'Paid', description: 'A paid plan, for example for external databases.' },
+]
+
+/** The host platforms in display order. */
+export const platforms: readonly { readonly id: Platform; readonly title: string }[] = [
+  { id: 'eks', title: 'EKS' },
+  { id: 'gke', title: 'GKE' },
+  { id: 'aks', title: 'AKS' },
+  { id: 'openshift', title: 'OpenShift' },
+  { id: 'bare-metal', title: 'On premises' },
+  { id: 'k3s', title: 'k3s' },
+  { id: 'rke2', title: 'RKE2' },
+  { id: 'talos', title: 'Talos' },
+  { id: 'kind', title: 'kind' },
+  { id: 'other', title: 'Other' },
+]
+
+/** Holds if all conditions hold. */
+export const allOf =
+  (...conditions: readonly ConfigTest[]): ConfigTest =>
+  (config, view) =>
+    conditions.every((condition) => condition(config, view))
+
+/** Holds for every config. */
+export const always: ConfigTest = () => true
+
+/** Holds for charts before this minor version. */
+export const before =
+  (first: string): ConfigTest =>
+  ({ chart }) =>
+    !isAtLeast(chart, first)
+
+/** The value at a dotted path, or undefined if a key is missing. */
+export const valueAt = (values: JsonObject, path: string): Json | undefined => get(values, path.split('.'))
+
+/** The edit that sets a dotted path; undefined unsets it. */
+export const editAt = (path: string, value: Json | undefined): Edit =>
+  toEdit({ path: path.split('.'), after: value })
+
+/** The values with another one at a dotted path; undefined removes it. */
+export const withValue = (values: JsonObject, path: string, value: Json | undefined): JsonObject =>
+  value === undefined ? unset(values, path.split('.')) : set(values, path.split('.'), value)
+
+/** Holds if the value at a path is true, by default or set by the user. */
+export const isOn =
+  (path: string): ConfigTest =>
+  (_, { effective }) =>
+    valueAt(effective, path) === true
+
+const deployed = isOn('controlPlane.backingStore.etcd.deploy.enabled')
+const embedded = isOn('controlPlane.backingStore.etcd.embedded.enabled')
+const migrates = isOn('controlPlane.backingStore.etcd.embedded.migrateFromDeployedEtcd')
+
+/** Holds if the chart creates etcd pods: for deployed etcd, or while embedded etcd migrates from it. */
+export const hasEtcdPods: ConfigTest = (config, view) =>
+  deployed(config, view) || (embedded(config, view) && migrates(config, view))
+
+/** Holds if the condition does not. */
+export const not =
+  (condition: ConfigTest): ConfigTest =>
+  (config, view) =>
+    !condition(config, view)
+
+/** Holds for charts of this minor version and later. */
+export const since =
+  (first: string): ConfigTest =>
+  ({ chart }) =>
+    isAtLeast(chart, first)
+
+const otherDistros = ['controlPlane.distro.k3s.enabled', 'controlPlane.distro.k0s.enabled'].map(isOn)
+
+/** Holds if k3s and k0s are off. The chart then uses k8s, even if that is off too. */
+export const usesK8s: ConfigTest = (config, view) => !otherDistros.some((other) => other(config, view))
+
+const otherStores = [
+  'controlPlane.backingStore.database.external.enabled',
+  'controlPlane.backingStore.etcd.embedded.enabled',
+  'controlPlane.backingStore.etcd.deploy.enabled',
+  'controlPlane.backingStore.etcd.external.enabled',
+].map(isOn)
+
+/** Holds if all other stores are off. The chart then uses SQLite. */
+export const usesSqlite: ConfigTest = (config, view) => !otherStores.some((other) => other(config, view))

@@ -1,0 +1,161 @@
+import {
+  isAtLeast,
+  isTestedWith,
+  isUsable,
+  missingUntil,
+  startingClass,
+  type Catalog,
+  type Platform,
+} from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { describeClasses } from './host-classes.ts'
+import type { Suggest, Suggestion } from './step.ts'
+
+/** An image tag of a component for one Kubernetes minor version. */
+interface ShippedTag {
+  readonly tag: string
+  readonly minor: string
+}
+
+const tagOf = (image: string): string => image.slice(image.lastIndexOf(':') + 1)
+
+/** The tags in the chart's image table for a component. */
+const shippedTags = (catalog: Catalog, component: string): readonly ShippedTag[] =>
+  Object.entries(catalog.kubernetesVersionSupport[component] ?? {}).map(([minor, image]) => ({
+    tag: tagOf(image),
+    minor,
+  }))
+
+/** Suggests the tags of the first of these components in the chart's image table (`k8s`, `k8sApiServer`, `k3s`). */
+export const suggestKubernetesTags =
+  (...components: readonly string[]): Suggest =>
+  (_, catalog) => {
+    const shipped = components.map((component) => shippedTags(catalog, component))
+    const tags = shipped.find((some) => some.length > 0) ?? []
+    return tags
+      .filter(({ minor }) => isTestedWith(catalog.minor, minor))
+      .map(({ tag, minor }) => ({ value: tag, note: t`Kubernetes ${minor}.` }))
+  }
+
+/** Suggests the etcd tags in the chart's image table, each with its Kubernetes versions. */
+export const etcdTags: Suggest = (_, catalog) => {
+  const minorsOf = new Map<string, string[]>()
+  for (const { tag, minor } of shippedTags(catalog, 'etcd'))
+    minorsOf.set(tag, [...(minorsOf.get(tag) ?? []), minor])
+  return [...minorsOf].map(([value, minors]): Suggestion => ({
+    value,
+    note: t`Listed for Kubernetes ${minors.join(', ')}.`,
+  }))
+}
+
+const anywhere = (): readonly Suggestion[] => [
+  { value: 'longhorn', note: t`Longhorn. One storage replica is enough with 3 etcd members.` },
+  { value: 'rook-ceph-block', note: t`Ceph block storage through Rook; measure fsync latency first.` },
+  { value: 'openebs-hostpath', note: t`Local disk: fast, but lost with its node.` },
+  { value: 'local-path', note: t`Local disk: fast, but lost with its node.` },
+]
+
+/**
+ * Usual storage classes of each platform, best for etcd first. Source: documentation of the AWS EBS CSI driver, EKS, GKE, AKS, OpenShift and
+ * k3s, and the projects' sample manifests.
+ * @checked 2026-12-25
+ */
+const byPlatform: Readonly<Record<Platform, () => readonly Suggestion[]>> = {
+  eks: () => [
+    { value: 'gp3', note: t`SSD. EKS does not include this class: create it first.` },
+    { value: 'auto-ebs-sc', note: t`SSD with Auto Mode. Create the class first.` },
+    { value: 'gp2', note: t`SSD, slow at small sizes. Does not work with Auto Mode.` },
+    { value: 'io2', note: t`SSD with provisioned IOPS. Create the class first.` },
+  ],
+  gke: () => [
+    {
+      value: 'dynamic-rwo',
+      note: t`SSD for all machine types. Comes with GKE, unless it is older than 1.35.3.`,
+    },
+    { value: 'premium-rwo', note: t`SSD. Not for N4, C4 and newer machines.` },
+    { value: 'standard-rwo', note: t`Balanced disk. Not for N4, C4 and newer machines.` },
+    {
+      value: 'hyperdisk-balanced',
+      note: t`Hyperdisk, for N4, C4 and newer machines. Create the class first.`,
+    },
+  ],
+  aks: () => [
+    { value: 'managed-csi-premium', note: t`Premium SSD, included in AKS. Suitable for etcd.` },
+    { value: 'managed-csi-premium-v2', note: t`Premium SSD v2, included since AKS 1.35. Stays in one zone.` },
+    { value: 'managed-csi', note: t`Standard SSD, included in AKS. Suitable for development.` },
+  ],
+  openshift: () => [
+    { value: 'gp3-csi', note: t`SSD on AWS.` },
+    { value: 'ssd-csi', note: t`SSD on Google Cloud.` },
+    { value: 'managed-csi', note: t`SSD on Azure.` },
+    { value: 'thin-csi', note: t`vSphere; speed depends on the datastore.` },
+    { value: 'ocs-storagecluster-ceph-rbd', note: t`OpenShift Data Foundation block storage.` },
+  ],
+  'bare-metal': anywhere,
+  k3s: () =>
+    anywhere().toSorted((a, b) => Number(b.value === 'local-path') - Number(a.value === 'local-path')),
+  rke2: anywhere,
+  talos: anywhere,
+  kind: () => [
+    { value: 'standard', note: t`The default class of kind: a directory on the node.` },
+    { value: 'hostpath', note: t`The same in Docker Desktop.` },
+  ],
+  other: () => [
+    { value: 'gp3', note: t`SSD on AWS.` },
+    { value: 'premium-rwo', note: t`SSD on Google Cloud.` },
+    { value: 'managed-csi-premium', note: t`SSD on Azure.` },
+    ...anywhere(),
+  ],
+}
+
+/** Classes on hard disks, so that people recognise them. `standard` is a hard disk only on GKE. */
+function hardDisks(platform: Platform): readonly Suggestion[] {
+  const aws = ['st1', 'sc1'].map((value) => ({ value, note: t`HDD on AWS: too slow for etcd.` }))
+  const google = t`HDD on Google Cloud: too slow for etcd.`
+  const azure = { value: 'standard-hdd', note: t`HDD on Azure (Standard_LRS): too slow for etcd.` }
+  const known: Partial<Record<Platform, readonly Suggestion[]>> = {
+    eks: aws,
+    gke: [{ value: 'standard', note: google }],
+    aks: [azure],
+    openshift: [{ value: 'standard-csi', note: google }],
+    kind: [],
+    other: [...aws, { value: 'pd-standard', note: google }, azure],
+  }
+  const classes = known[platform] ?? [{ value: 'hdd', note: t`HDD: too slow for etcd.` }]
+  return classes.map((one) => ({ ...one, isPoor: true }))
+}
+
+/** Suggests the storage classes of the host cluster. If they were not read: those of its platform, or those of the clouds and of self-managed clusters. */
+export const storageClasses: Suggest = ({ cluster, host }) => {
+  const { platform, kubeVersion } = cluster
+  return host?.storageClasses
+    ? describeClasses(host.storageClasses, (one) => isUsable(one, host), startingClass({ cluster, host }))
+    : [
+        ...byPlatform[platform ?? 'other']().filter(
+          ({ value }) => !missingUntil(value, platform, kubeVersion),
+        ),
+        ...hardDisks(platform ?? 'other'),
+      ]
+}
+
+/**
+ * The builds of the control-plane image. `loft-sh/vcluster` has not been published since 0.25.0. Source: the goreleaser files of
+ * loft-sh/vcluster.
+ * @checked 2026-12-17
+ */
+export const vclusterBuilds: Suggest = ({ chart }) => [
+  {
+    value: 'loft-sh/vcluster-pro',
+    note: t`Default. Includes the features that need vCluster Platform.`,
+  },
+  {
+    value: 'loft-sh/vcluster-oss',
+    note: t`Open-source features only. Exits if a Platform feature is enabled.`,
+  },
+  {
+    value: 'loft-sh/vcluster',
+    note: isAtLeast(chart, '0.25')
+      ? t`Deprecated and not published for this version: the pull fails.`
+      : t`Deprecated name of the open-source build; removed in 0.25.`,
+  },
+]

@@ -1,0 +1,157 @@
+import {
+  type Field,
+  fragmentYaml,
+  isObject,
+  type Json,
+  type Path,
+  type FieldType,
+  minors,
+  type Lifetime,
+} from '../../core/index.ts'
+import { plural, t } from '../../i18n/index.ts'
+import { helpAt } from './index.ts'
+import { titleAt } from './title-at.ts'
+import { fieldsOf, pages } from '../steps/pages.ts'
+import type { ChoiceInput, FieldEntry, FieldFormat } from '../form/step.ts'
+import { pathText } from '../search/path-text.ts'
+
+const formats: Readonly<Record<FieldFormat, () => string>> = {
+  quantity: () => t`a Kubernetes quantity: 500m, 2Gi`,
+  'go-duration': () => t`a duration: 15s, 1m30s`,
+  'dns-label': () => t`a DNS label: lowercase letters, digits and hyphens, at most 63`,
+  'dns-subdomain': () => t`a DNS name: labels with dots, at most 253 characters`,
+  'image-tag': () => t`an image tag: at most 128 letters, digits, dots, hyphens and underscores`,
+  'image-registry': () => t`a registry host, with a port if needed`,
+  'image-repository': () => t`an image path without the registry host`,
+  port: () => t`a port: 1 to 65535`,
+  natural: () => t`0 or more`,
+  positive: () => t`1 or more`,
+}
+
+/** Describes which values a setting accepts in addition to its type; null if any value of the type is valid. */
+export function allowedText({ pattern, minLength }: Field, { options, format }: FieldEntry): string | null {
+  const parts = [
+    options && options.filter((option) => option !== '').join(', '),
+    format && formats[format](),
+    pattern !== undefined && t`must match ${pattern}`,
+    minLength !== undefined && t`at least ${minLength} character${plural(minLength)}`,
+  ].filter((part) => typeof part === 'string')
+  return parts.length > 0 ? parts.join('; ') : null
+}
+
+/** Formats a default as in a values file, or describes a missing or empty one. May have several lines. */
+export function defaultText(value: Json | undefined): string {
+  if (value === undefined || value === null) return t`not set`
+  if (value === '') return t`empty`
+  if (Array.isArray(value) && value.length === 0) return t`empty list`
+  if (isObject(value) && Object.keys(value).length === 0) return t`empty map`
+  return fragmentYaml(value)
+}
+
+/**
+ * Accepted values of strings that no step covers, by the end of their path. Sources: the Kubernetes API reference (containers, taints,
+ * label selectors, network policies, admission webhooks, Ingress), the Pod Security Standards, and the sections of snapshots.auto.storage.
+ */
+const usual: Readonly<Record<string, readonly string[]>> = {
+  imagePullPolicy: ['', 'IfNotPresent', 'Always', 'Never'],
+  'taints.[].effect': ['NoSchedule', 'PreferNoSchedule', 'NoExecute'],
+  'matchExpressions.[].operator': ['In', 'NotIn', 'Exists', 'DoesNotExist'],
+  'addVolumeMounts.[].mountPropagation': ['', 'None', 'HostToContainer', 'Bidirectional'],
+  'ports.[].protocol': ['', 'TCP', 'UDP', 'SCTP'],
+  'webhooks.[].failurePolicy': ['', 'Fail', 'Ignore'],
+  'webhooks.[].matchPolicy': ['', 'Exact', 'Equivalent'],
+  'webhooks.[].sideEffects': ['', 'None', 'NoneOnDryRun'],
+  'webhooks.[].reinvocationPolicy': ['', 'Never', 'IfNeeded'],
+  'controlPlane.ingress.pathType': ['Exact', 'Prefix', 'ImplementationSpecific'],
+  'policies.podSecurityStandard': ['', 'privileged', 'baseline', 'restricted'],
+  'logging.encoding': ['console', 'json'],
+  'snapshots.auto.storage.type': ['', 's3', 'oci', 'container', 'azure'],
+}
+
+/** The accepted values of a string, if they are known. The path uses `[]` for list items. */
+function usualOptions(generic: readonly string[]): readonly string[] | undefined {
+  for (let from = Math.max(0, generic.length - 4); from < generic.length; from++) {
+    const end = generic.slice(from).join('.')
+    if (Object.hasOwn(usual, end)) return usual[end]
+  }
+  return undefined
+}
+
+/** Replaces indices with `[]`, as in catalogs. */
+const withoutIndexes = (path: Path): Path => path.map((key) => (/^\d+$/.test(key) ? '[]' : key))
+
+/** Creates a field for a setting without one, from its help and type. Without help, the path is shown. */
+export function plainEntry({ path, type, description = '' }: Field): FieldEntry {
+  const options = type === 'string' ? usualOptions(withoutIndexes(path)) : undefined
+  const key = path.at(-1) ?? ''
+  return {
+    path: pathText(path),
+    title: titleAt(path) ?? key,
+    help: helpAt(path) ?? description,
+    ...(options && { options }),
+    ...(type === 'integer' && key === 'replicas' && { format: 'natural' as const }),
+  }
+}
+
+type Names = Readonly<Record<FieldType, () => string>>
+
+const names: Names = {
+  boolean: () => t`true or false`,
+  string: () => t`string`,
+  integer: () => t`integer`,
+  number: () => t`number`,
+  object: () => t`map`,
+  array: () => t`list`,
+  any: () => t`any YAML`,
+  'string|boolean': () => t`auto, true or false`,
+}
+
+const lists: Names = {
+  boolean: () => t`list of booleans`,
+  string: () => t`list of strings`,
+  integer: () => t`list of integers`,
+  number: () => t`list of numbers`,
+  object: () => t`list of maps`,
+  array: () => t`list of lists`,
+  any: () => t`list of any values`,
+  'string|boolean': () => t`list of strings or booleans`,
+}
+
+const maps: Names = {
+  boolean: () => t`map of booleans`,
+  string: () => t`map of strings`,
+  integer: () => t`map of integers`,
+  number: () => t`map of numbers`,
+  object: () => t`map of maps`,
+  array: () => t`map of lists`,
+  any: () => t`map of any values`,
+  'string|boolean': () => t`map of strings or booleans`,
+}
+
+/** Describes the type of a setting: `whole number`, `list of strings`, `map of strings`. */
+export function typeText({ type, of }: Pick<Field, 'type' | 'of'>): string {
+  if (of && type === 'array') return lists[of]()
+  if (of && type === 'object') return maps[of]()
+  return names[type]()
+}
+
+/** Describes which chart versions have a setting: `in versions 0.20 to 0.32`. Versions before the oldest supported one are unknown. */
+export function versionsText({ first, last }: Lifetime): string {
+  const newest = minors[0] ?? first
+  const to = last ?? newest
+  if (first === to) return t`in version ${first} only`
+  const all = first === minors.at(-1) && to === newest
+  return all ? t`in all versions, ${first} to ${to}` : t`in versions ${first} to ${to}`
+}
+
+const byPath = new Map<string, readonly FieldEntry[]>()
+for (const step of pages)
+  for (const entry of fieldsOf(step))
+    if (!entry.lens) byPath.set(entry.path, [...(byPath.get(entry.path) ?? []), entry])
+
+/** The wizard's field for a path; if there are two, the one that matches the config. Null if no step has it. */
+export function wizardEntry(path: Path, { config, view }: ChoiceInput): FieldEntry | null {
+  // The wizard has no keys with dots.
+  const entries = path.some((key) => key.includes('.')) ? [] : (byPath.get(path.join('.')) ?? [])
+  return entries.find(({ when }) => when?.(config, view) !== false) ?? entries.at(-1) ?? null
+}

@@ -1,0 +1,17 @@
+import type { Path } from '../../core/index.ts'
+
+const isPlain = (key: string): boolean => key === '*' || (/^[\w-]+$/.test(key) && !/^\d+$/.test(key))
+
+/**
+ * Converts a path to text that `readPath` can parse: `plugins["a.b"].image`, `taints[0].key`; for any entry, `plugins.*.image` and
+ * `taints[].key`. Like `formatPath` of the core, but never shortened.
+ */
+export function pathText(path: Path): string {
+  let text = ''
+  for (const key of path) {
+    if (isPlain(key)) text += text === '' ? key : `.${key}`
+    else if (key === '[]') text += key
+    else text += /^\d+$/.test(key) ? `[${key}]` : `[${JSON.stringify(key)}]`
+  }
+  return text
+}

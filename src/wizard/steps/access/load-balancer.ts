@@ -1,0 +1,90 @@
+import {
+  applyEdit,
+  type CloudBalancer,
+  cloudBalancers,
+  type Edit,
+  isObject,
+  type JsonObject,
+  type Platform,
+} from '../../../core/index.ts'
+import { valueAt, withValue } from '../../form/conditions.ts'
+
+export type Scheme = 'public' | 'internal'
+
+const dotted = 'controlPlane.service.annotations'
+
+/** The ranges of RFC 1918, which keep a load balancer private where no annotation is known. */
+export const privateSourceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
+
+export const serviceAnnotations = dotted.split('.')
+
+const cloudOf = (platform: Platform | null): CloudBalancer | undefined =>
+  cloudBalancers.find((one) => one.platform === platform)
+
+/** The annotations that make a load balancer internal; undefined outside the clouds. */
+export const internalAnnotations = (platform: Platform | null): CloudBalancer['internal'] | undefined =>
+  cloudOf(platform)?.internal
+
+/** The annotations of a cloud that are set, and whether each asks for an internal load balancer. */
+function annotationsOf({ internal, older }: CloudBalancer, values: JsonObject) {
+  const all = valueAt(values, dotted)
+  return Object.entries({ ...internal, ...older }).flatMap(([key, wanted]) => {
+    const value = isObject(all) ? all[key] : undefined
+    if (value === undefined || typeof value === 'object') return []
+    // Older AWS manuals use the range in place of "true".
+    return [{ key, isInternal: [wanted.toLowerCase(), '0.0.0.0/0'].includes(String(value).toLowerCase()) }]
+  })
+}
+
+/** Whether the annotations of a platform are known. */
+export const hasSchemes = (platform: Platform | null): boolean => cloudOf(platform) !== undefined
+
+/** Who reaches the load balancer according to the annotations of a platform; null if there are none. */
+function statedScheme(values: JsonObject, platform: Platform | null): Scheme | null {
+  const cloud = cloudOf(platform)
+  const [first] = cloud ? annotationsOf(cloud, values) : []
+  return first ? (first.isInternal ? 'internal' : 'public') : null
+}
+
+/** Who reaches the load balancer on a platform; null if that depends on its controller. */
+export function schemeIn(values: JsonObject, platform: Platform | null): Scheme | null {
+  const cloud = cloudOf(platform)
+  return statedScheme(values, platform) ?? (cloud && !cloud.public ? 'public' : null)
+}
+
+/** The cloud on which the load balancer would be internal, if it is not on this one. */
+export const internalElsewhere = (values: JsonObject, platform: Platform | null): Platform | null =>
+  schemeIn(values, platform) === 'internal'
+    ? null
+    : (cloudBalancers.find((cloud) => schemeIn(values, cloud.platform) === 'internal')?.platform ?? null)
+
+/** Removes the annotations of all clouds that make a load balancer public or internal. */
+export const clearScheme = (values: JsonObject): readonly Edit[] =>
+  cloudBalancers
+    .flatMap((cloud) => annotationsOf(cloud, values))
+    .map(({ key }) => ({ op: 'unset', path: [...serviceAnnotations, key] }))
+
+/** Edits for a public or internal load balancer. Other annotations stay. */
+export const changeScheme = (
+  values: JsonObject,
+  platform: Platform | null,
+  scheme: Scheme,
+): readonly Edit[] => [
+  ...clearScheme(values),
+  ...Object.entries(cloudOf(platform)?.[scheme] ?? {}).map(([key, value]): Edit => ({
+    op: 'set',
+    path: [...serviceAnnotations, key],
+    value,
+  })),
+]
+
+const sourceRanges = 'controlPlane.service.spec.loadBalancerSourceRanges'
+
+/** The values of a load balancer for another platform, on which an internal one stays private. */
+export function movedToPlatform(values: JsonObject, from: Platform | null, to: Platform | null): JsonObject {
+  const scheme = internalElsewhere(values, to) ? 'internal' : statedScheme(values, from)
+  if (scheme === null || to === null) return values
+  const moved = changeScheme(values, to, scheme).reduce(applyEdit, values)
+  const isOpen = scheme === 'internal' && !hasSchemes(to) && valueAt(values, sourceRanges) === undefined
+  return isOpen ? withValue(moved, sourceRanges, privateSourceRanges) : moved
+}

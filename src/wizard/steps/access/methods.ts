@@ -1,0 +1,282 @@
+import {
+  describe,
+  type Edit,
+  equals,
+  formats,
+  isObject,
+  type Json,
+  type JsonObject,
+  lacksHost,
+  type Parsed,
+  type View,
+} from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { type Address, typedHost, isIp, joinAddress, serverOf } from './address.ts'
+import { editAt, valueAt } from '../../form/conditions.ts'
+import { clearScheme } from './load-balancer.ts'
+import type { ChoiceEntry, ConfigTest } from '../../form/step.ts'
+
+const serviceType = 'controlPlane.service.spec.type'
+const nodePort = 'controlPlane.service.httpsNodePort'
+const certificateNames = 'controlPlane.proxy.extraSANs'
+const server = 'exportKubeConfig.server'
+const ranges = 'controlPlane.service.spec.loadBalancerSourceRanges'
+const kubeletPort = 'controlPlane.service.kubeletNodePort'
+const fixedIp = 'controlPlane.service.spec.loadBalancerIP'
+const loadBalancerPorts = 'controlPlane.service.spec.allocateLoadBalancerNodePorts'
+
+/** A way to reach the API from outside the host cluster. */
+export interface AccessMethod {
+  readonly id: string
+  readonly title: () => string
+  readonly help: () => string
+  /** Dotted path and value that identify it. */
+  readonly sign: readonly [path: string, value: string | boolean]
+  /** Dotted path of the address, if it has a setting of its own. */
+  readonly host?: string
+  /** What to enter as its address. */
+  readonly addressHelp: () => string
+  /** The chart adds the address to the certificate. */
+  readonly isCertified?: true
+  /** Other settings that only this access method uses, by dotted path. */
+  readonly others?: readonly string[]
+}
+
+export const accessMethods: readonly AccessMethod[] = [
+  {
+    id: 'load-balancer',
+    title: () => t`Load balancer`,
+    help: () => t`Gets its own address`,
+    sign: [serviceType, 'LoadBalancer'],
+    addressHelp: () => t`Enter a DNS name for the load balancer, or leave it empty.`,
+    others: [ranges, loadBalancerPorts, fixedIp, nodePort],
+  },
+  {
+    id: 'ingress',
+    title: () => t`Ingress`,
+    help: () => t`Shares the address of your Ingress controller`,
+    sign: ['controlPlane.ingress.enabled', true],
+    host: 'controlPlane.ingress.host',
+    addressHelp: () => t`The DNS name that points to your Ingress controller, without https://`,
+    isCertified: true,
+    others: ['controlPlane.ingress'],
+  },
+  {
+    id: 'gateway',
+    title: () => t`Gateway`,
+    help: () => t`Shares the address of a Gateway`,
+    sign: ['controlPlane.tlsRoute.enabled', true],
+    host: 'controlPlane.tlsRoute.host',
+    addressHelp: () => t`The DNS name that points to your Gateway, without https://`,
+    others: ['controlPlane.tlsRoute.parentRefs', 'controlPlane.tlsRoute'],
+  },
+  {
+    id: 'node-port',
+    title: () => t`Node port`,
+    help: () => t`Opens a port on every node`,
+    sign: [serviceType, 'NodePort'],
+    addressHelp: () => t`A node’s name or IP address. Add a port to pin it, such as node-1:31443.`,
+    others: [nodePort, kubeletPort],
+  },
+]
+
+/** The current access method; undefined if the API is reachable only within the host cluster. */
+export const accessMethodIn = (values: JsonObject): AccessMethod | undefined =>
+  accessMethods.find(({ sign: [path, value] }) => valueAt(values, path) === value)
+
+const textAt = (values: JsonObject, path: string): string => {
+  const value = valueAt(values, path)
+  return typeof value === 'string' ? value : ''
+}
+
+/** The names in `extraSANs`. The certificate has further ones, such as those of the Service. */
+export const certificateNamesIn = (values: JsonObject): readonly Json[] => {
+  const names = valueAt(values, certificateNames)
+  return Array.isArray(names) ? names : []
+}
+
+/** The address of the API in the effective values; null if it is missing. */
+function addressAt(values: JsonObject, method = accessMethodIn(values)): Address | null {
+  const exported = typedHost(textAt(values, server))
+  const own =
+    method?.host && !lacksHost(values, method.host.split('.').slice(0, -1)) ? textAt(values, method.host) : ''
+  // Without a setting of its own, the address is the first name in the certificate.
+  const [name] = method && !method.host ? certificateNamesIn(values) : []
+  const host = own || exported?.host || (typeof name === 'string' ? name : '')
+  if (host === '') return null
+  return host === exported?.host ? exported : { host, port: null }
+}
+
+/** The address as its field shows it; empty if it is missing. */
+export const addressIn = (values: JsonObject): string => joinAddress(addressAt(values))
+
+/**
+ * Writes an address to every setting that needs it. A server or certificate name that differs from the old address was set on purpose, and
+ * stays.
+ */
+function writeAddress(
+  values: JsonObject,
+  method: AccessMethod | undefined,
+  old: Address | null,
+  next: Address | null,
+) {
+  const edits: Edit[] = []
+  const set = (path: string, value: Json | undefined): void => {
+    if (!equals(valueAt(values, path), value)) edits.push(editAt(path, value))
+  }
+  if (method?.host) set(method.host, next?.host)
+  const names = certificateNamesIn(values).filter((name) => name !== old?.host)
+  const isNamed = method && !method.isCertified && next && !names.includes(next.host)
+  const all = isNamed ? [next.host, ...names] : names
+  if (!equals(all, certificateNamesIn(values))) set(certificateNames, all.length > 0 ? all : undefined)
+  const exported = textAt(values, server)
+  const isOurs = exported === '' || typedHost(exported)?.host === old?.host
+  const isReachable = method?.sign[1] !== 'NodePort' || next?.port != null
+  if (isOurs && (exported !== '' || next))
+    set(server, method && next && isReachable ? serverOf(next) : undefined)
+  // A node port that was never part of the address has its own field.
+  if (method?.sign[1] === 'NodePort' && (next?.port ?? old?.port) != null)
+    set(nodePort, next?.port ?? undefined)
+  return edits
+}
+
+/** Edits for another address, as `parseAddress` returns it. */
+export function changeAddress({ effective }: Pick<View, 'effective'>, address: string): readonly Edit[] {
+  return writeAddress(effective, accessMethodIn(effective), addressAt(effective), typedHost(address))
+}
+
+/** Edits for another way to reach the API; an unknown ID stands for none. The address is taken along. */
+export function changeAccessMethod({ effective }: Pick<View, 'effective'>, id: string): readonly Edit[] {
+  const before = accessMethodIn(effective)
+  const next = accessMethods.find((method) => method.id === id)
+  // A file can have several.
+  const left = accessMethods.filter((one) => one !== next && valueAt(effective, one.sign[0]) === one.sign[1])
+  if (next === before && left.length === 0) return []
+  const old = addressAt(effective, before)
+  const isOn = next !== undefined && valueAt(effective, next.sign[0]) === next.sign[1]
+  const { host = '' } = (isOn ? addressAt(effective, next) : null) ?? old ?? {}
+  const fits = next && host !== '' && !(next.host && isIp(host))
+  return [
+    ...left
+      .flatMap(({ sign, host: own = [], others = [] }) => [sign[0], own, others].flat())
+      .map((path) => editAt(path, undefined)),
+    ...(left.some((one) => one.id === 'load-balancer') ? clearScheme(effective) : []),
+    ...(next ? [editAt(...next.sign)] : []),
+    ...writeAddress(effective, next, old, fits ? { host, port: null } : null),
+  ]
+}
+
+/** The current access method and address, for the step list. */
+export function accessText({ effective, openValues }: View): string {
+  const method = accessMethodIn(effective)
+  if (!method) return t`Internal only`
+  const paths = [method.host, ...(method.others ?? [])]
+  const count = openValues.filter(({ path }) => paths.includes(path.join('.'))).length
+  return count > 0 ? t`${method.title()}, ${count} to fill in` : addressIn(effective) || method.title()
+}
+
+/** How clients outside the host cluster reach the API. */
+export const apiAccess: ChoiceEntry = {
+  choice: 'api-access',
+  paths: [serviceType, 'controlPlane.tlsRoute.enabled', 'controlPlane.ingress.enabled'],
+  title: 'API access',
+  help: 'How clients reach the API server.',
+  answers: ({ catalog }) => [
+    { value: 'host', title: t`Internal only` },
+    ...accessMethods
+      .filter(({ sign: [path] }) => describe(catalog, path.split('.')) !== null)
+      .map(({ id, title }) => ({ value: id, title: title() })),
+  ],
+  read: ({ view }) => accessMethodIn(view.effective)?.id ?? 'host',
+  write: ({ view }, value) => changeAccessMethod(view, value),
+}
+
+/** The networks that may use the load balancer, with commas; empty for everyone. */
+export function networksIn(values: JsonObject): string {
+  const list = valueAt(values, ranges)
+  return Array.isArray(list) ? list.join(', ') : ''
+}
+
+/** The edits that set the allowed networks. `networks` is the result of `parseNetworks`. */
+export const changeNetworks = (_: unknown, networks: string): readonly Edit[] => [
+  editAt(ranges, networks === '' ? undefined : networks.split(', ')),
+]
+
+/** Reads address ranges and single addresses, separated by anything usual. */
+export function parseNetworks(text: string): Parsed<string> {
+  const networks = text.split(/[\s,;]+/).filter((one) => one !== '')
+  const wrong = networks.find((one) => !isNetwork(one))
+  if (wrong !== undefined)
+    return { ok: false, reason: t`${wrong} is not an address range such as 10.0.0.0/8.` }
+  const whole = networks.map((one) => (one.includes('/') ? one : `${one}/${one.includes(':') ? 128 : 32}`))
+  return { ok: true, value: whole.join(', ') }
+}
+
+function isNetwork(text: string): boolean {
+  const [host = '', bits, ...rest] = text.split('/')
+  const most = host.includes(':') ? 128 : 32
+  return (
+    isIp(host) &&
+    rest.length === 0 &&
+    (bits === undefined || (/^\d{1,3}$/.test(bits) && Number(bits) <= most))
+  )
+}
+
+/** The IP address that the load balancer asks for; empty if it takes any. */
+export const fixedIpIn = (values: JsonObject): string => textAt(values, fixedIp)
+
+/** AWS rejects or ignores a fixed address. One that is set stays visible, so that it can be removed. */
+export const offersFixedIp: ConfigTest = ({ cluster }, { effective }) =>
+  valueAt(effective, serviceType) === 'LoadBalancer' &&
+  (cluster.platform !== 'eks' || fixedIpIn(effective) !== '')
+
+/** Edits for another IP address, as `parseIp` returns it. */
+export const changeFixedIp = (_: unknown, ip: string): readonly Edit[] => [editAt(fixedIp, ip || undefined)]
+
+/** Reads one IP address, or none. */
+export function parseIp(text: string): Parsed<string> {
+  const value = text.trim()
+  return value === '' || isIp(value)
+    ? { ok: true, value }
+    : { ok: false, reason: t`This must be an IP address, such as 192.0.2.10.` }
+}
+
+const parents = 'controlPlane.tlsRoute.parentRefs'
+
+/** The first Gateway of the TLSRoute as `namespace/name`; empty if there is none. */
+export function gatewayIn(values: JsonObject): string {
+  const [first] = parentsIn(values)
+  if (!isObject(first)) return ''
+  const parts = [first['namespace'], first['name']]
+  return parts.filter((part): part is string => typeof part === 'string' && part !== '').join('/')
+}
+
+/** Edits for another Gateway, as `parseGateway` returns it. Its other settings and further Gateways are kept. */
+export function changeGateway({ effective }: Pick<View, 'effective'>, gateway: string): readonly Edit[] {
+  const [first, ...others] = parentsIn(effective)
+  if (gateway === '') return [editAt(parents, others.length > 0 ? others : undefined)]
+  const { name: _, namespace: __, ...rest } = isObject(first) ? first : {}
+  const [name = '', namespace] = gateway.split('/').toReversed()
+  return [editAt(parents, [{ name, ...(namespace ? { namespace } : {}), ...rest }, ...others])]
+}
+
+const parentsIn = (values: JsonObject): readonly Json[] => {
+  const list = valueAt(values, parents)
+  return Array.isArray(list) ? list : []
+}
+
+/** Reads a Gateway as kubectl names it: `infra/public`, or `public` in the namespace of the virtual cluster. */
+export function parseGateway(text: string): Parsed<string> {
+  const parts = text
+    .trim()
+    .replace(/^gateway\//i, '')
+    .split('/')
+  const [name = '', namespace] = parts.toReversed()
+  if (text.trim() === '') return { ok: true, value: '' }
+  if (parts.length > 2) return { ok: false, reason: t`Enter its namespace and name, such as infra/public.` }
+  const wrong = [
+    formats['dns-subdomain'](name),
+    namespace === undefined ? null : formats['dns-label'](namespace),
+  ].find((one) => one?.ok === false)
+  return wrong ?? { ok: true, value: parts.join('/') }
+}

@@ -1,0 +1,81 @@
+import { apiAccess, accessMethodIn, offersFixedIp } from './methods.ts'
+import { isOn } from '../../form/conditions.ts'
+import type { ConfigTest, StepEntry, FieldEntry, Step, Suggest } from '../../form/step.ts'
+import { auditGroup } from './audit.ts'
+import { accessFolds, hasServiceType } from './folds.ts'
+import { signInGroup } from './sign-in.ts'
+
+/** Whether the access method has no setting of its own for the address. */
+const isOnlyExported: ConfigTest = (_, { effective }) => {
+  const method = accessMethodIn(effective)
+  return method !== undefined && method.host === undefined
+}
+
+const address = (path: string, help: string, when: ConfigTest): FieldEntry => ({
+  path,
+  title: 'Address of the API',
+  help,
+  when,
+})
+
+const classes: Suggest = ({ host }) => host?.ingressClasses?.map((value) => ({ value, note: '' })) ?? []
+
+const ingressClass: FieldEntry = {
+  path: 'controlPlane.ingress.spec.ingressClassName',
+  title: 'Ingress class',
+  help: 'Empty: the default class of the host cluster.',
+  format: 'dns-subdomain',
+  suggestions: classes,
+  when: isOn('controlPlane.ingress.enabled'),
+}
+
+/** Fields for the chosen access method. The page shows the address as one field, whatever settings it is written to. */
+const accessFields: readonly StepEntry[] = [
+  address(
+    'controlPlane.ingress.host',
+    'Also used in the certificate and the kubeconfig.',
+    isOn('controlPlane.ingress.enabled'),
+  ),
+  address(
+    'controlPlane.tlsRoute.host',
+    'Also used in the certificate and the kubeconfig.',
+    isOn('controlPlane.tlsRoute.enabled'),
+  ),
+  address('exportKubeConfig.server', 'The server in the exported kubeconfig.', isOnlyExported),
+  ingressClass,
+  {
+    path: 'controlPlane.tlsRoute.parentRefs',
+    title: 'Gateway',
+    help: 'Namespace and name of the Gateway to attach to.',
+    example: '- name: public\n  namespace: infra',
+    when: isOn('controlPlane.tlsRoute.enabled'),
+  },
+  {
+    path: 'controlPlane.service.spec.loadBalancerSourceRanges',
+    title: 'Source ranges',
+    help: 'Allowed networks, such as 10.0.0.0/8. Empty allows all.',
+    example: '- 10.0.0.0/8',
+    when: hasServiceType('LoadBalancer'),
+  },
+  {
+    path: 'controlPlane.service.spec.loadBalancerIP',
+    title: 'Fixed IP address',
+    help: 'Some load balancers need an annotation instead.',
+    when: offersFixedIp,
+  },
+]
+
+export const accessStep: Step = {
+  id: 'access',
+  groups: [
+    {
+      title: 'Access from outside',
+      isPlain: true,
+      block: 'access',
+      decisions: [{ title: 'API access', entries: [apiAccess], more: accessFields }],
+    },
+    signInGroup,
+    auditGroup,
+    { title: 'Rarely needed', isPlain: true, folds: accessFolds },
+  ],
+}

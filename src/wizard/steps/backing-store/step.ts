@@ -1,0 +1,206 @@
+import { hasEtcdPods, isOn, usesSqlite } from '../../form/conditions.ts'
+import { field } from '../../form/field.ts'
+import type { Decision, FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import { yamlExamples } from '../../form/yaml-examples.ts'
+
+const store = 'controlPlane.backingStore'
+const deploy = `${store}.etcd.deploy`
+const embedded = `${store}.etcd.embedded`
+const sqlite = `${store}.database.embedded`
+const database = `${store}.database.external`
+const externalEtcd = `${store}.etcd.external`
+
+const etcdQuota = 'For a larger quota, use a volume 2.5 times its size.'
+
+const flags = (path: string, help: string, example: string): FieldEntry =>
+  field(`${path}.extraArgs`, 'Extra flags', help, example)
+
+const decision = (entry: FieldEntry): Decision => ({ title: entry.title, entries: [entry] })
+
+const services: FieldSet = {
+  title: 'Services',
+  entries: [
+    field(`${deploy}.service.enabled`, 'Client Service', 'Sends requests only to members that are ready.'),
+    field(
+      `${deploy}.service.annotations`,
+      'Client Service annotations',
+      'For the Service that the control plane connects to.',
+      yamlExamples.annotations,
+    ),
+    field(
+      `${deploy}.headlessService.annotations`,
+      'Headless Service annotations',
+      'For the Service that gives each member a DNS name.',
+      yamlExamples.annotations,
+    ),
+  ],
+}
+
+/** Shown only if they are set, because they are rarely useful. */
+const unusual: FieldSet = {
+  title: 'Unusual settings',
+  entries: [
+    field(`${deploy}.statefulSet.enabled`, 'etcd StatefulSet', 'The chart creates the etcd pods.'),
+    field(
+      `${embedded}.migrateFromDeployedEtcd`,
+      'Migrate from deployed etcd',
+      'Copies the data of the old etcd at the first start.',
+    ),
+    field(`${sqlite}.identityProvider`, 'Identity provider', 'A SQLite file needs no login.'),
+    field(`${sqlite}.caFile`, 'CA file', 'A SQLite file has no server to verify.', '/etc/db-tls/ca.crt'),
+    field(
+      `${sqlite}.certFile`,
+      'Client certificate file',
+      'A SQLite file needs no certificate.',
+      '/etc/db-tls/tls.crt',
+    ),
+    field(`${sqlite}.keyFile`, 'Client key file', 'A SQLite file needs no key.', '/etc/db-tls/tls.key'),
+  ].map((entry) => ({ ...entry, rare: true })),
+}
+
+export const backingStoreStep: Step = {
+  id: 'backing-store',
+  groups: [
+    { title: 'Where state is stored', isPlain: true, block: 'stores' },
+    {
+      title: 'SQLite',
+      when: usesSqlite,
+      folds: [
+        {
+          title: 'Data source and flags',
+          entries: [
+            field(
+              `${sqlite}.dataSource`,
+              'Data source',
+              'The SQLite file. A different file starts empty.',
+              'sqlite:///data/state.db?_journal=WAL',
+            ),
+            flags(sqlite, 'For kine, the etcd shim in front of SQLite.', yamlExamples.kineArgs),
+          ],
+        },
+      ],
+    },
+    {
+      title: 'Embedded etcd',
+      when: isOn(`${embedded}.enabled`),
+      folds: [
+        {
+          title: 'Flags, snapshots and defragmentation',
+          entries: [
+            flags(embedded, etcdQuota, yamlExamples.etcdArgs),
+            {
+              path: `${embedded}.snapshotCount`,
+              title: 'Snapshot count',
+              help: 'Lower values use less memory, but write to disk more often.',
+              unit: 'writes',
+              example: '10000',
+              format: 'positive',
+            },
+            {
+              path: `${embedded}.defragTimeout`,
+              title: 'Defragmentation timeout',
+              help: 'If it takes longer at startup, the control plane exits.',
+              example: '5m',
+              format: 'go-duration',
+            },
+          ],
+        },
+      ],
+    },
+    {
+      title: 'Deployed etcd',
+      when: hasEtcdPods,
+      folds: [
+        { title: 'Extra flags', entries: [flags(`${deploy}.statefulSet`, etcdQuota, yamlExamples.etcdArgs)] },
+        services,
+      ],
+    },
+    {
+      title: 'External etcd',
+      when: isOn(`${externalEtcd}.enabled`),
+      decisions: [
+        field(
+          `${externalEtcd}.endpoint`,
+          'Endpoint',
+          'One host:port. For several members, use a Service.',
+          'etcd-client.etcd.svc:2379',
+        ),
+        field(
+          `${externalEtcd}.tls.caFile`,
+          'CA file',
+          'Path in the container. Mount it from a Secret.',
+          '/etc/etcd-client/ca.crt',
+        ),
+        field(
+          `${externalEtcd}.tls.certFile`,
+          'Client certificate',
+          'Identifies the control plane to etcd.',
+          '/etc/etcd-client/tls.crt',
+        ),
+        field(
+          `${externalEtcd}.tls.keyFile`,
+          'Client key',
+          'The private key of the client certificate.',
+          '/etc/etcd-client/tls.key',
+        ),
+      ].map(decision),
+    },
+    {
+      title: 'External database',
+      when: isOn(`${database}.enabled`),
+      decisions: [
+        field(
+          `${database}.dataSource`,
+          'Connection string',
+          'The password ends up in a Secret and in the pod log.',
+          'postgres://vcluster:CHANGE_ME@postgres.db.svc:5432/my_vcluster?sslmode=verify-full',
+        ),
+        field(
+          `${database}.connector`,
+          'Platform connector',
+          'The platform creates the database and its user.',
+          'my-connector',
+        ),
+        {
+          path: `${database}.identityProvider`,
+          title: 'Identity provider',
+          help: 'An IAM role needs no password.',
+          options: ['', 'aws'],
+          names: { '': 'password', aws: 'AWS IAM role' },
+        },
+      ].map(decision),
+      folds: [
+        {
+          title: 'TLS',
+          entries: [
+            field(
+              `${database}.caFile`,
+              'CA file',
+              'PostgreSQL connections then verify the host name.',
+              '/etc/db-tls/ca.crt',
+            ),
+            field(
+              `${database}.certFile`,
+              'Client certificate',
+              'Set it together with the key.',
+              '/etc/db-tls/tls.crt',
+            ),
+            field(
+              `${database}.keyFile`,
+              'Client key',
+              'Set it together with the certificate.',
+              '/etc/db-tls/tls.key',
+            ),
+          ],
+        },
+        {
+          title: 'Extra flags',
+          entries: [
+            flags(database, 'For small databases, limit the connections here.', yamlExamples.kineArgs),
+          ],
+        },
+      ],
+    },
+    { title: 'Other settings in your file', folds: [unusual] },
+  ],
+}

@@ -1,0 +1,96 @@
+import type { JsonObject, Store } from '../../../core/index.ts'
+import { valueAt } from '../../form/conditions.ts'
+
+/** A backing store as shown in the table. */
+export interface StoreInfo {
+  readonly id: Store
+  readonly title: string
+  readonly description: string
+  /** Whether the API survives a node failure, with three replicas if the store supports them. */
+  readonly mayFail: 'yes' | 'no' | 'depends'
+  /** Unset if it needs a licence. */
+  readonly needs?: string
+  /** What to know before choosing it. */
+  readonly help: string
+  /** Dotted path of the switch. The chart uses SQLite if all switches are off. */
+  readonly enabled: string
+  /** Dotted path of its settings, which are set aside when another store is chosen. */
+  readonly path: string
+  /** Licence that the store needs (August 2026). */
+  readonly licence: 'none' | 'free' | 'paid'
+  /** First minor version of the chart that has it; unset if all do. */
+  readonly from?: string
+  /** Dotted path of the number of etcd members, if the chart runs them. */
+  readonly members?: string
+  /** Whether it supports more than one control-plane replica. */
+  readonly highlyAvailable: boolean
+}
+
+/** The backing stores in display order. */
+export const stores: readonly StoreInfo[] = [
+  {
+    id: 'sqlite',
+    title: 'SQLite',
+    description: 'A file on the control-plane volume',
+    mayFail: 'no',
+    needs: 'nothing',
+    help: 'The API is down while its pod restarts.',
+    enabled: 'controlPlane.backingStore.database.embedded.enabled',
+    path: 'controlPlane.backingStore.database.embedded',
+    licence: 'none',
+    highlyAvailable: false,
+  },
+  {
+    id: 'deployed-etcd',
+    title: 'Deployed etcd',
+    description: 'etcd in its own pods',
+    mayFail: 'yes',
+    needs: 'nothing',
+    help: 'More than half of the etcd members must be running.',
+    enabled: 'controlPlane.backingStore.etcd.deploy.enabled',
+    path: 'controlPlane.backingStore.etcd.deploy',
+    licence: 'none',
+    members: 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas',
+    highlyAvailable: true,
+  },
+  {
+    id: 'embedded-etcd',
+    title: 'Embedded etcd',
+    description: 'etcd inside the control plane',
+    mayFail: 'yes',
+    help: 'Each control-plane replica is an etcd member.',
+    enabled: 'controlPlane.backingStore.etcd.embedded.enabled',
+    path: 'controlPlane.backingStore.etcd.embedded',
+    licence: 'free',
+    members: 'controlPlane.statefulSet.highAvailability.replicas',
+    highlyAvailable: true,
+  },
+  {
+    id: 'external-etcd',
+    title: 'External etcd',
+    description: 'Your own etcd cluster',
+    mayFail: 'depends',
+    needs: 'a dedicated etcd',
+    help: 'Virtual clusters that share an etcd overwrite each other.',
+    enabled: 'controlPlane.backingStore.etcd.external.enabled',
+    path: 'controlPlane.backingStore.etcd.external',
+    licence: 'none',
+    from: '0.25',
+    highlyAvailable: true,
+  },
+  {
+    id: 'external-database',
+    title: 'External database',
+    description: 'Your own MySQL or PostgreSQL',
+    mayFail: 'depends',
+    help: 'API latency depends on the database.',
+    enabled: 'controlPlane.backingStore.database.external.enabled',
+    path: 'controlPlane.backingStore.database.external',
+    licence: 'paid',
+    highlyAvailable: true,
+  },
+]
+
+/** The store that the values switch on. */
+export const storeIn = (values: JsonObject): Store =>
+  stores.findLast(({ enabled }) => valueAt(values, enabled) === true)?.id ?? 'sqlite'

@@ -1,0 +1,27 @@
+import { type Config, type Edit, isAtLeast, deploymentModeOf } from '../../../core/index.ts'
+import { distroIn, distros } from '../../form/conditions.ts'
+import type { ChoiceEntry } from '../../form/step.ts'
+
+/** The distribution. All of them are answers, even if the chart lacks one. */
+export const distribution: ChoiceEntry = {
+  choice: 'distribution',
+  paths: distros.map(({ enabled }) => enabled),
+  title: 'Distribution',
+  help: 'Cannot be changed later, except from k3s to Kubernetes.',
+  answers: () => distros.map(({ id }) => ({ value: id, title: id })),
+  read: ({ view }) => distroIn(view.effective),
+  write: (_, value) =>
+    distros.map(({ id, path, enabled }): Edit =>
+      id === value
+        ? { op: 'set', path: enabled.split('.'), value: true }
+        : { op: 'unset', path: path.split('.') },
+    ),
+}
+
+/** Why an older chart is no option, or null if it is one. If the running version is unknown, every older chart may be a downgrade. */
+export function obstacleTo(chart: string, config: Config): 'downgrade' | 'no-host' | null {
+  if (deploymentModeOf(config) !== null) return 'no-host'
+  const { previous } = config.cluster
+  const isDowngrade = previous ? !isAtLeast(chart, previous.chart) : config.release.isUpgrade
+  return isDowngrade ? 'downgrade' : null
+}

@@ -1,0 +1,84 @@
+import { before, since } from '../../form/conditions.ts'
+import { field } from '../../form/field.ts'
+import { imageEntries } from '../../form/images.ts'
+import type { FieldEntry, FieldSet } from '../../form/step.ts'
+import { suggestKubernetesTags } from '../../form/suggest.ts'
+import { yamlExamples } from '../../form/yaml-examples.ts'
+
+const k8s = 'controlPlane.distro.k8s'
+const api = `${k8s}.apiServer`
+const manager = `${k8s}.controllerManager`
+const scheduler = `${k8s}.scheduler`
+const virtualScheduler = 'controlPlane.advanced.virtualScheduler.enabled'
+
+const schedules = 'Replaces the host scheduler. Needs synced host nodes.'
+
+/** Switch, flags and command of each Kubernetes component in the control plane. */
+export const processFields: readonly FieldEntry[] = [
+  {
+    ...field(`${api}.enabled`, 'API server', 'Serves the API. The control plane exits without it.'),
+    rare: true,
+  },
+  field(
+    `${api}.extraArgs`,
+    'API server flags',
+    'Your flags override the built-in ones.',
+    yamlExamples.apiServerArgs,
+  ),
+  field(
+    `${api}.command`,
+    'API server command',
+    'Replaces all flags. For debugging only.',
+    yamlExamples.command,
+  ),
+  field(`${manager}.enabled`, 'Controller manager', 'Creates the pods of Deployments and other workloads.'),
+  field(
+    `${manager}.extraArgs`,
+    'Controller manager flags',
+    'Appended to the command of kube-controller-manager.',
+    yamlExamples.controllerManagerArgs,
+  ),
+  field(
+    `${manager}.command`,
+    'Controller manager command',
+    'Runs in place of kube-controller-manager and its flags.',
+    yamlExamples.controllerManagerCommand,
+  ),
+  field(`${scheduler}.enabled`, 'Virtual scheduler', schedules),
+  field(virtualScheduler, 'Virtual scheduler', schedules, undefined, before('0.26')),
+  {
+    ...field(
+      virtualScheduler,
+      'Virtual scheduler (older key)',
+      'Enables the virtual scheduler, like the switch above.',
+    ),
+    when: since('0.26'),
+    rare: true,
+  },
+  field(
+    `${scheduler}.extraArgs`,
+    'Scheduler flags',
+    'Only used with the virtual scheduler.',
+    yamlExamples.schedulerArgs,
+  ),
+  field(
+    `${scheduler}.command`,
+    'Scheduler command',
+    'Runs in place of kube-scheduler and its flags.',
+    yamlExamples.schedulerCommand,
+  ),
+]
+
+/** Up to chart 0.24, each component has an image of its own. The last item is its key in the image table of the chart. */
+export const processImages: readonly FieldSet[] = (
+  [
+    [api, 'API server image', 'kube-apiserver', 'k8sApiServer'],
+    [manager, 'Controller manager image', 'kube-controller-manager', 'k8sControllerManager'],
+    [scheduler, 'Scheduler image', 'kube-scheduler', 'k8sScheduler'],
+  ] as const
+).map(([path, title, name, images]) => ({
+  title,
+  entries: imageEntries(path, name, {
+    tag: { help: `Keep ${name} on the version of the others.`, suggestions: suggestKubernetesTags(images) },
+  }),
+}))

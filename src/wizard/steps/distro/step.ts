@@ -1,0 +1,259 @@
+import { deploymentModeOf } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { allOf, before, isOn, since, usesK8s, valueAt } from '../../form/conditions.ts'
+import { distribution } from './distribution.ts'
+import { field } from '../../form/field.ts'
+import { flag } from '../../form/fields.ts'
+import { imageEntries } from '../../form/images.ts'
+import { processFields, processImages } from './processes.ts'
+import type { ChoiceEntry, Decision, FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import { suggestKubernetesTags } from '../../form/suggest.ts'
+import { textWords } from '../../form/words.ts'
+import { yamlExamples } from '../../form/yaml-examples.ts'
+import { ownNodeFolds } from './nodes.ts'
+
+const k8s = 'controlPlane.distro.k8s'
+const endpoint = 'controlPlane.endpoint'
+
+const minorOf = (tag: string): string => /^v?(\d+\.\d+)/.exec(tag)?.[1] ?? tag
+
+const tag = `${k8s}.image.tag`
+const shipped = suggestKubernetesTags('k8s')
+
+/** A Kubernetes minor version that the chart lists, or any other tag. */
+const minorChoice: ChoiceEntry = {
+  choice: 'kubernetes-minor',
+  paths: [tag],
+  title: 'Kubernetes version',
+  help: 'Independent of the host cluster.',
+  answers: ({ config, catalog }) => [
+    ...shipped(config, catalog).map(({ value }) => ({ value, title: minorOf(value) })),
+    { value: 'own', title: t`Other`, isOwn: true },
+  ],
+  read: ({ config, view, catalog }) => {
+    const value = textWords(valueAt(view.effective, tag), '')
+    return shipped(config, catalog).some((one) => one.value === value) ? value : 'own'
+  },
+  write: (_, value) => (value === 'own' ? [] : [{ op: 'set', path: tag.split('.'), value }]),
+}
+
+const exactVersion: FieldSet = {
+  title: 'Exact Kubernetes version',
+  when: allOf(usesK8s, since('0.25')),
+  summarise: (_, { effective }) =>
+    textWords(valueAt(effective, `${k8s}.version`), '') || textWords(valueAt(effective, tag), ''),
+  entries: [
+    {
+      path: tag,
+      title: 'Kubernetes image tag',
+      help: 'Upgrade one minor version at a time. No downgrades.',
+      example: 'v1.36.0',
+      format: 'image-tag',
+      suggestions: shipped,
+    },
+  ],
+}
+
+const versions: readonly Decision[] = [
+  {
+    title: 'Kubernetes version',
+    entries: [minorChoice],
+    when: allOf(usesK8s, since('0.25')),
+    more: [
+      {
+        path: `${k8s}.version`,
+        title: 'Kubernetes version (older key)',
+        help: 'Overrides the version above while it is set.',
+        example: 'v1.36.0',
+        format: 'image-tag',
+        suggestions: shipped,
+        when: since('0.25'),
+        rare: true,
+      },
+    ],
+  },
+  {
+    title: 'Kubernetes version',
+    when: allOf(usesK8s, before('0.25')),
+    entries: [
+      {
+        path: `${k8s}.version`,
+        title: 'Kubernetes version',
+        help: 'Empty: follows the host version, including upgrades.',
+        example: 'v1.32.1',
+        format: 'image-tag',
+        suggestions: suggestKubernetesTags('k8sApiServer'),
+      },
+    ],
+  },
+  ...['k3s', 'k0s'].map((distro): Decision => ({
+    title: 'Kubernetes version',
+    when: isOn(`controlPlane.distro.${distro}.enabled`),
+    entries: [
+      {
+        path: `controlPlane.distro.${distro}.image.tag`,
+        title: 'Kubernetes version',
+        help: 'Upgrade one minor version at a time.',
+        format: 'image-tag',
+        suggestions: suggestKubernetesTags(distro),
+      },
+    ],
+  })),
+]
+
+/** The variables of a distribution, and the resources of the init container that copies its binaries. */
+const environment = (path: string): readonly FieldEntry[] => [
+  field(
+    `${path}.env`,
+    'Environment variables',
+    'Passed to all Kubernetes components.',
+    yamlExamples.distroEnv,
+  ),
+  {
+    ...field(
+      `${path}.resources`,
+      'Init container resources',
+      'If too low, pods start slowly or not at all.',
+      yamlExamples.distroResources,
+    ),
+    when: (config) => deploymentModeOf(config) === null,
+  },
+]
+
+/** The settings of k3s or k0s, shown if it is in use. */
+function otherDistro(distro: 'k3s' | 'k0s', own: FieldEntry): FieldSet {
+  const path = `controlPlane.distro.${distro}`
+  return {
+    title: `${distro} settings`,
+    when: isOn(`${path}.enabled`),
+    entries: [
+      ...imageEntries(path, distro, { registry: { help: 'Empty: Docker Hub.', example: 'docker.io' } }),
+      field(
+        `${path}.extraArgs`,
+        'Extra flags',
+        'Your flags override the built-in ones.',
+        yamlExamples[`${distro}Args`],
+      ),
+      field(
+        `${path}.command`,
+        'Command',
+        'Replaces all flags. For debugging only.',
+        yamlExamples[`${distro}Command`],
+      ),
+      ...environment(path),
+      field(
+        `${path}.securityContext`,
+        'Init container security context',
+        'Needed if pods must not run as root.',
+        yamlExamples.containerSecurityContext,
+      ),
+      own,
+    ],
+  }
+}
+
+const limit = (name: string, usual: number, title: string, help: string): FieldEntry => ({
+  path: `${k8s}.apiServer.extraArgs`,
+  title,
+  help,
+  format: 'natural',
+  lens: flag(name, usual),
+})
+
+const limits: readonly FieldEntry[] = [
+  limit(
+    '--max-requests-inflight',
+    400,
+    'Max requests in flight',
+    'Concurrent reads. A higher limit needs more memory.',
+  ),
+  limit(
+    '--max-mutating-requests-inflight',
+    200,
+    'Max mutating requests in flight',
+    'Concurrent writes. A higher limit adds load on the store.',
+  ),
+]
+
+const telemetry: FieldSet = {
+  title: 'Telemetry and log format',
+  entries: [
+    field('telemetry.enabled', 'Send usage data', 'Sent to vCluster Labs.'),
+    {
+      path: 'logging.encoding',
+      title: 'Log format',
+      help: 'Log collectors usually need json.',
+      options: ['console', 'json'],
+    },
+  ],
+}
+
+export const kubernetesStep: Step = {
+  id: 'distro',
+  groups: [
+    {
+      title: 'Distribution',
+      block: 'distro',
+      decisions: [{ title: 'Distribution', entries: [distribution] }],
+    },
+    { title: 'Versions', block: 'chart-version', decisions: versions },
+    {
+      title: 'Access',
+      when: (config, view) =>
+        deploymentModeOf(config) === 'standalone' || valueAt(view.minimal, endpoint) !== undefined,
+      decisions: [
+        {
+          title: 'Address of the API',
+          entries: [
+            field(
+              endpoint,
+              'Address of the API',
+              'The host and port that all machines connect to.',
+              'api.example.com:8443',
+            ),
+          ],
+        },
+      ],
+    },
+    {
+      title: 'Rarely needed',
+      isPlain: true,
+      folds: [
+        exactVersion,
+        telemetry,
+        ...ownNodeFolds,
+        {
+          title: 'API server rate limits',
+          when: usesK8s,
+          summarise: (_, { effective }) => {
+            const [reads = '', changes = ''] = limits.map(({ path, lens }) =>
+              textWords(lens?.read(valueAt(effective, path)) ?? lens?.usual, ''),
+            )
+            return t`${reads} reads, ${changes} writes`
+          },
+          entries: limits,
+        },
+        { title: 'Component flags and commands', when: usesK8s, entries: processFields },
+        ...processImages.map((fold) => ({ ...fold, when: allOf(usesK8s, before('0.25')) })),
+        { title: 'Environment variables and init container', when: usesK8s, entries: environment(k8s) },
+        otherDistro(
+          'k3s',
+          field(
+            'controlPlane.distro.k3s.token',
+            'Server token',
+            'Leave empty: vCluster generates and stores one.',
+          ),
+        ),
+        otherDistro(
+          'k0s',
+          field(
+            'controlPlane.distro.k0s.config',
+            'k0s configuration',
+            'Replaces the whole configuration, including storage.',
+            yamlExamples.k0sConfig,
+          ),
+        ),
+      ],
+    },
+  ],
+}

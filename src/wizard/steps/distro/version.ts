@@ -1,0 +1,93 @@
+import { moveToChart } from '../../../core/cluster/changes/index.ts'
+import {
+  apply,
+  applyEdit,
+  type Catalog,
+  type Config,
+  describe,
+  diff,
+  isAtLeast,
+  type JsonObject,
+  toEdit,
+} from '../../../core/index.ts'
+import { accessMethodIn, apiAccess } from '../access/methods.ts'
+import { distroIn, distros } from '../../form/conditions.ts'
+import { distribution } from './distribution.ts'
+import { follow } from '../start/follow.ts'
+import type { FormChoice } from '../../actions/choice.ts'
+import { patchTo } from '../../actions/choices.ts'
+
+const answerOf = (distro: string, chart: string): string => `${distro}@${chart}`
+
+/** The chart of a package has an `@` of its own. */
+function partsOf(answer: string): { readonly distro: string; readonly chart: string } {
+  const [distro = '', ...chart] = answer.split('@')
+  return { distro, chart: chart.join('@') }
+}
+
+/** Without these, it would be another kind of cluster, so their error stays. */
+const defining =
+  /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
+
+/** The values without the settings that an older chart does not have yet. */
+const withoutNewer = (values: JsonObject, from: Catalog, to: Catalog): JsonObject =>
+  diff(values, {})
+    .filter(
+      ({ path }) =>
+        describe(from, path) !== null && describe(to, path) === null && !defining.test(path.join('.')),
+    )
+    .map(toEdit)
+    .reduce(applyEdit, values)
+
+/** Distribution and chart version are one choice, because k3s and k0s need an older chart: `k3s@0.32`. */
+export const versionChoice: FormChoice = {
+  id: 'version',
+  read: ({ config }) => answerOf(distroIn(config.overrides), config.chart),
+  write: (input, answer, { catalogOf }) => {
+    const { config, catalog, view } = input
+    const { distro, chart } = partsOf(answer)
+    const edits = distro === distroIn(config.overrides) ? [] : distribution.write(input, distro)
+    const method = accessMethodIn(view.effective)
+    // The address goes with a method that the chart lacks, or the kubeconfig would point to nothing.
+    const isClosed =
+      config.cluster.previous === null &&
+      method &&
+      describe(catalogOf(chart), method.sign[0].split('.')) === null
+    const switched = apply(config, { edits: [...edits, ...(isClosed ? apiAccess.write(input, 'host') : [])] })
+    const next = apply(switched, follow(switched, { chart }))
+    if (chart === config.chart) return patchTo(next)
+    const overrides = moveToChart(next.overrides, catalog, catalogOf(chart), config.cluster.previous?.values)
+    const isOlder = config.cluster.previous === null && !isAtLeast(chart, config.chart)
+    return patchTo({
+      ...next,
+      overrides: isOlder ? withoutNewer(overrides, catalog, catalogOf(chart)) : overrides,
+    })
+  },
+}
+
+const earlierOf = ({ aside }: Config) =>
+  aside.filter(({ choice }) => choice === versionChoice.id).map(({ answer }) => partsOf(answer))
+
+/** The charts whose facts are needed to give this answer. */
+export const chartsFor = (config: Config, answer: string): readonly string[] => [
+  ...new Set([config.chart, ...[partsOf(answer), ...earlierOf(config)].map(({ chart }) => chart)]),
+]
+
+/** The answer for another chart with the same distribution. */
+export const answerForChart = ({ overrides }: Config, chart: string): string =>
+  answerOf(distroIn(overrides), chart)
+
+const lastChartOf = (distro: string): string | undefined => distros.find(({ id }) => id === distro)?.to
+
+/** The answer for another distribution. If the present one has forced an older chart, the one before that returns. */
+export function answerForDistro(config: Config, distro: string): string {
+  const earlier = config.chart === lastChartOf(distroIn(config.overrides)) ? earlierOf(config) : []
+  const [present] = earlier
+  const isForced = present !== undefined && present.distro !== distroIn(config.overrides)
+  const before = isForced
+    ? (earlier.find((one) => one.distro === distro) ?? earlier.find((one) => one.distro === 'k8s'))
+    : undefined
+  const chart = before?.chart ?? config.chart
+  const last = lastChartOf(distro)
+  return answerOf(distro, last === undefined || isAtLeast(last, chart) ? chart : last)
+}

@@ -1,0 +1,238 @@
+import { describe, expect, test } from 'vitest'
+import { testDepth } from '../../../test-depth.setup.ts'
+import {
+  apply,
+  type Config,
+  defaultConfig,
+  type Edit,
+  get,
+  isAtLeast,
+  type Json,
+  type JsonObject,
+  mergeAll,
+  minors,
+  type Platform,
+} from '../../../core/index.ts'
+import { valueAt } from '../../form/conditions.ts'
+import { listAt, namespacesLens, namespacesIn, networkLists, privateRanges } from './network.ts'
+import { quotaAmount, quotaAmounts, usualQuota } from './quota.ts'
+import { choose } from '../../actions/choose.ts'
+import { entryChoice } from '../../actions/choices.ts'
+import { withNeeds } from '../../actions/needs.ts'
+import { charts, clicked, viewOf } from '../../actions/wander.fixture.ts'
+import { hasQuota } from './policies.ts'
+import { allPresets } from '../start/presets.ts'
+import { writeStartingPoint } from '../start/write.ts'
+import { distrust, isolationSummary } from './step.ts'
+
+function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
+  const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const
+  const config = apply(defaultConfig, { chart, cluster })
+  return apply(config, {
+    overrides: mergeAll([writeStartingPoint({ presetId, presetOptions: [] }, config).values, more]),
+  })
+}
+
+const distrusting = (config: Config): Config =>
+  distrust(viewOf(config)).reduce(
+    (at, [entry, answer]) => choose(at, entryChoice(entry), answer, charts),
+    config,
+  )
+const put = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
+const need = (config: Config, ...edits: readonly Edit[]): Config =>
+  apply(config, { edits: withNeeds(config, charts.catalogOf(config.chart), edits) })
+
+const summary = (config: Config): string => isolationSummary(viewOf(config), config)
+
+const isolated = (platform: Platform): Config => distrusting(start('ha', defaultConfig.chart, platform))
+
+const identity = (isOn: boolean): Edit => put('sync.toHost.serviceAccounts.enabled', isOn)
+
+const faults = (config: Config): readonly string[] => {
+  const { findings, rejections } = viewOf(config)
+  return [
+    ...rejections.map(({ message }) => message),
+    ...findings.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule),
+  ]
+}
+const newFaults = (before: Config, after: Config): readonly string[] => {
+  const known = faults(before)
+  return faults(after).filter((one) => !known.includes(one))
+}
+
+const replicated = (from: string): Edit =>
+  put('networking.replicateServices.fromHost', [{ from, to: 'default/db' }])
+const needs: readonly Edit[] = [
+  put('sync.toHost.ingresses.enabled', true),
+  put('sync.fromHost.storageClasses.enabled', true),
+  put('sync.fromHost.nodes.enabled', true),
+  put('sync.fromHost.nodes.selector.all', true),
+  put('integrations.metricsServer.enabled', true),
+  replicated('shared/postgres'),
+]
+
+const allowFrom = put(
+  'policies.networkPolicy.workload.ingress',
+  namespacesLens('from').write([], 'traefik') ?? [],
+)
+
+describe('users you do not trust', () => {
+  const platforms = [null, 'eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
+  const cases = allPresets
+    .filter(({ deploymentMode, id }) => deploymentMode === undefined && id !== 'own-nodes')
+    .flatMap(({ id, from = '0.20' }) =>
+      ['0.25', '0.30', '0.31', defaultConfig.chart]
+        .filter((chart) => isAtLeast(chart, from))
+        .map((chart) => ({ id, chart })),
+    )
+
+  test.each(cases)('leaves only the Ingress controller to name, for $id with $chart', ({ id, chart }) => {
+    const isLatest = chart === defaultConfig.chart
+    const hasAllPlatforms = testDepth === 'full' ? id === 'ha' || isLatest : id === 'ha' && isLatest
+    for (const platform of hasAllPlatforms ? platforms : platforms.slice(1, 2)) {
+      const plain = start(id, chart, platform)
+      const before = apply(plain, { edits: needs })
+      const after = distrusting(before)
+      const expected = isAtLeast(chart, '0.31') ? ['isolation-blocks-ingress'] : []
+      expect([platform, ...newFaults(before, after)]).toEqual([platform, ...expected])
+      expect(need(distrusting(plain), ...needs).overrides).toEqual(after.overrides)
+      expect(newFaults(before, apply(after, { edits: expected.map(() => allowFrom) }))).toEqual([])
+    }
+  })
+
+  test('before 0.25, warns only about needs that the chart has no exceptions for', () => {
+    const plain = start('ha', '0.24', 'eks')
+    expect(newFaults(plain, distrusting(plain))).toEqual([])
+    const before = apply(plain, { edits: needs })
+    expect(newFaults(before, distrusting(before)).toSorted()).toEqual([
+      'isolation-blocks-host-service',
+      'isolation-blocks-metrics',
+    ])
+  })
+
+  test.each<JsonObject>([
+    { controlPlane: { service: { spec: { type: 'NodePort' } } } },
+    { controlPlane: { service: { spec: { type: 'LoadBalancer' } } } },
+    { controlPlane: { statefulSet: { resources: { requests: { cpu: '12000m' } } } } },
+    { controlPlane: { statefulSet: { persistence: { volumeClaim: { size: '200Gi' } } } } },
+    { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } },
+  ])('leaves room for %j', (values) => {
+    const before = start('try-out', defaultConfig.chart, null, values)
+    expect(newFaults(before, distrusting(before))).toEqual([])
+  })
+
+  test('keeps a stricter level, and is summarised', () => {
+    const before = start('ha', defaultConfig.chart, null, { policies: { podSecurityStandard: 'restricted' } })
+    expect(summary(distrusting(before))).toBe('Quota, restricted, network')
+    expect(summary(defaultConfig)).toBe('None')
+  })
+})
+
+test.each(minors)('knows the defaults of %s', (chart) => {
+  const { effective } = viewOf(apply(defaultConfig, { chart }))
+  expect(valueAt(effective, quotaAmounts)).toMatchObject(usualQuota)
+  expect(valueAt(effective, networkLists(chart).except)).toEqual(privateRanges)
+})
+
+describe('switches', () => {
+  const before = apply(start('ha', defaultConfig.chart, 'eks'), { edits: needs })
+
+  test.each(['quota', 'default-limits', 'network-isolation'])('take back what they wrote: %s', (which) => {
+    const plain = which === 'network-isolation' ? before : start('ha', defaultConfig.chart, 'eks')
+    const on = clicked(plain, `${which}: on`)
+    expect(on.overrides).not.toEqual(plain.overrides)
+    expect(clicked(on, `${which}: off`).overrides).toEqual(plain.overrides)
+  })
+
+  test('default limits do not bring a quota', () => {
+    const after = clicked(before, 'default-limits: on')
+    expect(hasQuota(after, viewOf(after))).toBe(false)
+  })
+
+  test('set the numbers and namespaces of the user aside while they are off, without a warning', () => {
+    const on = apply(distrusting(before), { edits: [allowFrom] })
+    const off = clicked(on, 'network-isolation: off', 'quota: off')
+    expect(newFaults(before, off)).toEqual([])
+    expect(distrusting(off).overrides).toEqual(on.overrides)
+  })
+})
+
+describe('under network isolation', () => {
+  const { workloadTo, except } = networkLists(defaultConfig.chart)
+  const admitted = ({ overrides }: Config) => namespacesIn(listAt(overrides, workloadTo ?? ''), 'to')
+
+  test('the exception follows a replicated Service, but not into the namespace of the release', () => {
+    const renamed = need(need(isolated('kind'), replicated('d/main')), replicated('db/main'))
+    expect(admitted(renamed)).toEqual(['db'])
+    expect(admitted(need(renamed, replicated(`${renamed.release.namespace}/main`)))).toEqual([])
+  })
+
+  test.each([
+    ['eks', ['169.254.169.254/32']],
+    ['gke', []],
+  ] as const)('cloud identity gets the addresses that it needs on %s', (platform, closed) => {
+    const on = need(isolated(platform), identity(true))
+    expect(listAt(viewOf(on).effective, except)).toEqual([...privateRanges, ...closed])
+    expect(listAt(need(on, identity(false)).overrides, except)).toEqual([...privateRanges, '169.254.0.0/16'])
+  })
+})
+
+test('the list of namespaces keeps rules that say more, and leaves no rule that admits everyone', () => {
+  const lens = namespacesLens('from')
+  const peer = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'a' } } }
+  const own = [{ from: [peer], ports: [{ port: 80 }] }, { from: [{ ...peer, podSelector: {} }] }, {}]
+  const rules = lens.write(own, 'b, c b')
+  expect(lens.read(rules)).toBe('b, c')
+  expect(lens.write(rules, undefined)).toEqual(own)
+  expect(lens.write([{ from: [peer] }], '')).toBeUndefined()
+  expect([lens.rejection?.('a, b'), lens.rejection?.('a, B_')]).toEqual([
+    null,
+    '"B_" is not the name of a namespace.',
+  ])
+})
+
+const withBalancers = (config: Config, count: string): Config => {
+  const amounts = quotaAmount('services.loadbalancers').write(valueAt(config.overrides, quotaAmounts), count)
+  return need(config, put(quotaAmounts, amounts ?? {}))
+}
+
+describe('a number of the quota', () => {
+  const cpu = quotaAmount('requests.cpu')
+
+  test('takes its limit along, in both directions', () => {
+    const raised = cpu.write(undefined, '160')
+    expect(raised).toEqual({ 'requests.cpu': 160, 'limits.cpu': 320 })
+    expect(cpu.write(raised, '4')).toEqual({ 'requests.cpu': 4 })
+    expect(cpu.write(raised, undefined)).toBeUndefined()
+    expect(quotaAmount('requests.memory').write({}, '64Gi')).toHaveProperty(['limits.memory'], '128Gi')
+  })
+
+  test('keeps a limit of the user unless the request passes it', () => {
+    expect(cpu.write({ 'limits.cpu': 50 }, '16')).toHaveProperty(['limits.cpu'], 50)
+    expect(cpu.write({ 'limits.cpu': 12 }, '16')).toHaveProperty(['limits.cpu'], 32)
+    expect(cpu.write({ 'limits.cpu': null }, '16')).toHaveProperty(['limits.cpu'], null)
+  })
+
+  test('for load balancers takes their node ports along, and those of the API', () => {
+    const three = withBalancers(isolated('eks'), '3')
+    const configs = [
+      isolated('eks'),
+      three,
+      clicked(three, 'api-access: load-balancer'),
+      withBalancers(three, '0'),
+    ]
+    const ports = configs.map((one) =>
+      get(viewOf(one).effective, [...quotaAmounts.split('.'), 'services.nodeports']),
+    )
+    expect(ports).toEqual([2, 6, 5, 0])
+  })
+
+  test('for pods raises what each pod takes by default', () => {
+    expect(quotaAmount('count/pods').write({}, '100')).toMatchObject({
+      'limits.cpu': 100,
+      'limits.memory': '50Gi',
+      'requests.ephemeral-storage': '300Gi',
+      'limits.ephemeral-storage': '800Gi',
+    })
+  })
+})

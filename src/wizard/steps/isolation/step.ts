@@ -1,0 +1,257 @@
+import { type Config, type Edit, isObject, type View, deploymentModeOf } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { allOf, before, since, valueAt } from '../../form/conditions.ts'
+import { field, isSyncing } from '../../form/field.ts'
+import { namespacesLens, networkPolicy } from './network.ts'
+import { ownShare, quotaAmount, quotaAmounts, type QuotaKey } from './quota.ts'
+import {
+  hasLimits,
+  hasNetworkIsolation,
+  hasQuota,
+  limitsPolicy,
+  podSecurity,
+  quotaPolicy,
+  securityLevel,
+  switchLimits,
+  switchNetwork,
+  switchQuota,
+} from './policies.ts'
+import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, Step } from '../../form/step.ts'
+import { morePolicies } from './folds.ts'
+import { nodeSwitch } from '../workloads/features.ts'
+
+/** With private nodes a policy concerns only the control plane, so it is shown only to switch it off. */
+const applies =
+  (isOn: ConfigTest): ConfigTest =>
+  (config, view) =>
+    isSyncing(config, view) || (deploymentModeOf(config) === null && isOn(config, view))
+
+interface PolicySwitch extends Pick<ChoiceEntry, 'choice' | 'title' | 'help'> {
+  readonly policy: string
+  readonly isOn: ConfigTest
+  readonly turn: (config: Config, view: View, isOn: boolean) => readonly Edit[]
+}
+
+/** A switch, and the fields that are shown beside each other while it is on. */
+const policyRow = (
+  { policy, isOn, turn, ...texts }: PolicySwitch,
+  more: readonly FieldEntry[],
+): Decision => ({
+  title: texts.title,
+  when: applies(isOn),
+  entries: [
+    {
+      ...texts,
+      paths: [`${policy}.enabled`],
+      isSwitch: true,
+      answers: () => [
+        { value: 'on', title: t`on` },
+        { value: 'off', title: t`off` },
+      ],
+      read: ({ config, view }) => (isOn(config, view) ? 'on' : 'off'),
+      write: ({ config, view }, value) => turn(config, view, value === 'on'),
+    },
+  ],
+  more: more.map((entry) => ({ ...entry, when: entry.when ? allOf(isOn, entry.when) : isOn })),
+  isInline: true,
+})
+
+const amount = (key: QuotaKey, title: string, format: 'quantity' | 'natural'): FieldEntry => ({
+  path: quotaAmounts,
+  title,
+  help: '',
+  format,
+  lens: quotaAmount(key),
+  // An empty field would stand for the default, which null has removed.
+  when: (_, { effective }) => {
+    const quota = valueAt(effective, quotaAmounts)
+    return isObject(quota) && (quota[key] ?? null) !== null
+  },
+})
+
+const rounded = (value: number): number => Math.round(value * 10) / 10
+
+const quota: Decision = {
+  ...policyRow(
+    {
+      choice: 'quota',
+      title: 'Quota',
+      help: 'Caps the total requests of all pods.',
+      policy: quotaPolicy,
+      isOn: hasQuota,
+      turn: switchQuota,
+    },
+    [
+      amount('requests.cpu', 'CPU', 'quantity'),
+      amount('requests.memory', 'Memory', 'quantity'),
+      amount('requests.storage', 'Storage', 'quantity'),
+      amount('count/pods', 'Pods', 'natural'),
+      amount('services.loadbalancers', 'Load balancers', 'natural'),
+    ],
+  ),
+  note: (config, view) => {
+    if (!hasQuota(config, view) || view.manifests.length === 0) return null
+    const share = ownShare(view)
+    const cpu = rounded(share.get('requests.cpu') ?? 0)
+    const memory = rounded((share.get('requests.memory') ?? 0) / 2 ** 30)
+    return t`The control plane uses ${cpu} CPU, ${memory} Gi and ${share.get('count/pods') ?? 0} pods of this quota.`
+  },
+}
+
+const preset = (key: string, title: string): FieldEntry => ({
+  path: `${limitsPolicy}.${key}`,
+  title,
+  help: '',
+  format: 'quantity',
+})
+
+const limits = policyRow(
+  {
+    choice: 'default-limits',
+    title: 'Default requests and limits',
+    help: 'For containers that set none. A quota needs them.',
+    policy: limitsPolicy,
+    isOn: hasLimits,
+    turn: switchLimits,
+  },
+  [
+    preset('defaultRequest.cpu', 'Default CPU request'),
+    preset('default.cpu', 'Default CPU limit'),
+    preset('defaultRequest.memory', 'Default memory request'),
+    preset('default.memory', 'Default memory limit'),
+  ],
+)
+
+const limitsNote = (config: Config, view: View): string | null =>
+  hasLimits(config, view)
+    ? t`A container that requests more than a default limit must set its own limit.`
+    : null
+
+const levelNotes = {
+  none: () => t`Privileged pods can take over a node.`,
+  baseline: () => t`No privileged pods, no host paths.`,
+  restricted: () => t`Also no root, capabilities or escalation; requires seccomp.`,
+}
+
+const security: Decision = {
+  title: 'Pod Security level',
+  note: (_, view) => levelNotes[securityLevel(view) ?? 'none'](),
+  entries: [
+    {
+      choice: 'pod-security',
+      paths: [podSecurity],
+      title: 'Pod Security level',
+      help: '',
+      answers: () => [
+        { value: '', title: t`None` },
+        { value: 'privileged', title: 'Privileged', isOwn: true },
+        { value: 'baseline', title: 'Baseline' },
+        { value: 'restricted', title: 'Restricted' },
+      ],
+      read: ({ view }) => {
+        const level = valueAt(view.effective, podSecurity) ?? ''
+        return level === '' || level === 'privileged' ? level : securityLevel(view)
+      },
+      write: (_, value) => {
+        const path = podSecurity.split('.')
+        return [value === '' ? { op: 'unset', path } : { op: 'set', path, value }]
+      },
+    },
+  ],
+}
+
+const allowTo = (key: string, when: ConfigTest): FieldEntry => ({
+  ...field(`${networkPolicy}.${key}`, 'Allow to', 'Host namespaces, separated by commas.', 'databases', when),
+  lens: namespacesLens('to'),
+})
+
+const network = policyRow(
+  {
+    choice: 'network-isolation',
+    title: 'Network isolation',
+    help: 'Blocks other namespaces, but not the internet.',
+    policy: networkPolicy,
+    isOn: hasNetworkIsolation,
+    turn: switchNetwork,
+  },
+  [
+    {
+      path: `${networkPolicy}.workload.ingress`,
+      title: 'Allow from',
+      help: 'Host namespaces, separated by commas.',
+      example: 'ingress-nginx',
+      lens: namespacesLens('from'),
+      when: isSyncing,
+    },
+    allowTo('workload.egress', allOf(isSyncing, since('0.31'))),
+    allowTo('extraWorkloadRules', allOf(isSyncing, before('0.31'))),
+  ],
+)
+
+const networkNote = (config: Config, view: View): string =>
+  since('0.31')(config, view)
+    ? t`The host’s CNI must enforce it.`
+    : t`Before vCluster 0.31, only for outgoing traffic.`
+
+const poolLabels = 'sync.fromHost.nodes.selector.labels'
+const poolTolerations = 'sync.toHost.pods.enforceTolerations'
+
+const isSet = ({ minimal }: View, path: string): boolean => valueAt(minimal, path) !== undefined
+
+const pool: Decision = {
+  title: 'Node pool',
+  when: isSyncing,
+  note: (config, view) =>
+    nodeSwitch.isActive(config, view) ? null : t`Without real nodes, a pod can name any other node.`,
+  entries: [
+    field(poolLabels, 'Node pool', 'Tenant pods are scheduled on nodes with these labels.', 'pool: team-a'),
+  ],
+  more: [
+    field(
+      poolTolerations,
+      'Enforced tolerations',
+      'Added to every pod, to tolerate the pool’s taints.',
+      '- pool=team-a:NoSchedule',
+    ),
+  ],
+}
+
+/** The answers for users who are not trusted. A stricter Pod Security level stays. */
+export function distrust(view: View): readonly (readonly [ChoiceEntry, string])[] {
+  const answers = [
+    [quota, 'on'],
+    [limits, 'on'],
+    [security, securityLevel(view) ?? 'baseline'],
+    [network, 'on'],
+  ] as const
+  return answers.flatMap(([{ entries }, answer]) =>
+    entries.flatMap((entry) => ('choice' in entry ? [[entry, answer] as const] : [])),
+  )
+}
+
+export const isolationStep: Step = {
+  id: 'isolation',
+  groups: [
+    { title: 'Untrusted tenants', isPlain: true, block: 'untrusted', when: isSyncing },
+    {
+      title: 'Limits',
+      isPlain: true,
+      decisions: [quota, { ...limits, note: limitsNote }, security, { ...network, note: networkNote }, pool],
+      folds: morePolicies,
+    },
+  ],
+}
+
+/** What is switched on, for the step list: `Quota, baseline, network`. */
+export function isolationSummary(view: View, config: Config): string {
+  const onHost = isSyncing(config, view)
+  const words = [
+    onHost && (hasQuota(config, view) ? t`quota` : hasLimits(config, view) && t`default limits`),
+    securityLevel(view),
+    onHost && hasNetworkIsolation(config, view) && t`network`,
+    onHost && isSet(view, poolLabels) && t`node pool`,
+  ]
+    .filter(Boolean)
+    .join(', ')
+  return words === '' ? t`None` : words.charAt(0).toUpperCase() + words.slice(1)
+}

@@ -1,0 +1,181 @@
+import type { Config, Path, View } from '../../core/index.ts'
+import type {
+  CellEntry,
+  ChoiceEntry,
+  ConfigTest,
+  StepEntry,
+  FieldEntry,
+  FieldGroup,
+  FieldSet,
+  Step,
+} from '../form/step.ts'
+import { accessStep } from './access/step.ts'
+import { backingStoreStep } from './backing-store/step.ts'
+import { highAvailabilityStep } from './high-availability/step.ts'
+import { isolationStep } from './isolation/step.ts'
+import { kubernetesStep } from './distro/step.ts'
+import { persistenceStep } from './persistence/step.ts'
+import { podsAndImageStep } from './pods/step.ts'
+import { schedulingStep } from './scheduling/step.ts'
+import { workloadsStep } from './workloads/step.ts'
+import { stores } from './backing-store/stores.ts'
+import { kindAt, syncedEntry, syncedWords } from './workloads/synced-kinds.ts'
+
+/** The steps that edit values. */
+export const pages: readonly Step[] = [
+  kubernetesStep,
+  backingStoreStep,
+  highAvailabilityStep,
+  schedulingStep,
+  persistenceStep,
+  podsAndImageStep,
+  accessStep,
+  workloadsStep,
+  isolationStep,
+]
+
+/** The fields of one question, table cell, tab or fold. */
+interface Placed {
+  /** Unique ID: the group, followed by the title or by row and column. */
+  readonly id: string
+  /** Empty for a cell of a table. */
+  readonly title: string
+  readonly entries: readonly StepEntry[]
+  /** All of them must be met. */
+  readonly when: readonly (ConfigTest | undefined)[]
+}
+
+/** The ID of a question, from its group and its title or its row and column. */
+export const questionId = (group: FieldGroup, ...place: readonly string[]): string =>
+  [group.title, ...place].join('/')
+
+/** Whether a table cell contains fields. */
+export const hasFields = (cell: CellEntry): cell is Omit<FieldSet, 'title'> => typeof cell === 'object'
+
+/** The questions of a group in page order, including those that are hidden. */
+export function* questionsOf(group: FieldGroup): Generator<Placed> {
+  for (const { title, entries, more = [], when } of group.decisions ?? [])
+    yield {
+      id: questionId(group, title),
+      title,
+      entries: [...entries, ...more],
+      when: [group.when, when],
+    }
+  for (const row of group.table?.rows ?? [])
+    for (const [column, cell] of Object.entries(row.cells))
+      if (hasFields(cell))
+        yield {
+          id: questionId(group, row.id, column),
+          title: '',
+          entries: cell.entries,
+          when: [group.when, row.when, cell.when],
+        }
+  for (const { title, entries, when } of [...(group.tabs ?? []), ...(group.folds ?? [])])
+    yield { id: questionId(group, title), title, entries, when: [group.when, when] }
+}
+
+/** All fields of a step in page order, including those that are hidden. */
+export const fieldsOf = ({ groups }: Step): readonly FieldEntry[] =>
+  groups
+    .flatMap((group) => [...questionsOf(group)])
+    .flatMap(({ entries }) => entries)
+    .filter((entry) => 'path' in entry)
+
+/** Where a value is edited. */
+export interface FieldPlace {
+  readonly step: string
+  /** The question that contains the field; null for a block, which is always open. */
+  readonly question: string | null
+  /** Anchor in the page: the dotted path of the field, or the name of the block. */
+  readonly anchor: string
+  /** Unset for a block. */
+  readonly entry?: StepEntry
+  /** The conditions of everything around the entry. */
+  readonly when: Placed['when']
+}
+
+/** The unique anchor of an entry in the page. */
+export const anchorOf = (entry: StepEntry): string => {
+  if ('choice' in entry) return entry.choice
+  return entry.lens ? `${entry.path}/${entry.lens.name}` : entry.path
+}
+
+const allQuestions = pages.flatMap(({ groups }) => groups.flatMap((group) => [...questionsOf(group)]))
+
+/** Fields for a part of a value, such as one flag, by their anchor. The title includes that of the question. */
+export const partFields: ReadonlyMap<
+  string,
+  { readonly titles: readonly string[]; readonly entry: FieldEntry }
+> = new Map(
+  allQuestions.flatMap(({ title, entries }) =>
+    entries.flatMap((entry) =>
+      'path' in entry && entry.lens && title !== ''
+        ? [[anchorOf(entry), { titles: [title, entry.title], entry }] as const]
+        : [],
+    ),
+  ),
+)
+
+/** The conditions of each field, by dotted path. Two fields can share one if their conditions exclude each other. */
+const conditions = new Map<string, (readonly (ConfigTest | undefined)[])[]>()
+for (const { entries, when } of allQuestions)
+  for (const entry of entries)
+    if ('path' in entry)
+      conditions.set(entry.path, [...(conditions.get(entry.path) ?? []), [...when, entry.when]])
+
+/** Whether no step shows the field of a setting in this configuration, although one has it. */
+export const isFieldHidden = (path: string, config: Config, view: View): boolean =>
+  conditions.get(path)?.every((all) => all.some((one) => one?.(config, view) === false)) ?? false
+
+/** A field that is always visible is a more exact place than a choice beside it. */
+const rank = (entry: StepEntry): number => ('path' in entry && !entry.when && !entry.rare ? 0 : 1)
+
+const places = new Map<string, readonly FieldPlace[]>()
+const add = (path: string, place: FieldPlace): void =>
+  void places.set(path, [...(places.get(path) ?? []), place])
+
+for (const { enabled } of stores)
+  add(enabled, { step: 'backing-store', question: null, anchor: 'stores', when: [] })
+for (const { id: step, groups } of pages)
+  for (const { id: question, entries, when } of groups.flatMap((group) => [...questionsOf(group)]))
+    for (const entry of entries.toSorted((one, other) => rank(one) - rank(other))) {
+      const anchor = anchorOf(entry)
+      // A field for a part of a value is not the place of the whole value. The path of a flag ends with its name.
+      for (const path of 'choice' in entry ? entry.paths : [anchor.replace('/--', '.--')])
+        add(path, { step, question, anchor, entry, when })
+    }
+
+const choices: readonly ChoiceEntry[] = allQuestions
+  .flatMap(({ entries }) => entries)
+  .filter((entry) => 'choice' in entry)
+
+/** The choice whose answers describe the value at a dotted path. */
+export const choiceFor = (path: string): ChoiceEntry | undefined =>
+  choices.find(({ paths }) => paths[0] === path)
+
+/** The cell of a switch in the table of synced kinds. Its rows depend on the chart, so only the form of the path decides. */
+function syncedPlacesOf(path: Path): readonly FieldPlace[] {
+  const kind = kindAt(path)
+  const group = workloadsStep.groups.find(({ block }) => block === 'synced')
+  if (!kind || !group) return []
+  const entry = syncedEntry(kind)
+  const question = questionId(group, syncedWords.title)
+  return [{ step: workloadsStep.id, question, anchor: anchorOf(entry), entry, when: [group.when] }]
+}
+
+/** The fields for a path or for its nearest ancestor, in page order. */
+export function fieldPlacesOf(path: Path): readonly FieldPlace[] {
+  const synced = syncedPlacesOf(path)
+  if (synced.length > 0) return [...(places.get(path.join('.')) ?? []), ...synced]
+  for (let length = path.length; length > 0; length--) {
+    const found = places.get(path.slice(0, length).join('.'))
+    if (found) return found
+  }
+  // For a section, use its first field.
+  const prefix = `${path.join('.')}.`
+  for (const [known, found] of places) if (known.startsWith(prefix)) return found
+  return []
+}
+
+/** The first field for a path; null if the value can only be set in the values file. */
+export const fieldPlaceOf = (path: Path): FieldPlace | null => fieldPlacesOf(path)[0] ?? null

@@ -1,0 +1,215 @@
+import {
+  type BackupMethod,
+  backupMethodOf,
+  deploymentModeOf,
+  describe,
+  isObject,
+  type Json,
+  minorOf,
+  tierNames,
+  topologyOf,
+} from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { allOf, before, since, valueAt } from '../../form/conditions.ts'
+import { field } from '../../form/field.ts'
+import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, FieldGroup } from '../../form/step.ts'
+import { editsFor } from '../../form/switch.ts'
+
+/** Where some chart versions have the settings. */
+interface Layout {
+  readonly when: ConfigTest
+  readonly root: string
+  /** The older section has a switch, and no schema. */
+  readonly isOlder?: true
+}
+
+const layouts: readonly Layout[] = [
+  { when: since('0.32'), root: 'snapshots.auto' },
+  { when: before('0.32'), root: 'external.platform.autoSnapshot', isOlder: true },
+]
+
+type Given = Parameters<ConfigTest>
+
+const methodOf = (...[{ chart }, { effective }]: Given): BackupMethod =>
+  backupMethodOf(topologyOf(effective, chart).store, effective, minorOf(chart) ?? 0)
+
+/** Why snapshots cannot be scheduled; null if they can. The manual has the settings from 0.26. */
+function obstacle(...[config, view]: Given): string | null {
+  if (methodOf(config, view) === 'etcdctl') return t`Snapshots do not support deployed etcd.`
+  if (methodOf(config, view) === 'own') return t`Snapshots are not meant for an external store.`
+  if (deploymentModeOf(config)) return t`Scheduled snapshots need a host cluster.`
+  if (before('0.26')(config, view)) return t`Scheduled snapshots need vCluster 0.26 or later.`
+  const { licence } = config.cluster
+  return licence === 'none' || licence === 'free' ? t`Scheduled snapshots need a paid licence.` : null
+}
+
+const advice: Readonly<Record<BackupMethod, () => string>> = {
+  snapshot: () => t`The vCluster CLI takes a snapshot without a licence.`,
+  volume: () => t`Take a snapshot of the volume instead.`,
+  etcdctl: () => t`Back it up with etcdctl.`,
+  own: () => t`Back it up with its own tools.`,
+}
+
+/** What works without a schedule, after the reason why there can be none. */
+export const backupAdvice = (...given: Given): string =>
+  [obstacle(...given), advice[methodOf(...given)]()].filter(Boolean).join(' ')
+
+const isScheduled =
+  ({ root, isOlder }: Layout): ConfigTest =>
+  (_, { effective }) => {
+    const section = valueAt(effective, root)
+    return isObject(section) && (isOlder ? section['enabled'] === true : Object.keys(section).length > 0)
+  }
+
+const types = ['s3', 'oci', 'azure', 'container']
+
+/** The Platform requires all of these. */
+const usual = { schedule: '0 3 * * *', 'retention.period': 30, 'retention.maxSnapshots': 14 }
+const usualContainer = {
+  'storage.container.path': '/snapshots',
+  'storage.container.volume.path': '/snapshots',
+}
+
+function choiceOf(layout: Layout): ChoiceEntry {
+  const { root, isOlder } = layout
+  const choice = `backups-in-${root}`
+  const typePath = `${root}.storage.type`
+  return {
+    choice,
+    paths: [...(isOlder ? [`${root}.enabled`] : []), typePath, root],
+    title: 'Scheduled snapshots',
+    help: 'Without the volumes of workloads.',
+    // Despite an obstacle, settings of the user can be turned off and on again.
+    when: (config, view) =>
+      obstacle(config, view) === null ||
+      isScheduled(layout)(config, view) ||
+      config.aside.some((one) => one.choice === choice),
+    answers: ({ catalog }) => [
+      { value: 'off', title: t`Off` },
+      { value: 's3', title: 'S3' },
+      { value: 'oci', title: 'OCI' },
+      ...(describe(catalog, ['snapshots', 'auto', 'storage', 'azure'])
+        ? [{ value: 'azure', title: 'Azure' }]
+        : []),
+      { value: 'container', title: t`Volume` },
+    ],
+    read: ({ config, view }) =>
+      isScheduled(layout)(config, view)
+        ? (types.find((type) => type === valueAt(view.effective, typePath)) ?? null)
+        : 'off',
+    write: ({ view }, answer) => {
+      if (answer === 'off') return editsFor({ [root]: undefined })
+      const wanted: Record<string, Json> = { ...usual, ...(answer === 'container' && usualContainer) }
+      const missing = Object.entries(wanted).filter(([key]) => !valueAt(view.effective, `${root}.${key}`))
+      return editsFor({
+        ...(isOlder && { [`${root}.enabled`]: true }),
+        ...Object.fromEntries([
+          ...missing.map(([key, value]) => [`${root}.${key}`, value]),
+          [typePath, answer],
+          ...types.filter((type) => type !== answer).map((type) => [`${root}.storage.${type}`, undefined]),
+        ]),
+      })
+    },
+  }
+}
+
+const secret = (help: string): readonly FieldEntry[] => [
+  { ...field('credential.secretName', 'Credentials Secret', help), format: 'dns-subdomain' },
+  {
+    ...field(
+      'credential.secretNamespace',
+      'Namespace of the Secret',
+      'The control plane must be allowed to read it there.',
+    ),
+    format: 'dns-label',
+  },
+]
+
+function storageFields({ root, isOlder }: Layout): readonly FieldEntry[] {
+  const of = (type: string, ...entries: readonly FieldEntry[]): readonly FieldEntry[] =>
+    entries.map((entry) => ({
+      ...entry,
+      path: `${root}.storage.${type}.${entry.path}`,
+      when: (_, { effective }) => valueAt(effective, `${root}.storage.type`) === type,
+    }))
+  return [
+    ...of(
+      's3',
+      field('url', 'Bucket URL', 'Such as s3://my-bucket/snapshots.', 's3://my-bucket/snapshots'),
+      ...secret('Leave empty if the control plane has an IAM role.'),
+    ),
+    ...of(
+      'oci',
+      field(
+        'repository',
+        'Snapshot repository',
+        'Such as oci://ghcr.io/my-team/snapshots.',
+        'oci://ghcr.io/my-team/snapshots',
+      ),
+      ...secret('With the keys username and password.'),
+    ),
+    ...(isOlder
+      ? []
+      : of(
+          'azure',
+          field(
+            'blobUrl',
+            'Blob URL',
+            'Such as https://account.blob.core.windows.net/snapshots.',
+            'https://account.blob.core.windows.net/snapshots',
+          ),
+          ...secret('With AZURE_STORAGE_KEY, or a service principal.'),
+        )),
+    ...of(
+      'container',
+      {
+        ...field(
+          'volume.name',
+          'Snapshot volume',
+          'A claim in the same namespace. Lost with the host cluster.',
+          'my-snapshots',
+        ),
+        format: 'dns-subdomain',
+      },
+      field('volume.path', 'Mount path', 'Where the volume is mounted.', '/snapshots'),
+      field('path', 'Snapshot directory', 'The mount path, or a directory in it.', '/snapshots'),
+    ),
+  ]
+}
+
+function detailsOf(layout: Layout): Decision {
+  const { root, isOlder } = layout
+  // Without a schema, a format would turn the number into text.
+  const count = isOlder ? {} : ({ format: 'positive' } as const)
+  return {
+    title: 'Snapshot settings',
+    when: allOf(layout.when, isScheduled(layout)),
+    entries: [
+      ...storageFields(layout),
+      field(
+        `${root}.schedule`,
+        'Snapshot schedule',
+        'A cron expression: 0 3 * * * is daily at 03:00.',
+        '0 3 * * *',
+      ),
+      field(`${root}.timezone`, 'Time zone', 'Of the schedule. Empty means UTC.', 'Europe/Berlin'),
+      { ...field(`${root}.retention.period`, 'Days to keep', ''), ...count },
+      { ...field(`${root}.retention.maxSnapshots`, 'Snapshots to keep', ''), ...count },
+    ],
+  }
+}
+
+export const backupsGroup: FieldGroup = {
+  title: 'Backups',
+  block: 'backups',
+  decisions: layouts.flatMap((layout) => [
+    {
+      title: 'Scheduled snapshots',
+      when: layout.when,
+      entries: [choiceOf(layout)],
+      // The form names the tier only at a switch.
+      note: () => (layout.isOlder ? null : t`Platform tier: ${tierNames.prod} or higher.`),
+    },
+    detailsOf(layout),
+  ]),
+}

@@ -1,0 +1,350 @@
+import { hasEtcdPods, isOn, usesK8s } from '../../form/conditions.ts'
+import { classesOfHost } from '../../form/host-classes.ts'
+import { vclusterImageFields, imageRegistry, otherImages } from '../../form/images.ts'
+import { field } from '../../form/field.ts'
+import type { ComponentRow, ComponentTable, FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import { yamlExamples } from '../../form/yaml-examples.ts'
+import { runsDnsPods } from '../high-availability/step.ts'
+
+const statefulSet = 'controlPlane.statefulSet'
+const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
+const k8s = 'controlPlane.distro.k8s'
+
+const security: FieldSet = {
+  title: 'Security context',
+  entries: [
+    field(
+      `${statefulSet}.security.podSecurityContext`,
+      'Pod security context',
+      'fsGroup makes the volume writable for non-root users.',
+      yamlExamples.podSecurityContext,
+    ),
+    field(
+      `${statefulSet}.security.containerSecurityContext`,
+      'Container security context',
+      'With runAsNonRoot, also set runAsUser and runAsGroup.',
+      yamlExamples.containerSecurityContext,
+    ),
+    field(
+      `${etcd}.security.podSecurityContext`,
+      'etcd pod security context',
+      'Without root, etcd needs an fsGroup to write its data.',
+      yamlExamples.podSecurityContext,
+      hasEtcdPods,
+    ),
+    field(
+      `${etcd}.security.containerSecurityContext`,
+      'etcd container security context',
+      'Inherits nothing from the control plane.',
+      yamlExamples.containerSecurityContext,
+      hasEtcdPods,
+    ),
+    field(
+      `${k8s}.securityContext`,
+      'Init container security context',
+      'Needed if pods must not run as root.',
+      yamlExamples.containerSecurityContext,
+      usesK8s,
+    ),
+  ],
+}
+
+const command: FieldSet = {
+  title: 'Environment and command',
+  entries: [
+    field(
+      `${statefulSet}.env`,
+      'Environment variables',
+      'For the control plane, such as HTTP_PROXY.',
+      yamlExamples.env,
+    ),
+    field(
+      `${etcd}.env`,
+      'etcd environment variables',
+      'etcd reads variables that start with ETCD_ as flags.',
+      yamlExamples.etcdEnv,
+      hasEtcdPods,
+    ),
+    field(
+      `${statefulSet}.command`,
+      'Command',
+      'Replaces the entry point of the image. For debugging.',
+      yamlExamples.containerCommand,
+    ),
+    field(
+      `${statefulSet}.args`,
+      'Arguments',
+      'Passed to the command of the container.',
+      yamlExamples.containerArgs,
+    ),
+    field(
+      `${statefulSet}.workingDir`,
+      'Working directory',
+      'The directory in which the command starts.',
+      '/data',
+    ),
+  ],
+}
+
+const metadata: FieldSet = {
+  title: 'Labels and annotations',
+  entries: [
+    field(
+      'controlPlane.advanced.globalMetadata.annotations',
+      'Annotations for all objects',
+      'On nearly every object that the chart creates.',
+      yamlExamples.annotations,
+    ),
+    field(
+      `${statefulSet}.pods.labels`,
+      'Control-plane pod labels',
+      'Usable in selectors. app and release are reserved.',
+      yamlExamples.labels,
+    ),
+    field(
+      `${statefulSet}.pods.annotations`,
+      'Control-plane pod annotations',
+      'Changes restart the pods.',
+      yamlExamples.podAnnotations,
+    ),
+    field(
+      `${etcd}.pods.labels`,
+      'etcd pod labels',
+      'Added to the pod of each member.',
+      yamlExamples.labels,
+      hasEtcdPods,
+    ),
+    field(
+      `${etcd}.pods.annotations`,
+      'etcd pod annotations',
+      'Changes restart the etcd members.',
+      yamlExamples.podAnnotations,
+      hasEtcdPods,
+    ),
+    field(
+      `${statefulSet}.labels`,
+      'Control-plane workload labels',
+      'On the StatefulSet or Deployment, not on its pods.',
+      yamlExamples.labels,
+    ),
+    field(
+      `${statefulSet}.annotations`,
+      'Control-plane workload annotations',
+      'For tools that watch the StatefulSet or Deployment.',
+      yamlExamples.annotations,
+    ),
+    field(
+      `${etcd}.labels`,
+      'etcd StatefulSet labels',
+      'Not applied to the pods.',
+      yamlExamples.labels,
+      hasEtcdPods,
+    ),
+    field(
+      `${etcd}.annotations`,
+      'etcd StatefulSet annotations',
+      'For tools that watch the etcd StatefulSet.',
+      yamlExamples.annotations,
+      hasEtcdPods,
+    ),
+  ],
+}
+
+const dns: FieldSet = {
+  title: 'DNS and service links',
+  entries: [
+    {
+      path: `${statefulSet}.dnsPolicy`,
+      title: 'DNS policy',
+      help: 'None: only the servers below are used.',
+      options: ['', 'ClusterFirst', 'Default', 'ClusterFirstWithHostNet', 'None'],
+    },
+    field(
+      `${statefulSet}.dnsConfig.nameservers`,
+      'Name servers',
+      'IP addresses of up to 3 DNS servers.',
+      yamlExamples.nameservers,
+    ),
+    field(
+      `${statefulSet}.dnsConfig.searches`,
+      'Search domains',
+      'Tried for short names.',
+      yamlExamples.searches,
+    ),
+    field(
+      `${statefulSet}.dnsConfig.options`,
+      'Resolver options',
+      'Added to resolv.conf, such as ndots.',
+      yamlExamples.dnsOptions,
+    ),
+    field(
+      `${statefulSet}.hostAliases`,
+      'Host aliases',
+      'For names that are not in DNS.',
+      yamlExamples.hostAliases,
+    ),
+    field(
+      `${statefulSet}.enableServiceLinks`,
+      'Service links',
+      'Adds variables for each Service of the namespace.',
+    ),
+    field(
+      `${etcd}.enableServiceLinks`,
+      'Service links for etcd',
+      'Adds these variables to the etcd pods.',
+      undefined,
+      hasEtcdPods,
+    ),
+  ],
+}
+
+const containers: FieldSet = {
+  title: 'Init and sidecar containers',
+  entries: [
+    field(
+      `${statefulSet}.initContainers`,
+      'Init containers',
+      'The control plane starts after they finish.',
+      yamlExamples.initContainers,
+    ),
+    field(
+      `${statefulSet}.sidecarContainers`,
+      'Sidecar containers',
+      'Run in every pod and add to its resource usage.',
+      yamlExamples.sidecarContainers,
+    ),
+  ],
+}
+
+const monitor = 'controlPlane.serviceMonitor'
+
+const serviceMonitor: FieldSet = {
+  title: 'ServiceMonitor for Prometheus',
+  entries: [
+    field(`${monitor}.enabled`, 'Create a ServiceMonitor', 'The host cluster needs the Prometheus Operator.'),
+    field(
+      `${monitor}.labels`,
+      'ServiceMonitor labels',
+      'Must match the selector of your Prometheus.',
+      'release: prometheus',
+      isOn(`${monitor}.enabled`),
+    ),
+  ],
+}
+
+const runtimeClass: FieldEntry = {
+  path: `${statefulSet}.runtimeClassName`,
+  title: 'Runtime class',
+  help: 'Must exist, or the pods will not start.',
+  example: 'gvisor',
+  format: 'dns-subdomain',
+  suggestions: classesOfHost('runtimeClasses'),
+}
+
+const timing = [
+  ['failureThreshold', 'Failure threshold', 'Consecutive failed checks before the probe fails.'],
+  ['periodSeconds', 'Period (s)', 'Seconds between checks.'],
+  ['timeoutSeconds', 'Timeout (s)', 'Seconds until a check counts as failed.'],
+] as const
+
+/** The switch and timing of a probe. The timing is shown only while the probe is on, and exists since chart 0.26. */
+function probe(id: string, title: string, help: string): ComponentRow {
+  const path = `${statefulSet}.probes.${id}`
+  const when = isOn(`${path}.enabled`)
+  const cells = timing.map(([key, name, effect]) => {
+    const entry: FieldEntry = { path: `${path}.${key}`, title: name, help: effect, format: 'positive', when }
+    return [key, { entries: [entry] }] as const
+  })
+  return {
+    id,
+    title,
+    cells: { enabled: { entries: [field(`${path}.enabled`, title, help)] }, ...Object.fromEntries(cells) },
+  }
+}
+
+const liveness = `${statefulSet}.probes.livenessProbe`
+
+const probes: ComponentTable = {
+  rowTitle: 'Probe',
+  columns: [{ id: 'enabled', title: 'Enabled' }, ...timing.map(([id, title]) => ({ id, title }))],
+  rows: [
+    probe('startupProbe', 'Startup probe', 'Gives the control plane time to start.'),
+    probe('readinessProbe', 'Readiness probe', 'Sends requests only to pods that can serve them.'),
+    probe('livenessProbe', 'Liveness probe', 'Restarts a container that hangs.'),
+  ],
+}
+
+const initialDelay: FieldEntry = {
+  path: `${liveness}.initialDelaySeconds`,
+  title: 'Initial delay',
+  help: 'Time before the first liveness check.',
+  unit: 'seconds',
+  format: 'natural',
+  when: isOn(`${liveness}.enabled`),
+}
+
+export const podsAndImageStep: Step = {
+  id: 'pods-and-image',
+  groups: [
+    {
+      title: 'Control-plane image',
+      decisions: [{ title: 'Control-plane image', entries: vclusterImageFields }],
+    },
+    {
+      title: 'Other images and registries',
+      isPlain: true,
+      folds: [
+        ...otherImages,
+        {
+          title: 'Private registry and pull secrets',
+          entries: [
+            {
+              path: imageRegistry,
+              title: 'Registry for all images',
+              help: 'Mirror the images there first, under the same paths.',
+              example: 'registry.internal.example',
+              format: 'image-registry',
+            },
+            field(
+              'controlPlane.coredns.deployment.image',
+              'CoreDNS image',
+              'Empty: vCluster chooses it.',
+              'coredns/coredns:1.12.1',
+              runsDnsPods,
+            ),
+            field(
+              'controlPlane.advanced.serviceAccount.imagePullSecrets',
+              'Image pull secrets',
+              'Also added to tenant pods.',
+              yamlExamples.pullSecrets,
+            ),
+            field(
+              'controlPlane.advanced.workloadServiceAccount.imagePullSecrets',
+              'Image pull secrets for workloads',
+              'Added only to tenant pods.',
+              yamlExamples.pullSecrets,
+            ),
+          ],
+        },
+      ],
+    },
+    {
+      title: 'Pods',
+      folds: [
+        security,
+        command,
+        metadata,
+        dns,
+        containers,
+        { title: 'Runtime class', entries: [runtimeClass] },
+        serviceMonitor,
+      ],
+    },
+    { title: 'Probes', table: probes },
+    {
+      title: 'Liveness probe',
+      isPlain: true,
+      decisions: [{ title: 'Initial delay', entries: [initialDelay] }],
+    },
+  ],
+}

@@ -1,0 +1,160 @@
+import { isObject, type Json } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { spreadOver } from './anti-affinity.ts'
+import { always, hasEtcdPods, valueAt } from '../../form/conditions.ts'
+import { classesOfHost } from '../../form/host-classes.ts'
+import { nodeRules, type PartId } from '../../form/components.ts'
+import type { ComponentRow, ComponentTab, ConfigTest, FieldEntry, Step, Summariser } from '../../form/step.ts'
+import { yamlExamples } from '../../form/yaml-examples.ts'
+import { runsDnsPods } from '../high-availability/step.ts'
+
+interface Part {
+  readonly id: PartId
+  readonly title: string
+  readonly when: ConfigTest
+  /** Dotted paths. CoreDNS has a different structure. */
+  readonly scheduling: string
+  readonly priority: string
+  /** The label `app` of its pods; null for CoreDNS. */
+  readonly app: string | null
+  readonly affinity: Pick<FieldEntry, 'title' | 'help'>
+  readonly spread: Pick<FieldEntry, 'title' | 'example'>
+}
+
+const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling'
+
+const parts: readonly Part[] = [
+  {
+    id: 'controlPlane',
+    title: 'Control plane',
+    when: always,
+    scheduling: 'controlPlane.statefulSet.scheduling',
+    priority: 'controlPlane.statefulSet.scheduling.priorityClassName',
+    app: 'vcluster',
+    affinity: { title: 'Control-plane affinity', help: 'Includes the anti-affinity chosen above.' },
+    spread: { title: 'Control-plane topology spread', example: yamlExamples.controlPlaneSpread },
+  },
+  {
+    id: 'etcd',
+    title: 'etcd',
+    when: hasEtcdPods,
+    scheduling: etcd,
+    priority: `${etcd}.priorityClassName`,
+    app: 'vcluster-etcd',
+    affinity: { title: 'etcd affinity', help: 'Replaces the chart default (prefer different nodes).' },
+    spread: { title: 'etcd topology spread', example: yamlExamples.etcdSpread },
+  },
+  {
+    id: 'coredns',
+    title: 'CoreDNS',
+    when: runsDnsPods,
+    scheduling: 'controlPlane.coredns.deployment',
+    priority: 'controlPlane.coredns.priorityClassName',
+    app: null,
+    affinity: { title: 'CoreDNS affinity', help: 'Applies in addition to its topology spread.' },
+    spread: { title: 'CoreDNS topology spread', example: yamlExamples.coreDnsSpread },
+  },
+]
+
+const apart = ({ id, title, when, app, scheduling }: Part): ComponentRow => ({
+  id,
+  title,
+  when,
+  cells: {
+    nodes: { entries: [nodeRules[id]] },
+    zones: {
+      entries: [
+        spreadOver({
+          choice: `zones-${id}`,
+          app,
+          path: `${scheduling}.topologySpreadConstraints`,
+          over: 'zones',
+          help: 'Required: pods stay Pending if nodes have no zone label.',
+        }),
+      ],
+    },
+  },
+})
+
+const managementPolicy = (scheduling: string): FieldEntry => ({
+  path: `${scheduling}.podManagementPolicy`,
+  title: 'Pod management policy',
+  help: 'Whether replicas start together or one at a time.',
+  options: ['Parallel', 'OrderedReady'],
+})
+
+const placement = ({ id, title, when, scheduling, priority }: Part): ComponentTab => ({
+  title,
+  when,
+  entries: [
+    {
+      path: `${scheduling}.nodeSelector`,
+      title: 'Node selector',
+      help: 'Only nodes with all of these labels.',
+      example: yamlExamples.nodeSelector,
+    },
+    {
+      path: `${scheduling}.tolerations`,
+      title: 'Tolerations',
+      help: 'Allows tainted nodes, but does not prefer them.',
+      example: yamlExamples.tolerations,
+    },
+    {
+      path: priority,
+      title: 'Priority class',
+      help: 'Pods with a higher priority are evicted last.',
+      example: 'high-priority',
+      format: 'dns-subdomain',
+      suggestions: classesOfHost('priorityClasses'),
+    },
+    // CoreDNS is a Deployment.
+    ...(id === 'coredns' ? [] : [managementPolicy(scheduling)]),
+  ],
+})
+
+const rules = parts.flatMap(({ when, scheduling, affinity, spread }): readonly FieldEntry[] => [
+  { path: `${scheduling}.affinity`, ...affinity, example: yamlExamples.nodeAffinity, when },
+  {
+    path: `${scheduling}.topologySpreadConstraints`,
+    ...spread,
+    help: 'Includes the topology spread chosen above.',
+    when,
+  },
+])
+
+/** The items of all lists in a value: terms of an affinity, or constraints. */
+function countRules(value: Json | undefined): number {
+  if (Array.isArray(value)) return value.length
+  return isObject(value) ? Object.values(value).reduce<number>((sum, one) => sum + countRules(one), 0) : 0
+}
+
+const ruleWords: Summariser = (config, view) => {
+  const count = rules
+    .filter(({ when }) => when?.(config, view))
+    .reduce((sum, { path }) => sum + countRules(valueAt(view.effective, path)), 0)
+  return count === 1 ? t`1 rule` : t`${count} rules`
+}
+
+export const schedulingStep: Step = {
+  id: 'scheduling',
+  groups: [
+    {
+      title: 'Keep replicas apart',
+      table: {
+        rowTitle: 'Component',
+        columns: [
+          { id: 'nodes', title: 'Anti-affinity', note: 'different nodes' },
+          { id: 'zones', title: 'Topology spread', note: 'different zones' },
+        ],
+        rows: parts.map(apart),
+      },
+    },
+    { title: 'Choose nodes', tabs: parts.map(placement) },
+    { title: 'Priority class', block: 'priority-class' },
+    {
+      title: 'Rarely needed',
+      isPlain: true,
+      folds: [{ title: 'Affinity and spread as YAML', summarise: ruleWords, entries: rules }],
+    },
+  ],
+}

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { type Config, defaultConfig, splitByPlace } from '../../../core/index.ts'
+import { platforms } from '../../form/conditions.ts'
+import { allPresets, presetOptions } from './presets.ts'
+import { writeStartingPoint } from './write.ts'
+
+test.each(allPresets)('the starting point $id has no free text on any platform', ({ id: presetId }) => {
+  const choice = { presetId, presetOptions: presetOptions.map(({ id }) => id) }
+  for (const { id: platform } of platforms) {
+    const ground: Config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, platform } }
+    const { text, values: overrides } = writeStartingPoint(choice, ground)
+    const { safe, freeText } = splitByPlace({ ...ground, overrides, text, start: { ...choice, text } })
+    expect([safe.overrides, freeText]).toEqual([overrides, []])
+  }
+})

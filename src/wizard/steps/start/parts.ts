@@ -1,0 +1,142 @@
+import {
+  affinityLists,
+  budgetManifest,
+  controlPlaneMemory,
+  dnsLabels,
+  type FileComment,
+  fileComments,
+  isAtLeast,
+  minorOf,
+  nodeAntiAffinity,
+  requiredZones,
+  type JsonObject,
+  type Path,
+  type Platform,
+} from '../../../core/index.ts'
+import { hasBudgetKey } from '../high-availability/budgets.ts'
+
+/**
+ * Disruption budgets that the chart has no setting for, as host manifests. Spread the result into the root of the values. Helm fills in the
+ * release name.
+ */
+export function budgetManifests(chart: string, workloads: { readonly etcd: boolean }): JsonObject {
+  const manifests = [
+    ...(hasBudgetKey(chart) ? [] : [budgetManifest('vcluster')]),
+    ...(workloads.etcd ? [budgetManifest('vcluster-etcd')] : []),
+  ]
+  if (manifests.length === 0) return {}
+  return { experimental: { deploy: { host: { manifestsTemplate: manifests.join('---\n') } } } }
+}
+
+/** A claim for SSD block storage. */
+export const fastClaim = (size: string, { storageClass }: PresetInput): JsonObject => ({
+  volumeClaim: { size, ...(storageClass === null ? {} : { storageClass }) },
+})
+
+/** Requests and limits of a production control plane. The memory limit of 4Gi is the chart default since 0.30. */
+export function productionResources(chart: string): JsonObject {
+  return {
+    requests: { cpu: '500m', memory: controlPlaneMemory },
+    limits: isAtLeast(chart, '0.30') ? { cpu: '2000m' } : { cpu: '2000m', memory: '4Gi' },
+  }
+}
+
+/** Required anti-affinity: at most one pod of an app (`vcluster`, `vcluster-etcd`) per node. */
+function onePerNode(app: string, release: string): JsonObject {
+  return {
+    podAntiAffinity: {
+      [affinityLists.required]: [nodeAntiAffinity({ app, release })],
+    },
+  }
+}
+
+const required = { whenUnsatisfiable: 'DoNotSchedule', minDomains: requiredZones }
+const preferred = { whenUnsatisfiable: 'ScheduleAnyway' }
+
+const spreadBy = (topologyKey: string, strictness: JsonObject, matchLabels: JsonObject): JsonObject => ({
+  maxSkew: 1,
+  topologyKey,
+  ...strictness,
+  labelSelector: { matchLabels },
+})
+
+const zone = 'topology.kubernetes.io/zone'
+
+/** Scheduling for three replicas: one pod per node, and one per zone if there are enough zones. */
+export function spreadOut(app: string, { name, zones }: PresetInput): JsonObject {
+  const strictness = (zones ?? 0) >= requiredZones ? required : preferred
+  return {
+    affinity: onePerNode(app, name),
+    topologySpreadConstraints: [spreadBy(zone, strictness, { app, release: name })],
+  }
+}
+
+/** Several CoreDNS pods on different nodes, which is the default of the chart, and in different zones if possible. */
+export function dnsReplicas(replicas: number, { chart }: PresetInput): JsonObject {
+  const labels = dnsLabels(minorOf(chart) ?? Infinity)
+  return {
+    deployment: {
+      replicas,
+      topologySpreadConstraints: [
+        spreadBy('kubernetes.io/hostname', { whenUnsatisfiable: 'DoNotSchedule' }, labels),
+        spreadBy(zone, preferred, labels),
+      ],
+    },
+  }
+}
+
+/** Three etcd members with volumes, to spread into `backingStore`. */
+export const deployedEtcd = (ground: PresetInput): JsonObject => ({
+  etcd: {
+    deploy: {
+      enabled: true,
+      statefulSet: {
+        highAvailability: { replicas: 3 },
+        persistence: fastClaim('10Gi', ground),
+        resources: { requests: { cpu: '200m', memory: '512Mi' }, limits: { cpu: '1000m', memory: '2Gi' } },
+        scheduling: spreadOut('vcluster-etcd', ground),
+      },
+    },
+  },
+})
+
+/** Comments for settings that spread replicas and limit drains. */
+export const replicaComments: readonly FileComment[] = [
+  fileComments.onePerNode,
+  fileComments.dnsReplicas,
+  fileComments.drain,
+  fileComments.budgets,
+]
+
+/** For embedded etcd. */
+export const memberComments: readonly FileComment[] = [fileComments.embeddedEtcd, fileComments.members]
+
+/** What generated values depend on. */
+export interface PresetInput {
+  /** The release name, for label selectors. */
+  readonly name: string
+  /** Of the release. */
+  readonly namespace: string
+  /** Chart minor. */
+  readonly chart: string
+  /** Null if unknown. */
+  readonly platform: Platform | null
+  /** A class with fast disks that fit the host cluster. Null where the default class is used. */
+  readonly storageClass: string | null
+  /** Whether a volume that need not be fast can have the default class. */
+  readonly hasUsableDefault: boolean
+  /** Zones with labelled nodes. Null if unknown. */
+  readonly zones: number | null
+}
+
+/** Values that belong together, and their comments in the file. */
+export interface Layer {
+  /** Put decisions before details, because the file keeps this order. `below` are the values that the layer extends. */
+  readonly values: (ground: PresetInput, below: JsonObject) => JsonObject
+  /** Of several comments above the same key, the last one is written. */
+  readonly comments: readonly FileComment[]
+  /** Comments that are true on one platform only. */
+  readonly commentsOn?: Readonly<Partial<Record<Platform, readonly FileComment[]>>>
+  /** Values to ask for although no setting needs them, by path. The file has a comment in their place. */
+  readonly asks?: readonly Path[]
+}

@@ -1,0 +1,163 @@
+/**
+ * What the first step says about its starting points. Their values are in `starting-points.ts` and `boxes.ts`, which load after the first
+ * paint.
+ */
+
+import type { DeploymentMode } from '../../../core/index.ts'
+
+/** A value that only the user knows. The file has a comment in its place. */
+export interface Blank {
+  /** Dotted path of the setting. */
+  readonly path: string
+  /** Link text that asks for the value. */
+  readonly title: string
+}
+
+interface Named<Id extends string> {
+  readonly id: Id
+  readonly title: string
+}
+
+export type PointId =
+  | 'try-out'
+  | 'ha'
+  | 'ha-embedded'
+  | 'throw-away'
+  | 'large'
+  | 'own-nodes'
+  | 'own-database'
+  | 'own-etcd'
+  | 'own-volume'
+  | 'standalone'
+  | 'standalone-ha'
+  | 'docker'
+  | 'docker-workers'
+
+export interface Preset extends Named<PointId> {
+  /** One sentence about its effect for the user. */
+  readonly summary: string
+  /** First minor version of the chart that has all of its keys. */
+  readonly from?: string
+  /** What it needs, shown before the chart is rendered. Disk in Gi. */
+  readonly needs: { readonly disk: number; readonly nodes: number }
+  readonly blank?: Blank
+  /** Missing if the control plane runs as pods. */
+  readonly deploymentMode?: DeploymentMode
+}
+
+/** The starting points that are always shown, most common first. */
+export const mainPresets: readonly Preset[] = [
+  {
+    id: 'ha',
+    title: 'Highly available',
+    summary: 'Keeps running when a node fails.',
+    needs: { disk: 30, nodes: 3 },
+  },
+  {
+    id: 'try-out',
+    title: 'Small',
+    summary: 'Keeps its data. Pauses while its pod restarts.',
+    needs: { disk: 5, nodes: 1 },
+  },
+  {
+    id: 'throw-away',
+    title: 'Throw-away',
+    summary: 'For a quick test. Its data is lost with the pod.',
+    needs: { disk: 0, nodes: 1 },
+  },
+]
+
+/** Starting points for special purposes. */
+export const others: readonly Preset[] = [
+  {
+    id: 'ha-embedded',
+    title: 'HA with fewer pods',
+    summary: 'Runs etcd in the control plane. Needs vCluster Platform.',
+    needs: { disk: 30, nodes: 3 },
+  },
+  {
+    id: 'large',
+    title: 'Large',
+    summary: 'For thousands of pods. Needs vCluster Platform and fast disks.',
+    needs: { disk: 300, nodes: 3 },
+  },
+  {
+    id: 'own-nodes',
+    title: 'Own nodes',
+    summary: 'Workloads run on nodes in your private network. Needs vCluster Platform.',
+    from: '0.26',
+    needs: { disk: 60, nodes: 3 },
+  },
+  {
+    id: 'own-database',
+    title: 'Own database',
+    summary: 'PostgreSQL or MySQL stores the state. Needs vCluster Platform, paid.',
+    needs: { disk: 0, nodes: 3 },
+    blank: {
+      path: 'controlPlane.backingStore.database.external.dataSource',
+      title: 'Enter its address and password',
+    },
+  },
+  {
+    id: 'own-etcd',
+    title: 'Own etcd',
+    summary: 'An etcd cluster that you run stores the state.',
+    from: '0.25',
+    needs: { disk: 0, nodes: 3 },
+    blank: { path: 'controlPlane.backingStore.etcd.external.endpoint', title: 'Enter its address' },
+  },
+  {
+    id: 'own-volume',
+    title: 'Own volume',
+    summary: 'Mounts an existing volume claim. Limited to one pod.',
+    needs: { disk: 0, nodes: 1 },
+    blank: { path: 'controlPlane.statefulSet.persistence.dataVolume', title: 'Enter the claim name' },
+  },
+]
+
+/** Starting points that need no host cluster, the default of each deployment mode first. Their nodes are machines or containers. */
+export const hostlessPresets: readonly Preset[] = [
+  {
+    id: 'standalone',
+    deploymentMode: 'standalone',
+    title: 'One control plane',
+    summary: 'Other machines join as workers. The API stops while the first one is off.',
+    from: '0.29',
+    needs: { disk: 0, nodes: 1 },
+  },
+  {
+    id: 'standalone-ha',
+    deploymentMode: 'standalone',
+    title: 'Three control planes',
+    summary: 'Keeps running when a machine fails. Needs vCluster Platform and a load balancer.',
+    from: '0.29',
+    needs: { disk: 0, nodes: 3 },
+  },
+  {
+    id: 'docker',
+    deploymentMode: 'docker',
+    title: 'One node',
+    summary: 'The whole cluster in one container.',
+    from: '0.31',
+    needs: { disk: 0, nodes: 1 },
+  },
+  {
+    id: 'docker-workers',
+    deploymentMode: 'docker',
+    title: 'Three nodes',
+    summary: 'Two more containers join as workers.',
+    from: '0.31',
+    needs: { disk: 0, nodes: 3 },
+  },
+]
+
+export const allPresets: readonly Preset[] = [...mainPresets, ...others, ...hostlessPresets]
+
+export type PresetOptionId = 'offline' | 'rootless' | 'untrusted'
+
+/** Additional requirements for any starting point. */
+export const presetOptions: readonly Named<PresetOptionId>[] = [
+  { id: 'offline', title: 'No internet access' },
+  { id: 'rootless', title: 'Non-root pods only' },
+  { id: 'untrusted', title: 'Users you do not trust' },
+]

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest'
+import {
+  apply,
+  type Config,
+  decodeLink,
+  defaultConfig,
+  encodeLink,
+  type JsonArray,
+  reduceToAddress,
+} from '../../../core/index.ts'
+import { valueAt } from '../../form/conditions.ts'
+import { withNeeds } from '../../actions/needs.ts'
+import { charts, clicked, firstVisit, viewOf } from '../../actions/wander.fixture.ts'
+import { withReleaseName } from './follow.ts'
+import { proxyOf, withOwnExemptions, withProxyUrl } from './proxy.ts'
+
+const url = 'http://proxy.example.com:3128'
+const behind = (config: Config): Config => withProxyUrl(config, url)
+const envOf = ({ overrides }: Config) => valueAt(overrides, 'controlPlane.statefulSet.env')
+const withEnv = (env: JsonArray): Config => ({
+  ...defaultConfig,
+  overrides: { controlPlane: { statefulSet: { env } } },
+})
+
+const rules = (config: Config) =>
+  viewOf(config)
+    .findings.filter(({ severity }) => severity !== 'info')
+    .map(({ rule }) => rule)
+
+test.each([
+  'store: sqlite',
+  'store: embedded-etcd',
+  'store: external-etcd',
+  'store: external-database',
+  'preset: large',
+  'preset: try-out',
+  'option.offline: on',
+  'chart: 0.20',
+])('the proxy and "%s" fit together in either order', (click) => {
+  const plain = clicked(firstVisit(), click)
+  const first = clicked(behind(firstVisit()), click)
+  expect(first.overrides).toEqual(behind(plain).overrides)
+  expect(withProxyUrl(first, '').overrides).toEqual(plain.overrides)
+  expect(rules(first)).toEqual(rules(plain))
+})
+
+test('leaves the variables of a starting point behind with it', () => {
+  const large = behind(clicked(firstVisit(), 'preset: large'))
+  expect(envOf(clicked(large, 'preset: ha'))).toEqual(envOf(behind(firstVisit())))
+})
+
+test('follows the name and the address of etcd, and keeps the entries of the user', () => {
+  const config = withOwnExemptions(behind(firstVisit()), '.corp.example')
+  const renamed = apply(config, withReleaseName(config, 'shop'))
+  expect(JSON.stringify(envOf(renamed))).toContain('"shop-etcd,')
+  const external = clicked(renamed, 'store: external-etcd')
+  const path = 'controlPlane.backingStore.etcd.external.endpoint'.split('.')
+  const edits = withNeeds(external, charts.catalogOf(config.chart), [
+    { op: 'set', path, value: 'db.example:2379' },
+  ])
+  const typed = apply(external, { edits })
+  expect(JSON.stringify(envOf(typed))).toContain('"db.example,')
+  expect(proxyOf(typed)).toEqual({ url, own: '.corp.example' })
+})
+
+test('edits a hand-written list in place', () => {
+  const others = [
+    { name: 'no_proxy', value: '.corp, .svc' },
+    { name: 'DEBUG', value: 'true' },
+  ]
+  const config = withEnv([{ name: 'https_proxy', value: 'old:3128' }, ...others])
+  expect(proxyOf(config)).toEqual({ url: 'old:3128', own: '.corp' })
+  expect(envOf(behind(config))).toEqual([{ name: 'https_proxy', value: url }, ...others])
+})
+
+test.each([
+  'http://me:hunter2@proxy:3128',
+  'socks5://me:p%40hunter2@10.0.0.1',
+  'https://me:a@hunter2@proxy',
+  'me:hunter2@proxy:3128',
+])('keeps the password of %s out of the address and of links', (secret) => {
+  const config = clicked(withProxyUrl(firstVisit(), secret), 'preset: large')
+  expect(JSON.stringify(reduceToAddress(config))).not.toContain('hunter2')
+  const { fragment } = encodeLink(config, defaultConfig, {}, { withComments: true })
+  const opened = JSON.stringify(decodeLink(fragment, defaultConfig, [config.chart]))
+  expect(opened).toContain(',.svc,')
+  expect(opened).not.toContain('hunter2')
+})

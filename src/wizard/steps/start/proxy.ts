@@ -1,0 +1,158 @@
+import {
+  type Config,
+  controlPlaneEnv,
+  directEntries,
+  type EnvVariable,
+  envVariables,
+  equals,
+  get,
+  type Json,
+  type JsonArray,
+  listOf,
+  noProxyEntries,
+  type Parsed,
+  type Path,
+  proxyVariable,
+} from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { keepingItems, withList } from '../../keep-items.ts'
+
+/**
+ * The HTTP proxy of the control plane. It is read from the environment variables, and is no option of the starting point: links treat the
+ * text of a starting point as public, and the address of a proxy may contain a password.
+ */
+export interface ProxySettings {
+  /** Empty without a proxy; null if it comes from a Secret or ConfigMap. */
+  readonly url: string | null
+  /** The entries of NO_PROXY besides those that the configuration needs; null if they come from a Secret or ConfigMap. */
+  readonly own: string | null
+}
+
+const isAddress = ({ name }: EnvVariable): boolean => /^(?:HTTPS?_PROXY|https?_proxy)$/.test(name)
+const isExemption = ({ name }: EnvVariable): boolean => name === 'NO_PROXY' || name === 'no_proxy'
+
+const neededBy = ({ overrides, release }: Config): readonly string[] => directEntries(overrides, release)
+
+const without = (entries: readonly string[], others: readonly string[]): readonly string[] =>
+  entries.filter((entry) => !others.includes(entry))
+
+export function proxyOf(config: Config): ProxySettings {
+  const variables = envVariables(config.overrides)
+  const { value: url = '' } =
+    proxyVariable(variables, 'HTTPS_PROXY') ?? proxyVariable(variables, 'HTTP_PROXY') ?? {}
+  const { value: all = '' } = proxyVariable(variables, 'NO_PROXY') ?? {}
+  return { url, own: all === null ? null : without(noProxyEntries(all), neededBy(config)).join(',') }
+}
+
+const listAt = ({ overrides }: Config, path: Path): JsonArray => listOf(get(overrides, path))
+
+const appended = (config: Config, items: JsonArray): Config =>
+  withList(config, controlPlaneEnv, [...listAt(config, controlPlaneEnv), ...items])
+
+/** Gives variables a new value where they are. An empty one removes them. */
+const rewritten = (
+  config: Config,
+  variables: readonly EnvVariable[],
+  valueOf: (old: string) => string,
+): Config =>
+  variables.reduceRight((next, { path, name, value: old }) => {
+    const value = valueOf(old ?? '')
+    if (value === old) return next
+    const list = path.slice(0, -1)
+    const items: readonly Json[] = value === '' ? [] : [{ name, value }]
+    return withList(next, list, listAt(next, list).toSpliced(Number(path.at(-1)), 1, ...items))
+  }, config)
+
+/** Changes NO_PROXY in each spelling that the file has. One from a Secret or ConfigMap stays. */
+function withExemptions(config: Config, change: (entries: readonly string[]) => readonly string[]): Config {
+  const variables = envVariables(config.overrides).filter(isExemption)
+  const valueOf = (old: string): string => {
+    const entries = noProxyEntries(old)
+    const next = [...new Set(change(entries))]
+    return equals(next, [...entries]) ? old : next.join(',')
+  }
+  if (variables.length > 0)
+    return rewritten(
+      config,
+      variables.filter(({ value }) => value !== null),
+      valueOf,
+    )
+  const value = valueOf('')
+  return value === '' ? config : appended(config, [{ name: 'NO_PROXY', value }])
+}
+
+/** Sets the address for HTTP and HTTPS, with what NO_PROXY needs. An empty one removes all of that; the user's own entries stay. */
+export function withProxyUrl(config: Config, url: string): Config {
+  const { url: former } = proxyOf(config)
+  const needed = neededBy(config)
+  const addresses = envVariables(config.overrides).filter(isAddress)
+  if (url === '')
+    return withExemptions(
+      rewritten(config, addresses, () => ''),
+      (entries) => without(entries, needed),
+    )
+  // A different proxy for plain HTTP stays.
+  if (former !== '')
+    return rewritten(
+      config,
+      addresses.filter(({ value }) => value === former),
+      () => url,
+    )
+  const names = without(
+    ['HTTP_PROXY', 'HTTPS_PROXY'],
+    addresses.map(({ name }) => name.toUpperCase()),
+  )
+  const added = appended(
+    rewritten(config, addresses, () => url),
+    names.map((name) => ({ name, value: url })),
+  )
+  return withExemptions(added, (entries) => [...needed, ...entries])
+}
+
+/** Replaces the entries of NO_PROXY that the configuration does not need. */
+export function withOwnExemptions(config: Config, own: string): Config {
+  const needed = proxyOf(config).url === '' ? [] : neededBy(config)
+  return withExemptions(config, () => [...needed, ...noProxyEntries(own)])
+}
+
+/** Lets NO_PROXY follow a change of the name, the store or an address. Only entries that the change affects are written. */
+export function followProxy(before: Config, after: Config): Config {
+  if (proxyOf(before).url === '' || proxyOf(after).url === '') return after
+  const [was, is] = [neededBy(before), neededBy(after)]
+  if (equals([...was], [...is])) return after
+  return withExemptions(after, (entries) =>
+    was.every((entry, index) => entries[index] === entry)
+      ? [...is, ...entries.slice(was.length)]
+      : [...without(is, was), ...without(entries, without(was, is))],
+  )
+}
+
+/** Keeps the proxy through a change that may replace the list of variables, as a starting point with variables of its own does. */
+export function keepingProxy(config: Config, change: (config: Config) => Config): Config {
+  const ofProxy = envVariables(config.overrides).map((one) => isAddress(one) || isExemption(one))
+  const isKept = (_: Json, index: number): boolean => ofProxy[index] === true
+  // References need the variables before them, so such a list stays in one piece.
+  const refers = /\$\((?!KUBERNETES_|VCLUSTER_)/.test(
+    JSON.stringify(listAt(config, controlPlaneEnv).filter(isKept)),
+  )
+  return (refers ? change : keepingItems(controlPlaneEnv, isKept, change))(config)
+}
+
+const proxyUrl = /^(?:(?:https?|socks5h?):\/\/(?:[^\s/?#]+@)?(?:\[[\da-f:]+\]|[\w.$()-]+)(?::\d{1,5})?\/?)?$/i
+
+/** The scheme is required, so that the first letters do not count as a host. Empty text means no proxy. */
+export const parseProxyUrl = (text: string): Parsed<string> =>
+  proxyUrl.test(text.trim())
+    ? { ok: true, value: text.trim() }
+    : {
+        ok: false,
+        reason: t`Enter a URL such as http://proxy.example.com:3128. Percent-encode special characters in a password.`,
+      }
+
+/** Go separates entries only at commas. */
+export function parseExemptions(text: string): Parsed<string> {
+  const entries = text.split(/[\s,;]+/).filter((entry) => entry !== '')
+  return entries.some((entry) => entry.includes('://'))
+    ? { ok: false, reason: t`Enter hosts, domains or IP ranges, without http://.` }
+    : { ok: true, value: [...new Set(entries)].join(',') }
+}

@@ -1,0 +1,117 @@
+import { fileComments, isAtLeast, type JsonObject } from '../../../core/index.ts'
+import { controlPlaneBudget } from '../high-availability/budgets.ts'
+import {
+  type Layer,
+  budgetManifests,
+  deployedEtcd,
+  dnsReplicas,
+  fastClaim,
+  memberComments,
+  productionResources,
+  replicaComments,
+  spreadOut,
+} from './parts.ts'
+import type { PointId } from './presets.ts'
+import { ownDatabase, ownEtcd, ownNodes, ownVolume } from './with-your-own.ts'
+import { oneContainer, oneControlPlane, threeContainers, threeControlPlanes } from './without-host.ts'
+
+const tryOut: Layer = {
+  values: ({ storageClass, hasUsableDefault }) =>
+    storageClass === null || hasUsableDefault
+      ? {}
+      : { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
+  comments: [],
+  commentsOn: { eks: [fileComments.eksClass] },
+}
+
+const highlyAvailable: Layer = {
+  values: (ground) => ({
+    controlPlane: {
+      statefulSet: {
+        highAvailability: { replicas: 3 },
+        resources: productionResources(ground.chart),
+        scheduling: spreadOut('vcluster', ground),
+      },
+      backingStore: deployedEtcd(ground),
+      coredns: dnsReplicas(2, ground),
+      ...controlPlaneBudget(ground.chart),
+    },
+    ...budgetManifests(ground.chart, { etcd: true }),
+  }),
+  comments: [...replicaComments, fileComments.etcd, fileComments.oneMemberPerNode],
+}
+
+const embeddedComments = [...replicaComments, ...memberComments]
+
+const embeddedEtcd: Layer = {
+  values: (ground) => ({
+    controlPlane: {
+      backingStore: { etcd: { embedded: { enabled: true } } },
+      statefulSet: {
+        highAvailability: { replicas: 3 },
+        persistence: fastClaim('10Gi', ground),
+        resources: productionResources(ground.chart),
+        scheduling: spreadOut('vcluster', ground),
+      },
+      coredns: dnsReplicas(2, ground),
+      ...controlPlaneBudget(ground.chart),
+    },
+    ...budgetManifests(ground.chart, { etcd: false }),
+  }),
+  comments: embeddedComments,
+}
+
+const throwAway: Layer = {
+  values: () => ({ controlPlane: { statefulSet: { persistence: { volumeClaim: { enabled: false } } } } }),
+  comments: [fileComments.noVolume],
+}
+
+const size = { cpu: '4', memory: '8Gi' }
+
+/** Embedded etcd accepts flags since chart 0.26. */
+const quota = (chart: string): JsonObject =>
+  isAtLeast(chart, '0.26') ? { extraArgs: ['--quota-backend-bytes=8589934592'] } : {}
+
+const large: Layer = {
+  values: (ground) => ({
+    controlPlane: {
+      backingStore: { etcd: { embedded: { enabled: true, ...quota(ground.chart) } } },
+      statefulSet: {
+        highAvailability: { replicas: 3 },
+        persistence: fastClaim('100Gi', ground),
+        resources: { requests: size, limits: size },
+        env: [
+          { name: 'GOGC', value: '200' },
+          { name: 'GOMEMLIMIT', value: '6000MiB' },
+        ],
+        scheduling: spreadOut('vcluster', ground),
+      },
+      distro: {
+        k8s: {
+          apiServer: { extraArgs: ['--max-requests-inflight=800', '--max-mutating-requests-inflight=400'] },
+        },
+      },
+      coredns: dnsReplicas(3, ground),
+      ...controlPlaneBudget(ground.chart),
+    },
+    ...budgetManifests(ground.chart, { etcd: false }),
+  }),
+  comments: [...embeddedComments, fileComments.garbage, fileComments.requests],
+}
+
+/** The values of each starting point. */
+export const recipes: Readonly<Record<PointId, Layer>> = {
+  'try-out': tryOut,
+  ha: highlyAvailable,
+  'ha-embedded': embeddedEtcd,
+  'throw-away': throwAway,
+  large,
+  'own-nodes': ownNodes,
+  'own-database': ownDatabase,
+  'own-etcd': ownEtcd,
+  'own-volume': ownVolume,
+  standalone: oneControlPlane,
+  'standalone-ha': threeControlPlanes,
+  docker: oneContainer,
+  'docker-workers': threeContainers,
+}

@@ -1,0 +1,126 @@
+import { describe as suite, expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { type Catalog, loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
+import { describe, type Field } from '../../core/chart/catalog/fields.ts'
+import { listFields } from '../../core/chart/catalog/lifetimes.ts'
+import { helpAt } from '../help/index.ts'
+import { steps } from './index.ts'
+import { anchorOf, fieldsOf, pages, fieldPlaceOf } from './pages.ts'
+import type { FieldEntry, Step } from '../form/step.ts'
+import { stores } from './backing-store/stores.ts'
+
+const catalogs = await Promise.all(
+  minors.map(async (minor) => {
+    const catalog = await loadCatalog(minor)
+    if (!catalog) throw new Error(`No facts of ${minor}`)
+    return catalog
+  }),
+)
+
+const fields = pages.flatMap((step) => fieldsOf(step).map((field) => ({ step: step.id, field })))
+const keysOf = (path: string): string[] => path.split('.')
+const factsOf = (path: string): Field[] =>
+  catalogs.flatMap((catalog) => describe(catalog, keysOf(path)) ?? [])
+
+test('steps are in order', () => {
+  expect(steps.map(({ id }) => id)).toEqual([
+    'start',
+    'distro',
+    'backing-store',
+    'high-availability',
+    'scheduling',
+    'persistence',
+    'pods-and-image',
+    'access',
+    'workloads',
+    'isolation',
+    'install',
+  ])
+})
+
+/** Titles of groups, questions, columns and rows. */
+const titlesOf = ({ groups }: Step): string[] =>
+  groups.flatMap(({ title, decisions = [], folds = [], tabs = [], table }) => [
+    title,
+    ...[...decisions, ...folds, ...tabs, ...(table?.columns ?? []), ...(table?.rows ?? [])].map(
+      (one) => one.title,
+    ),
+  ])
+
+test.each([...new Set([...steps.map(({ title }) => title), ...pages.flatMap(titlesOf)])])(
+  'is a valid title: %s',
+  (title) => {
+    expect(title).toMatch(/^[A-Za-z].*[^.]$/)
+  },
+)
+
+suite.each(fields)('$field.path in $step', ({ field }) => {
+  const facts = factsOf(field.path)
+
+  test('exists in a catalog', () => {
+    expect(facts).not.toEqual([])
+  })
+
+  test('has a short title and short help', () => {
+    expect(field.title).toMatch(/^[A-Za-z].*[^.]$/)
+    expect(field.title.length).toBeLessThanOrEqual(40)
+    expect(field.help).toMatch(/^(\S.+\.)?$/)
+    expect(field.help.length).toBeLessThanOrEqual(60)
+  })
+
+  test('has full help among all settings', () => {
+    expect(helpAt(field.path.split('.'))).toMatch(/^\S.+\.$/)
+  })
+
+  test('offers only values that fit the schema', () => {
+    expect(field.lens ? [] : facts.flatMap((fact) => [...misfits(field, fact)])).toEqual([])
+  })
+})
+
+function* misfits({ format, options, example }: FieldEntry, fact: Field): Generator<string> {
+  const whole = format === 'natural' || format === 'positive'
+  if (format && fact.type !== 'any' && fact.type !== (whole ? 'integer' : 'string'))
+    yield `${format}, ${fact.type}`
+  for (const value of Array.isArray(fact.default) ? fact.default : [fact.default ?? ''])
+    if (options && !options.includes(String(value))) yield `default ${value} is not an option`
+  if (options && new Set(options).size < options.length) yield 'duplicate option'
+  if (example !== undefined && !isExample(example, fact)) yield `example is not of type ${fact.type}`
+  if (example === undefined && (fact.type === 'object' || fact.type === 'array'))
+    yield 'YAML without an example'
+}
+
+function isExample(example: string, fact: Field): boolean {
+  if (fact.type === 'string' || fact.type === 'any') return example.length > 0
+  const value: unknown = parse(example)
+  if (fact.type === 'array')
+    return Array.isArray(value) && (fact.of !== 'string' || value.every((item) => typeof item === 'string'))
+  if (fact.type === 'object') return typeof value === 'object' && !Array.isArray(value)
+  return fact.type === 'integer' && Number.isInteger(value)
+}
+
+test('every setting is edited in one step', () => {
+  const places = new Map<string, Set<string>>()
+  for (const { step, field } of fields)
+    places.set(anchorOf(field), (places.get(anchorOf(field)) ?? new Set()).add(step))
+  expect([...places].filter(([, found]) => found.size > 1).map(([path]) => path)).toEqual([])
+})
+
+const storePaths = stores.flatMap(({ enabled, path }) => [enabled, path])
+
+test.each(storePaths)('%s exists in a catalog', (path) => {
+  expect(factsOf(path)).not.toEqual([])
+})
+
+const covered = ['controlPlane.distro', 'controlPlane.backingStore', 'controlPlane.statefulSet']
+
+/** Keys of list items are edited with their list. */
+const settingsOf = (catalog: Catalog): string[] =>
+  listFields(catalog)
+    .map(({ path }) => path)
+    .filter((path) => !path.includes('[]') && !path.includes('*'))
+    .map((path) => path.join('.'))
+    .filter((path) => covered.some((prefix) => path.startsWith(`${prefix}.`)))
+
+test.each(catalogs)('every setting of distribution, store and pods has a field in $minor', (catalog) => {
+  expect(settingsOf(catalog).filter((path) => fieldPlaceOf(keysOf(path)) === null)).toEqual([])
+})

@@ -1,0 +1,172 @@
+import { t } from '../../../i18n/index.ts'
+import { isOn, valueAt } from '../../form/conditions.ts'
+import type { ChoiceEntry, ConfigTest } from '../../form/step.ts'
+import { editsFor, featureSwitch, isInFile } from '../../form/switch.ts'
+
+const hostClasses = 'sync.fromHost.storageClasses.enabled'
+const ownClasses = 'sync.toHost.storageClasses.enabled'
+const volumes = 'sync.toHost.persistentVolumes.enabled'
+const allNodes = 'sync.fromHost.nodes.selector.all'
+
+export const ingressSwitch = featureSwitch({
+  choice: 'ingresses',
+  title: 'Ingresses',
+  help: 'Served by the host’s Ingress controller.',
+  needs: 'Needs an Ingress controller on the host.',
+  on: { 'sync.toHost.ingresses.enabled': true },
+})
+
+const schedulers = [
+  'controlPlane.advanced.virtualScheduler.enabled',
+  'controlPlane.distro.k8s.scheduler.enabled',
+  'sync.toHost.pods.hybridScheduling.enabled',
+].map(isOn)
+
+/** What `auto` means for the host's storage classes. Source: loft-sh/vcluster pkg/config/validation.go@v0.36.1. */
+const autoSyncsClasses: ConfigTest = (config, view) =>
+  schedulers.some((one) => one(config, view)) &&
+  isOn('sync.toHost.persistentVolumeClaims.enabled')(config, view) &&
+  !isOn(ownClasses)(config, view)
+
+const syncsHostClasses: ConfigTest = (config, view) => {
+  const value = valueAt(view.effective, hostClasses)
+  return value === 'auto' ? autoSyncsClasses(config, view) : value === true || value === 'true'
+}
+
+/** Storage classes are synced in one direction only, and own volumes need one of the two. */
+export const storageClassSwitch = featureSwitch({
+  choice: 'storage-classes',
+  title: 'Storage classes',
+  help: 'Tenants see the host’s classes and can expand volumes.',
+  on: { [hostClasses]: true },
+  options: ['sync.fromHost.storageClasses.selector'],
+  isActive: syncsHostClasses,
+  also: (isWanted, config, view) => {
+    if (isWanted) return { [ownClasses]: undefined }
+    if (isOn(volumes)(config, view)) return { [ownClasses]: true }
+    return autoSyncsClasses(config, view) ? { [hostClasses]: false } : {}
+  },
+})
+
+export const volumeSwitch = featureSwitch({
+  choice: 'own-volumes',
+  title: 'Tenant PersistentVolumes',
+  help: 'Host classes then work only with Storage classes on.',
+  on: { [volumes]: true },
+  options: [ownClasses],
+  also: (isWanted, config, view) =>
+    isWanted && !syncsHostClasses(config, view) ? { [ownClasses]: true } : {},
+})
+
+/** The labels of the selector stay: they limit pods to a node pool even while nodes are not synced. */
+export const nodeSwitch = featureSwitch({
+  choice: 'real-nodes',
+  title: 'Real nodes',
+  help: 'Tenants see the host’s nodes instead of pseudo nodes.',
+  on: { 'sync.fromHost.nodes.enabled': true, 'sync.fromHost.nodes.clearImageStatus': true },
+  options: [allNodes, 'sync.fromHost.nodes.syncBackChanges'],
+})
+
+const hasNodePool = isInFile('sync.fromHost.nodes.selector.labels')
+
+export const visibleNodes: ChoiceEntry = {
+  choice: 'visible-nodes',
+  paths: [allNodes],
+  title: 'Visible nodes',
+  help: 'DaemonSets need all nodes.',
+  // "All nodes" would overrule a node pool.
+  when: (config, view) =>
+    nodeSwitch.isActive(config, view) && (!hasNodePool(config, view) || isOn(allNodes)(config, view)),
+  answers: () => [
+    { value: 'used', title: t`Nodes with tenant pods` },
+    { value: 'all', title: t`All nodes` },
+  ],
+  read: ({ config, view }) => (isOn(allNodes)(config, view) ? 'all' : 'used'),
+  write: (_, answer) => editsFor({ [allNodes]: answer === 'all' ? true : undefined }),
+}
+
+export const metricsSwitch = featureSwitch({
+  choice: 'metrics',
+  title: 'Metrics',
+  help: 'Needed for kubectl top and autoscalers.',
+  needs: 'Needs a metrics server on the host.',
+  on: { 'integrations.metricsServer.enabled': true },
+  options: ['integrations.metricsServer'],
+})
+
+export const identitySwitch = featureSwitch({
+  choice: 'cloud-identity',
+  title: 'Cloud identity',
+  help: 'Lets pods assume cloud roles (IRSA, Workload Identity).',
+  needs: 'The cloud role must trust the name that the service account has on the host.',
+  on: { 'sync.toHost.serviceAccounts.enabled': true },
+})
+
+export const snapshotSwitch = featureSwitch({
+  choice: 'volume-snapshots',
+  title: 'Volume snapshots',
+  help: 'Tenants take snapshots with the host’s snapshot classes.',
+  needs: 'Needs a CSI driver and a snapshot controller on the host.',
+  on: {
+    'sync.toHost.volumeSnapshots.enabled': true,
+    'sync.toHost.volumeSnapshotContents.enabled': true,
+    'sync.fromHost.volumeSnapshotClasses.enabled': true,
+  },
+})
+
+export const deviceSwitch = featureSwitch({
+  choice: 'device-claims',
+  title: 'Device claims',
+  help: 'For DRA. Requests such as nvidia.com/gpu work without it.',
+  needs: 'Needs the API resource.k8s.io/v1 and a DRA driver on the host.',
+  on: {
+    'sync.toHost.resourceClaims.enabled': true,
+    'sync.toHost.resourceClaimTemplates.enabled': true,
+    'sync.fromHost.deviceClasses.enabled': true,
+  },
+  options: ['sync.fromHost.deviceClasses.selector'],
+})
+
+export const certManagerSwitch = featureSwitch({
+  choice: 'cert-manager',
+  title: 'cert-manager',
+  help: 'The host’s cert-manager issues tenants’ certificates.',
+  needs: 'Needs cert-manager on the host.',
+  on: { 'integrations.certManager.enabled': true },
+  options: ['integrations.certManager'],
+})
+
+export const gatewaySwitch = featureSwitch({
+  choice: 'gateway-api',
+  title: 'Gateway API',
+  help: 'Tenants create their own Gateways and routes.',
+  needs: 'Needs a Gateway controller and the CRDs of v1.5 or later on the host.',
+  on: { 'sync.toHost.gatewayApi.enabled': true },
+})
+
+export const externalSecretsSwitch = featureSwitch({
+  choice: 'external-secrets',
+  title: 'External Secrets',
+  help: 'The host’s operator resolves tenants’ ExternalSecrets.',
+  needs: 'Needs the External Secrets Operator on the host.',
+  on: { 'integrations.externalSecrets.enabled': true },
+  options: ['integrations.externalSecrets'],
+})
+
+export const istioSwitch = featureSwitch({
+  choice: 'istio',
+  title: 'Istio',
+  help: 'Tenants’ workloads join the host’s mesh.',
+  needs: 'Needs Istio on the host, in ambient mode and without DNS capture.',
+  on: { 'integrations.istio.enabled': true },
+  options: ['integrations.istio'],
+})
+
+export const kubeVirtSwitch = featureSwitch({
+  choice: 'kubevirt',
+  title: 'KubeVirt',
+  help: 'The host runs tenants’ virtual machines.',
+  needs: 'Needs KubeVirt on the host.',
+  on: { 'integrations.kubeVirt.enabled': true },
+  options: ['integrations.kubeVirt'],
+})

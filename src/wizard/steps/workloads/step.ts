@@ -1,0 +1,105 @@
+import { type Config, isObject, type View } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { not, valueAt } from '../../form/conditions.ts'
+import { field, isSyncing } from '../../form/field.ts'
+import type { ConfigTest, Decision, FieldEntry, Step, StepEntry } from '../../form/step.ts'
+import {
+  identitySwitch,
+  ingressSwitch,
+  metricsSwitch,
+  nodeSwitch,
+  storageClassSwitch,
+  visibleNodes,
+} from './features.ts'
+import { workloadFolds } from './folds.ts'
+import { sleepsWhenIdle } from './sleep.ts'
+import { isInFile } from '../../form/switch.ts'
+
+const row = (entry: StepEntry): Decision => ({ title: entry.title, entries: [entry] })
+
+const copies = (kind: string, title: string): FieldEntry =>
+  field(
+    `sync.fromHost.${kind}`,
+    title,
+    'Read-only copies from the host, as NAMESPACE/NAME.',
+    'enabled: true\nmappings:\n  byName:\n    shared/registry: default/registry',
+  )
+
+export const workloadsStep: Step = {
+  id: 'workloads',
+  groups: [
+    {
+      title: 'Use the host cluster for',
+      when: isSyncing,
+      block: 'cloud-identity',
+      decisions: [
+        row(ingressSwitch),
+        row(storageClassSwitch),
+        { ...row(nodeSwitch), more: [visibleNodes] },
+        row(metricsSwitch),
+        row(identitySwitch),
+      ],
+    },
+    {
+      title: 'Shared with the host cluster',
+      when: isSyncing,
+      decisions: [
+        row(
+          field(
+            'networking.replicateServices',
+            'Services',
+            'Replicated from or to the host, as NAMESPACE/NAME.',
+            'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
+          ),
+        ),
+        row(copies('secrets', 'Secrets')),
+        row(copies('configMaps', 'ConfigMaps')),
+      ],
+    },
+    {
+      title: 'Install on the cluster’s own nodes',
+      when: not(isSyncing),
+      decisions: [
+        field('deploy.metricsServer.enabled', 'Metrics server', 'Needed for kubectl top and autoscalers.'),
+        field('deploy.localPathProvisioner.enabled', 'Local volumes', 'A storage class on the nodes’ disks.'),
+        field('deploy.cni.flannel.enabled', 'Flannel', 'The pod network. Switch it off to install your own.'),
+        field('deploy.kubeProxy.enabled', 'kube-proxy', 'Routes Services, unless your network plugin does.'),
+      ].map(row),
+    },
+    { title: 'Rarely needed', isPlain: true, folds: workloadFolds, block: 'synced' },
+  ],
+}
+
+/** The usual features, by the section that holds their settings. */
+const named: readonly (readonly [string, ConfigTest, () => string])[] = [
+  ['sync.toHost.ingresses', ingressSwitch.isActive, () => t`Ingresses`],
+  ['sync.fromHost.nodes', nodeSwitch.isActive, () => t`nodes`],
+  ['sync.fromHost.storageClasses', storageClassSwitch.isActive, () => t`storage classes`],
+  ['integrations.metricsServer', metricsSwitch.isActive, () => t`metrics`],
+  ['sync.toHost.serviceAccounts', identitySwitch.isActive, () => t`cloud identity`],
+]
+
+/** How many other kinds, integrations and features the values switch on. */
+function countOthers(config: Config, view: View): number {
+  const switched = ['sync.toHost', 'sync.fromHost', 'integrations']
+    .flatMap((parent) => {
+      const section = valueAt(view.minimal, parent)
+      return Object.keys(isObject(section) ? section : {}).map((key) => `${parent}.${key}`)
+    })
+    .filter((path) => !named.some(([known]) => known === path))
+    .filter((path) => valueAt(view.minimal, `${path}.enabled`) === true || path.endsWith('.customResources'))
+  const filled = ['networking.replicateServices', 'experimental.deploy.vcluster'].filter((path) =>
+    isInFile(path)(config, view),
+  )
+  return switched.length + filled.length + Number(sleepsWhenIdle(config, view))
+}
+
+/** Two features by name, and how many others are in use: `Ingresses, nodes, 2 more`. */
+export function workloadsSummary(view: View, config: Config): string {
+  if (!isSyncing(config, view)) return t`Nothing is synced`
+  const names = named.flatMap(([, holds, name]) => (holds(config, view) ? [name()] : []))
+  const text = names.slice(0, 2).join(', ') || t`Pods and Services`
+  const first = text.charAt(0).toUpperCase() + text.slice(1)
+  const more = names.slice(2).length + countOthers(config, view)
+  return more > 0 ? t`${first}, ${more} more` : first
+}

@@ -1,0 +1,110 @@
+import { type Catalog, describe, equals, get, keysAt, knows, type Path } from '../../../core/index.ts'
+import { isSyncing } from '../../form/field.ts'
+import { t } from '../../../i18n/index.ts'
+import type { ChoiceEntry, ComponentRow, ComponentTable } from '../../form/step.ts'
+
+const directions = { toHost: 'To the host', fromHost: 'From the host' } as const
+type Direction = keyof typeof directions
+
+/** The texts of the table that no chart decides. */
+export const syncedWords = {
+  title: 'All synced resources',
+  rowTitle: 'Kind',
+  columns: Object.entries(directions).map(([id, title]) => ({ id, title })),
+} as const
+
+/** A kind of object that a chart can sync in one direction. */
+export interface SyncedKind {
+  readonly direction: Direction
+  /** Its keys below the direction: `gatewayApi.httpRoutes`. */
+  readonly kind: string
+  /** Dotted path of its switch: `sync.toHost.ingresses.enabled`. */
+  readonly path: string
+}
+
+/** Whether keys below a direction can name a kind. Nested kinds are plural; all switches below `pods` are options. */
+function isKind([first, nested, ...deeper]: Path): boolean {
+  if (first === undefined || first === 'customResources' || deeper.length > 0) return false
+  return nested === undefined || (first !== 'pods' && nested.endsWith('s'))
+}
+
+/** The kind that a path would switch, whether or not a chart has it; null for all other settings. */
+export function kindAt(path: Path): SyncedKind | null {
+  const [section, direction] = path
+  const keys = path.slice(2, -1)
+  if (section !== 'sync' || (direction !== 'toHost' && direction !== 'fromHost')) return null
+  return path.at(-1) === 'enabled' && isKind(keys)
+    ? { direction, kind: keys.join('.'), path: path.join('.') }
+    : null
+}
+
+/** All kinds that the schema of a chart has a switch for, except those that the chart rejects. */
+export function syncedKinds(catalog: Catalog): readonly SyncedKind[] {
+  const below = (path: Path): readonly Path[] => keysAt(catalog, path).map((key) => [...path, key])
+  return below(['sync'])
+    .flatMap(below)
+    .flatMap(below)
+    .flatMap((path) => [path, ...below(path)])
+    .flatMap((path) => (knows(catalog, path) ? (kindAt(path) ?? []) : []))
+}
+
+const answers = {
+  auto: { title: () => t`Auto`, value: 'auto' },
+  on: { title: () => t`On`, value: true },
+  off: { title: () => t`Off`, value: false },
+} as const
+
+const takesAuto = (catalog: Catalog, { path }: SyncedKind): boolean =>
+  describe(catalog, path.split('.'))?.type === 'string|boolean'
+
+/** The control of a kind. It is a choice with its own anchor, because the step can also have a field for the same setting. */
+export function syncedEntry(kind: SyncedKind): ChoiceEntry {
+  const path = kind.path.split('.')
+  return {
+    choice: `synced/${kind.path}`,
+    paths: [kind.path],
+    title: directions[kind.direction],
+    help: '',
+    when: isSyncing,
+    answers: ({ catalog }) =>
+      (knows(catalog, path) ? Object.entries(answers) : [])
+        .filter(([value]) => value !== 'auto' || takesAuto(catalog, kind))
+        .map(([value, { title }]) => ({ value, title: title() })),
+    read: ({ view }) => {
+      const text = JSON.stringify(get(view.effective, path) ?? false).replaceAll('"', '')
+      return Object.entries(answers).find(([, { value }]) => String(value) === text)?.[0] ?? null
+    },
+    write: ({ catalog }, answer) => {
+      const value = answer === 'auto' ? answer : answer === 'on'
+      return [
+        equals(value, get(catalog.defaults, path) ?? false)
+          ? { op: 'unset', path }
+          : { op: 'set', path, value },
+      ]
+    },
+  }
+}
+
+/** The name of a kind as Kubernetes writes it, from its last key: `HTTPRoutes`. */
+export const kindTitle = (kind: string): string =>
+  kind
+    .slice(kind.lastIndexOf('.') + 1)
+    .replace(/^(?:csi|http|grpc|tls|tcp|udp|.)/, (start) => start.toUpperCase())
+    .replace(/Api$/, ' API')
+
+/** A row for each kind of a chart, in alphabetical order, with a control for each of its directions. */
+export function syncedTable(catalog: Catalog): ComponentTable {
+  const rows = new Map<string, ComponentRow>()
+  for (const one of syncedKinds(catalog)) {
+    const name = kindTitle(one.kind)
+    // Two groups can have a kind of the same name.
+    const title = rows.get(name)?.cells[one.direction] ? one.kind : name
+    const entry: ChoiceEntry = { ...syncedEntry(one), ...(!takesAuto(catalog, one) && { isSwitch: true }) }
+    const cells = { ...rows.get(title)?.cells, [one.direction]: { entries: [entry] } }
+    rows.set(title, { id: title, title, cells })
+  }
+  return {
+    ...syncedWords,
+    rows: [...rows.values()].toSorted((one, other) => one.id.localeCompare(other.id, 'en')),
+  }
+}
