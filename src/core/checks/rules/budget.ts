@@ -346,14 +346,17 @@ export const budgetValues: readonly Rule[] = [
         ? []
         : [addHostManifest(values, budgetManifest('vcluster'))]
       const message = t`This chart has no podDisruptionBudget: use 0.31 or later, or a host manifest.`
-      return [
-        { paths: [path], message, fix: fix.safe(t`Use a host manifest`, editFix.unset(path), ...manifest) },
-      ]
+      const suggestedFix =
+        read.word(values, enabled) === 'false'
+          ? fix.safe(t`Remove the settings`, editFix.unset(path))
+          : fix.safe(t`Use a host manifest`, editFix.unset(path), ...manifest)
+      return [{ paths: [path], message, fix: suggestedFix }]
     },
     examples: {
       bad: [
         withBudget({ enabled: true, maxUnavailable: 1 }),
         withBudget({ enabled: true, spec: { minAvailable: 2 } }),
+        withBudget({ enabled: false }),
       ],
       good: [{}],
     },

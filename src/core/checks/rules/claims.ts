@@ -228,17 +228,20 @@ export const claimSize: readonly Rule[] = [
       sizesOf(context)
         .filter(({ bytes }) => bytes !== null && bytes > 0 && bytes < gibibyte)
         .map(({ claim, path, configured }) => {
-          const isBare = /^\d+$/.test(shown(configured))
+          // A longer number is meant as bytes.
+          const isBare = /^\d{1,4}$/.test(shown(configured))
+          // With 1Gi, etcd would fill its volume before it reaches its quota.
+          const enough = claim.name === 'etcd' ? '10Gi' : '1Gi'
           return {
             paths: [path],
             message: isBare
               ? t`${shown(configured)} without a unit requests ${shown(configured)} bytes for ${componentText(claim)}.`
               : t`A volume of ${shown(configured)} is too small for ${componentText(claim)}: use 1Gi or more.`,
-            fix: setTo(path, isBare ? `${shown(configured)}Gi` : '1Gi'),
+            fix: setTo(path, isBare ? `${shown(configured)}Gi` : enough),
           }
         }),
     examples: {
-      bad: [withSize('10'), withEtcdSize('500Mi')],
+      bad: [withSize('10'), withEtcdSize('500Mi'), withSize('524288000')],
       good: [withSize('10Gi'), {}],
     },
   },

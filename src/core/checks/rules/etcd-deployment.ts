@@ -131,7 +131,10 @@ export const etcdDeployment: readonly Rule[] = [
         {
           paths: [resources],
           message,
-          fix: fix.safe(t`Request 200m CPU and 512Mi for etcd`, editFix.set(resources, wanted)),
+          fix: fix.safe(
+            t`Request 200m CPU and 512Mi, limit to 1 CPU and 2Gi`,
+            editFix.set(resources, wanted),
+          ),
         },
       ]
     },

@@ -73,7 +73,15 @@ export const exposureRules: readonly Rule[] = [
         ['name', 'namespace'].every((key) => read.text(item, [key]).trim() === ''),
       )
       if (hasOld && list.length > 0) {
-        const moved = { ...(old[0] ? { name: old[0] } : {}), ...(old[1] ? { namespace: old[1] } : {}) }
+        // The old form takes these settings from exportKubeConfig, but an additional Secret inherits nothing.
+        const inherited = Object.entries(read.map(context.overrides, ['exportKubeConfig'])).filter(([key]) =>
+          ['context', 'server', 'insecure', 'serviceAccount'].includes(key),
+        )
+        const moved = {
+          ...(old[0] ? { name: old[0] } : {}),
+          ...(old[1] ? { namespace: old[1] } : {}),
+          ...Object.fromEntries(inherited),
+        }
         const edits = [editList.append(context, additional, moved), editFix.unset(secret)]
         const message = t`exportKubeConfig has both "secret" and "additionalSecrets".`
         return [
@@ -96,6 +104,16 @@ export const exposureRules: readonly Rule[] = [
           },
         },
         { overrides: { exportKubeConfig: { additionalSecrets: [{ server: 'https://a.example.com' }] } } },
+        {
+          overrides: {
+            exportKubeConfig: {
+              server: 'https://a.example.com',
+              context: 'a',
+              secret: { name: 'a' },
+              additionalSecrets: [{ name: 'b', server: 'https://b.example.com' }],
+            },
+          },
+        },
       ],
       good: [{}, { overrides: { exportKubeConfig: { additionalSecrets: [{ name: 'b' }] } } }],
     },

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { adviseVersion, supportAsOf } from '../../chart/facts/support.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { isMounted } from '../../cluster/topology/volumes.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -192,7 +193,7 @@ export const externalEtcd: readonly Rule[] = [
     title: 'External etcd needs vCluster 0.25 or later',
     why: 'Earlier charts reject this setting. What older documentation calls external etcd is the etcd that the chart deploys.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.25.0'],
-    check({ values, overrides, topology }) {
+    check({ values, overrides, topology, today = supportAsOf }) {
       if (get(values, paths.externalEtcd) === undefined) return []
       const remove = fix.confirm(t`Remove external etcd`, editFix.unset(paths.externalEtcd))
       const deploy = fix.confirm(
@@ -200,7 +201,8 @@ export const externalEtcd: readonly Rule[] = [
         editFix.unset(paths.externalEtcd),
         editFix.set(paths.deployedEtcdEnabled, true),
       )
-      const upgrade = { kind: 'confirm', title: t`Use vCluster 0.36`, patch: { chart: '0.36' } } as const
+      const chart = adviseVersion({ today }).minor
+      const upgrade = { kind: 'confirm', title: t`Use vCluster ${chart}`, patch: { chart } } as const
       const message = t`This chart has no backingStore.etcd.external, so Helm rejects the file.`
       const isComplete = tls.every((path) => read.text(overrides, path) !== '')
       return [

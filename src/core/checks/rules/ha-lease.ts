@@ -170,7 +170,7 @@ export const haLease: readonly Rule[] = [
     check({ values, topology }) {
       const { lease, renew, retry } = timesOf(values)
       if (topology.replicas <= 1 || renew < 1 || retry < 1 || 5 * renew > 6 * retry) return []
-      const deadline = Math.max(Math.floor((6 * retry) / 5) + 1, 2 * retry)
+      const deadline = 2 * retry
       const edits = [editFix.set(renewDeadline, deadline)]
       if (lease <= deadline) edits.push(editFix.set(leaseDuration, Math.ceil(deadline * 1.5)))
       return [

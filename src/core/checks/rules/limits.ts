@@ -159,11 +159,13 @@ function configuredAmounts(context: RuleContext) {
 }
 
 /** The quantity that was probably meant: `512MB` and `512 mi` become 512Mi. Null if unclear. */
-function normalised(text: string): string | null {
-  const memory = /^\s*(\d+(?:\.\d+)?)\s*([kmgt])i?b?\s*$/i.exec(text)
-  if (memory) return `${memory[1] ?? ''}${(memory[2] ?? '').toUpperCase()}i`
-  const cores = /^\s*(\d+(?:\.\d+)?)\s*(?:cores?|cpus?)\s*$/i.exec(text)
-  return cores?.[1] ?? null
+function normalised(resource: string, text: string): string | null {
+  if (resource === 'cpu') {
+    const [, amount, milli] = /^\s*(\d+(?:\.\d+)?)\s*(?:(m)|cores?|cpus?)\s*$/i.exec(text) ?? []
+    return amount === undefined ? null : `${amount}${milli ? 'm' : ''}`
+  }
+  const bytes = /^\s*(\d+(?:\.\d+)?)\s*([kmgt])i?b?\s*$/i.exec(text)
+  return bytes ? `${bytes[1] ?? ''}${(bytes[2] ?? '').toUpperCase()}i` : null
 }
 
 /** Format and units of requests and limits. */
@@ -178,7 +180,7 @@ export const resourceUnits: readonly Rule[] = [
       configuredAmounts(context)
         .filter(({ configured: text, amount }) => text !== undefined && (amount === null || amount < 0))
         .map(({ path, configured: text, container, resource }) => {
-          const meant = normalised(shown(text))
+          const meant = normalised(resource, shown(text))
           const message = t`${shown(text)} is not a valid ${resource} quantity for ${componentText(container)}.`
           return {
             paths: [path],
@@ -191,6 +193,8 @@ export const resourceUnits: readonly Rule[] = [
         withResources({ limits: { memory: '4096MB' } }),
         withResources({ requests: { cpu: '1 core' } }),
         onEtcd({ limits: { memory: '2gi' } }),
+        withResources({ requests: { cpu: '500 m' } }),
+        withResources({ limits: { memory: '2 cores' } }),
       ],
       good: [withResources({ limits: { memory: '4Gi', cpu: 2 } }), {}],
     },
