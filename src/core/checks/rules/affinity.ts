@@ -12,7 +12,7 @@ import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import type { Edit } from '../../config.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { read, set } from '../../text/values/tree.ts'
-import { nodeNames, nodesFor, otherNodes, zonesFor } from './host-nodes.ts'
+import { nodeNames, nodesFor, nodesIn, otherNodes, zonesFor } from './host-nodes.ts'
 import type { Example, Rule, RuleContext, Fix, Problem } from './rule.ts'
 import { editList, fix, editFix } from './fixes.ts'
 import { isHeldApart, keepApartFix, selectorToWrite } from './keep-apart.ts'
@@ -115,8 +115,15 @@ export const affinityShape: Rule = {
         topologyKey: 'kubernetes.io/hostname',
         labelSelector: { matchExpressions: [{ key: 'app', operator: 'Is', values: ['vcluster'] }] },
       }),
+      withPreferred({ weight: 101, podAffinityTerm: perNode }),
+      ...[1, 100].map((weight) => withPreferred({ weight, podAffinityTerm: own })),
     ],
-    good: [withRequired(perNode), withPreferred({ weight: 1, podAffinityTerm: perNode }), {}],
+    good: [
+      withRequired(perNode),
+      withPreferred({ weight: 1, podAffinityTerm: perNode }),
+      {},
+      withPreferred({ weight: 100, podAffinityTerm: perNode }),
+    ],
   },
 }
 
@@ -290,6 +297,11 @@ export const affinity: readonly Rule[] = [
         { overrides: controlPlane(3, required({ app: 'vcluster', release: 'other' })) },
         { overrides: controlPlane(3, preferred({ 'app.kubernetes.io/name': 'vcluster' })) },
         { overrides: etcdAffinity(required({ app: 'vcluster' })) },
+        { overrides: controlPlane(1, required({ app: 'other' })) },
+        ...[1, 2].map((nodes) => ({
+          overrides: controlPlane(2, required({ app: 'other' })),
+          cluster: { nodes },
+        })),
       ],
       good: [
         { overrides: controlPlane(3, required(ownLabels)) },
@@ -336,10 +348,31 @@ export const affinity: readonly Rule[] = [
         { overrides: controlPlane(3, required(ownLabels)), cluster: { nodes: 2 } },
         { overrides: controlPlane(3, required(ownLabels)) },
         { overrides: etcdAffinity(required({ app: 'vcluster-etcd' })), cluster: { nodes: 1 } },
+        { overrides: controlPlane(2, required(ownLabels)) },
+        { overrides: etcdAffinity(required({ app: 'vcluster-etcd' })), cluster: { nodes: 2 } },
+        { overrides: etcdAffinity(required({ app: 'vcluster-etcd' }), 4), cluster: { nodes: 2 } },
+        {
+          overrides: controlPlane(3, {
+            requiredDuringSchedulingIgnoredDuringExecution: [
+              perNode,
+              { ...perNode, labelSelector: { matchLabels: { app: 'other' } } },
+            ],
+          }),
+          cluster: { nodes: 2 },
+        },
+        {
+          overrides: controlPlane(3, required(ownLabels, 'topology.kubernetes.io/zone')),
+          host: { nodes: nodesIn('a', 'b', 'b') },
+        },
       ],
       good: [
         { overrides: controlPlane(3, required(ownLabels)), cluster: { nodes: 3 } },
         { overrides: controlPlane(3, preferred(ownLabels)), cluster: { nodes: 1 } },
+        { overrides: controlPlane(1, required(ownLabels)) },
+        {
+          overrides: controlPlane(3, required(ownLabels, 'topology.kubernetes.io/zone')),
+          host: { nodes: nodesIn('a', 'b', 'c') },
+        },
       ],
     },
   },
@@ -389,8 +422,14 @@ export const affinity: readonly Rule[] = [
         }))
     },
     examples: {
-      bad: [{ overrides: controlPlane(3, required(ownLabels)), cluster: { nodes: 3 } }],
-      good: [{ overrides: controlPlane(3, required(ownLabels)), cluster: { nodes: 4 } }],
+      bad: [
+        { overrides: controlPlane(3, required(ownLabels)), cluster: { nodes: 3 } },
+        { overrides: controlPlane(2, required(ownLabels)), cluster: { nodes: 2 } },
+      ],
+      good: [
+        { overrides: controlPlane(3, required(ownLabels)), cluster: { nodes: 4 } },
+        { overrides: controlPlane(1, required(ownLabels), false), cluster: { nodes: 1 } },
+      ],
     },
   },
 ]

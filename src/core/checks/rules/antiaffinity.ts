@@ -14,11 +14,11 @@ const three: Example['overrides'] = {
     statefulSet: { highAvailability: { replicas: 3 } },
   },
 }
-const scheduled = (scheduling: NonNullable<Example['overrides']>): Example => ({
+const scheduled = (scheduling: NonNullable<Example['overrides']>, replicas = 3): Example => ({
   overrides: {
     controlPlane: {
       backingStore: { etcd: { deploy: { enabled: true } } },
-      statefulSet: { highAvailability: { replicas: 3 }, scheduling },
+      statefulSet: { highAvailability: { replicas }, scheduling },
     },
   },
 })
@@ -80,6 +80,9 @@ export const cpAntiaffinityMissing: Rule = {
           },
         },
       }),
+      scheduled({}, 2),
+      { ...scheduled({}, 2), cluster: { nodes: 1 } },
+      ...['0.24', '0.25'].map((chart) => ({ ...scheduled({}), chart })),
     ],
     good: [
       {},
@@ -110,6 +113,23 @@ function etcd(affinity: JsonObject, replicas = 3): Example {
     overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet } } } } },
   }
 }
+function etcdSpread(rest: JsonObject): Example {
+  const constraint = {
+    maxSkew: 1,
+    topologyKey: hostname,
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector: { matchLabels: { app: 'vcluster-etcd' } },
+    ...rest,
+  }
+  const statefulSet = {
+    highAvailability: { replicas: 3 },
+    scheduling: { topologySpreadConstraints: [constraint] },
+  }
+  return {
+    overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet } } } } },
+  }
+}
+
 const podAffinity = {
   preferredDuringSchedulingIgnoredDuringExecution: [
     { weight: 1, podAffinityTerm: { labelSelector: {}, topologyKey: 'kubernetes.io/hostname' } },
@@ -188,8 +208,17 @@ export const etcdAffinity: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [etcd({}), { ...etcd({}), cluster: { nodes: 3 } }],
-      good: [etcd({ podAntiAffinity }), etcd({}, 1)],
+      bad: [
+        etcd({}),
+        { ...etcd({}), cluster: { nodes: 3 } },
+        etcd({}, 2),
+        { ...etcd({}), cluster: { nodes: 1 } },
+        { ...etcd({}), cluster: { nodes: 2 } },
+        { ...etcd({}, 5), cluster: { nodes: 3 } },
+        { ...etcd({}, 4), cluster: { nodes: 3 } },
+        { ...etcdSpread({ minDomains: 2 }), cluster: { nodes: 2 } },
+      ],
+      good: [etcd({ podAntiAffinity }), etcd({}, 1), { ...etcdSpread({}), cluster: { nodes: 3 } }],
     },
   },
 ]

@@ -141,6 +141,7 @@ export const budgetEffect: readonly Rule[] = [
         withBudget({ enabled: true, minAvailable: 3 }),
         withBudget({ enabled: true, minAvailable: '67%' }),
         withBudget({ enabled: true, minAvailable: '100%' }),
+        withBudget({ enabled: true, minAvailable: 1 }, 1),
       ],
       good: [
         withBudget({ enabled: true, minAvailable: 2 }),
@@ -174,6 +175,7 @@ export const budgetEffect: readonly Rule[] = [
             experimental: { deploy: { host: { manifestsTemplate: 'apiVersion: v1\nkind: ConfigMap' } } },
           },
         },
+        { overrides: { controlPlane: { ...base, statefulSet: { highAvailability: { replicas: 2 } } } } },
       ],
       good: [{}, { chart: '0.36', ...withBudget({ enabled: true, maxUnavailable: 1 }) }],
     },
@@ -296,6 +298,10 @@ export const budgetValues: readonly Rule[] = [
           maxUnavailable: 1,
           unhealthyPodEvictionPolicy: 'AlwaysAllow',
         }),
+        {
+          ...withBudget({ enabled: true, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' }),
+          cluster: { kubeVersion: '1.27' },
+        },
       ],
     },
   },
@@ -380,6 +386,7 @@ export const budgetValues: readonly Rule[] = [
       good: [
         withBudget({ enabled: true, maxUnavailable: '1' }),
         withBudget({ enabled: true, minAvailable: '50%' }),
+        withBudget({ enabled: true, minAvailable: 0 }),
       ],
     },
   },

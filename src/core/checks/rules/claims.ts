@@ -213,7 +213,7 @@ export const claimSize: readonly Rule[] = [
         }),
     examples: {
       bad: [withSize('10 GB'), withSize('10gb'), withEtcdSize('ten'), withSize('0')],
-      good: [withSize('10Gi'), withSize('10G')],
+      good: [withSize('10Gi'), withSize('10G'), withSize('1')],
     },
   },
   {
@@ -241,8 +241,8 @@ export const claimSize: readonly Rule[] = [
           }
         }),
     examples: {
-      bad: [withSize('10'), withEtcdSize('500Mi'), withSize('524288000')],
-      good: [withSize('10Gi'), {}],
+      bad: [withSize('10'), withEtcdSize('500Mi'), withSize('524288000'), withSize('1'), withSize('1023Mi')],
+      good: [withSize('10Gi'), {}, withSize('1Gi')],
     },
   },
   {

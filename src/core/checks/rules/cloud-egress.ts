@@ -109,8 +109,28 @@ const nodeDns: Rule = {
       isolatedOn('eks'),
       current(isolatedOn('aks', { controlPlane: toNamespace })),
       current(isolatedOn('gke', { controlPlane: toDns, ...closedLinkLocal })),
+      { ...isolatedOn('eks'), chart: '0.30' },
+      { ...isolatedOn('eks'), chart: '0.31' },
     ],
-    good: [isolatedOn('kind'), current(isolatedOn('gke', { controlPlane: toDns }))],
+    good: [
+      isolatedOn('kind'),
+      current(isolatedOn('gke', { controlPlane: toDns })),
+      current(
+        isolatedOn('gke', {
+          controlPlane: {
+            egress: [
+              {
+                to: [
+                  { ipBlock: { cidr: 'fd00::/8' } },
+                  { podSelector: { matchLabels: { 'k8s-app': 'node-local-dns' } } },
+                ],
+                ports: [{ port: 53 }],
+              },
+            ],
+          },
+        }),
+      ),
+    ],
   },
 }
 
@@ -190,11 +210,31 @@ const identity: Rule = {
       isolatedOn('gke', {}, boundToGoogle('serviceAccount')),
       current(isolatedOn('gke', closedLinkLocal, boundToGoogle('workloadServiceAccount'))),
       current(isolatedOn('eks', closedLinkLocal, withAccounts)),
+      ...['0.24', '0.25'].map((chart) => ({
+        ...isolatedOn('eks', { outgoingConnections: { ipBlock: { except: [linkLocal] } } }, withAccounts),
+        chart,
+      })),
     ],
     good: [
       isolatedOn('gke', {}, boundToGoogle('workloadServiceAccount')),
       current(isolatedOn('gke', closedLinkLocal)),
       current(isolatedOn('aks', closedLinkLocal, withAccounts)),
+      ...[80, 988].map((port) =>
+        current(
+          isolatedOn(
+            'gke',
+            { controlPlane: { egress: [{ ports: [{ port }] }] } },
+            boundToGoogle('serviceAccount'),
+          ),
+        ),
+      ),
+      current(
+        isolatedOn(
+          'eks',
+          { workload: { ...closedLinkLocal.workload, egress: [{ ports: [{ port: 80 }] }] } },
+          withAccounts,
+        ),
+      ),
     ],
   },
 }

@@ -68,6 +68,14 @@ function setFlags(context: RuleContext, ...flags: readonly string[]) {
 const api = (...extraArgs: JsonArray): Example => ({
   overrides: { controlPlane: { distro: { k8s: { apiServer: { extraArgs } } } } },
 })
+const busy = (limits: Readonly<Record<string, string>>): Example => ({
+  overrides: {
+    controlPlane: {
+      distro: { k8s: { apiServer: { extraArgs: [`${reads}=2000`] } } },
+      statefulSet: { resources: { limits } },
+    },
+  },
+})
 
 /** Flags of the API server, the controller manager and the scheduler. */
 export const componentFlags: readonly Rule[] = [
@@ -190,8 +198,13 @@ export const componentFlags: readonly Rule[] = [
       return [{ paths: [apiArgs, memoryLimit], message, fix: suggestedFix }]
     },
     examples: {
-      bad: [api(`${reads}=2000`, `${writes}=1000`)],
-      good: [api(`${reads}=800`, `${writes}=400`), {}],
+      bad: [
+        api(`${reads}=2000`, `${writes}=1000`),
+        api(`${reads}=801`, `${writes}=400`),
+        busy({ cpu: '3900m', memory: '8Gi' }),
+        busy({ cpu: '4', memory: '8191Mi' }),
+      ],
+      good: [api(`${reads}=800`, `${writes}=400`), {}, busy({ cpu: '4', memory: '8Gi' })],
     },
   },
   {
@@ -213,8 +226,18 @@ export const componentFlags: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [api(`${reads}=300`, `${writes}=100`)],
-      good: [{}, api(`${reads}=800`, `${writes}=400`)],
+      bad: [
+        api(`${reads}=300`, `${writes}=100`),
+        api(`${reads}=399`),
+        api(`${writes}=199`),
+        api(`${reads}=1`, `${writes}=0`),
+      ],
+      good: [
+        {},
+        api(`${reads}=800`, `${writes}=400`),
+        api(`${reads}=400`, `${writes}=200`),
+        api(`${reads}=0`, `${writes}=0`),
+      ],
     },
   },
   {
@@ -261,8 +284,8 @@ export const componentFlags: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [api(`${reads}=200`, `${writes}=400`)],
-      good: [api(`${reads}=400`, `${writes}=200`), {}],
+      bad: [api(`${reads}=200`, `${writes}=400`), api(`${reads}=400`, `${writes}=401`)],
+      good: [api(`${reads}=400`, `${writes}=200`), {}, api(`${reads}=400`, `${writes}=400`)],
     },
   },
   {
@@ -283,7 +306,10 @@ export const componentFlags: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [api(`${reads}=0`, `${writes}=0`)], good: [api(`${reads}=0`), {}] },
+    examples: {
+      bad: [api(`${reads}=0`, `${writes}=0`)],
+      good: [api(`${reads}=0`), {}, api(`${reads}=1`, `${writes}=0`)],
+    },
   },
 ]
 

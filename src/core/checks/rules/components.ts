@@ -235,7 +235,10 @@ export const componentRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [advanced()],
+      bad: [
+        advanced(),
+        { chart: '0.26', overrides: { sync: { toHost: { pods: { hybridScheduling: { enabled: true } } } } } },
+      ],
       good: [
         {},
         advanced({ sync: { fromHost: { nodes: { enabled: true } } } }),

@@ -187,7 +187,10 @@ export const corednsRules: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [{ overrides: { controlPlane: ha } }],
+      bad: [
+        { overrides: { controlPlane: ha } },
+        { overrides: { controlPlane: { ...ha, statefulSet: { highAvailability: { replicas: 2 } } } } },
+      ],
       good: [withCoredns({ deployment: { replicas: 2 } }, ha), withCoredns({ embedded: true }, ha), {}],
     },
   },

@@ -171,7 +171,7 @@ export const dataVolume: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [mounted(existing, false, onEtcd, 3)],
+      bad: [mounted(existing, false, onEtcd, 3), mounted(existing, false, onEtcd, 2)],
       good: [mounted(existing, false, onEtcd), mounted(existing, true, onEtcd, 3)],
     },
   },
@@ -212,7 +212,7 @@ export const dataVolume: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [mounted(existing, false, onEmbedded, 3)],
+      bad: [mounted(existing, false, onEmbedded, 3), mounted(existing, false, onEmbedded, 2)],
       good: [mounted(existing, false, onEmbedded)],
     },
   },
@@ -277,8 +277,13 @@ export const retention: readonly Rule[] = [
       bad: [
         { ...retained('Delete'), cluster: production },
         { ...etcdRetained('Delete'), cluster: production },
+        { ...retained('Delete'), cluster: { ...production, kubeVersion: '1.27' } },
       ],
-      good: [retained('Delete'), { ...retained('Retain'), cluster: production }],
+      good: [
+        retained('Delete'),
+        { ...retained('Retain'), cluster: production },
+        { ...retained('Delete'), cluster: { ...production, kubeVersion: '1.26' } },
+      ],
     },
   },
   {
@@ -345,7 +350,11 @@ export const retention: readonly Rule[] = [
     },
     examples: {
       bad: [{ ...retained('Delete'), cluster: { kubeVersion: '1.26' } }],
-      good: [{ ...retained('Delete'), cluster: { kubeVersion: '1.30' } }, retained('Delete')],
+      good: [
+        { ...retained('Delete'), cluster: { kubeVersion: '1.30' } },
+        retained('Delete'),
+        { ...retained('Delete'), cluster: { kubeVersion: '1.27' } },
+      ],
     },
   },
   {

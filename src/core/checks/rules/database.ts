@@ -65,7 +65,10 @@ export const databaseSecurity: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [withDatabase(withPassword, { highAvailability: { replicas: 3 } })],
+      bad: [
+        withDatabase(withPassword, { highAvailability: { replicas: 3 } }),
+        withDatabase(withPassword, { highAvailability: { replicas: 2 } }),
+      ],
       good: [withDatabase(withPassword)],
     },
   },

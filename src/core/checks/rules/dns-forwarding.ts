@@ -97,14 +97,17 @@ export const dnsForwarding: readonly Rule[] = [
     },
     examples: {
       bad: [
-        'dns.example.org',
-        '10.0.0.10, 10.0.0.11',
-        '10.0.0.300',
-        '10.0.0.010',
-        'https://1.1.1.1',
-        '2001:db8::zz',
-        '/etc/upstream.conf',
-      ].map((servers) => withPolicy({ fallbackDns: servers })),
+        ...[
+          'dns.example.org',
+          '10.0.0.10, 10.0.0.11',
+          '10.0.0.300',
+          '10.0.0.010',
+          'https://1.1.1.1',
+          '2001:db8::zz',
+          '/etc/upstream.conf',
+        ].map((servers) => withPolicy({ fallbackDns: servers })),
+        withPolicy({ fallbackDns: 'dns.example.org' }, { deployment: { image: 'coredns/coredns:1.14.3' } }),
+      ],
       good: [
         ...[
           '10.0.0.10 10.0.0.11:5353',

@@ -105,6 +105,13 @@ export const etcdDeployment: readonly Rule[] = [
         etcd({ persistence: { volumeClaim: { size: '2Gi' } } }),
         etcd({ extraArgs: ['--quota-backend-bytes=8589934592'] }),
         etcd({ extraArgs: ['--quota-backend-bytes', '-1'] }),
+        etcd({ persistence: { volumeClaim: { size: '2560Mi' } } }),
+        ...['2560Mi', '2561Mi'].map((volume) =>
+          etcd({
+            extraArgs: ['--quota-backend-bytes=3000000000'],
+            persistence: { volumeClaim: { size: volume } },
+          }),
+        ),
       ],
       good: [
         etcd({}),
@@ -112,6 +119,7 @@ export const etcdDeployment: readonly Rule[] = [
           extraArgs: ['--quota-backend-bytes=8589934592'],
           persistence: { volumeClaim: { size: '20Gi' } },
         }),
+        etcd({ persistence: { volumeClaim: { size: '2561Mi' } } }),
       ],
     },
   },
@@ -261,6 +269,7 @@ export const etcdImage: readonly Rule[] = [
         { overrides: withImage({ tag: '3.5.11-0' }) },
         { overrides: withImage({ tag: '3.4.29-0' }) },
         {},
+        { overrides: withImage({ tag: '3.6.0-0' }) },
       ],
     },
   },

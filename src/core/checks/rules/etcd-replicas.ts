@@ -75,7 +75,17 @@ export const embeddedEtcd: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [embedded(2), embedded(4)], good: [embedded(3), embedded(1)] },
+    examples: {
+      bad: [
+        embedded(2),
+        embedded(4),
+        embedded(6),
+        embedded(2, { nodes: 2 }),
+        embedded(2, { nodes: 3 }),
+        embedded(4, { previous: { chart: '0.38', values: embedded(4).overrides ?? {} } }),
+      ],
+      good: [embedded(3), embedded(1)],
+    },
   },
   {
     id: 'embedded-helm-bootstrap',
@@ -94,7 +104,7 @@ export const embeddedEtcd: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [embedded(3)],
+      bad: [embedded(3), embedded(2)],
       good: [embedded(1), embedded(3, { previous: { chart: '0.30', values: embedded(1).overrides ?? {} } })],
     },
   },
@@ -178,7 +188,7 @@ export const etcdReplicas: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [{ overrides: withMembers(9) }],
+      bad: [{ overrides: withMembers(9) }, { overrides: withMembers(8) }],
       good: [{ overrides: withMembers(7) }],
     },
   },
@@ -208,6 +218,7 @@ export const etcdReplicas: readonly Rule[] = [
       bad: [
         { overrides: withMembers(1, 3) },
         { overrides: withMembers(1), cluster: { intent: 'production' } },
+        { overrides: withMembers(1, 2) },
       ],
       good: [{ overrides: withMembers(3, 3) }, { overrides: withMembers(1) }],
     },

@@ -20,6 +20,14 @@ function database(dataSource: string, rest: JsonObject = {}): Example {
   return { overrides: { controlPlane: { backingStore: { database: { external } } } } }
 }
 const postgres = 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full'
+const sqliteFile = (replicas: number): Example => ({
+  overrides: {
+    controlPlane: {
+      backingStore: { database: { external: { enabled: true, dataSource: 'sqlite:///data/state.db' } } },
+      statefulSet: { highAvailability: { replicas }, persistence: { volumeClaim: { enabled: true } } },
+    },
+  },
+})
 
 /** Address of an external database. */
 export const externalDatabase: readonly Rule[] = [
@@ -245,6 +253,9 @@ export const externalDatabase: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [database('sqlite:///data/state.db')], good: [database(postgres)] },
+    examples: {
+      bad: [database('sqlite:///data/state.db'), sqliteFile(2)],
+      good: [database(postgres), sqliteFile(1)],
+    },
   },
 ]

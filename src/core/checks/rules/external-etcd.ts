@@ -214,6 +214,19 @@ export const externalEtcd: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [external({ endpoint: full.endpoint }, {}), external(full)], good: [{}] },
+    examples: {
+      bad: [
+        external({ endpoint: full.endpoint }, {}),
+        external(full),
+        {
+          overrides: {
+            controlPlane: {
+              backingStore: { etcd: { deploy: { enabled: true }, external: { endpoint: full.endpoint } } },
+            },
+          },
+        },
+      ],
+      good: [{}],
+    },
   },
 ]

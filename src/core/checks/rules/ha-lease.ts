@@ -65,8 +65,8 @@ export const haLease: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [leased(times(40, 40, 15)), leased({ leaseDuration: 30 })],
-      good: [leased(times(15, 10, 2)), leased({}), leased(times(40, 40, 15), 1)],
+      bad: [leased(times(40, 40, 15)), leased({ leaseDuration: 30 }), leased(times(1, 1, 1), 2)],
+      good: [leased(times(15, 10, 2)), leased({}), leased(times(40, 40, 15), 1), leased(times(41, 40, 15))],
     },
   },
   {
@@ -95,7 +95,10 @@ export const haLease: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [leased({ retryPeriod: 0 }), leased({ leaseDuration: null })], good: [leased({})] },
+    examples: {
+      bad: [leased({ retryPeriod: 0 }), leased({ leaseDuration: null }), leased({ retryPeriod: 0 }, 2)],
+      good: [leased({}), leased({ retryPeriod: 1 }), leased({ retryPeriod: 0 }, 1)],
+    },
   },
   {
     id: 'ha-lease-slow',
@@ -109,7 +112,10 @@ export const haLease: readonly Rule[] = [
       const message = t`If the leader fails, another replica may take over only after ${takeOver({ duration: lease, retry })[1]} seconds.`
       return [{ paths: [leaseDuration], message, fix: setAll(15, 10, 2) }]
     },
-    examples: { bad: [leased({ leaseDuration: 300 })], good: [leased({})] },
+    examples: {
+      bad: [leased({ leaseDuration: 300 }), leased({ leaseDuration: 121 }, 2)],
+      good: [leased({}), leased({ leaseDuration: 120 }), leased({ leaseDuration: 121 }, 1)],
+    },
   },
   {
     id: 'ha-lease-tight',
@@ -133,8 +139,20 @@ export const haLease: readonly Rule[] = [
       return [{ paths: causePaths, message, fix: setAll(60, 40, 15) }]
     },
     examples: {
-      bad: [leased(times(60, 19, 15)), leased(times(8, 6, 2))],
-      good: [leased(times(15, 10, 2)), leased({})],
+      bad: [
+        leased(times(60, 19, 15)),
+        leased(times(8, 6, 2)),
+        leased(times(9, 8, 5), 2),
+        leased(times(10, 3, 1)),
+      ],
+      good: [
+        leased(times(15, 10, 2)),
+        leased({}),
+        leased(times(10, 8, 5)),
+        leased(times(9, 8, 5), 1),
+        leased(times(60, 18, 15)),
+        leased(times(8, 8, 2)),
+      ],
     },
   },
   {
@@ -144,7 +162,10 @@ export const haLease: readonly Rule[] = [
     why: 'Leader election times are whole numbers of seconds, without a unit.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.36.1'],
     check: ({ values }) => timings.flatMap((path) => typeProblem(values, path)),
-    examples: { bad: [leased({ leaseDuration: '60s' }), leased({ retryPeriod: '15' })], good: [leased({})] },
+    examples: {
+      bad: [leased({ leaseDuration: '60s' }), leased({ retryPeriod: '15' }), leased({ leaseDuration: '1m' })],
+      good: [leased({})],
+    },
   },
   {
     id: 'ha-lease-unused',
@@ -182,8 +203,8 @@ export const haLease: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [leased(times(60, 18, 15)), leased({ retryPeriod: 40 })],
-      good: [leased(times(60, 19, 15)), leased({})],
+      bad: [leased(times(60, 18, 15)), leased({ retryPeriod: 40 }), leased(times(2, 1, 1), 2)],
+      good: [leased(times(60, 19, 15)), leased({}), leased(times(60, 18, 15), 1)],
     },
   },
 ]

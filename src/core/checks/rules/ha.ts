@@ -39,7 +39,7 @@ export const haReplicas: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [{ overrides: onEtcd(1) }],
+      bad: [{ overrides: onEtcd(1) }, { overrides: onEtcd(1, 2) }],
       good: [{ overrides: onEtcd(3) }, { overrides: onEtcd(1, 1) }],
     },
   },
@@ -73,7 +73,10 @@ export const haReplicas: readonly Rule[] = [
             },
           ]
         : [],
-    examples: { bad: [{ overrides: onEtcd(3) }], good: [{}] },
+    examples: {
+      bad: [{ overrides: onEtcd(3) }, { overrides: onEtcd(2) }],
+      good: [{}, { overrides: onEtcd(1) }],
+    },
   },
   {
     id: 'ha-replicas-invalid',
@@ -94,8 +97,9 @@ export const haReplicas: readonly Rule[] = [
       bad: [
         { overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: -1 } } } } },
         { overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: '3' } } } } },
+        { overrides: onEtcd(-1) },
       ],
-      good: [{ overrides: onEtcd(3) }],
+      good: [{ overrides: onEtcd(3) }, { overrides: onEtcd(0) }],
     },
   },
   {
@@ -114,7 +118,7 @@ export const haReplicas: readonly Rule[] = [
             },
           ]
         : [],
-    examples: { bad: [{ overrides: onEtcd(7) }], good: [{ overrides: onEtcd(5) }] },
+    examples: { bad: [{ overrides: onEtcd(7) }, { overrides: onEtcd(6) }], good: [{ overrides: onEtcd(5) }] },
   },
   {
     id: 'ha-replicas-zero',
@@ -200,6 +204,17 @@ export const haSafety: readonly Rule[] = [
             },
           },
         },
+        {
+          overrides: {
+            controlPlane: {
+              ...ha,
+              statefulSet: {
+                highAvailability: { replicas: 2 },
+                probes: { livenessProbe: { enabled: false } },
+              },
+            },
+          },
+        },
       ],
       good: [
         { overrides: { controlPlane: { statefulSet: { probes: { readinessProbe: { enabled: false } } } } } },
@@ -245,6 +260,7 @@ export const haSafety: readonly Rule[] = [
             rbac: { role: { overwriteRules: [{ apiGroups: [''], resources: ['pods'], verbs: ['*'] }] } },
           },
         },
+        { overrides: { ...onEtcd(2), rbac: { role: { enabled: false } } } },
       ],
       good: [{ overrides: { rbac: { role: { enabled: false } } } }],
     },
@@ -334,6 +350,16 @@ export const haSqliteReplicas: Rule = {
             backingStore: { database: { embedded: { enabled: true } } },
             statefulSet: { highAvailability: { replicas: 2 } },
           },
+        },
+      },
+      ...['0.20', '0.21'].map((chart) => ({
+        chart,
+        overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 2 } } } },
+      })),
+      {
+        chart: '0.36',
+        overrides: {
+          controlPlane: { standalone: { enabled: true }, statefulSet: { highAvailability: { replicas: 2 } } },
         },
       },
     ],

@@ -122,6 +122,7 @@ export const hints: readonly Rule[] = [
         { chart: '0.36', overrides: { serviceCIDR: '10.96.0.0/12' } },
         { chart: '0.36', overrides: { exportKubeConfig: { secret: { name: 'kubeconfig' } } } },
         { chart: '0.24', overrides: { pro: true } },
+        { chart: '0.36', overrides: { serviceCIDR: '10.96.0.0/12', privateNodes: { enabled: true } } },
       ],
       good: [{}],
     },
@@ -186,7 +187,13 @@ export const hints: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [{ cluster: { platform: 'openshift' }, overrides: asUser(10001) }],
+      bad: [
+        { cluster: { platform: 'openshift' }, overrides: asUser(10001) },
+        ...[1, 999_999_999, 1_000_000_000].map((user): Example => ({
+          cluster: { platform: 'openshift' },
+          overrides: asUser(user),
+        })),
+      ],
       good: [{ overrides: asUser(10001) }, { cluster: { platform: 'openshift' } }],
     },
   },

@@ -84,7 +84,12 @@ export const chartRejects: Rule = {
     return rejection && !isOfPlaceholder ? [problemOf(context, rejection)] : []
   },
   examples: {
-    bad: [taken({ controlPlane: { ingress: null } }), taken({ rbac: null }), taken({ sync: null })],
+    bad: [
+      taken({ controlPlane: { ingress: null } }),
+      taken({ rbac: null }),
+      taken({ sync: null }),
+      taken({ experimental: { deploy: { host: { manifestsTemplate: '{{ fail "no" }}' } } } }),
+    ],
     good: [taken({ controlPlane: { ingress: { labels: null } } }), {}],
   },
 }

@@ -73,8 +73,28 @@ export const hostNamespace: readonly Rule[] = [
       )
     },
     examples: {
-      bad: [{ chart: '0.38', host: limited('16Gi', '16Gi') }],
-      good: [{ chart: '0.38', host: limited('16Gi', '12Gi') }, {}],
+      bad: [
+        { chart: '0.38', host: limited('16Gi', '16Gi') },
+        { chart: '0.38', host: limited('319Mi', '0') },
+        {
+          chart: '0.38',
+          host: {
+            quotas: [
+              {
+                namespace,
+                name: 'team',
+                hard: { pods: '1', 'count/serviceaccounts': '2' },
+                used: { 'count/serviceaccounts': '1' },
+              },
+            ],
+          },
+        },
+      ],
+      good: [
+        { chart: '0.38', host: limited('16Gi', '12Gi') },
+        {},
+        { chart: '0.38', host: limited('320Mi', '0') },
+      ],
     },
   },
 ]

@@ -69,6 +69,9 @@ const node = (rest: Partial<HostNode> = {}): HostNode => ({
   memory: '8Gi',
   ...rest,
 })
+/** For examples: one node in each of these zones. */
+export const nodesIn = (...zones: readonly string[]): readonly HostNode[] =>
+  zones.map((zone, index) => node({ name: `worker-${index + 1}`, zone }))
 const on = (nodes: readonly HostNode[], statefulSet: NonNullable<Example['overrides']>): Example => ({
   overrides: { controlPlane: { statefulSet } },
   host: { nodes },
@@ -106,7 +109,17 @@ export const hostNodes: readonly Rule[] = [
         ]
       }),
     examples: {
-      bad: [on([node()], amd64), on([tainted], {}), on([node()], { resources: { requests: { cpu: '8' } } })],
+      bad: [
+        on([node()], amd64),
+        on([tainted], {}),
+        on([node()], { resources: { requests: { cpu: '8' } } }),
+        ...[4, 5].map((length) =>
+          on(
+            Array.from({ length }, (_, index) => node({ name: `worker-${index + 1}` })),
+            amd64,
+          ),
+        ),
+      ],
       good: [
         on([node({ arch: 'amd64' })], amd64),
         on([node(), { ...tainted, arch: 'amd64' }], tolerant),

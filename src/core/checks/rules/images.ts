@@ -99,7 +99,18 @@ export const imageRules: readonly Rule[] = [
       return [{ paths: [repositoryPath], message, fix: suggestedFix }]
     },
     examples: {
-      bad: [controlPlane({ repository: 'loft-sh/vcluster' })],
+      bad: [
+        controlPlane({ repository: 'loft-sh/vcluster' }),
+        ...['0.24', '0.25'].map((chart) => ({ ...controlPlane({ repository: 'loft-sh/vcluster' }), chart })),
+        {
+          overrides: {
+            controlPlane: {
+              coredns: { embedded: true },
+              statefulSet: { image: { repository: 'loft-sh/vcluster' } },
+            },
+          },
+        },
+      ],
       good: [controlPlane({ repository: 'loft-sh/vcluster-oss' }), {}],
     },
   },
@@ -227,6 +238,7 @@ export const imageRules: readonly Rule[] = [
         controlPlane({ tag: 'v0.36.1' }),
         controlPlane({ tag: 'v1.33.4' }),
         controlPlane({ tag: '1.33.4' }),
+        ...['v0.24.2', 'v0.24.3'].map((tag) => ({ ...controlPlane({ tag }), chart: '0.24' })),
       ],
       good: [controlPlane({ tag: '0.36.1' })],
     },

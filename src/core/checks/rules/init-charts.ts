@@ -117,7 +117,11 @@ const chartRepoRepeatsName: Rule = {
       ),
     })),
   examples: {
-    bad: [installing({ ...podinfo, repo: `${podinfo.repo}/podinfo` })],
+    bad: [
+      installing({ ...podinfo, repo: `${podinfo.repo}/podinfo` }),
+      installing({ ...podinfo, repo: 'oci://ghcr.io/podinfo' }),
+      installing({ ...podinfo, repo: 'oci://ghcr.io/charts/podinfo' }),
+    ],
     good: [
       installing(podinfo),
       installing({ name: 'podinfo', repo: 'https://stefanprodan.github.io/podinfo' }),

@@ -76,6 +76,12 @@ const manifest = (apiVersion: string, kind: string, rest = ''): string =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n${rest}`
 const applying = (manifests: string, rest: JsonObject = {}) => deploying({ manifests }, rest)
 const configMap = (rest: string) => applying(manifest('v1', 'ConfigMap', rest))
+const flowSchemaOn = (tag: string) => ({
+  ...applying(manifest('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema'), {
+    controlPlane: { distro: { k8s: { image: { tag } } } },
+  }),
+  chart: '0.36',
+})
 
 export const initObjectRejected: Rule = {
   id: 'manifest-rejected',
@@ -99,6 +105,7 @@ export const initObjectRejected: Rule = {
       applying(manifest('policy/v1beta1', 'PodDisruptionBudget')),
       applying(manifest('apiextensions.k8s.io/v1beta1', 'CustomResourceDefinition')),
       applying(manifest('v1', 'Service', 'spec:\n  ports:\n    - port: 70000\n')),
+      flowSchemaOn('v1.32.1'),
     ],
     good: [
       configMap('data:\n  a: "5"\nunknown: field\n'),
@@ -106,6 +113,7 @@ export const initObjectRejected: Rule = {
       applying(
         'apiVersion: v1\nkind: List\nitems:\n  - { apiVersion: v1, kind: Secret, metadata: { name: a } }\n',
       ),
+      flowSchemaOn('v1.31.1'),
     ],
   },
 }

@@ -90,6 +90,11 @@ export const kubernetesTagRules: readonly Rule[] = [
           controllerManager: { image: { tag: 'v1.31.1' } },
           scheduler: { image: { tag: 'v1.29.6' } },
         }),
+        k8s({
+          apiServer: { image: { tag: 'v1.31.1' } },
+          controllerManager: { image: { tag: 'v1.31.1' } },
+          scheduler: { image: { tag: 'v1.29.6' } },
+        }),
       ],
       good: [
         {},
@@ -120,12 +125,15 @@ export const kubernetesTagRules: readonly Rule[] = [
         k8s({ version: '1.32.1' }),
         k8s({ version: 'v1.31' }),
         k8s({ image: { tag: 'v1.35.0+build1' } }, { chart: '0.36' }),
+        k8s({ version: 'v1.32.0-rc.1' }, { chart: '0.25' }),
+        k8s({ image: { tag: '1.32.1' } }, { chart: '0.25' }),
       ],
       good: [
         {},
         k8s({ version: 'v1.31.1' }),
         k8s({ image: { tag: 'v1.35.0-full' } }, { chart: '0.36' }),
         k8s({ version: 'v1.32.0-rc.1' }, { chart: '0.24' }),
+        k8s({ version: 'v1.32.1-own', image: { repository: 'team/kubernetes' } }, { chart: '0.25' }),
       ],
     },
   },
@@ -168,6 +176,7 @@ export const kubernetesTagRules: readonly Rule[] = [
       bad: [
         k8s({ version: 'v1.34.0', image: { tag: 'v1.35.0' } }, { chart: '0.36' }),
         k8s({ version: 'v1.31.1', apiServer: { image: { tag: 'v1.30.2' } } }, { chart: '0.24' }),
+        k8s({ version: 'v1.31.1', image: { tag: 'v1.30.2' } }, { chart: '0.25' }),
       ],
       good: [k8s({ version: 'v1.31.1' }), k8s({ image: { tag: 'v1.35.0' } }, { chart: '0.36' })],
     },

@@ -134,7 +134,10 @@ export const kubernetesVersionRules: readonly Rule[] = [
       return [{ paths: [tenant.path], message, fix: runVersion(context, tagOf(context, 32) ?? 'v1.32.1') }]
     },
     examples: {
-      bad: [k8s({ version: 'v1.31.1' }, { cluster: { kubeVersion: '1.34' } })],
+      bad: [
+        k8s({ version: 'v1.31.1' }, { cluster: { kubeVersion: '1.34' } }),
+        k8s({ version: 'v1.30.2' }, { cluster: { kubeVersion: '1.34' } }),
+      ],
       good: [
         k8s({ version: 'v1.32.1' }, { cluster: { kubeVersion: '1.34' } }),
         k8s({ version: 'v1.31.1' }, { cluster: { kubeVersion: '1.33' } }),

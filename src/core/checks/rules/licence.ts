@@ -105,6 +105,11 @@ export const licence: readonly Rule[] = [
           chart: '0.32',
         },
         { overrides: { sleep: { auto: { afterInactivity: '1h' } } }, chart: '0.36' },
+        { overrides: { controlPlane: { ...embedded, statefulSet: { highAvailability: { replicas: 2 } } } } },
+        ...['0.34', '0.35'].map((chart) => ({
+          chart,
+          overrides: { sync: { toHost: { customResources: { 'widgets.example.com': { enabled: true } } } } },
+        })),
       ],
       good: [
         dns({ cluster: { licence: 'free' } }),

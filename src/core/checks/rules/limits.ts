@@ -80,10 +80,18 @@ export const limitRangeRules: readonly Rule[] = [
           { limitRange: { enabled: true } },
           { controlPlane: { statefulSet: { resources: { requests: { cpu: '2' } } } } },
         ),
+        policies(
+          { limitRange: { enabled: true } },
+          { controlPlane: { statefulSet: { resources: { requests: { cpu: '1001m' } } } } },
+        ),
       ],
       good: [
         policies({ limitRange: { enabled: true } }),
         { overrides: { controlPlane: { statefulSet: { resources: { requests: { cpu: '2' } } } } } },
+        policies(
+          { limitRange: { enabled: true } },
+          { controlPlane: { statefulSet: { resources: { requests: { cpu: '1' } } } } },
+        ),
       ],
     },
   },
@@ -120,7 +128,11 @@ export const limitRangeRules: readonly Rule[] = [
       )
     },
     examples: {
-      bad: [policies({ limitRange: { enabled: true } }), policies({ resourceQuota: { enabled: true } })],
+      bad: [
+        policies({ limitRange: { enabled: true } }),
+        policies({ resourceQuota: { enabled: true } }),
+        policies({ limitRange: { enabled: true, default: { cpu: '1999m' } } }),
+      ],
       good: [
         {},
         policies({ limitRange: { enabled: true, default: { cpu: '4' } } }),
@@ -128,6 +140,7 @@ export const limitRangeRules: readonly Rule[] = [
           { limitRange: { enabled: true } },
           { controlPlane: { statefulSet: { resources: { limits: { cpu: '2' } } } } },
         ),
+        policies({ limitRange: { enabled: true, default: { cpu: '2' } } }),
       ],
     },
   },
@@ -195,8 +208,13 @@ export const resourceUnits: readonly Rule[] = [
         onEtcd({ limits: { memory: '2gi' } }),
         withResources({ requests: { cpu: '500 m' } }),
         withResources({ limits: { memory: '2 cores' } }),
+        withResources({ requests: { cpu: -1 } }),
       ],
-      good: [withResources({ limits: { memory: '4Gi', cpu: 2 } }), {}],
+      good: [
+        withResources({ limits: { memory: '4Gi', cpu: 2 } }),
+        {},
+        withResources({ requests: { cpu: 0 } }),
+      ],
     },
   },
   {
@@ -238,8 +256,17 @@ export const resourceUnits: readonly Rule[] = [
         withResources({ requests: { cpu: 500 }, limits: { cpu: 500 } }),
         withResources({ requests: { cpu: '500M' } }),
         withResources({ requests: { cpu: '2Gi' } }),
+        ...[65_536, 65_537].map((memory) =>
+          withResources({ requests: { memory }, limits: { memory: '128Gi' } }),
+        ),
+        ...['16383Ki', 0, 15, 16].map((memory) => withResources({ requests: { memory } })),
+        ...[64, '1k'].map((cpu) => withResources({ requests: { cpu } })),
       ],
-      good: [withResources({ requests: { memory: '512Mi', cpu: '500m' } })],
+      good: [
+        withResources({ requests: { memory: '512Mi', cpu: '500m' } }),
+        withResources({ requests: { memory: '16Mi', cpu: 63 } }),
+        withResources({ requests: { cpu: '999.5' } }),
+      ],
     },
   },
 ]
@@ -364,10 +391,17 @@ export const ownPods: readonly Rule[] = [
     docs: ['https://kubernetes.io/docs/concepts/policy/limit-range/', 'loft-sh/vcluster issue 1678'],
     check: (context) => (isPolicyRendered(context, limitSwitch) ? beyondRange(context) : []),
     examples: {
-      bad: [{ chart: '0.36', ...policies({ limitRange: { enabled: true, min: { cpu: '50m' } } }) }],
+      bad: [
+        { chart: '0.36', ...policies({ limitRange: { enabled: true, min: { cpu: '50m' } } }) },
+        { chart: '0.36', ...policies({ limitRange: { enabled: true, max: { memory: '4095Mi' } } }) },
+      ],
       good: [
         policies({ limitRange: { enabled: true, min: { cpu: '10m' } } }),
         policies({ limitRange: { enabled: true } }),
+        {
+          chart: '0.36',
+          ...policies({ limitRange: { enabled: true, min: { cpu: '20m' }, max: { memory: '4Gi' } } }),
+        },
       ],
     },
   },

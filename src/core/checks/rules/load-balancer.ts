@@ -217,6 +217,13 @@ export const loadBalancerRules: readonly Rule[] = [
           },
           cluster: { platform: 'aks' },
         },
+        {
+          overrides: {
+            ...balanced('aks', noPorts).overrides,
+            policies: { resourceQuota: { enabled: true, quota: { 'services.nodeports': 1 } } },
+          },
+          cluster: { platform: 'aks' },
+        },
       ],
       good: [
         balanced('eks'),

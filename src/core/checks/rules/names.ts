@@ -26,6 +26,10 @@ const longRelease = {
   name: 'payments-production',
   namespace: 'vcluster-payments-production-europe-west-a',
 }
+const withNamespaceOf = (length: number) => ({
+  release: { name: 'payments1', namespace: 'n'.repeat(length) },
+  overrides: { sync: { fromHost: { nodes: { enabled: true } } } },
+})
 
 export const clusterRoleName: Rule = {
   id: 'clusterrole-name-truncated',
@@ -41,10 +45,15 @@ export const clusterRoleName: Rule = {
     return [{ paths: [], field: 'release.namespace', message, fix: shorten(context) }]
   },
   examples: {
-    bad: [{ release: longRelease, overrides: { sync: { fromHost: { nodes: { enabled: true } } } } }],
+    bad: [
+      { release: longRelease, overrides: { sync: { fromHost: { nodes: { enabled: true } } } } },
+      withNamespaceOf(49),
+      withNamespaceOf(50),
+    ],
     good: [
       { overrides: { sync: { fromHost: { nodes: { enabled: true } } } } },
       { release: longRelease, overrides: { rbac: { clusterRole: { enabled: false } } } },
+      withNamespaceOf(48),
     ],
   },
 }
@@ -98,8 +107,9 @@ export const namespace: readonly Rule[] = [
         { release: { namespace: 'Team_A' } },
         { release: { namespace: 'n'.repeat(64) } },
         { release: { namespace: '1e3' } },
+        { release: { namespace: `${'n'.repeat(62)}_` } },
       ],
-      good: [{ release: { namespace: '1-team' } }],
+      good: [{ release: { namespace: '1-team' } }, { release: { namespace: 'n'.repeat(63) } }],
     },
   },
   {
@@ -246,8 +256,16 @@ export const releaseName: readonly Rule[] = [
             rename(release.name === '' ? 'my-vcluster' : release.name),
           ),
     examples: {
-      bad: [{ release: { name: '1st-cluster' } }, { release: { name: 'Team.A' } }, { release: { name: '' } }],
-      good: [{ release: { name: 'team-a' } }],
+      bad: [
+        { release: { name: '1st-cluster' } },
+        { release: { name: 'Team.A' } },
+        { release: { name: '' } },
+        { release: { name: '1st-cluster' }, cluster: { kubeVersion: '1.35' } },
+      ],
+      good: [
+        { release: { name: 'team-a' } },
+        { release: { name: '1st-cluster' }, cluster: { kubeVersion: '1.36' } },
+      ],
     },
   },
   {

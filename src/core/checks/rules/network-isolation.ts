@@ -166,6 +166,7 @@ const rules: readonly Rule[] = [
           { extraWorkloadRules: [{ to: [peer('other')] }, { ports: [{ port: 53 }] }] },
           '0.28',
         ),
+        isolated(withDatabase, { workload: { egress: [{ ports: [{ port: 5353 }] }] } }, '0.36'),
       ],
       good: [
         isolated(withDatabase, { workload: { egress: [{ to: [peer('db')] }] } }, '0.36'),

@@ -223,7 +223,14 @@ export const networkPolicyRules: readonly Rule[] = [
       return [{ paths: [enabled], message, fix: fix.confirm(t`Allow DNS`, ...edits) }]
     },
     examples: {
-      bad: [{ ...plain, cluster: { platform: 'openshift' } }],
+      bad: [
+        { ...plain, cluster: { platform: 'openshift' } },
+        ...['0.24', '0.25'].map((chart): Example => ({
+          ...plain,
+          chart,
+          cluster: { platform: 'openshift' },
+        })),
+      ],
       good: [
         plain,
         {
@@ -274,7 +281,18 @@ export const networkPolicyRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [database({})],
+      bad: [
+        database({}),
+        ...['0.24', '0.25'].map((chart) => ({ ...database({}), chart })),
+        ...[
+          { database: { external: { enabled: true, dataSource: 'postgres://vc@db.example.com/team' } } },
+          { database: { external: { enabled: true, dataSource: 'mysql://vc@tcp(db.example.com)/team' } } },
+          { etcd: { external: { enabled: true, endpoint: 'etcd.example.com' } } },
+        ].map((backingStore: JsonObject) => ({
+          chart: '0.36',
+          ...database({}, { controlPlane: { backingStore } }),
+        })),
+      ],
       good: [
         plain,
         { chart: '0.36', ...database({ controlPlane: { egress: [{ ports: [{ port: 5432 }] }] } }) },
@@ -332,7 +350,20 @@ export const networkPolicyRules: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [plain],
+      bad: [
+        plain,
+        {
+          chart: '0.36',
+          overrides: {
+            policies: {
+              networkPolicy: {
+                enabled: true,
+                workload: { egress: [{ ports: [{ port: 53 }, { port: 5353 }] }] },
+              },
+            },
+          },
+        },
+      ],
       good: [
         {},
         {
@@ -350,6 +381,12 @@ export const networkPolicyRules: readonly Rule[] = [
                 outgoingConnections: { ipBlock: { except: ['169.254.0.0/16'] } },
               },
             },
+          },
+        },
+        {
+          chart: '0.31',
+          overrides: {
+            policies: { networkPolicy: { enabled: true, workload: { publicEgress: { enabled: false } } } },
           },
         },
       ],

@@ -108,7 +108,10 @@ export const persistenceRules: readonly Rule[] = [
       return [{ paths: [enabled], message, fix: fix.safe(t`Use a persistent volume`, toAuto) }]
     },
     examples: {
-      bad: [claimed(false, 'embedded')],
+      bad: [
+        claimed(false, 'embedded'),
+        ...['0.20', '0.21'].map((chart) => ({ ...claimed(false, 'embedded'), chart })),
+      ],
       good: [claimed('auto', 'embedded'), claimed(false, 'deploy')],
     },
   },
@@ -276,7 +279,10 @@ export const volumeSnapshotRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [{ overrides: { sync: { toHost: { volumeSnapshots: { enabled: true } } } } }],
+      bad: [
+        { overrides: { sync: { toHost: { volumeSnapshots: { enabled: true } } } } },
+        { overrides: { sync: { toHost: { volumeSnapshotContents: { enabled: true } } } } },
+      ],
       good: [
         {
           overrides: {

@@ -30,6 +30,14 @@ const routed = (cluster: Partial<Cluster>): Example => ({
   overrides: { controlPlane: { ingress: { enabled: true, host: 'a.example.com' } } },
   cluster,
 })
+const onK3sPort = (port: number): Example => ({
+  overrides: {
+    controlPlane: {
+      service: { spec: { type: 'LoadBalancer', ports: [{ name: 'https', port, targetPort: 8443 }] } },
+    },
+  },
+  cluster: { platform: 'k3s' },
+})
 
 /** What a platform lacks, or changes automatically. */
 export const platformHints: readonly Rule[] = [
@@ -96,8 +104,13 @@ export const platformHints: readonly Rule[] = [
       return [{ paths: [serviceType], message }]
     },
     examples: {
-      bad: [balanced({ platform: 'rke2' }), balanced({ platform: 'talos' }), balanced({ platform: 'k3s' })],
-      good: [balanced({ platform: 'gke' })],
+      bad: [
+        balanced({ platform: 'rke2' }),
+        balanced({ platform: 'talos' }),
+        balanced({ platform: 'k3s' }),
+        onK3sPort(443),
+      ],
+      good: [balanced({ platform: 'gke' }), onK3sPort(444)],
     },
   },
 ]

@@ -49,8 +49,18 @@ export const privateNetworks: Rule = {
     ]
   },
   examples: {
-    bad: [networks({ podCIDR: '10.96.0.0/11', serviceCIDR: '10.100.0.0/16' })],
-    good: [networks({ podCIDR: '10.64.0.0/16', serviceCIDR: '10.100.0.0/16' }), {}],
+    bad: [
+      networks({ podCIDR: '10.96.0.0/11', serviceCIDR: '10.100.0.0/16' }),
+      networks({ podCIDR: '10.99.0.0/32', serviceCIDR: '10.99.0.0/16' }),
+      networks({ podCIDR: '10.99.255.255/32', serviceCIDR: '10.99.0.0/16' }),
+    ],
+    good: [
+      networks({ podCIDR: '10.64.0.0/16', serviceCIDR: '10.100.0.0/16' }),
+      {},
+      networks({ podCIDR: '10.99.0.0/16', serviceCIDR: '10.100.0.0/16' }),
+      networks({ podCIDR: '10.99.0.0/33', serviceCIDR: '10.99.0.0/16' }),
+      networks({ podCIDR: '10.99.0.256/32', serviceCIDR: '10.99.0.0/16' }),
+    ],
   },
 }
 
@@ -135,6 +145,8 @@ export const privateNodeRules: readonly Rule[] = [
       bad: [
         withNodes({ controlPlane: { coredns: { embedded: true } } }),
         withNodes({ integrations: { metricsServer: { enabled: true } } }),
+        { ...withNodes({ experimental: { isolatedControlPlane: { enabled: true } } }), chart: '0.27' },
+        { ...withNodes({ controlPlane: { distro: { k3s: { enabled: true } } } }), chart: '0.32' },
       ],
       good: [withNodes(), { overrides: { controlPlane: { coredns: { embedded: true } } } }],
     },

@@ -102,6 +102,15 @@ const withEnv = (env: JsonArray, backingStore?: JsonObject): Example => ({
   release: { name: 'shop' },
   overrides: { controlPlane: { ...(backingStore && { backingStore }), statefulSet: { env } } },
 })
+const embeddedWith = (replicas: number): Example => ({
+  release: { name: 'shop' },
+  overrides: {
+    controlPlane: {
+      backingStore: { etcd: { embedded: { enabled: true } } },
+      statefulSet: { env: [https, exempt('$(KUBERNETES_SERVICE_HOST)')], highAvailability: { replicas } },
+    },
+  },
+})
 
 export const noProxyIncomplete: Rule = {
   id: 'no-proxy-incomplete',
@@ -118,11 +127,13 @@ export const noProxyIncomplete: Rule = {
       withEnv([https, exempt('localhost,.svc,10.0.0.0/8')], deployed),
       withEnv([https, exempt('localhost,127.0.0.1,.svc,kubernetes.default')]),
       withEnv([https], deployed),
+      embeddedWith(2),
     ],
     good: [
       withEnv([https, exempt('shop-etcd,.svc,10.0.0.0/8')], deployed),
       withEnv([https, exempt('$(VCLUSTER_NAME)-etcd,$(KUBERNETES_SERVICE_HOST)')], deployed),
       withEnv([{ ...https, name: 'HTTP_PROXY' }], deployed),
+      embeddedWith(1),
     ],
   },
 }

@@ -105,8 +105,13 @@ const quotaDefaultTwinWins: Rule = {
     })
   },
   examples: {
-    bad: [limited({ pods: 200 }), limited({ memory: '64Gi' })],
-    good: [limited({ 'count/pods': 200 }), limited({ pods: 10 }), limited({ pods: 200, 'count/pods': 300 })],
+    bad: [limited({ pods: 200 }), limited({ memory: '64Gi' }), limited({ pods: 21 })],
+    good: [
+      limited({ 'count/pods': 200 }),
+      limited({ pods: 10 }),
+      limited({ pods: 200, 'count/pods': 300 }),
+      limited({ pods: 20 }),
+    ],
   },
 }
 

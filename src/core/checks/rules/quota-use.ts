@@ -158,6 +158,12 @@ const limited = (map: JsonObject, rest: JsonObject = {}): Example => ({
   overrides: { policies: { resourceQuota: { enabled: true, quota: map } }, ...rest },
 })
 const size = { cpu: '4', memory: '8Gi' }
+const twoReplicas = {
+  controlPlane: {
+    backingStore: { etcd: { deploy: { enabled: true } } },
+    statefulSet: { highAvailability: { replicas: 2 } },
+  },
+}
 
 export const quotaTooSmall: Rule = {
   id: 'quota-too-small',
@@ -195,12 +201,24 @@ export const quotaTooSmall: Rule = {
           },
         },
       ),
+      limited({ 'count/serviceaccounts': 2 }),
+      limited({ 'count/controllerrevisions.apps': 0 }),
+      limited({ 'count/replicasets.apps': 0 }, twoReplicas),
+      limited({ 'count/leases.coordination.k8s.io': 0 }, twoReplicas),
     ],
     good: [
       limited({}),
       limited({ 'count/pods': 2, 'count/secrets': 4, 'count/services': 3, 'count/statefulsets.apps': 1 }),
       limited({ 'count/deployments.apps': 0, 'count/widgets.example.com': 0 }),
       {},
+      limited({
+        'count/leases.coordination.k8s.io': 0,
+        'count/serviceaccounts': 3,
+        'count/controllerrevisions.apps': 1,
+      }),
+      { ...limited({ 'count/configmaps': 3 }), chart: '0.36' },
+      limited({ 'count/leases.coordination.k8s.io': 1, 'count/replicasets.apps': 1 }, twoReplicas),
+      { ...limited({ 'count/secrets': 3 }), cluster: { tool: 'argo-cd' } },
     ],
   },
 }

@@ -88,7 +88,7 @@ export const tenantQuota: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [policies({ resourceQuota: { enabled: true } })],
+      bad: [policies({ resourceQuota: { enabled: true } }), policies({ limitRange: { enabled: true } })],
       good: [{}, policies({ resourceQuota: { enabled: true }, limitRange: { enabled: true } })],
     },
   },
@@ -196,6 +196,7 @@ export const tenantQuota: readonly Rule[] = [
           { 'services.loadbalancers': 2, 'services.nodeports': 1 },
           service({ type: 'LoadBalancer' }),
         ),
+        withQuota({ 'services.loadbalancers': 2, 'services.nodeports': 1 }),
       ],
       good: [
         policies({ resourceQuota: { enabled: true } }),

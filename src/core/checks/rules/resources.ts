@@ -126,8 +126,14 @@ export const resourceRules: readonly Rule[] = [
       bad: [
         withMainResources({ limits: { cpu: '500m' } }),
         withMainResources({ limits: { memory: '512Mi' } }),
+        ...['501m', '999m'].map((cpu) => withMainResources({ limits: { cpu } })),
+        withMainResources({ limits: { memory: '1023Mi' } }),
       ],
-      good: [{}, withMainResources({ limits: { cpu: '1', memory: '1Gi' } })],
+      good: [
+        {},
+        withMainResources({ limits: { cpu: '1', memory: '1Gi' } }),
+        withMainResources({ limits: { cpu: 0 } }),
+      ],
     },
   },
   {
@@ -183,6 +189,11 @@ export const resourceRules: readonly Rule[] = [
       bad: [
         production,
         { overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } } } },
+        withMainResources({}, { highAvailability: { replicas: 2 } }),
+        ...['1023Mi', '1Gi'].map((memory) => ({
+          ...withMainResources({ limits: { memory } }),
+          ...production,
+        })),
       ],
       good: [{}, { ...withMainResources({ requests: { memory: '1Gi' } }), ...production }],
     },
@@ -253,6 +264,7 @@ export const resourceRules: readonly Rule[] = [
       bad: [
         { ...onEtcd({}), ...production },
         { ...withMainResources({ limits: { memory: null } }), ...production },
+        ...['2Gi', '2049Mi'].map((memory) => ({ ...onEtcd({ requests: { memory } }), ...production })),
       ],
       good: [onEtcd({}), { ...onEtcd({ limits: { memory: '2Gi' } }), ...production }],
     },

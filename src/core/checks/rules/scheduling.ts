@@ -79,7 +79,7 @@ export const podManagement: readonly Rule[] = [
             },
           ]
         : [],
-    examples: { bad: [etcdOrdered(3)], good: [etcdOrdered(1), etcdOrdered(3, 'Parallel')] },
+    examples: { bad: [etcdOrdered(3), etcdOrdered(2)], good: [etcdOrdered(1), etcdOrdered(3, 'Parallel')] },
   },
   {
     id: 'podmanagement-invalid',

@@ -70,7 +70,10 @@ export const securityContext: readonly Rule[] = [
       return [{ paths: isRoot ? [user] : [extraRules], message, fix: leave }]
     },
     examples: {
-      bad: [{ cluster: { platform: 'openshift' } }],
+      bad: [
+        { cluster: { platform: 'openshift' } },
+        { ...secured({ containerSecurityContext: rootless }), cluster: { platform: 'openshift' } },
+      ],
       good: [
         {},
         {
@@ -137,7 +140,10 @@ export const securityContext: readonly Rule[] = [
       })
     },
     examples: {
-      bad: [secured({ containerSecurityContext: rootless }, initContexts)],
+      bad: [
+        secured({ containerSecurityContext: rootless }, initContexts),
+        secured({ containerSecurityContext: { runAsUser: 1 } }, initContexts),
+      ],
       good: [
         {},
         secured({ containerSecurityContext: rootless, podSecurityContext: { fsGroup: 12345 } }, initContexts),
@@ -176,10 +182,14 @@ export const securityContext: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [secured({ containerSecurityContext: rootless, podSecurityContext: { fsGroup: 12345 } })],
+      bad: [
+        secured({ containerSecurityContext: rootless, podSecurityContext: { fsGroup: 12345 } }),
+        secured({ containerSecurityContext: { runAsUser: 1 }, podSecurityContext: { fsGroup: 1 } }),
+      ],
       good: [
         {},
         secured({ containerSecurityContext: rootless, podSecurityContext: { fsGroup: 12345 } }, initContexts),
+        secured({ containerSecurityContext: rootless, podSecurityContext: { runAsUser: 1, fsGroup: 1 } }),
       ],
     },
   },

@@ -77,7 +77,10 @@ export const serviceRules: readonly Rule[] = [
           },
         },
       ],
-      good: [withService({ spec: { type: 'NodePort' }, httpsNodePort: 30443 })],
+      good: [
+        withService({ spec: { type: 'NodePort' }, httpsNodePort: 30443 }),
+        { overrides: { integrations: { istio: { enabled: true } } } },
+      ],
     },
   },
   {
@@ -95,8 +98,15 @@ export const serviceRules: readonly Rule[] = [
           fix: fix.safe(t`Choose the port automatically`, editFix.set(path, 0)),
         })),
     examples: {
-      bad: [withService({ spec: { type: 'NodePort' }, httpsNodePort: 8443 })],
-      good: [withService({ spec: { type: 'NodePort' }, httpsNodePort: 30443 }), {}],
+      bad: [
+        withService({ spec: { type: 'NodePort' }, httpsNodePort: 8443 }),
+        ...[29999, 32768].map((httpsNodePort) => withService({ spec: { type: 'NodePort' }, httpsNodePort })),
+      ],
+      good: [
+        withService({ spec: { type: 'NodePort' }, httpsNodePort: 30443 }),
+        {},
+        withService({ spec: { type: 'NodePort' }, httpsNodePort: 30000, kubeletNodePort: 32767 }),
+      ],
     },
   },
   {

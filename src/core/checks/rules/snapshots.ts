@@ -148,10 +148,13 @@ export const snapshotRules: readonly Rule[] = [
         auto({ schedule: '' }),
         auto({ timezone: 'Berlin' }),
         legacy(complete),
+        legacy(complete, '0.31'),
+        { ...auto({ schedule: 'daily' }), chart: '0.32' },
       ],
       good: [
         auto({ schedule: '@daily', timezone: 'America/New_York' }),
         legacy({ ...complete, enabled: false }),
+        legacy(complete, '0.32'),
       ],
     },
   },

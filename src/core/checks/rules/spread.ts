@@ -8,7 +8,7 @@ import type { HostStorageClass } from '../../cluster/host/host-facts.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { repeatedIn } from '../../text/values/group-by.ts'
 import { read, set, unset } from '../../text/values/tree.ts'
-import { nodesFor, zonesFor } from './host-nodes.ts'
+import { nodesFor, nodesIn, zonesFor } from './host-nodes.ts'
 import { findClass, isZoneRedundant } from '../../cluster/needs/fitting-class.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
@@ -117,6 +117,7 @@ export const spreadConstraints: readonly Rule[] = [
         { ...spread({ minDomains: 3 }), cluster: { zones: 3 } },
         { ...spread({ nodeTaintsPolicy: 'Honor' }), cluster: { zones: 3 } },
         spread({}),
+        { ...spread({}), cluster: { zones: 1 } },
       ],
     },
   },
@@ -146,11 +147,24 @@ export const spreadConstraints: readonly Rule[] = [
       bad: [
         { ...spread({ minDomains: 3 }), cluster: { zones: 2 } },
         { ...spread({ minDomains: 3 }), cluster: { zones: 1 } },
+        {
+          ...spread({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }),
+          host: { nodes: nodesIn('a', 'b') },
+        },
       ],
       good: [
         { ...spread({ minDomains: 3 }), cluster: { zones: 3 } },
         { ...spread({ minDomains: 3 }, 2), cluster: { zones: 2 } },
         spread({ minDomains: 3 }),
+        { ...spread({ minDomains: 2 }), cluster: { zones: 2 } },
+        {
+          ...spread({ topologyKey: 'kubernetes.io/hostname', minDomains: 2 }),
+          host: { nodes: nodesIn('a', 'b') },
+        },
+        {
+          ...spread({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }, 2),
+          host: { nodes: nodesIn('a', 'b') },
+        },
       ],
     },
   },
@@ -194,6 +208,7 @@ export const spreadConstraints: readonly Rule[] = [
             },
           },
         },
+        spread({ labelSelector: null }, 2),
       ],
       good: [{}, spread({}), spread({ labelSelector: { matchLabels: { app: 'vcluster' } } })],
     },
@@ -246,7 +261,11 @@ export const spreadConstraints: readonly Rule[] = [
     },
     examples: {
       bad: [spread({}), { ...spread({}), cluster: { zones: 0 } }],
-      good: [{ ...spread({}), cluster: { zones: 3 } }, spread({ whenUnsatisfiable: 'ScheduleAnyway' })],
+      good: [
+        { ...spread({}), cluster: { zones: 3 } },
+        spread({ whenUnsatisfiable: 'ScheduleAnyway' }),
+        { ...spread({}), cluster: { zones: 1 } },
+      ],
     },
   },
 ]

@@ -116,6 +116,23 @@ export const storageClass: readonly Rule[] = [
         etcdOn('standard', { platform: 'gke' }),
         etcdOn('slow-hdd'),
         sqliteOn('st1', { platform: 'eks', intent: 'production' }),
+        {
+          overrides: {
+            controlPlane: {
+              backingStore: {
+                etcd: {
+                  deploy: {
+                    enabled: true,
+                    statefulSet: {
+                      highAvailability: { replicas: 2 },
+                      persistence: { volumeClaim: { storageClass: 'standard' } },
+                    },
+                  },
+                },
+              },
+            },
+          },
+        },
       ],
       good: [etcdOn('premium-rwo', { platform: 'gke' }), etcdOn('standard'), sqliteOn('slow-hdd')],
     },

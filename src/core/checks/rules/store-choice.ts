@@ -170,6 +170,17 @@ export const storeChoice: readonly Rule[] = [
             },
           },
         },
+        {
+          overrides: {
+            controlPlane: {
+              backingStore: {
+                database: { embedded: { enabled: true } },
+                etcd: { deploy: { enabled: true } },
+              },
+              statefulSet: { highAvailability: { replicas: 2 } },
+            },
+          },
+        },
       ],
       good: [{ overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } } }],
     },
@@ -254,7 +265,13 @@ export const distroRules: readonly Rule[] = [
     docs: [migration],
     check: (context) => leaving(context, 'k0s', 26),
     examples: {
-      bad: [{ overrides: { controlPlane: { distro: { k0s: { enabled: true } } } } }],
+      bad: [
+        { overrides: { controlPlane: { distro: { k0s: { enabled: true } } } } },
+        ...['0.24', '0.25', '0.26'].map((chart) => ({
+          chart,
+          overrides: { controlPlane: { distro: { k0s: { enabled: true } } } },
+        })),
+      ],
       good: [{ overrides: { controlPlane: { distro: { k8s: { enabled: true } } } } }],
     },
   },
@@ -268,7 +285,14 @@ export const distroRules: readonly Rule[] = [
     docs: [migration, 'loft-sh/vcluster pkg/k8s/migrate.go@v0.25.2'],
     check: (context) => leaving(context, 'k3s', 33),
     examples: {
-      bad: [{ overrides: { controlPlane: { distro: { k3s: { enabled: true } } } } }],
+      bad: [
+        { overrides: { controlPlane: { distro: { k3s: { enabled: true } } } } },
+        ...['0.24', '0.25', '0.32', '0.33'].map((chart) => ({
+          chart,
+          overrides: { controlPlane: { distro: { k3s: { enabled: true } } } },
+        })),
+        { chart: '0.33', overrides: { controlPlane: { distro: { k3s: { enabled: false } } } } },
+      ],
       good: [{ overrides: { controlPlane: { distro: { k8s: { enabled: true } } } } }],
     },
   },
@@ -315,6 +339,7 @@ export const distroRules: readonly Rule[] = [
       bad: [
         { overrides: { controlPlane: { distro: { k8s: { apiServer: { extraArgs: ['--v=2'] } } } } } },
         { overrides: { controlPlane: { distro: { k8s: { enabled: false } } } } },
+        { overrides: { controlPlane: { distro: { k8s: { enabled: null } } } } },
       ],
       good: [{ overrides: { controlPlane: { distro: { k8s: { enabled: true } } } } }, {}],
     },

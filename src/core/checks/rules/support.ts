@@ -79,7 +79,14 @@ export const support: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [{ chart: '0.24' }, { chart: '0.36' }], good: [{ chart: '0.38' }] },
+    examples: {
+      bad: [
+        { chart: '0.24' },
+        { chart: '0.36' },
+        { chart: '0.24', overrides: { controlPlane: { distro: { k3s: { enabled: true } } } } },
+      ],
+      good: [{ chart: '0.38' }],
+    },
   },
   {
     id: 'version-support-ends',

@@ -281,6 +281,7 @@ const customResourceKey: Rule = {
       { chart: '0.27', ...syncing('virtualmachines/status.kubevirt.io') },
       syncing('monitoring.coreos.com/v1/servicemonitors'),
       { chart: '0.26', ...syncing('servicemonitors.monitoring.coreos.com/v1') },
+      { chart: '0.27', ...syncing('servicemonitors.monitoring.coreos.com/V1') },
     ],
     good: [
       syncing('servicemonitors.monitoring.coreos.com'),

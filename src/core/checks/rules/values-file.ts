@@ -235,6 +235,13 @@ export const schema: readonly Rule[] = [
         { overrides: { sync: { ingresses: { enabled: true } } } },
         { chart: '0.24', overrides: { controlPlane: { distro: { k8s: { image: { tag: 'v1.32.1' } } } } } },
         { chart: '0.21', overrides: set({}, pathOf(removedInPatch.path), true) },
+        { chart: '0.36', overrides: { experimental: { reuseNamespace: true } } },
+        { chart: '0.36', overrides: { experimental: { multiNamespaceMode: { enabled: true } } } },
+        { chart: '0.36', overrides: { external: { platform: { project: 'team', own: true } } } },
+        {
+          chart: '0.36',
+          overrides: { policies: { networkPolicy: { outgoingConnections: { platform: true } } } },
+        },
       ],
       good: [{ overrides: { controlPlane: { statefulSet: { labels: { team: 'a' } } } } }],
     },
@@ -260,6 +267,12 @@ export const schema: readonly Rule[] = [
         {
           overrides: {
             experimental: { deploy: { vcluster: { helm: [{ chart: { name: 'a', version: 1 } }] } } },
+          },
+        },
+        {
+          chart: '0.27',
+          overrides: {
+            sync: { toHost: { pods: { rewriteHosts: { initContainer: { image: 'library/alpine:3.20' } } } } },
           },
         },
       ],
@@ -294,7 +307,15 @@ export const filledLater: Rule = {
     return [{ paths: [ofHelm], severity: 'warning', message: warning }, ...(later.length > 1 ? [rest] : [])]
   },
   examples: {
-    bad: [{ overrides: { controlPlane: { statefulSet: { image: { tag: '${TAG}' } } } } }],
+    bad: [
+      { overrides: { controlPlane: { statefulSet: { image: { tag: '${TAG}' } } } } },
+      {
+        overrides: {
+          controlPlane: { statefulSet: { image: { registry: '${REGISTRY}', tag: '{{ .Release.Name }}' } } },
+        },
+      },
+      { overrides: { controlPlane: { statefulSet: { image: { tag: '{{ .Release.Name }}' } } } } },
+    ],
     good: [{}, { overrides: { controlPlane: { statefulSet: { image: { tag: '0.36.0' } } } } }],
   },
 }
@@ -403,6 +424,11 @@ export const valueKeyRemoved: Rule = {
         cluster: { previous: { chart: '0.30', values: oldPolicies } },
       },
       { chart: '0.29', overrides: stores, cluster: { previous: { chart: '0.28', values: stores } } },
+      {
+        chart: '0.25',
+        overrides: { experimental: { reuseNamespace: true } },
+        cluster: { previous: { chart: '0.24', values: { experimental: { reuseNamespace: true } } } },
+      },
     ],
     good: [
       {
@@ -411,6 +437,11 @@ export const valueKeyRemoved: Rule = {
         cluster: { previous: { chart: '0.28', values: oldPolicies } },
       },
       { chart: '0.36', cluster: { previous: { chart: '0.30', values: oldPolicies } } },
+      {
+        chart: '0.32',
+        overrides: oldPolicies,
+        cluster: { previous: { chart: '0.31', values: oldPolicies } },
+      },
     ],
   },
 }

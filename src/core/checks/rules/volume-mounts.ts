@@ -151,6 +151,8 @@ export const volumeMountRules: readonly Rule[] = [
       bad: [
         volumes([secret('extra')], [mount('extra', '/data')]),
         volumes([secret('extra')], [mount('extra', '/tmp/')]),
+        { ...volumes([secret('extra')], [mount('extra', '/var/vcluster')]), chart: '0.25' },
+        { ...volumes([secret('extra')], [mount('extra', '/var/lib/vcluster')]), chart: '0.26' },
       ],
       good: [
         volumes([secret('extra')], [mount('extra', '/etc/extra')]),
@@ -226,10 +228,12 @@ export const volumeMountRules: readonly Rule[] = [
         volumes([secret('certs')], [mount('certs', '/etc/extra')]),
         volumes([secret('tmp')]),
         withPlugin(volumes([secret('plugins')])),
+        { ...volumes([secret('coredns')]), chart: '0.25' },
       ],
       good: [
         volumes([secret('extra')], [mount('extra', '/etc/extra')]),
         volumes([secret('plugins')], [mount('plugins', '/plugins')]),
+        { ...volumes([secret('coredns')]), chart: '0.26' },
       ],
     },
   },

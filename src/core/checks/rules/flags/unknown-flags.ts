@@ -77,6 +77,10 @@ export const flagUnknown: Rule = {
       withApiFlags('v1.31.1', '--service-account-signing-endpoint=/run/signer.sock'),
       withApiFlags('v1.34.0', '--node-monitor-period', '10s'),
     ],
-    good: [{}, withApiFlags('v1.34.0', '--oidc-issuer-url=https://login.example.com', '--apiserver-count=1')],
+    good: [
+      {},
+      withApiFlags('v1.34.0', '--oidc-issuer-url=https://login.example.com', '--apiserver-count=1'),
+      withApiFlags('v1.32.1', '--service-account-signing-endpoint=/run/signer.sock'),
+    ],
   },
 }
