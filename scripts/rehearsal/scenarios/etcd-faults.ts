@@ -46,12 +46,12 @@ export async function errorsOf(stage: Stage, ordinal: number): Promise<string> {
 export async function diagnoseMember(
   stage: Stage,
   ordinal: number,
-  fault: string,
+  fault: RegExp,
 ): Promise<readonly string[]> {
   let log = ''
-  await waitFor(`"${fault}" in the log of member ${ordinal}`, async () => {
+  await waitFor(`"${fault.source}" in the log of member ${ordinal}`, async () => {
     log = await logOf(stage, ordinal, '--tail=40')
-    return log.includes(fault)
+    return fault.test(log)
   })
   return printedByDiagnose(stage.release, stage.terminal, log)
 }

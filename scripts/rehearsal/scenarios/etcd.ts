@@ -76,7 +76,7 @@ export const scenariosOfEtcd: readonly Scenario<Etcd>[] = [
       await changeAndBackUp(stage, 'older backup')
       const newest = await stage.judge.change('newest write')
       await loseVolumes(stage, 0, 2)
-      await recover(stage, await diagnoseMember(stage, 1, 'prober detected unhealthy status'), newest)
+      await recover(stage, await diagnoseMember(stage, 1, /prober detected unhealthy status/), newest)
     },
   },
   {
@@ -88,7 +88,7 @@ export const scenariosOfEtcd: readonly Scenario<Etcd>[] = [
       const state = await stage.judge.change('one member')
       stage.store.size = 3
       await stage.upgrade()
-      await recover(stage, await diagnoseMember(stage, 0, 'cluster ID mismatch'), state)
+      await recover(stage, await diagnoseMember(stage, 0, /cluster ID mismatch/), state)
     },
   },
 ]
@@ -102,7 +102,8 @@ async function loseMember(stage: Stage, ordinal: number) {
   const spec = await readSpec(stage)
   const state = await judge.change('before the loss')
   await loseVolumes(stage, ordinal)
-  const blocks = await diagnoseMember(stage, ordinal, 'has already been bootstrapped')
+  // A member that was replaced before comes back with its first ID, which is removed.
+  const blocks = await diagnoseMember(stage, ordinal, /already been bootstrapped|permanently removed/)
 
   async function expectRepaired(when: string, outcome?: Outcome): Promise<void> {
     const how = outcome?.failure ? `${when} (${outcome.failure})` : when
