@@ -258,8 +258,9 @@ const suites: readonly Suite[] = [
       // One shell for many names. A NUL cannot be in an argument, and an unpaired surrogate cannot be encoded as UTF-8.
       const clean = names.map((one) => Buffer.from(one.replaceAll('\0', '')).toString())
       const script = clean
-        .map((one) =>
-          helmCommand({ name: one, namespace: one, isUpgrade: false }, version.catalog.chartVersion),
+        .map(
+          (one) =>
+            helmCommand({ name: one, namespace: one, isUpgrade: false }, version.catalog.chartVersion).text,
         )
         .join('\n')
       const print = `helm() { for argument in "$@"; do printf '%s\\0' "$argument"; done; printf 'END\\0'; }\n`

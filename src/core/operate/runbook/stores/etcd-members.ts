@@ -21,7 +21,7 @@ const deleteData = (etcd: EtcdAccess): readonly Command[] => [
  */
 function joining(etcd: EtcdAccess, container: string, isOn: boolean): Command {
   const containers = [{ name: container, args: isOn ? ['--initial-cluster-state=existing'] : null }]
-  const updateStrategy = isOn ? { type: 'OnDelete', rollingUpdate: null } : { type: 'RollingUpdate' }
+  const updateStrategy = isOn ? { type: 'OnDelete', rollingUpdate: null } : null
   const patch = JSON.stringify({ spec: { updateStrategy, template: { spec: { containers } } } })
   return kubectl(etcd, 'patch', etcd.ref ?? '', ['--patch', patch])
 }

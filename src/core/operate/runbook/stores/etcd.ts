@@ -58,6 +58,8 @@ export const backUpEtcd = (
     connected(
       etcd,
       member ?? etcd.ref,
+      // Without a member that answers, `snapshot save` would wait for its whole timeout.
+      localEtcdctl(etcd, 'endpoint status'),
       localEtcdctl(etcd, 'snapshot save', outputFile(snapshot), ['--command-timeout', '5m']),
       command('etcdutl snapshot restore', inputFile(snapshot), ['--data-dir', outputFile(workFile('trial'))]),
       ...keepBackup(etcd, snapshot, '.db'),
