@@ -48,6 +48,32 @@ jobs:
       - run: npm run test:sign-in
       - if: always()
         run: bash scripts/drills/lab.sh stop "$RUNNER_TEMP/lab"
+  rehearsal:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version-file: .nvmrc
+      - run: npm ci
+      - name: Install Kubernetes, Helm and the stores
+        run: |
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/kubernetes" --override-channels --channel conda-forge \
+            kubernetes-server=1.34 kubernetes-client=1.34 kubernetes-helm=4 etcd
+          echo "$RUNNER_TEMP/kubernetes/bin" >> "$GITHUB_PATH"
+          sudo apt-get update
+          sudo apt-get install --yes busybox mariadb-server postgresql
+          pg_config --bindir >> "$GITHUB_PATH"
+          bash scripts/rehearsal/get-etcd.sh "$RUNNER_TEMP/etcd"
+      - name: Allow user namespaces
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: bash scripts/drills/lab.sh start "$RUNNER_TEMP/lab"
+      - run: npm run test:rehearsal -- --kubeconfig "$RUNNER_TEMP/lab/kubeconfig" --etcd "$RUNNER_TEMP/etcd"
+      - if: always()
+        run: bash scripts/drills/lab.sh stop "$RUNNER_TEMP/lab"
   coverage:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

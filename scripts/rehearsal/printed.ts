@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { joinContinuedLines } from '../drills/command-line.ts'
-import { adaptOldBlock } from './old-output.ts'
 import type { Release } from './release.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -29,10 +28,7 @@ interface Diagnosis {
 
 /** `helm upgrade` would download the chart, and the release already has the version of the backup. */
 const blocksOf = (steps: readonly Step[]): readonly string[] =>
-  steps
-    .flatMap(({ commands = [] }) => commands)
-    .filter((block) => !block.includes('helm upgrade'))
-    .map(adaptOldBlock)
+  steps.flatMap(({ commands = [] }) => commands).filter((block) => !block.includes('helm upgrade'))
 
 export async function printedByPlan(
   release: Release,
@@ -61,7 +57,7 @@ export async function printedByDiagnose(
 ): Promise<readonly string[]> {
   let answer = await firstAnswer(release, log)
   if (answer.check) {
-    const check = adaptOldBlock(answer.check.command)
+    const check = answer.check.command
     const { output } = await terminal.paste(check)
     answer = await firstAnswer(release, `${log}$ ${joinContinuedLines(check)}\n${output}`)
   }
