@@ -140,13 +140,17 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
     data: [steps, pages],
     keys: ['title', 'help', 'needs', 'unit', 'note', 'rowTitle', 'group', ...optionsWithNames],
   },
-  { file: 'src/wizard/presets', data: [allPresets, presetOptions], keys: ['title', 'summary'] },
-  { file: 'src/wizard/synced-kinds', data: syncedWords, keys: ['title', 'rowTitle'] },
-  { file: 'src/wizard/stores', data: stores, keys: ['title', 'description', 'mayFail', 'needs', 'help'] },
-  { file: 'src/wizard/distros', data: distros, keys: ['title', 'description'] },
-  { file: 'src/wizard/intents', data: intents, keys: ['title', 'description'] },
-  { file: 'src/wizard/platforms', data: platforms, keys: ['title'] },
-  { file: 'src/wizard/licences', data: licences, keys: ['title', 'description'] },
+  { file: 'src/wizard/steps/start', data: [allPresets, presetOptions], keys: ['title', 'summary'] },
+  { file: 'src/wizard/steps/workloads', data: syncedWords, keys: ['title', 'rowTitle'] },
+  {
+    file: 'src/wizard/steps/backing-store',
+    data: stores,
+    keys: ['title', 'description', 'mayFail', 'needs', 'help'],
+  },
+  { file: 'src/wizard/form', data: distros, keys: ['title', 'description'] },
+  { file: 'src/wizard/form', data: intents, keys: ['title', 'description'] },
+  { file: 'src/wizard/form', data: platforms, keys: ['title'] },
+  { file: 'src/wizard/form', data: licences, keys: ['title', 'description'] },
 ]
 
 /** All fixed texts of the tables, each once per table. */

@@ -201,7 +201,7 @@ async function play(
   writeFileSync(at('kubectl-oidc_login'), `#!/bin/sh\necho '${JSON.stringify(credential)}'\n`, {
     mode: 0o700,
   })
-  const commands = usersKubeconfig(effective, config.release)?.commands ?? []
+  const commands = usersKubeconfig(effective, config).flatMap((step) => step.commands)
   await sh(commands.join('\n').replace('ADDRESS', `127.0.0.1:${port}`))
   check(
     'the kubeconfig for users works',

@@ -522,6 +522,22 @@ test('features of the page import only the base, with few exceptions', () => {
   expect(others).toEqual([])
 })
 
+const importersOf = (target: string): readonly string[] =>
+  files.filter((file) => graph.get(file)?.some((one) => one.file === target && !one.typeOnly)).toSorted()
+
+test('the page changes its config only by dispatching actions', () => {
+  const [dispatch, store, writer] = ['dispatch', 'store', 'writer'].map((name) => `app/base/state/${name}.ts`)
+  expect(importersOf(writer ?? '')).toEqual([dispatch, store])
+  expect(readFileSync(join(root, store ?? ''), 'utf8')).not.toMatch(
+    /\bshow[A-Z]|setState|export .*wizardStore/,
+  )
+  expect(importersOf('wizard/actions/perform.ts').filter((file) => file.startsWith('app/'))).toEqual([
+    dispatch,
+    writer,
+  ])
+  expect(importersOf('wizard/actions/choose.ts').filter((file) => !file.startsWith('wizard/'))).toEqual([])
+})
+
 /** Dynamic imports count towards cycles only in the page. */
 const countsForCycles = (file: string, { lazy }: Import): boolean => !lazy || file.startsWith('app/')
 

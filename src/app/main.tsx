@@ -10,19 +10,20 @@ import { startLanguage, startTheme } from './base/state/preferences.ts'
 import { startSession } from './session.ts'
 import { App } from './shell/App.tsx'
 import { afterFirstPaint, beforeOtherLoads, yieldToMain } from './base/loading/first-paint.tsx'
-import { onLoadFailure, startEngine } from './base/state/store.ts'
+import { startEngine } from './base/state/store.ts'
 import { startTeam } from './base/loading/start-team.ts'
+import { loadActions } from './base/state/dispatch.ts'
 
 /** Starts the page. No top-level `await`: with one, the bundler would no longer merge small files. */
 function startPage(): void {
   startTheme()
-  onLoadFailure(reportLoadFailure)
   const root = document.getElementById('root')
   if (!root) throw new Error('index.html has no #root')
   beforeOtherLoads(() => preloadSharedModules().catch(reportLoadFailure))
   void showFirstView(root)
 
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
+  void afterFirstPaint().then(loadActions).catch(reportLoadFailure)
   void afterFirstPaint().then(startRules).catch(reportLoadFailure)
   void afterFirstPaint().then(FormStep.preload).catch(reportLoadFailure)
   if (import.meta.env.PROD) void afterFirstPaint().then(enableOffline)

@@ -6,7 +6,7 @@ import {
   isPackageId,
   markMissing,
 } from '../core/index.ts'
-import { recogniseStart } from '../wizard/steps/start/follow.ts'
+import { recogniseStart } from '../wizard/steps/start/recognise.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
 import { isSameConfig } from './base/text/describe-config.ts'
 import { recentDrafts } from './base/state/drafts.ts'
@@ -15,7 +15,8 @@ import { messages } from './base/loading/offered-charts.ts'
 import { openTab } from './base/state/output-view.ts'
 import { setReceivedLink, untouchedLink } from './base/routing/received-link.ts'
 import { currentEntry, type RoutePlace, replaceAddress, viewOfPlace } from './base/routing/route.ts'
-import { targetConfig, current, start } from './base/state/store.ts'
+import { start } from './base/state/dispatch.ts'
+import { current } from './base/state/store.ts'
 import { newConfig } from './base/state/support.ts'
 import './base/loading/zod-config.ts'
 import { beginDraft } from './drafts/keep-drafts.ts'
@@ -54,7 +55,7 @@ export async function openLink(fragment: string): Promise<void> {
     decoded.notes,
   )
   const { past } = current()
-  const own = targetConfig(current())
+  const own = current().config
   const isNew = isSameConfig(own, newConfig) || untouchedLink(own) !== null
   const { name, namespace } = config.release
   const yours = [...(isNew ? [] : [own]), ...recentDrafts().map((draft) => draft.config)].find(

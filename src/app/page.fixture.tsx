@@ -12,7 +12,8 @@ import { App } from './shell/App.tsx'
 import { openDialog } from './base/state/open-dialog.ts'
 import { openMore } from './base/routing/open-fact.ts'
 import { restrictionsFold, setFold } from './base/routing/open-field.ts'
-import { current, start, startEngine } from './base/state/store.ts'
+import { loadActions, start } from './base/state/dispatch.ts'
+import { current, startEngine } from './base/state/store.ts'
 
 /** The page in happy-dom. Use `screen` to query the document and `config()` for the state. */
 export interface TestPage {
@@ -68,7 +69,7 @@ async function show(
   // Assigning `location.hash` would fire an event that a previous page still handles.
   history.replaceState(null, '', `${location.pathname}#${fragment}`)
   endSession = (await begin()) ?? (() => {})
-  await Promise.all([FormStep.preload(), startEngine()])
+  await Promise.all([FormStep.preload(), loadActions(), startEngine()])
   // An async `act` also waits for lazily loaded parts.
   await act(async () => void render(<App />))
   await waitFor(() => screen.getByRole('heading', { level: 1 }), { timeout: 20_000 })

@@ -1,7 +1,8 @@
 import { StrictMode } from 'react'
 import { renderToString } from 'react-dom/server'
 import { type FirstStart, firstStartId, giveFirstStart } from './base/loading/first-start.ts'
-import { current, start } from './base/state/store.ts'
+import { start } from './base/state/dispatch.ts'
+import { current } from './base/state/store.ts'
 import { newConfig } from './base/state/support.ts'
 import { App } from './shell/App.tsx'
 

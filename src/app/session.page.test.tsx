@@ -2,10 +2,10 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { apply, defaultConfig, encodeLink, get, toStoredConfig } from '../core/index.ts'
 import { reloadPage } from './base/loading/load-failure.ts'
+import { dispatchEdit, undo } from './base/state/dispatch.ts'
 import { newConfig } from './base/state/support.ts'
 import { draftPrefix, readStored, removeStored, store, storedKeys, storeInTab } from './base/state/storage.ts'
 import { visitPage, type TestPage } from './page.fixture.tsx'
-import { applyPatch, undo } from './base/state/store.ts'
 
 const dataSource = 'controlPlane.backingStore.database.external.dataSource'.split('.')
 const secret = 'postgres://vc:hunter2@db.example:5432/vc'
@@ -28,7 +28,7 @@ function reopen(where: 'this tab' | 'new tab', fragment = location.hash.slice(1)
 
 const hasAddress = (): Promise<void> => waitFor(() => expect(location.hash).toMatch(/^#\d+\./))
 const setSecret = (): void =>
-  act(() => applyPatch({ edits: [{ op: 'set', path: dataSource, value: secret }] }))
+  act(() => dispatchEdit({ edits: [{ op: 'set', path: dataSource, value: secret }] }))
 const shop = encodeLink(apply(defaultConfig, { release: { name: 'shop' } }), defaultConfig).fragment
 
 beforeEach(() => {
@@ -45,7 +45,7 @@ test('shows the first step for an address that cannot be decoded', async () => {
 test('tells a visitor who returns which work this is, and starts over', async () => {
   await visitPage()
   expect(screen.queryByText(/^You are continuing/)).toBeNull()
-  act(() => applyPatch({ release: { name: 'team-a' } }))
+  act(() => dispatchEdit({ release: { name: 'team-a' } }))
   const { user, config } = await reopen('this tab')
   expect(screen.getByText(/^You are continuing/).textContent).toBe('You are continuing team-a.')
   await user.click(screen.getByRole('button', { name: 'Start over' }))
@@ -78,7 +78,7 @@ test('a reload restores secrets, which are in no draft', async () => {
 test('a reload right after an edit restores comments, and values larger than a draft may be', async () => {
   const page = await visitPage()
   const overrides = { experimental: { deploy: { vcluster: { manifests: '#'.repeat(100_001) } } } }
-  act(() => applyPatch({ overrides, text: '# password: Tr0ub4dor77\n', invalidText: 'token: [abc' }))
+  act(() => dispatchEdit({ overrides, text: '# password: Tr0ub4dor77\n', invalidText: 'token: [abc' }))
   const before = page.config()
   expect((await reopen('this tab')).config()).toEqual(before)
 })
@@ -100,7 +100,7 @@ test('reloads restore invalid input, also of a step that is hidden', async () =>
 
 test('an outdated own address is no shared link, even if all work was undone', async () => {
   await visitPage()
-  act(() => applyPatch({ release: { name: 'shop' } }))
+  act(() => dispatchEdit({ release: { name: 'shop' } }))
   await hasAddress()
   act(undo)
   expect((await reopen('this tab')).config()).toEqual(newConfig)
@@ -160,7 +160,7 @@ test('lists a draft whose time is damaged', async () => {
 
 test('restores muted rules and invalid text after a reload', async () => {
   await visitPage('high-availability')
-  act(() => applyPatch({ mutes: { 'store-default-sqlite': 'a sandbox' }, invalidText: 'sync: [' }))
+  act(() => dispatchEdit({ mutes: { 'store-default-sqlite': 'a sandbox' }, invalidText: 'sync: [' }))
   await isKept('a sandbox')
   const { config } = await visitPage('high-availability')
   expect(config()).toMatchObject({ mutes: { 'store-default-sqlite': 'a sandbox' }, invalidText: 'sync: [' })

@@ -17,6 +17,7 @@ import { rejectedValues } from '../core/checks/language/index.ts'
 import { loadVersion } from '../core/chart/load-version.ts'
 import type { FolderEntry } from '../core/operate/upgrades/index.ts'
 import type { PackedFile } from '../core/chart/package/open-package.ts'
+import { setUps } from '../wizard/set-ups/index.ts'
 import type { OptionTable } from './options/table.ts'
 import type { KnownSecrets } from './secrets/known-secrets.ts'
 import { UsageError } from './usage-error.ts'
@@ -159,6 +160,7 @@ export const nativeCodec: FastEncodings = {
 export const nodeEnvironment = (): DeriveEnvironment => ({
   codec: nativeCodec,
   kubernetes: rejectedValues,
+  setUps,
   // A file does not say that it was never installed.
   mayBeRunning: true,
   today: new Date().toISOString().slice(0, 10),

@@ -17,6 +17,7 @@ import type { Finding, Rule } from './checks/rules/rule.ts'
 import { aboutNodes } from './cluster/assumptions/node-plan.ts'
 import { mirrorCommands } from './exchange/targets/own-registry.ts'
 import type { TeamCheck } from './checks/team/team-check.ts'
+import type { Prerequisites } from './cluster/needs/prerequisites.ts'
 import { valuesYaml } from './text/values/write-yaml.ts'
 
 export { exampleConfig } from './checks/rules/example-config.ts'
@@ -82,13 +83,15 @@ export interface DeriveEnvironment extends RuleEnvironment {
   readonly only?: readonly Rule[]
   /** A team's own rules, and the findings that it has accepted. */
   readonly team?: TeamCheck | undefined
+  /** The set-ups of the wizard, which add requirements on the host cluster. */
+  readonly setUps?: readonly Prerequisites[] | undefined
 }
 
 /** Computes everything that the product shows from its only state. Pure and synchronous. */
 export function derive(
   config: Config,
   version: LoadedChart,
-  { team, only = rules, ...environment }: DeriveEnvironment = {},
+  { team, setUps, only = rules, ...environment }: DeriveEnvironment = {},
 ): View {
   const rendered = renderConfig(config, version, environment.codec)
   const { catalog, minimal, effective, rejections, result } = rendered
@@ -119,6 +122,7 @@ export function derive(
         {
           manifests,
           effective,
+          setUps,
           lacksClusterRole: lacksClusterRole({ effective, overrides: minimal }, objectsWith),
         },
         mirrorCommands(config, catalog, images),
@@ -140,6 +144,12 @@ export function derive(
     changes,
     shortage,
   }
+}
+
+/** The objects alone, which take a fraction of the time of `derive`. Empty if the chart rejects the values. */
+export function manifestsFor(config: Config, version: LoadedChart): View['manifests'] {
+  const { result } = renderConfig(config, version)
+  return result?.ok ? result.manifests : []
 }
 
 /** The config fields that affect everything in a view except its text. */

@@ -29,7 +29,6 @@ import { Fold } from '../../ui/Group.tsx'
 import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
 import { VisuallyHidden, RichText } from '../../ui/Text.tsx'
 import { quantityText } from '../../wizard/form/words.ts'
-import { changeChart } from '../base/state/change-chart.ts'
 import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
 import { keepingFocus } from '../base/components/keep-focus.ts'
 import { openMore, useMore } from '../base/routing/open-fact.ts'
@@ -37,8 +36,9 @@ import { ReleaseFields } from '../base/components/ReleaseFields.tsx'
 import { openField } from '../base/routing/open-field.ts'
 import { openTab } from '../base/state/output-view.ts'
 import { go } from '../base/routing/route.ts'
+import { dispatch, dispatchEdit, useComingAnswer } from '../base/state/dispatch.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
-import { applyPatch, targetConfig, current, useWizard } from '../base/state/store.ts'
+import { useWizard } from '../base/state/store.ts'
 import { advisedChart, chartSupportText, upgradeCaveat } from '../base/state/support.ts'
 import styles from './Changes.module.css'
 import { settingName } from '../base/text/setting-name.ts'
@@ -57,9 +57,9 @@ const bold = { b: (words: string) => <b>{words}</b> }
 
 /** First step for an installed virtual cluster: what the configuration would change, most severe first. */
 export default function Changes(): React.JSX.Element {
-  const release = useWizard((state) => targetConfig(state).release)
+  const release = useWizard((state) => state.config.release)
   const heading = useStepTitle('start', messages.changesTo(release.name))
-  const changes = useWizard((state) => (state.pendingConfig ? null : state.view.changes))
+  const changes = useWizard(({ view }) => view.changes)
   const previous = useWizard(({ config }) => config.cluster.previous)
   const rows = changes ? rowsOf(changes.from, changes.to, changes.effects) : []
   return (
@@ -110,7 +110,7 @@ export default function Changes(): React.JSX.Element {
 /** The names in the commands. A values file has none, so they are asked for. */
 function Release(): React.JSX.Element {
   const { name, namespace } = useWizard(({ config }) => config.release)
-  const isKnown = useWizard((state) => targetConfig(state).cluster.confirmed?.includes('name') === true)
+  const isKnown = useWizard((state) => state.config.cluster.confirmed?.includes('name') === true)
   // The first typed letter confirms the name, and must not close the fields.
   const [isAsked, setAsked] = useState(!isKnown)
   const isOpen = useMore() || isAsked
@@ -130,7 +130,7 @@ function Release(): React.JSX.Element {
           <p className={styles['confirm']}>
             <Button
               size="small"
-              onClick={() => keepingFocus(() => applyPatch(confirm(current().config, ['name'])))}
+              onClick={() => keepingFocus(() => dispatchEdit((config) => confirm(config, ['name'])))}
             >
               {messages.confirmNames()}
             </Button>
@@ -172,10 +172,10 @@ function Same(): React.JSX.Element {
 
 /** The running version and the target version. */
 function Versions(): React.JSX.Element | null {
-  const config = useWizard(targetConfig)
+  const config = useWizard((state) => state.config)
+  const chart = useComingAnswer('chart') ?? config.chart
   const catalog = useWizard((state) => state.catalog)
   const select = useRef<HTMLLabelElement>(null)
-  const { chart } = config
   const { previous } = config.cluster
   if (!previous) return null
   const { installer, version = previous.chart } = previous
@@ -185,9 +185,13 @@ function Versions(): React.JSX.Element | null {
   const isBehind = !isPackageId(chart) && compareMinors(advised, chart) > 0
   const choose = (value: string): void => {
     const isPatched = value === latestPatch
-    void changeChart(isPatched ? previous.chart : value, {
-      cluster: { previous: { ...previous, isPatched } },
-    })
+    dispatch(
+      [
+        { type: 'edit', patch: { cluster: { previous: { ...previous, isPatched } } } },
+        { type: 'answer', control: 'chart', answer: isPatched ? previous.chart : value },
+      ],
+      { control: 'chart' },
+    )
   }
   const options = [...own, ...versionsFor(previous, catalog, config)]
   return (
@@ -329,7 +333,7 @@ function ChangeRow({ row }: { readonly row: ChangedValueRow }): React.JSX.Elemen
         )}
       </span>
       {keep && (
-        <Button size="small" onClick={() => applyPatch({ edits: keep.edits })}>
+        <Button size="small" onClick={() => dispatchEdit({ edits: keep.edits })}>
           {keep.title}
         </Button>
       )}

@@ -7,7 +7,8 @@ import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
 import { CommandSteps, type CommandStep, CopyButton } from '../../ui/CopyButton.tsx'
 import { TextInput } from '../../ui/Field.tsx'
-import { applyPatch, useWizard } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { useWizard } from '../base/state/store.ts'
 import { settingName } from '../base/text/setting-name.ts'
 import { messages } from './messages.ts'
 import { UnknownEffect } from './UnknownEffect.tsx'
@@ -16,7 +17,7 @@ import styles from './UpgradePane.module.css'
 
 /** Steps from the running configuration to the current one: corrections first, then commands with the real names. */
 export default function UpgradePane(): React.JSX.Element {
-  const changes = useWizard((state) => (state.pendingConfig ? null : state.view.changes))
+  const changes = useWizard(({ view }) => view.changes)
   const config = useWizard((state) => state.config)
   return (
     <div className={styles['pane']}>
@@ -129,7 +130,7 @@ function Stops({ changes, plan }: StopsProps): React.JSX.Element {
 
 function applyHostText(text: string): void {
   const kubeVersion = text.trim()
-  if (parseKubeVersion(kubeVersion)) applyPatch({ cluster: { kubeVersion } })
+  if (parseKubeVersion(kubeVersion)) dispatchEdit({ cluster: { kubeVersion } })
 }
 
 /** Asks for the host version, which the virtual cluster follows on part of the path. */
@@ -156,7 +157,7 @@ function Created({ config }: { readonly config: Config }): React.JSX.Element | n
   const { previous } = config.cluster
   if (!previous) return null
   const setCreated = (created: string): void =>
-    applyPatch({
+    dispatchEdit({
       cluster: { previous: { ...previous, created: created === 'yes' ? '0.32' : previous.chart } },
     })
   return (

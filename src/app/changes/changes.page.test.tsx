@@ -2,6 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { apply, defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { dispatchEdit, undo } from '../base/state/dispatch.ts'
 import { openPage, savedBy } from '../page.fixture.tsx'
 
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'.split('.')
@@ -31,8 +32,7 @@ test(
     screen.getByText(/recommends 0.38 only for new virtual clusters/)
     expect(config().release).toMatchObject({ name: 'team', namespace: 'tenants' })
 
-    const { applyPatch } = await import('../base/state/store.ts')
-    applyPatch({ edits: [{ op: 'set', path: etcd, value: 5 }] })
+    dispatchEdit({ edits: [{ op: 'set', path: etcd, value: 5 }] })
     await step(/^Apply/)
     await screen.findByRole('heading', { name: 'Keep 3: etcd members' })
     await step(/^Changes/)
@@ -55,12 +55,11 @@ test(
 
 test('the file for changed values is the one from Flux, with its comments', { timeout: 60_000 }, async () => {
   const { user, step } = await openPage()
-  const { applyPatch } = await import('../base/state/store.ts')
   const file = `# Ours.\n${running.replace('0.36.1', '0.31.1').replace(/backingStore: .*/, 'distro: {k3s: {enabled: true}}')}`
   const installer = { tool: 'flux', name: 'team', namespace: 'tenants' } as const
   const values = { controlPlane: { distro: { k3s: { enabled: true } } } }
   const previous = { chart: '0.31', version: '0.31.1', values, installer, file }
-  applyPatch({
+  dispatchEdit({
     chart: '0.34',
     overrides: {},
     release: { name: 'team', isUpgrade: true },
@@ -103,7 +102,7 @@ async function openRunning(chart: string, values: JsonObject) {
 test('a new version moves settings, as one undo step', { timeout: 60_000 }, async () => {
   const values = { sleepMode: { enabled: true, autoSleep: { afterInactivity: '3h' } } }
   const { config, choose } = await openRunning('0.31', values)
-  const { current, undo } = await import('../base/state/store.ts')
+  const { current } = await import('../base/state/store.ts')
   await choose('0.34')
   await waitFor(() => expect(screen.getByRole('main').textContent).toContain('sleepMode is now sleep.auto.'))
   expect(config().overrides).toEqual({ sleep: { auto: { afterInactivity: '3h' } } })

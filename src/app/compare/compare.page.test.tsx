@@ -1,8 +1,8 @@
 import { act, configure, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { apply, type Config, defaultConfig, encodeLink } from '../../core/index.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { saveDraft } from '../base/state/drafts.ts'
-import { applyPatch } from '../base/state/store.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
 
 // A comparison suspends until its charts are loaded, which React's `act` around each event would cut short.
@@ -84,7 +84,7 @@ test('compares with the user’s version and the link, once the link was edited'
   await expectText(/^1 value changed\.$/)
   await user.click(summary())
   expect(screen.getByText(`${replicas}: 5 becomes 3`)).toBeTruthy()
-  act(() => applyPatch({ edits: [{ op: 'set', path: replicas.split('.'), value: 4 }] }))
+  act(() => dispatchEdit({ edits: [{ op: 'set', path: replicas.split('.'), value: 4 }] }))
   await user.selectOptions(other, 'Shared version')
   await expectText(/^1 value changed\.$/)
 })

@@ -1,8 +1,8 @@
 import { Button, classNames } from '../../ui/Button.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { revealLine } from '../base/routing/place-finding.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { editValues } from '../base/state/edit-values.ts'
-import { applyPatch } from '../base/state/store.ts'
 import { type FileProblem, useFileProblem } from './file-problem.ts'
 import type { PictureHeadline } from './headline.ts'
 import { messages } from './messages.ts'
@@ -78,7 +78,7 @@ const Remedies = ({ cleaned }: FileProblem): React.JSX.Element => (
         {messages.cleanUp()}
       </Button>
     )}
-    <Button variant="link" onClick={() => applyPatch({ invalidText: null })}>
+    <Button variant="link" onClick={() => dispatchEdit({ invalidText: null })}>
       {messages.restoreFile()}
     </Button>
   </>

@@ -19,9 +19,10 @@ import { Button, ButtonLink, classNames } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useNarrow } from '../base/state/output-view.ts'
 import { useReadiness } from '../base/state/readiness.ts'
-import { applyPatch, current, useWizard } from '../base/state/store.ts'
+import { current, useWizard } from '../base/state/store.ts'
 import { useTrial } from '../base/state/what-if.ts'
 import { isBlocked } from './headline.ts'
 import { answerTitle, closeWhatIf, switched, useFailure, useInstallation } from './installation.ts'
@@ -169,7 +170,7 @@ function Advice(): React.JSX.Element | null {
   }
   const makeRule = (): void => {
     const { config, view } = current()
-    applyPatch(ruleAgainst(by, installation, config, view.effective))
+    dispatchEdit(ruleAgainst(by, installation, config, view.effective))
   }
   return (
     <p className={styles['advice']}>

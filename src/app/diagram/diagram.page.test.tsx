@@ -2,8 +2,8 @@ import { screen, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { hostClusterOf, readHost } from '../../core/cluster/host/index.ts'
 import { defaultConfig, type Config } from '../../core/index.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
-import { applyPatch } from '../base/state/store.ts'
 
 const threeOfEach: Config = {
   ...defaultConfig,
@@ -101,7 +101,7 @@ test('invents no node if none of the real ones can run the pods', async () => {
 test('keeps the last picture, with a message, if Helm rejects the values', async () => {
   await openPage()
   const shown = await picture()
-  applyPatch({ edits: [{ op: 'set', path: ['nonsense'], value: 1 }] })
+  dispatchEdit({ edits: [{ op: 'set', path: ['nonsense'], value: 1 }] })
   expect(await within(shown).findByText('Helm rejects this file')).toBeTruthy()
   expect((await within(shown).findByRole('alert')).textContent).toMatch(/^Line \d+: .*nonsense/)
   expect(shown.querySelector('[inert]')?.textContent).toContain('Control plane')

@@ -3,7 +3,7 @@ import { installerOf, targetFor, toolFor, deploymentModeOf } from '../../core/in
 import type { Shell, System } from '../../core/exchange/targets/targets.ts'
 import { readStored, store as keep } from '../base/state/storage.ts'
 import { exportKey } from '../base/state/support.ts'
-import { targetConfig, current, useWizard, type WizardState } from '../base/state/store.ts'
+import { current, useWizard, type WizardState } from '../base/state/store.ts'
 
 /** Export options, saved in the browser. How to handle secrets is never saved. */
 interface ExportChoices {
@@ -61,7 +61,7 @@ export function chooseExport(change: Partial<Chosen>): void {
 
 /** The target of the config's tool, unless the visitor chose files that no tool installs. */
 function targetIn(state: WizardState, chosen: string | null): string {
-  const config = targetConfig(state)
+  const config = state.config
   const { previous, tool } = config.cluster
   const isOpen = previous === null && tool === undefined && deploymentModeOf(config) === null
   const isByHand = isOpen && chosen !== null && toolFor(chosen) === undefined

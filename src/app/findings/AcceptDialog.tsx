@@ -4,7 +4,8 @@ import { withComment } from '../../core/checks/team/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { TextInput } from '../../ui/Field.tsx'
-import { applyPatch, current } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { current } from '../base/state/store.ts'
 import { today } from '../base/state/support.ts'
 import { readComments } from '../base/state/take-team.ts'
 import { acceptMessages as messages } from './messages.ts'
@@ -29,7 +30,7 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
     if (reason.trim() === '') return
     readComments()
     const acceptance = { rule, reason, until: until === '' ? null : until }
-    applyPatch({ text: withComment(current().view.valuesYaml, [paths], acceptance) })
+    dispatchEdit({ text: withComment(current().view.valuesYaml, [paths], acceptance) })
     onClose()
   }
   const actions = (

@@ -1,9 +1,10 @@
 import { type Finding, isMutedBy, type Mutes, stateNodes, type View } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { dateText } from '../base/text/dates.ts'
 import { acceptedRisk, podsWaiting } from '../base/text/shortage-words.ts'
-import { applyPatch, current, useWizard } from '../base/state/store.ts'
+import { current, useWizard } from '../base/state/store.ts'
 import styles from './Findings.module.css'
 import { acceptMessages as words } from './messages.ts'
 
@@ -18,13 +19,13 @@ interface AcceptedEntry {
 
 function unmute(rule: string): void {
   const { [rule]: _, ...mutes } = current().config.mutes
-  applyPatch({ mutes })
+  dispatchEdit({ mutes })
 }
 
 /** The comment is removed with the script that reads it. */
 const removeComment = (line: number): void =>
   void import('../../core/checks/team/comments.ts').then(({ withoutComment }) =>
-    applyPatch({ text: withoutComment(current().view.valuesYaml, line) }),
+    dispatchEdit({ text: withoutComment(current().view.valuesYaml, line) }),
   )
 
 /** Rules muted by older drafts and links. */
@@ -53,7 +54,7 @@ const nodesEntries = (shortage: View['shortage']): readonly AcceptedEntry[] =>
           reason: acceptedRisk(shortage),
           until: null,
           messages: [words.startsWith(shortage.nodes)],
-          undo: () => applyPatch(stateNodes(current().config, current().config.cluster.nodes)),
+          undo: () => dispatchEdit((config) => stateNodes(config, current().config.cluster.nodes)),
         },
       ]
     : []

@@ -18,7 +18,8 @@ import { placeFinding, revealLine } from '../base/routing/place-finding.ts'
 import { listedFindings, useReadiness } from '../base/state/readiness.ts'
 import { go } from '../base/routing/route.ts'
 import { stepOfFinding } from '../base/routing/step-of-finding.ts'
-import { applyPatch, current, useWizard, viewAt } from '../base/state/store.ts'
+import { dispatch, tryAction } from '../base/state/dispatch.ts'
+import { current, useWizard, viewAt } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { AcceptedFindings } from './AcceptedFindings.tsx'
 import styles from './Findings.module.css'
@@ -156,14 +157,23 @@ function FixSeveral(): React.JSX.Element | null {
   const [isAsking, setAsking] = useState(false)
   const id = useId()
   const view = useWizard((state) => state.view)
-  const several = useMemo(() => fixSeveral(current().config, view, viewAt), [view])
+  const several = useMemo(
+    () =>
+      fixSeveral(
+        current().config,
+        view,
+        (config) => viewAt(config),
+        (config, patch) => tryAction({ type: 'fix', patch }, config),
+      ),
+    [view],
+  )
   if (!several) return null
   const { patch, fixed, all, titles } = several
   const title = messages.fixSeveral(fixed, all)
   const apply = (): void =>
     keepingFocus(() => {
       setAsking(false)
-      applyPatch(patch)
+      dispatch({ type: 'verbatim', patch })
     })
   return (
     <>

@@ -18,7 +18,12 @@ const placeOf = ({ rule, paths }: Finding): string => JSON.stringify([rule, path
 const strict = (finding: Finding): Finding => ({ ...finding, severity: 'error' })
 
 /** The safe fixes of the listed errors and warnings as one patch, without those that cause another one. Null if it removes fewer than two. */
-export function fixSeveral(start: Config, view: View, viewAt: (config: Config) => View): SeveralFixes | null {
+export function fixSeveral(
+  start: Config,
+  view: View,
+  viewAt: (config: Config) => View,
+  applyFix?: (config: Config, patch: Patch) => Config,
+): SeveralFixes | null {
   const problems = problemsIn(view)
   if (problems.length < 2) return null
   const listed = new Set(problems.map(placeOf))
@@ -28,11 +33,17 @@ export function fixSeveral(start: Config, view: View, viewAt: (config: Config) =
       findings: problemsIn(one === start ? view : viewAt(one)).map(strict),
     }),
     (finding) => listed.has(placeOf(finding)),
+    applyFix,
   )
-  const { overrides, release, cluster } = config
+  const { overrides, release, cluster, text, start: origin, aside } = config
   const fixed = problems.length - findings.length
   if (fixed < 2) return null
   const left = new Set(findings.map(placeOf))
   const titles = new Set(problems.filter((one) => !left.has(placeOf(one))).map(({ title }) => title))
-  return { patch: { overrides, release, cluster }, fixed, all: problems.length, titles: [...titles] }
+  return {
+    patch: { overrides, release, cluster, text, start: origin, aside },
+    fixed,
+    all: problems.length,
+    titles: [...titles],
+  }
 }

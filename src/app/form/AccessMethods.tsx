@@ -1,37 +1,19 @@
 import { useId, useMemo, useState } from 'react'
-import type { Edit, Parsed } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { fieldIds, TextInput } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
-import {
-  accessMethods,
-  addressIn,
-  apiAccess,
-  changeAddress,
-  changeFixedIp,
-  changeGateway,
-  changeNetworks,
-  fixedIpIn,
-  gatewayIn,
-  networksIn,
-  offersFixedIp,
-  parseGateway,
-  parseIp,
-  parseNetworks,
-  type AccessMethod,
-} from '../../wizard/steps/access/methods.ts'
-import { parseAddress } from '../../wizard/steps/access/address.ts'
-import { entryChoice } from '../../wizard/actions/choices.ts'
+import { accessMethods, accessQuestion, type AccessMethod } from '../../wizard/steps/access/methods.ts'
 import { hasQuota } from '../../wizard/steps/isolation/policies.ts'
-import type { FieldGroup } from '../../wizard/form/step.ts'
+import type { FieldGroup, TextEntry } from '../../wizard/form/step.ts'
+import { addressText, fixedIpText, gatewayText, networksText } from '../../wizard/steps/access/set-up.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { makeChoice } from '../base/state/make-choice.ts'
+import { dispatchAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import { markInUse } from '../base/state/field-in-use.ts'
-import { applyPatch, current, useWizard } from '../base/state/store.ts'
-import { useDraft } from '../base/state/use-draft.ts'
+import { useWizard } from '../base/state/store.ts'
+import { bindText, useDraft } from '../base/state/use-draft.ts'
 import styles from './AccessMethods.module.css'
 import { Entries } from './Entries.tsx'
 import { FieldFindings } from './FieldFindings.tsx'
@@ -60,30 +42,20 @@ const messages = {
     t`ingress-nginx needs the flag --enable-ssl-passthrough. With its Helm chart, set controller.extraArgs.enable-ssl-passthrough to "true". Without it, clients see the certificate of the controller.`,
 }
 
-const server = 'exportKubeConfig.server'
-const parents = 'controlPlane.tlsRoute.parentRefs'
-const networks = 'controlPlane.service.spec.loadBalancerSourceRanges'
-const fixedIp = 'controlPlane.service.spec.loadBalancerIP'
-
 /** Settings with a field of their own here. */
-const ownFields = new Set([
-  server,
-  parents,
-  networks,
-  fixedIp,
-  ...accessMethods.map(({ host = server }) => host),
-])
+const ownFields = /\.(?:server|host|parentRefs|loadBalancerSourceRanges|loadBalancerIP)$/
 
 const choose = (id: string): void => {
-  markInUse(apiAccess.paths[0]?.split('.') ?? null, apiAccess.choice)
-  makeChoice(entryChoice(apiAccess), id)
+  markInUse(accessQuestion.paths[0]?.split('.') ?? null, accessQuestion.choice)
+  dispatchAnswer(accessQuestion, id)
 }
 
 /** The ways to reach the API, each with its fields. The address is one field, although several settings need it. */
 export function AccessMethods({ group }: { readonly group: FieldGroup }): React.JSX.Element {
-  const chosen = useWizard((state) => apiAccess.read(state))
+  const chosen = useWizard((state) => accessQuestion.read(state))
+  const coming = useComingAnswer(accessQuestion)
   const offered = useWizard((state) =>
-    apiAccess
+    accessQuestion
       .answers(state)
       .map(({ value }) => value)
       .join(' '),
@@ -93,15 +65,15 @@ export function AccessMethods({ group }: { readonly group: FieldGroup }): React.
   return (
     <RadioRows
       label={messages.label()}
-      anchor={apiAccess.choice}
+      anchor={accessQuestion.choice}
       rows={[
         { id: 'host', title: messages.internal(), help: messages.internalHelp() },
         ...methods.map(({ id, title, help }) => ({ id, title: title(), help: help() })),
       ]}
-      chosen={chosen}
+      chosen={coming ?? chosen}
       onChoose={choose}
     >
-      <ChoiceNote control={apiAccess.choice} step="access" />
+      <ChoiceNote control={accessQuestion.choice} step="access" />
       {method && <MethodFields method={method} group={group} />}
     </RadioRows>
   )
@@ -114,66 +86,32 @@ interface MethodFieldsProps {
 
 /** The fields of the chosen access method, and its findings. */
 function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
-  const hasFixedIp = useWizard(({ config, view }) => offersFixedIp(config, view))
   const isUnderQuota = useWizard(({ config, view }) => hasQuota(config, view))
-  const hostPath = method.host ?? server
   const others = useMemo(
     () =>
       (group.decisions ?? [])
         .flatMap(({ more = [] }) => more)
-        .filter((entry) => 'path' in entry && !ownFields.has(entry.path)),
+        .filter((entry) => 'path' in entry && !ownFields.test(entry.path)),
     [group],
   )
   return (
     <>
-      <FieldFindings anchors={[apiAccess.choice]} />
+      <FieldFindings anchors={[accessQuestion.choice]} />
       <div className={styles['rows']}>
         {method.id === 'load-balancer' && <LoadBalancerScheme />}
         <AskedField
-          path={hostPath}
+          entry={addressText}
           title={messages.address()}
           help={(value) => (value === '' ? method.addressHelp() : messages.used())}
           below={method.id === 'ingress' && <PassthroughNote />}
-          select={addressIn}
-          parse={(text) => parseAddress(text, method.host !== undefined)}
-          change={changeAddress}
         />
-        {method.id === 'gateway' && (
-          <AskedField
-            path={parents}
-            title={messages.gateway()}
-            help={messages.gatewayHelp}
-            select={gatewayIn}
-            parse={parseGateway}
-            change={changeGateway}
-          />
-        )}
-        {method.id === 'load-balancer' && (
-          <>
-            <AskedField
-              path={networks}
-              title={messages.networks()}
-              help={messages.networksHelp}
-              select={networksIn}
-              parse={parseNetworks}
-              change={changeNetworks}
-            />
-            {hasFixedIp && (
-              <AskedField
-                path={fixedIp}
-                title={messages.fixedIp()}
-                help={messages.fixedIpHelp}
-                select={fixedIpIn}
-                parse={parseIp}
-                change={changeFixedIp}
-              />
-            )}
-            {isUnderQuota && (
-              <LabelledRow title={messages.quota()} note={messages.quotaNote()}>
-                {null}
-              </LabelledRow>
-            )}
-          </>
+        <AskedField entry={gatewayText} title={messages.gateway()} help={messages.gatewayHelp} />
+        <AskedField entry={networksText} title={messages.networks()} help={messages.networksHelp} />
+        <AskedField entry={fixedIpText} title={messages.fixedIp()} help={messages.fixedIpHelp} />
+        {method.id === 'load-balancer' && isUnderQuota && (
+          <LabelledRow title={messages.quota()} note={messages.quotaNote()}>
+            {null}
+          </LabelledRow>
         )}
         <Entries entries={others} />
       </div>
@@ -181,31 +119,28 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
   )
 }
 
-type Effective = ReturnType<typeof current>['view']['effective']
-
 interface AskedFieldProps {
-  readonly path: string
+  readonly entry: TextEntry
   readonly title: string
   readonly help: (value: string) => string
   readonly below?: React.ReactNode
-  readonly select: (effective: Effective) => string
-  readonly parse: (text: string) => Parsed<string>
-  readonly change: (view: { readonly effective: Effective }, value: string) => readonly Edit[]
 }
 
 /** A value that only the user knows, and that several settings may need. */
-function AskedField({ path, title, help, below, select, parse, change }: AskedFieldProps): React.JSX.Element {
+function AskedField({ entry, title, help, below }: AskedFieldProps): React.JSX.Element | null {
   const id = useId()
   const ids = fieldIds(id)
-  const value = useWizard(({ view }) => select(view.effective))
+  const [path, value] = [useWizard(entry.path), useWizard(entry.read) ?? '']
+  const isShown = useWizard(({ config, view }) => entry.when?.(config, view))
   const isOpen = useWizard(({ view }) => view.openValues.some((one) => one.path.join('.') === path))
+  const { select, ...binding } = bindText(entry, path)
   const { text, error, onChange, onBlur } = useDraft({
     name: `asked ${path}`,
     value,
-    parse,
-    write: (next) => applyPatch({ edits: change(current().view, next) }, { undoGroup: path }),
-    field: { title, select: ({ view }) => select(view.effective) },
+    ...binding,
+    field: { title, select },
   })
+  if (isShown === false) return null
   const tag = `${id}-open`
   const isAsked = isOpen && text === ''
   return (

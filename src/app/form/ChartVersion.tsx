@@ -5,10 +5,10 @@ import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { changeChart, useComingChart } from '../base/state/change-chart.ts'
 import { afterFirstPaint } from '../base/loading/first-paint.tsx'
 import { messages as packageMessages, useOffered } from '../base/loading/offered-charts.ts'
-import { applyPatch, current, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { dispatchAnswer, dispatchEdit, useComingAnswer } from '../base/state/dispatch.ts'
+import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { advisedChart, chartSupportText, upgradeCaveat } from '../base/state/support.ts'
 import { FindingCards } from './FieldFindings.tsx'
 
@@ -54,7 +54,7 @@ function versionTitle(minor: string, loaded: Catalog, config: Config): string {
 
 function VersionToInstall(): React.JSX.Element {
   const id = useId()
-  const coming = useComingChart()
+  const coming = useComingAnswer('chart')
   const loaded = useWizard((state) => state.catalog)
   const config = useWizard((state) => state.config)
   const offered = useOffered()
@@ -94,7 +94,7 @@ function VersionToInstall(): React.JSX.Element {
           ...minors.map((minor) => ({ value: minor, label: versionTitle(minor, loaded, config) })),
         ]}
         value={coming ?? config.chart}
-        onChange={(event) => void changeChart(event.target.value)}
+        onChange={(event) => dispatchAnswer('chart', event.target.value)}
       />
     </LabelledRow>
   )
@@ -113,8 +113,8 @@ function RunningVersion({ previous }: { readonly previous: Previous }): React.JS
         }))}
         value={previous.chart}
         onChange={({ target: { value: chart } }) =>
-          applyPatch(
-            confirm(current().config, ['chart'], {
+          dispatchEdit((config) =>
+            confirm(config, ['chart'], {
               cluster: { previous: { ...previous, chart, version: undefined } },
             }),
           )

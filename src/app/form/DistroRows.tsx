@@ -6,7 +6,7 @@ import { markInUse } from '../base/state/field-in-use.ts'
 import { FindingCard, findingKey, FindingNote } from '../base/components/FindingCard.tsx'
 import { keepingFocus } from '../base/components/keep-focus.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { changeChart, changeDistro } from '../base/state/change-chart.ts'
+import { dispatchAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useFindingsAt } from './FieldFindings.tsx'
 import { RadioRows } from './RadioRows.tsx'
@@ -31,7 +31,7 @@ const chartFor = (id: string | null, catalog: Catalog): string | undefined =>
 
 function choose(id: string): void {
   markInUse(['controlPlane', 'distro', id, 'enabled'], distribution.choice)
-  void changeDistro(id)
+  dispatchAnswer('distro', id)
 }
 
 /** All distributions, in every version. Choosing one that the chart lacks also changes the chart, in the same undo step. */
@@ -39,13 +39,14 @@ export function DistroRows(): React.JSX.Element {
   const state = useWizard((all) => all)
   const { config, catalog } = state
   const chosen = distribution.read(state)
+  const coming = useComingAnswer('distro')
   const findings = useFindingsAt(anchors)
   const last = chartFor(chosen, catalog)
   const fixes = chosen &&
     last &&
     !obstacleTo(last, config) && [
       { title: messages.toUpstream(), onClick: () => keepingFocus(() => choose('k8s')) },
-      { title: messages.back(last), onClick: () => keepingFocus(() => void changeChart(last)) },
+      { title: messages.back(last), onClick: () => keepingFocus(() => dispatchAnswer('chart', last)) },
     ]
   const rows = distros.map(({ id, to }) => {
     if (to === undefined) return { id, title: id, help: messages.upstream() }
@@ -65,7 +66,7 @@ export function DistroRows(): React.JSX.Element {
       label={translate(distribution.title)}
       anchor={distribution.choice}
       rows={rows}
-      chosen={chosen}
+      chosen={coming ?? chosen}
       onChoose={choose}
     >
       <ChoiceNote control="distro" step="distro" />

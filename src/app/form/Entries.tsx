@@ -3,13 +3,13 @@ import { translate } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { fieldIds, SelectInput } from '../../ui/Field.tsx'
 import { Switch } from '../../ui/ListInput.tsx'
-import { answersOf, entryChoice } from '../../wizard/actions/choices.ts'
+import { answersOf, entryChoice } from '../../wizard/actions/choice.ts'
 import { anchorOf } from '../../wizard/steps/pages.ts'
 import type { ChoiceEntry, StepEntry } from '../../wizard/form/step.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { wasText } from '../base/state/running-values.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { makeChoice } from '../base/state/make-choice.ts'
+import { dispatchAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import { useDeepSelector } from '../base/state/store.ts'
 import { questionText } from './codecs.ts'
 import { StepContext, translatedEntry } from './FieldFindings.tsx'
@@ -23,9 +23,9 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
   const ids = fieldIds(id)
   const { cell } = use(FormFrame)
   const step = use(StepContext)
-  const { answers, answer, usual, was, inUse } = useDeepSelector((state) => ({
+  const { answers, given, usual, was, inUse } = useDeepSelector((state) => ({
     answers: answersOf(entry, state),
-    answer: entryChoice(entry).read(state),
+    given: entryChoice(entry).read(state),
     inUse:
       entry.isSwitch && entry.read(state) === 'on'
         ? { needs: entry.needs, off: entry.write(state, 'off') }
@@ -33,10 +33,11 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
     usual: defaultAnswer(entry, state),
     was: wasText(state, (one) => questionText({ entries: [entry] }, one)),
   }))
+  const answer = useComingAnswer(entry) ?? given
   const isSelect = cell !== null && !cell.isInline
   // No answer is marked as the default: that of the chart is often the one that gets a warning.
   const options = answers.map(({ value, title }) => ({ value, label: title }))
-  const choose = (value: string): void => makeChoice(entryChoice(entry), value)
+  const choose = (value: string): void => dispatchAnswer(entry, value)
   return (
     <FieldFrame
       id={id}

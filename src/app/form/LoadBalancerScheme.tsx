@@ -4,11 +4,16 @@ import { t } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
-import { schemeChoice } from '../../wizard/actions/choices.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
-import { hasSchemes, internalElsewhere, schemeIn, serviceAnnotations } from '../../wizard/steps/access/load-balancer.ts'
+import {
+  hasSchemes,
+  internalElsewhere,
+  schemeChoice,
+  schemeIn,
+  serviceAnnotations,
+} from '../../wizard/steps/access/load-balancer.ts'
+import { dispatchAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import { markInUse } from '../base/state/field-in-use.ts'
-import { makeChoice } from '../base/state/make-choice.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 
@@ -30,7 +35,7 @@ const titleOf = (platform: Platform): string => platforms.find(({ id }) => id ==
 
 function choose(value: string): void {
   markInUse(serviceAnnotations, serviceAnnotations.join('.'))
-  makeChoice(schemeChoice, value)
+  dispatchAnswer(schemeChoice, value)
 }
 
 /** Public or internal, for the clouds whose annotations are known. */
@@ -39,6 +44,7 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
   const ids = fieldIds(id)
   const platform = useWizard(({ config }) => config.cluster.platform)
   const scheme = useWizard(({ view }) => schemeIn(view.effective, platform))
+  const coming = useComingAnswer(schemeChoice)
   const other = useWizard(({ view }) => internalElsewhere(view.effective, platform))
   if (platform === null)
     return other ? null : (
@@ -66,7 +72,7 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
         labelledBy={ids.title}
         describedBy={ids.help}
         options={messages.options()}
-        value={scheme}
+        value={coming ?? scheme}
         onChange={choose}
       />
     </LabelledRow>

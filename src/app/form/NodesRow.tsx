@@ -4,12 +4,13 @@ import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { applyPatch, current, useDeepSelector } from '../base/state/store.ts'
+import { useDeepSelector } from '../base/state/store.ts'
 import { nodeMessages as messages } from './messages.ts'
 import styles from './NodesRow.module.css'
 
-const state = (count: number | null): void => applyPatch(stateNodes(current().config, count))
+const state = (count: number | null): void => dispatchEdit((config) => stateNodes(config, count))
 
 /** Asks what to do about missing nodes. It stays on the page once it has been shown, so that an answer moves nothing. */
 export function NodesRow(): React.JSX.Element | null {
@@ -57,11 +58,11 @@ function Missing({ shortage }: { readonly shortage: Shortage }): React.JSX.Eleme
         {messages.missing(shortage)} <small>{messages.firstStep(count - nodes)}</small>
       </output>
       <span className={styles['ways']}>
-        <Button size="small" onClick={() => applyPatch(addNodes(current().config, nodes, count))}>
+        <Button size="small" onClick={() => dispatchEdit((config) => addNodes(config, nodes, count))}>
           {messages.willAdd(count - nodes)}
         </Button>
         {starts && (
-          <Button size="small" onClick={() => applyPatch(acceptNodes(current().config, nodes, count))}>
+          <Button size="small" onClick={() => dispatchEdit((config) => acceptNodes(config, nodes, count))}>
             {messages.startWith(nodes)}
           </Button>
         )}

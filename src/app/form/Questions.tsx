@@ -4,7 +4,7 @@ import { translate } from '../../i18n/index.ts'
 import { Fold } from '../../ui/Group.tsx'
 import { anchorOf, questionId } from '../../wizard/steps/pages.ts'
 import type { Decision, FieldGroup, FieldSet, StepEntry } from '../../wizard/form/step.ts'
-import { reportLoadFailure } from '../base/loading/load-failure.ts'
+import { differsFromStart } from '../../wizard/steps/start/origin.ts'
 import { setFold, useOpened } from '../base/routing/open-field.ts'
 import { withWas } from '../base/state/running-values.ts'
 import { current, useWizard, type WizardState } from '../base/state/store.ts'
@@ -55,13 +55,8 @@ function useFirstVisit(id: string, entries: readonly StepEntry[], isSet: boolean
   useEffect(() => {
     if (visited.has(id)) return
     visited.add(id)
-    if (!isSet) return
-    const paths = entries.flatMap(pathsOf)
-    import('../../wizard/steps/start/follow.ts')
-      .then(({ isOwn }) => {
-        if (isOwn(current().config, paths)) setFold(id, true)
-      })
-      .catch(reportLoadFailure)
+    if (isSet && entries.flatMap(pathsOf).some((path) => differsFromStart(current().config, path)))
+      setFold(id, true)
   }, [id, entries, isSet])
 }
 

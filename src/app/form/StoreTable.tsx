@@ -2,14 +2,13 @@ import { useId } from 'react'
 import { backupMethodOf, describe, minorOf, proFeatureAbove, topologyOf } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { PartsRow, PartsTable } from '../../ui/DataTable.tsx'
-import { backingStoreChoice } from '../../wizard/actions/choices.ts'
 import { stores, type StoreInfo } from '../../wizard/steps/backing-store/stores.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { markInUse } from '../base/state/field-in-use.ts'
 import { useLastChoice } from '../base/state/last-choice.ts'
-import { makeChoice, previewChoice } from '../base/state/make-choice.ts'
 import { useDeepSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
+import { dispatchAnswer, tryAction, useComingAnswer } from '../base/state/dispatch.ts'
 import { FieldFindings } from './FieldFindings.tsx'
 import { LicenceTag, tierText } from './LicenceTag.tsx'
 import styles from './StoreTable.module.css'
@@ -52,7 +51,10 @@ let last: { readonly key: string; readonly sizes: readonly Size[] } | undefined
 function sizesOf({ config, view }: WizardState): readonly Size[] {
   const key = JSON.stringify([topologyOf(view.effective, config.chart), config.start.presetId, config.aside])
   const sizeWith = ({ id }: StoreInfo): Size => {
-    const { replicas, etcdReplicas } = topologyOf(previewChoice(config, backingStoreChoice, id), config.chart)
+    const { replicas, etcdReplicas } = topologyOf(
+      tryAction({ type: 'answer', control: 'store', answer: id }, config, false).overrides,
+      config.chart,
+    )
     return { replicas, members: id === 'deployed-etcd' ? etcdReplicas : replicas }
   }
   if (last?.key !== key) last = { key, sizes: stores.map(sizeWith) }
@@ -63,6 +65,7 @@ function sizesOf({ config, view }: WizardState): readonly Size[] {
 export function StoreTable(): React.JSX.Element {
   const name = useId()
   const chosen = useWizard(({ view, catalog }) => topologyOf(view.effective, catalog.minor).store)
+  const coming = useComingAnswer('store')
   const { help = '', enabled = '' } = stores.find(({ id }) => id === chosen) ?? {}
   const tier = useWizard(({ catalog }) => proFeatureAbove(enabled.split('.'), catalog.minor)?.tier)
   const hasHost = useDeploymentMode() === null
@@ -71,7 +74,7 @@ export function StoreTable(): React.JSX.Element {
     <div data-path={anchor} className={styles['stores']}>
       <PartsTable caption={messages.caption()} part={messages.store()} columns={messages.columns()}>
         {offered.map((store) => (
-          <StoreRow key={store.id} store={store} name={name} isChosen={store.id === chosen} />
+          <StoreRow key={store.id} store={store} name={name} isChosen={store.id === (coming ?? chosen)} />
         ))}
       </PartsTable>
       <div className={styles['below']}>
@@ -97,7 +100,7 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
     useDeepSelector((state) => sizesOf(state)[stores.indexOf(store)]) ?? {}
   const hasHost = useDeploymentMode() === null
   const isTooSmall = hasHost && (replicas < 2 || (mayFail === 'yes' && members < 3))
-  const hasNote = useLastChoice(backingStoreChoice.id) !== null && isChosen
+  const hasNote = useLastChoice('store') !== null && isChosen
   const path = enabled.split('.')
   const isMissing = useWizard(({ catalog }) => describe(catalog, path) === null)
   const backup = useWizard(({ view, catalog }) =>
@@ -119,7 +122,7 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
             onFocus={() => markInUse(path, anchor)}
             onChange={() => {
               markInUse(path, anchor)
-              makeChoice(backingStoreChoice, store.id)
+              dispatchAnswer('store', store.id)
             }}
           />
           <span>
@@ -142,7 +145,7 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
             translate(needs)
           ),
       }}
-      below={hasNote && <ChoiceNote control={backingStoreChoice.id} step="backing-store" />}
+      below={hasNote && <ChoiceNote control="store" step="backing-store" />}
       isChosen={isChosen}
     />
   )

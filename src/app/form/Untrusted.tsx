@@ -3,11 +3,10 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { entryChoice } from '../../wizard/actions/choices.ts'
 import { isDistrusting } from '../../wizard/steps/isolation/policies.ts'
 import { distrust } from '../../wizard/steps/isolation/step.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { makeChoices } from '../base/state/make-choice.ts'
+import { dispatch } from '../base/state/dispatch.ts'
 import { current, useWizard, whenReady } from '../base/state/store.ts'
 
 const messages = {
@@ -24,11 +23,7 @@ const control = 'untrusted'
 async function applyAll(): Promise<void> {
   await whenReady()
   const { config, view } = current()
-  if (!isDistrusting(config, view))
-    makeChoices(
-      control,
-      distrust(view).map(([entry, answer]) => [entryChoice(entry), answer]),
-    )
+  if (!isDistrusting(config, view)) dispatch(distrust(view), { control })
 }
 
 /** Switches on all limits at once, as one step of the history. */

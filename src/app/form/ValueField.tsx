@@ -1,15 +1,17 @@
 import { use, useState } from 'react'
-import { type Edit, get, proFeatureAbove, type Field, type Finding, type View } from '../../core/index.ts'
+import { get, proFeatureAbove, type Field, type Finding, type View } from '../../core/index.ts'
 import { IconButton } from '../../ui/Button.tsx'
 import { fieldIds } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Tag } from '../../ui/Text.tsx'
+import { writeField } from '../../wizard/form/field-value.ts'
 import { anchorOf } from '../../wizard/steps/pages.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { keepingFocus } from '../base/components/keep-focus.ts'
+import { tryAction } from '../base/state/dispatch.ts'
 import { wasText } from '../base/state/running-values.ts'
-import { current, preview, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepSelector, useWizard, viewAt } from '../base/state/store.ts'
 import { questionText } from './codecs.ts'
 import type { InUse } from './Consequences.tsx'
 import { StepContext, useFindingsAt } from './FieldFindings.tsx'
@@ -70,13 +72,9 @@ const faultsOf = (findings: readonly Finding[]): readonly string[] =>
   findings.flatMap((one) => (one.severity === 'info' ? [] : ruleAndPath(one)))
 
 /** The errors and warnings that the configuration would have without the value of a field. */
-function faultsWithout({ lens, mirrors }: FieldEntry, { path }: Field): readonly string[] {
-  const { config, view } = current()
-  const value = lens?.write(get(view.effective, path), undefined)
-  const edits = [path, ...(mirrors?.(config, view) ?? []).map((one) => one.split('.'))].map((one): Edit =>
-    value === undefined ? { op: 'unset', path: one } : { op: 'set', path: one, value },
-  )
-  return faultsOf(preview({ edits }).findings)
+function faultsWithout(entry: FieldEntry, facts: Field): readonly string[] {
+  const reset = tryAction({ type: 'field', edits: (input) => writeField(entry, facts, input, undefined) })
+  return faultsOf(viewAt(reset).findings)
 }
 
 /** Returns to the default, unless that would cause a warning or compete with the fix of one. */

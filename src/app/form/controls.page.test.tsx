@@ -2,11 +2,11 @@ import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { get, type Json } from '../../core/index.ts'
 import { openField } from '../base/routing/open-field.ts'
-import { applyPatch } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
 
 const set = (path: string, value: Json): void =>
-  act(() => applyPatch({ edits: [{ op: 'set', path: path.split('.'), value }] }))
+  act(() => dispatchEdit({ edits: [{ op: 'set', path: path.split('.'), value }] }))
 
 const controlOf = (path: string): HTMLElement | null =>
   document.querySelector(`[data-path="${path}"] :is(fieldset, input, select, textarea)`)

@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { type Config, defaultConfig, loadLifetimes } from '../../core/index.ts'
 import { distros } from '../../wizard/form/conditions.ts'
-import { undo } from '../base/state/store.ts'
+import { undo } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
 
 const slow = { timeout: 20_000 }

@@ -4,7 +4,8 @@ import { type Config, defaultConfig, get, type JsonObject } from '../../core/ind
 import { mergeValues } from '../../core/text/values/coalesce.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
-import { applyPatch, current, undo } from '../base/state/store.ts'
+import { dispatchEdit, undo } from '../base/state/dispatch.ts'
+import { current } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
 
 // Queries by role and key-by-key typing would take minutes for all fields.
@@ -184,7 +185,7 @@ test('says that input is not in the file when its step is left, until the value 
   await screen.findByText('The key is missing.')
   expect(notice()).toBe(false)
   await visit('persistence')
-  act(() => applyPatch({ edits: [{ op: 'set', path: selector, value: { a: 'b' } }] }))
+  act(() => dispatchEdit({ edits: [{ op: 'set', path: selector, value: { a: 'b' } }] }))
   expect(notice()).toBe(false)
   await visit('scheduling')
   expect(all<Input>('main li input').map(({ value }) => value)).toEqual(['a', 'b'])

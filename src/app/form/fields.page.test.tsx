@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { defaultConfig, get, type Config, type JsonObject } from '../../core/index.ts'
 import { openField } from '../base/routing/open-field.ts'
-import { applyPatch } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
 
 const withEtcd = (statefulSet: JsonObject, controlPlane: JsonObject = {}): Config => ({
@@ -154,7 +154,7 @@ test('opens a section that gets an error, and counts what is set in it', async (
   const section = screen.getByRole('button', { name: /^Extra volumes and mounts/ })
   expect(section.textContent).toContain('defaults')
   const path = 'controlPlane.statefulSet.persistence.addVolumeMounts'.split('.')
-  act(() => applyPatch({ edits: [{ op: 'set', path, value: [{ name: 'missing', mountPath: '/a' }] }] }))
+  act(() => dispatchEdit({ edits: [{ op: 'set', path, value: [{ name: 'missing', mountPath: '/a' }] }] }))
   await waitFor(() => expect(section.getAttribute('aria-expanded')).toBe('true'))
   expect(section.textContent).toContain('1 changed')
 })

@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { openField, useOpened } from '../base/routing/open-field.ts'
-import { applyPatch } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
 import { permissionsOf } from './permissions-of.ts'
 
@@ -28,7 +28,7 @@ test('opens the table at a kind, switches it, and says what that allows', async 
   expect(permissionsOf).toHaveBeenCalled()
   vi.mocked(permissionsOf).mockClear()
   const path = ['controlPlane', 'statefulSet', 'image', 'tag']
-  act(() => applyPatch({ edits: [{ op: 'set', path, value: '1' }] }))
+  act(() => dispatchEdit({ edits: [{ op: 'set', path, value: '1' }] }))
   await pause()
   expect(permissionsOf).not.toHaveBeenCalled()
 

@@ -1,13 +1,14 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useController, useFormContext } from 'react-hook-form'
-import { type Edit, equals, type Field, get, type Json, type Path } from '../../core/index.ts'
+import { equals, type Field, type Json, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { withNeeds } from '../../wizard/actions/needs.ts'
-import type { FieldEntry, Lens } from '../../wizard/form/step.ts'
+import { readField, writeField } from '../../wizard/form/field-value.ts'
+import type { FieldEntry } from '../../wizard/form/step.ts'
 import { openField } from '../base/routing/open-field.ts'
-import { applyPatch, current, subscribe, type WizardState } from '../base/state/store.ts'
+import { current, subscribe, type WizardState } from '../base/state/store.ts'
 import { unfinishedInput, useUnfinished } from '../base/state/unfinished.ts'
 import { whenReleased } from '../base/loading/when-released.ts'
+import { dispatch, isBehind } from '../base/state/dispatch.ts'
 import type { ControlCodec } from './codecs.ts'
 import { fieldName } from './field-name.ts'
 
@@ -108,7 +109,7 @@ function useBoundField<Content>(
     else if (!equals(codec.write(seen) as Json, codec.write(reading.value) as Json)) show(codec.write(seen))
     return subscribe((state) => {
       const value = select(state)
-      if (equals(value, seen)) return
+      if (equals(value, seen) || isBehind()) return
       seen = value
       if (committing.current) return
       before.current = value
@@ -126,7 +127,7 @@ function useBoundField<Content>(
     // Null only looks like an empty field, so emptying it still resets it.
     const isSame = reading.ok && was.ok && before.current !== null && equals(was.value, reading.value)
     const value = reading.ok && !isSame ? reading.value : before.current
-    if (!equals(value, select(current()))) write(value)
+    if (isBehind() || !equals(value, select(current()))) write(value)
   }
   return {
     content: shown,
@@ -144,48 +145,24 @@ function useBoundField<Content>(
   }
 }
 
-/** Binds a field to a path, and to those that mirror it. A value equal to the default unsets it. */
-function bind({ path, default: fallback }: Field, mirrors: FieldEntry['mirrors']): Binding {
-  return {
-    select: (state) => get(state.view.minimal, path),
-    commit: (value) => {
-      const { config, view, catalog } = current()
-      const edit = (at: Path, usual: Json | undefined): Edit =>
-        value === undefined || equals(value, usual)
-          ? { op: 'unset', path: at }
-          : { op: 'set', path: at, value }
-      const others = (mirrors?.(config, view) ?? []).map((other) => other.split('.'))
-      const edits = [
-        edit(path, fallback),
-        ...others.map((other) => edit(other, get(catalog.defaults, other))),
-      ]
-      applyPatch({ edits: withNeeds(config, catalog, edits) }, { undoGroup: path.join('\0'), inField: true })
-    },
-  }
-}
-
-/** Binds a field to a part of a value and keeps the rest. */
-function bindPart({ path, type }: Field, lens: Lens): Binding {
-  // Helm merges a map with its default, but replaces a list.
-  const wholeIn = ({ config, view }: WizardState) =>
-    get(type === 'object' ? config.overrides : view.effective, path)
-  return {
-    select: (state) => lens.read(wholeIn(state)),
-    commit: (part) => {
-      const value = lens.write(wholeIn(current()), part)
-      const edit: Edit = value === undefined ? { op: 'unset', path } : { op: 'set', path, value }
-      applyPatch({ edits: [edit] }, { undoGroup: [...path, lens.name].join('\0'), inField: true })
-    },
-  }
-}
-
 /** Form field for a path of the values, or with a lens for a part of the value. */
 export function useValueField<Content>(
   facts: Field,
   codec: ControlCodec<Content>,
   { lens, mirrors, title }: FieldEntry,
 ): BoundField<Content> {
-  const binding = useMemo(() => (lens ? bindPart(facts, lens) : bind(facts, mirrors)), [facts, lens, mirrors])
   const { path } = facts
-  return useBoundField(fieldName(lens ? [...path, lens.name] : path), codec, binding, { path, title })
+  const name = fieldName(lens ? [...path, lens.name] : path)
+  const binding = useMemo((): Binding => {
+    const part = { ...(lens && { lens }), ...(mirrors && { mirrors }) }
+    return {
+      select: (state) => readField(part, facts, state),
+      commit: (value) =>
+        dispatch(
+          { type: 'field', edits: (input) => writeField(part, facts, input, value) },
+          { undoGroup: name },
+        ),
+    }
+  }, [facts, lens, mirrors, name])
+  return useBoundField(name, codec, binding, { path, title })
 }

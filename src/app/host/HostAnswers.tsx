@@ -1,4 +1,11 @@
-import { defaultKubeVersion, type Fact, isTestedWith, parsePositive, unsure } from '../../core/index.ts'
+import {
+  defaultKubeVersion,
+  type Fact,
+  isTestedWith,
+  type Licence,
+  parsePositive,
+  unsure,
+} from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { fieldIds, NumberInput, SelectInput } from '../../ui/Field.tsx'
@@ -7,10 +14,11 @@ import { SuggestInput } from '../../ui/SuggestInput.tsx'
 import { licences, platforms } from '../../wizard/form/conditions.ts'
 import { keepingFocus } from '../base/components/keep-focus.ts'
 import { LabelledInput } from '../base/components/LabelledInput.tsx'
-import { chooseHost } from '../base/state/starting-point.ts'
-import { applyPatch, useWizard } from '../base/state/store.ts'
+import { useWizard } from '../base/state/store.ts'
 import { orEmpty, useDraft } from '../base/state/use-draft.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { chooseStart } from '../base/state/starting-point.ts'
 import { parseHostVersion } from './host-version.ts'
 import { tick } from './HostNeeds.tsx'
 import { answerMessages as messages } from './reading-messages.ts'
@@ -60,7 +68,11 @@ function Choice({ of }: { readonly of: keyof typeof choices }): React.JSX.Elemen
         value={value ?? ''}
         aria-describedby={fieldIds(idOf(of)).help}
         options={[{ value: '', label: messages.notKnown() }, ...options]}
-        onChange={({ target }) => chooseHost({ [of]: target.value || null })}
+        onChange={({ target }) =>
+          of === 'platform'
+            ? chooseStart(of, target.value)
+            : dispatchEdit({ cluster: { licence: (target.value || null) as Licence | null } })
+        }
       />
     </Row>
   )
@@ -71,7 +83,8 @@ const parseCount = orEmpty(parsePositive)
 function Count({ of }: { readonly of: 'nodes' | 'zones' }): React.JSX.Element {
   const id = idOf(of)
   const value = useWizard((state) => state.config.cluster[of])
-  const write = (count: number | null): void => chooseHost({ [of]: count }, { undoGroup: `cluster.${of}` })
+  const write = (count: number | null): void =>
+    dispatchEdit({ cluster: { [of]: count } }, { undoGroup: `cluster.${of}` })
   const { text, error, onChange, onBlur } = useDraft({ name: id, value, parse: parseCount, write })
   return (
     <Row fact={of} error={error}>
@@ -90,7 +103,7 @@ function Count({ of }: { readonly of: 'nodes' | 'zones' }): React.JSX.Element {
 const versionId = idOf('kubeVersion')
 const parseVersion = orEmpty(parseHostVersion)
 const writeVersion = (kubeVersion: string | null): void =>
-  applyPatch({ cluster: { kubeVersion } }, { undoGroup: 'cluster.kubeVersion' })
+  dispatchEdit({ cluster: { kubeVersion } }, { undoGroup: 'cluster.kubeVersion' })
 
 /** The host's Kubernetes version, which some templates and many rules depend on. */
 function HostVersion(): React.JSX.Element {

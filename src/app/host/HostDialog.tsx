@@ -6,8 +6,8 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { notify } from '../base/state/notices.ts'
-import { applyPatch, current } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { describeHost } from './describe-host.ts'
 import { HostAnswers } from './HostAnswers.tsx'
 import styles from './HostDialog.module.css'
@@ -50,7 +50,7 @@ function Reading({ isForClusters = false, onRead }: ReadingProps): React.JSX.Ele
   const read = (output: string): void => {
     const found = readOutput(output, isForClusters)
     if (!found.ok) return setProblem(found.message)
-    applyPatch(takeFacts(current().config, found.facts, Date.now()))
+    dispatchEdit((config) => takeFacts(config, found.facts, Date.now()))
     setText('')
     onRead?.(found.facts)
   }

@@ -5,7 +5,8 @@ import { CommandBlock } from '../../ui/CopyButton.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Group, LabelledRow } from '../../ui/Group.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
-import { applyPatch, current, useWizard } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { current, useWizard } from '../base/state/store.ts'
 import styles from './HostDialog.module.css'
 import { nodesNeeded } from './needs.ts'
 import { needMessages as messages } from './reading-messages.ts'
@@ -13,7 +14,7 @@ import { needMessages as messages } from './reading-messages.ts'
 /** Stores or removes a decision that no file can hold. */
 export function tick(id: string, isTicked: boolean): void {
   const others = current().config.confirmedChecks.filter((one) => one !== id)
-  applyPatch({ confirmedChecks: isTicked ? [...others, id] : others })
+  dispatchEdit({ confirmedChecks: isTicked ? [...others, id] : others })
 }
 
 function Nodes({ needed }: { readonly needed: number }): React.JSX.Element {

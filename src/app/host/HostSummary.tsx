@@ -1,6 +1,7 @@
 import { Button } from '../../ui/Button.tsx'
 import { keepingFocus } from '../base/components/keep-focus.ts'
-import { applyPatch, current, useWizard } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { useWizard } from '../base/state/store.ts'
 import {
   describeAge,
   describeHost,
@@ -30,7 +31,7 @@ export default function HostSummary(): React.JSX.Element | null {
         <Button
           variant="link"
           aria-label={messages.forgetAll()}
-          onClick={() => keepingFocus(() => applyPatch(forgetFacts(current().config)))}
+          onClick={() => keepingFocus(() => dispatchEdit((config) => forgetFacts(config)))}
         >
           {messages.forget()}
         </Button>

@@ -5,7 +5,6 @@ import {
   type HostReading,
   updateFacts,
 } from '../../core/cluster/host/index.ts'
-import { withHostCluster } from '../../wizard/steps/start/follow.ts'
 
 const questions = ['platform', 'kubeVersion', 'nodes', 'zones'] as const
 
@@ -25,9 +24,8 @@ export function takeFacts(config: Config, facts: HostFacts, at: number): Patch {
   const before = readAnswers(config)
   const open = questions.filter((id) => config.cluster[id] === null || before.includes(id))
   const answers = open.filter((id) => known[id] !== null)
-  return withHostCluster(config, pick(known, open), { ...host, reading: { at, answers } })
+  return { cluster: pick(known, open), host: { ...host, reading: { at, answers } } }
 }
 
 /** Removes the facts, and the answers that come from them. */
-export const forgetFacts = (config: Config): Patch =>
-  withHostCluster(config, pick({}, readAnswers(config)), null)
+export const forgetFacts = (config: Config): Patch => ({ cluster: pick({}, readAnswers(config)), host: null })

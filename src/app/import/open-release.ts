@@ -13,7 +13,8 @@ import {
 import { openTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
 import { go } from '../base/routing/route.ts'
-import { applyPatch, current } from '../base/state/store.ts'
+import { dispatch } from '../base/state/dispatch.ts'
+import { current } from '../base/state/store.ts'
 import { beginDraft } from '../drafts/keep-drafts.ts'
 
 /** What the user says about a release, where its text does not. */
@@ -28,10 +29,9 @@ export interface StatedRelease {
 /** Shows other work in Configure. The current work stays as a draft. */
 export function openWork(patch: Patch): void {
   beginDraft()
-  applyPatch(patch)
   setReceivedLink(null)
   openTab('values')
-  go('start')
+  dispatch({ type: 'verbatim', patch }, { onDone: () => go('start') })
 }
 
 /** Opens a running release on its own minor version. Only what the text or the user said is confirmed. */

@@ -9,9 +9,10 @@ import { RichText } from '../../ui/Text.tsx'
 import { busy, lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { openField } from '../base/routing/open-field.ts'
 import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { listedFindings, useReadiness } from '../base/state/readiness.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
-import { applyPatch, targetConfig, current, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { current, useDeepSelector, useWizard } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { SecretsChoice } from '../export/SaveDialog.tsx'
 import { fromValues, useSecrets } from '../export/use-secrets.ts'
@@ -26,7 +27,7 @@ const UpgradePane = lazyWithPreload(() => import('../changes/UpgradePane.tsx'))
 
 /** Last step: the steps to a running virtual cluster, or those that change one. */
 export default function Install(): React.JSX.Element {
-  const isRunning = useWizard((state) => targetConfig(state).cluster.previous !== null)
+  const isRunning = useWizard((state) => state.config.cluster.previous !== null)
   const isReady = useWizard((state) => state.ready)
   const isKind = useWizard(({ config }) => config.cluster.platform === 'kind')
   const { target } = useChoices()
@@ -154,7 +155,7 @@ const optionOf = (value: string): { readonly value: string; readonly label: stri
 /** The tool becomes a fact about the cluster; files that are applied by hand are only a choice here. */
 function chooseTool(target: string): void {
   const tool = toolFor(target)
-  applyPatch(tool ? installWith(current().config, tool) : { cluster: { tool: undefined } })
+  dispatchEdit(tool ? installWith(current().config, tool) : { cluster: { tool: undefined } })
   chooseExport({ target })
 }
 

@@ -2,7 +2,7 @@ import { scriptText } from '../../core/exchange/targets/targets.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
-import { targetConfig, useWizard } from '../base/state/store.ts'
+import { useWizard } from '../base/state/store.ts'
 import { saveMain } from '../export/save-main.ts'
 import { mainStep, notifyCopied } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
@@ -11,7 +11,7 @@ import { useGuide } from './use-guide.ts'
 
 /** The action of the last step, at the foot of the page: copy the install command, or save what it needs. */
 export default function InstallFoot(): React.JSX.Element {
-  const isRunning = useWizard((state) => targetConfig(state).cluster.previous !== null)
+  const isRunning = useWizard((state) => state.config.cluster.previous !== null)
   const secrets = useSecrets()
   const guide = useGuide(secrets)
   const save = (): void => saveMain(isRunning ? undefined : secrets.choice)

@@ -1,17 +1,8 @@
-import type { Fix } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { backingStoreChoice } from '../../wizard/actions/choices.ts'
 import { keepingFocus } from '../base/components/keep-focus.ts'
-import { makeChoice } from '../base/state/make-choice.ts'
-import { applyPatch, useWizard } from '../base/state/store.ts'
+import { dispatch } from '../base/state/dispatch.ts'
+import { useWizard } from '../base/state/store.ts'
 import { messages } from './messages.ts'
-
-/** As a choice, another store takes the volume and the replicas along. */
-function applyFix({ patch }: Fix): void {
-  if (patch.edits?.some(({ path }) => path[1] === 'backingStore'))
-    makeChoice(backingStoreChoice, 'deployed-etcd')
-  else applyPatch(patch)
-}
 
 /** Offers what replaces a licensed feature for free, if there is anything. */
 export function WithoutLicence(): React.JSX.Element | null {
@@ -21,7 +12,11 @@ export function WithoutLicence(): React.JSX.Element | null {
     <p>
       {messages.noPlatform()}{' '}
       {fixes.map((fix) => (
-        <Button key={fix.title} variant="link" onClick={() => keepingFocus(() => applyFix(fix))}>
+        <Button
+          key={fix.title}
+          variant="link"
+          onClick={() => keepingFocus(() => dispatch({ type: 'fix', patch: fix.patch }))}
+        >
           {fix.title}
         </Button>
       ))}

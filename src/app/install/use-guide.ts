@@ -7,6 +7,7 @@ import {
   targets,
   targetValues,
 } from '../../core/exchange/targets/targets.ts'
+import { setUps } from '../../wizard/set-ups/index.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useChoices } from '../export/choices.ts'
 import { withLink } from '../export/file-notes.ts'
@@ -47,6 +48,7 @@ export function useGuide({ found, choice }: Pick<HandledSecrets, 'found' | 'choi
         chart: catalog,
         files: files.map(({ name }) => name),
         hasSecrets,
+        setUps,
         ...(delivery && { delivery }),
       },
       shell,

@@ -7,8 +7,9 @@ import { toEditor } from '../../editor/text.ts'
 import { settleValues, startStep } from '../base/state/edit-values.ts'
 import { needsPreview } from '../base/state/needs-preview.ts'
 import { findMarkers } from '../base/routing/place-finding.ts'
-import { applyPatch, current, useStable, useWizard } from '../base/state/store.ts'
+import { current, useStable, useWizard } from '../base/state/store.ts'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { dispatch } from '../base/state/dispatch.ts'
 import {
   problemsIn,
   shownText,
@@ -66,7 +67,7 @@ function quickFix(offered: OfferedFix, isFirst: boolean, onAsk: (fix: Fix) => vo
   const run = (): void => {
     settleValues()
     if (asks) onAsk(fix)
-    else applyPatch(fix.patch)
+    else dispatch({ type: 'fix', patch: fix.patch })
   }
   return { title: asks ? `${fix.title}…` : fix.title, isPreferred: isFirst && fix.kind === 'safe', run }
 }
@@ -108,7 +109,7 @@ export default function ValuesEditor(
           fix={asking}
           onApply={() => {
             setAsking(null)
-            applyPatch(asking.patch)
+            dispatch({ type: 'fix', patch: asking.patch })
           }}
           onClose={() => setAsking(null)}
         />

@@ -10,8 +10,9 @@ import { type TreeNode } from '../../wizard/search/catalog-tree.ts'
 import { plainEntry, wizardEntry } from '../../wizard/help/setting-words.ts'
 import { countFindings } from '../base/components/FindingCard.tsx'
 import { openSetting, settingsAddress } from '../base/routing/setting-address.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { factsAt } from '../base/text/setting-facts.ts'
-import { applyPatch, current, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { current, useDeepSelector, useWizard } from '../base/state/store.ts'
 import { translatedEntry } from '../form/FieldFindings.tsx'
 import { FieldRow } from '../form/FieldRow.tsx'
 import { addItem, addKey, entryKeys, removeEntry } from './edit-entries.ts'
@@ -135,7 +136,7 @@ export function SettingEntries({ path, inside, isList }: EntriesProps): React.JS
   const defaults = useWizard(({ catalog }) => catalog.defaults)
   const name = path.at(-1) ?? ''
   const add = (key: string): void => {
-    applyPatch(isList ? addItem(current().view.effective, path) : addKey(path, key))
+    dispatchEdit(isList ? addItem(current().view.effective, path) : addKey(path, key))
     openSetting([...path, key, ...inside], 'control')
   }
   return (
@@ -150,7 +151,7 @@ export function SettingEntries({ path, inside, isList }: EntriesProps): React.JS
               <IconButton
                 icon="remove"
                 label={isList ? entryMessages.removeItem(key) : entryMessages.removeKey(key)}
-                onClick={() => applyPatch(removeEntry(defaults, [...path, key]))}
+                onClick={() => dispatchEdit(removeEntry(defaults, [...path, key]))}
               />
             </li>
           ))}

@@ -20,8 +20,9 @@ import {
 } from '../../wizard/help/setting-words.ts'
 import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
 import { settingsAddress } from '../base/routing/setting-address.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { factsAt } from '../base/text/setting-facts.ts'
-import { applyPatch, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { FieldFindings } from '../form/FieldFindings.tsx'
 import { FieldForm } from '../form/FieldRow.tsx'
 import { SettingEntries, SectionChildren, SettingMarks, SettingRow } from './Entries.tsx'
@@ -60,7 +61,7 @@ function AbsentSetting({ path }: { readonly path: Path }): React.JSX.Element {
       )}
       <FieldFindings anchors={[path.join('.')]} />
       {isSet && (
-        <Button icon="remove" onClick={() => applyPatch({ edits: [{ op: 'unset', path }] })}>
+        <Button icon="remove" onClick={() => dispatchEdit({ edits: [{ op: 'unset', path }] })}>
           {messages.remove()}
         </Button>
       )}

@@ -34,7 +34,6 @@ function stateOf(facts: Catalog, overrides: JsonObject = {}): WizardState {
   const view = partialView(config, facts)
   return {
     config,
-    pendingConfig: null,
     catalog: facts,
     view,
     ready: false,

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, loadCatalog } from '../../core/index.ts'
+import { defaultConfig, loadCatalog } from '../../core/index.ts'
+import { withCircumstances } from '../../wizard/steps/start/circumstances.ts'
 import { allPresets } from '../../wizard/steps/start/presets.ts'
-import { withPreset, withHostCluster } from '../../wizard/steps/start/follow.ts'
+import { withPreset } from '../../wizard/steps/start/follow.ts'
 import { previewLink } from './make-link.ts'
 
 const catalog = await loadCatalog(defaultConfig.chart)
@@ -10,9 +11,9 @@ if (!catalog) throw new Error('No chart')
 test.each([null, 'eks', 'openshift'] as const)(
   'every starting point on %s is shared with one click',
   (platform) => {
-    const base = apply(defaultConfig, withHostCluster(defaultConfig, { platform }))
+    const base = withCircumstances(defaultConfig, { cluster: { platform } })
     for (const { id } of allPresets) {
-      const config = apply(base, withPreset(base, id))
+      const config = withPreset(base, id)
       expect(previewLink({ config, view: { accepted: [] } }).freeText).toEqual([])
     }
   },

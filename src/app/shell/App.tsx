@@ -14,13 +14,14 @@ import { useReceivedLink } from '../base/routing/received-link.ts'
 import { openSearch } from '../base/routing/setting-address.ts'
 import { isEditable, isSlash } from '../base/components/shortcut-keys.ts'
 import { StartStep } from '../start/StartStep.tsx'
-import { targetConfig, redo, undo, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import styles from './App.module.css'
 import { Dialogs } from './Dialogs.tsx'
 import { lazyAfterPaint, busy, lazyWithPreload, reportFirstPaint } from '../base/loading/first-paint.tsx'
 import { messages } from './messages.ts'
 import { Page } from '../base/components/Page.tsx'
+import { redo, undo } from '../base/state/dispatch.ts'
 import { PhoneBar, StepFoot } from './StepFoot.tsx'
 import { StepList } from './Steps.tsx'
 import { type Task, TopBar } from './TopBar.tsx'
@@ -233,7 +234,7 @@ function View({ view }: { readonly view: string }): React.JSX.Element {
 }
 
 function Content({ view }: { readonly view: string }): React.JSX.Element {
-  const hasRunning = useWizard((state) => targetConfig(state).cluster.previous !== null)
+  const hasRunning = useWizard((state) => state.config.cluster.previous !== null)
   if (view === 'what-if') return <WhatIf />
   if (view === 'runbook') return <RunbookPage />
   if (view === 'shared') return <SharedSummary />

@@ -6,7 +6,7 @@ import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { useReadiness } from '../base/state/readiness.ts'
-import { targetConfig, current, useWizard } from '../base/state/store.ts'
+import { current, useWizard } from '../base/state/store.ts'
 import { useSteps } from '../base/state/deployment-mode.ts'
 import { messages } from './messages.ts'
 import styles from './StepFoot.module.css'
@@ -50,7 +50,7 @@ function useNeighbours(view: string): {
   readonly last: Neighbour
 } {
   const steps = useSteps(view)
-  const isRunning = useWizard((state) => targetConfig(state).cluster.previous !== null)
+  const isRunning = useWizard((state) => state.config.cluster.previous !== null)
   const last = {
     href: '#install',
     title: isRunning ? messages.apply() : translate(steps.at(-1)?.title ?? ''),

@@ -9,7 +9,7 @@ import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
-import { targetConfig, memoSelector, useDeferredSelector, useWizard } from '../base/state/store.ts'
+import { memoSelector, useDeferredSelector, useWizard } from '../base/state/store.ts'
 import { useSteps, useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { messages } from './messages.ts'
 import type { StepStatus } from './step-status.ts'
@@ -43,9 +43,9 @@ interface Entry extends Partial<StepStatus> {
 /** The steps that apply. A running cluster has Changes in place of Start, and Apply in place of Install. */
 function useEntries(view: string): readonly Entry[] {
   const statuses = useStatusesOfSteps()
-  const tool = useWizard((state) => toolNames[installerOf(targetConfig(state)).tool])
+  const tool = useWizard((state) => toolNames[installerOf(state.config).tool])
   const running = useWizard((state) => {
-    const { release, chart, cluster } = targetConfig(state)
+    const { release, chart, cluster } = state.config
     return cluster.previous ? messages.fromTo(release.name, cluster.previous.chart, chart) : null
   })
   return useSteps(view).map(({ id, title, group }) => ({

@@ -13,8 +13,9 @@ import { isNarrow } from '../base/state/output-view.ts'
 import { rememberLanguage, setTheme, useTheme } from '../base/state/preferences.ts'
 import { go } from '../base/routing/route.ts'
 import { moveSelection, leaveSearch, search, useQuery } from '../base/routing/setting-address.ts'
+import { redo, undo } from '../base/state/dispatch.ts'
 import { startOver } from '../base/state/starting-point.ts'
-import { current, subscribe, redo, undo, useWizard } from '../base/state/store.ts'
+import { current, subscribe, useWizard } from '../base/state/store.ts'
 import { messages, moreMessages } from './messages.ts'
 import styles from './TopBar.module.css'
 
@@ -63,19 +64,16 @@ function Words({ notice }: { readonly notice: Notice }): React.JSX.Element {
   )
 }
 
-/** The config, or the one that becomes active once its chart is loaded. Loading it does not count as an edit. */
-const wanted = (): unknown => current().pendingConfig ?? current().config
-
 /** Removes a notice after a while or with the next edit. Returns a function to cancel. */
 function goAway(notice: Notice, place: HTMLElement | null): () => void {
-  const named = wanted()
+  const named = current().config
   const look = (): void => {
     if (place?.matches(':hover, :focus-within')) timer = setTimeout(look, pause)
     else dismiss(notice)
   }
   let timer = setTimeout(look, timeoutMs)
   const stop = subscribe(() => {
-    if (wanted() !== named) dismiss(notice)
+    if (current().config !== named) dismiss(notice)
   })
   return () => {
     stop()

@@ -1,6 +1,6 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { applyPatch } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
 
 const bar = (): ReturnType<typeof within> => within(screen.getByRole('banner'))
@@ -37,7 +37,7 @@ test('Configure returns to the last step', async () => {
 test('a warning counts in its step, in Findings and in the status, until "Start over"', async () => {
   const { user, values } = await visitPage('persistence')
   const first = values()
-  act(() => applyPatch({ edits: [{ op: 'set', path: etcd, value: 4 }] }))
+  act(() => dispatchEdit({ edits: [{ op: 'set', path: etcd, value: 4 }] }))
   await screen.findByRole('link', { name: /^High availability 1 warning ?3 replicas, etcd × 4$/ })
   screen.getByRole('link', { name: 'Findings 1 warning' })
   expect(screen.getByRole('link', { name: '1 warning' }).getAttribute('href')).toBe('#findings')

@@ -2,9 +2,9 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { steps } from '../../wizard/steps/index.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { notify } from '../base/state/notices.ts'
 import { openPage } from '../page.fixture.tsx'
-import { applyPatch } from '../base/state/store.ts'
 
 const heading = (): HTMLElement | null => document.querySelector('main h1')
 const announcements = (): (string | null)[] =>
@@ -59,7 +59,7 @@ test('keeps an offer until it is answered, below newer notices', async () => {
   )
   act(() => notify({ tone: 'info', text: 'Done' }))
   expect(announcements()).toContain('Done')
-  act(() => applyPatch({ release: { name: 'other' } }))
+  act(() => dispatchEdit({ release: { name: 'other' } }))
   await user.click(await screen.findByRole('button', { name: 'Take it' }))
   expect(onClick).toHaveBeenCalledOnce()
   expect(screen.queryByText('Something new')).toBeNull()
@@ -67,7 +67,7 @@ test('keeps an offer until it is answered, below newer notices', async () => {
 
 test('announces status changes politely, with their reason', async () => {
   await openPage()
-  applyPatch({
+  dispatchEdit({
     edits: [{ op: 'set', path: ['controlPlane', 'statefulSet', 'highAvailability', 'replicas'], value: 3 }],
   })
   await waitFor(() => expect(announcements().join()).toMatch(/It will not start\. .*SQLite/))

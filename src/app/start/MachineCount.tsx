@@ -1,6 +1,6 @@
 import { type Config, machinesOf } from '../../core/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
-import { applyPatch } from '../base/state/store.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'
 
@@ -20,7 +20,7 @@ export default function MachineCount({ config }: { readonly config: Config }): R
         label={messages.howMany()}
         options={counts.map((value) => ({ value, label: value }))}
         value={String(all.length)}
-        onChange={(value) => applyPatch({ cluster: { nodes: Number(value) } })}
+        onChange={(value) => dispatchEdit({ cluster: { nodes: Number(value) } })}
       />
       <small>
         {store !== 'sqlite' && controlPlanes === 1

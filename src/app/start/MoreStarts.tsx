@@ -5,17 +5,15 @@ import { openField } from '../base/routing/open-field.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import Purpose from '../base/components/Purpose.tsx'
 import { useWizard } from '../base/state/store.ts'
-import { useIsEdited } from '../base/state/starting-point.ts'
-import { Edited, isMissing, Needs, Radio, usePendingChoice } from './Presets.tsx'
+import { Edited, isMissing, Needs, Radio, useStart } from './Presets.tsx'
 import { messages } from './messages.ts'
 import styles from './Options.module.css'
 
 /** Starting points for special purposes, and the purpose that warnings assume. */
 export default function MoreStarts(): React.JSX.Element {
-  const config = useWizard((state) => state.config)
-  const { chart, chosen } = usePendingChoice(config)
+  const chart = useWizard((state) => state.config.chart)
+  const { chosen, isEdited } = useStart()
   const own = others.find(({ id }) => id === chosen)
-  const isEdited = useIsEdited()
   const blank = own?.blank
   return (
     <>

@@ -1,6 +1,7 @@
 import { type Config, isAtLeast, type Platform, deploymentModeOf } from '../../core/index.ts'
-import { hostlessPresets } from '../../wizard/steps/start/presets.ts'
-import { chooseHost, chooseDeploymentMode, platformOfMode } from '../base/state/starting-point.ts'
+import { hostlessPresets, platformOfMode } from '../../wizard/steps/start/presets.ts'
+import { useComingAnswer } from '../base/state/dispatch.ts'
+import { chooseStart } from '../base/state/starting-point.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'
 
@@ -13,6 +14,7 @@ const placeOf = (platform: Platform | null): Platform | null =>
 /** Where the virtual cluster will run, which decides about storage and warnings. */
 export function PlaceQuestion({ config }: { readonly config: Config }): React.JSX.Element {
   const deploymentMode = deploymentModeOf(config)
+  const coming = useComingAnswer('platform')
   const place = deploymentMode ? platformOfMode[deploymentMode] : placeOf(config.cluster.platform)
   return (
     <>
@@ -24,10 +26,8 @@ export function PlaceQuestion({ config }: { readonly config: Config }): React.JS
               type="radio"
               name="start-platform"
               value={id}
-              checked={place === id}
-              onChange={() =>
-                deploymentMode ? chooseDeploymentMode(null, id) : chooseHost({ platform: id })
-              }
+              checked={(coming ?? place) === id}
+              onChange={() => chooseStart('platform', id)}
             />
             <span>{messages.places[id]()}</span>
             {id === 'kind' && <small>{messages.thisComputer()}</small>}
@@ -62,7 +62,7 @@ function DeploymentModes({
               name="start-way"
               checked={deploymentModeOf(config) === deploymentMode}
               disabled={deploymentMode !== null && isMissing}
-              onChange={() => chooseDeploymentMode(deploymentMode, place)}
+              onChange={() => chooseStart('mode', deploymentMode ?? '')}
             />
             <span>{title}</span>
             <small>{deploymentMode !== null && isMissing ? messages.from(from) : note}</small>

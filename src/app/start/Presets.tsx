@@ -3,8 +3,11 @@ import { translate } from '../../i18n/index.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { RichText } from '../../ui/Text.tsx'
 import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
-import { choosePreset, useIsEdited } from '../base/state/starting-point.ts'
-import { useWizard } from '../base/state/store.ts'
+import { LazyPart } from '../base/components/LazyPart.tsx'
+import { lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { actionCode, useComingAnswer } from '../base/state/dispatch.ts'
+import { chooseStart } from '../base/state/starting-point.ts'
+import { useDeepSelector } from '../base/state/store.ts'
 import styles from './Presets.module.css'
 import { messages } from './messages.ts'
 
@@ -97,14 +100,14 @@ export function Radio({ point, chosen, chart }: ChoiceProps): React.JSX.Element 
       value={point.id}
       checked={point.id === chosen}
       disabled={isMissing(point, chart)}
-      onChange={() => choosePreset(point.id)}
+      onChange={() => chooseStart('preset', point.id)}
     />
   )
 }
 
 function Preset(props: ChoiceProps): React.JSX.Element {
   const { point, chosen } = props
-  const isEdited = useIsEdited() && point.id === chosen
+  const isEdited = useStart().isEdited && point.id === chosen
   return (
     <label className={styles['card']}>
       <Radio {...props} />
@@ -113,23 +116,29 @@ function Preset(props: ChoiceProps): React.JSX.Element {
         <Icon name="check" size={12} />
       </span>
       <b>{translate(point.title)}</b>
-      <span className={styles['summary']}>
-        {isEdited ? messages.changedValues() : translate(point.summary)}
-      </span>
+      <span className={styles['summary']}>{translate(point.summary)}</span>
       {isEdited ? <Edited /> : !point.deploymentMode && <Needs of={point.needs} />}
     </label>
   )
 }
 
-/** The chart version and starting point as they will be. */
-export function usePendingChoice(config: Config) {
-  const chart = useWizard(({ pendingConfig }) => (pendingConfig ?? config).chart)
-  return { chart, chosen: config.start.presetId }
+/** The answer that the values stand for, and whether they differ from its own. Until the page is ready, it is the one last given. */
+export function useStart() {
+  const coming = useComingAnswer('preset')
+  const start = useDeepSelector((state) =>
+    state.ready && actionCode
+      ? { ...actionCode.startAnswers(state), isEdited: actionCode.isEdited(state.config, state.catalog) }
+      : { chosen: state.config.start.presetId, own: null, isEdited: false },
+  )
+  return { ...start, chosen: coming ?? start.chosen }
 }
+
+const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), null)
 
 /** The most common starting points. They apply immediately. */
 export function Presets({ config }: { readonly config: Config }): React.JSX.Element {
-  const { chart, chosen } = usePendingChoice(config)
+  const { chart } = config
+  const { chosen, own } = useStart()
   const deploymentMode = deploymentModeOf(config)
   return (
     <fieldset>
@@ -142,6 +151,7 @@ export function Presets({ config }: { readonly config: Config }): React.JSX.Elem
           <Preset key={point.id} {...{ point, chosen, chart }} />
         ))}
       </div>
+      <LazyPart quiet>{own !== null && <OwnValues answer={own} isChosen={own === chosen} />}</LazyPart>
     </fieldset>
   )
 }

@@ -19,7 +19,7 @@ import { useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { classNeeded, nodesNeeded } from '../host/needs.ts'
 import { Continuing } from './Continuing.tsx'
-import { Presets } from './Presets.tsx'
+import { Presets, useStart } from './Presets.tsx'
 import { messages } from './messages.ts'
 import { PlaceQuestion } from './PlaceQuestion.tsx'
 import styles from './StartStep.module.css'
@@ -52,7 +52,8 @@ const titles = (list: readonly { readonly title: string }[]): string =>
   list.map(({ title }) => translate(title)).join(', ')
 
 /** The starting points that few people need. */
-function MoreFold({ presetId }: { readonly presetId: string | null }): React.JSX.Element {
+function MoreFold(): React.JSX.Element {
+  const presetId = useStart().chosen
   const isOpen = useMore()
   const chosen = others.filter(({ id }) => id === presetId)
   return (
@@ -113,9 +114,10 @@ export function StartStep(): React.JSX.Element {
       {resumed && !isShared && <Continuing saved={resumed.saved} />}
       <PlaceQuestion config={config} />
       <ChoiceNote control="platform" step="start" />
+      <ChoiceNote control="mode" step="start" />
       <Presets config={config} />
       {!others.some(({ id }) => id === config.start.presetId) && <ChoiceNote control="preset" step="start" />}
-      {deploymentMode === null && <MoreFold presetId={config.start.presetId} />}
+      {deploymentMode === null && <MoreFold />}
       {deploymentMode === null && <HostNeeds />}
       {deploymentMode === 'standalone' && <MachineCount config={config} />}
       {teamFile && <TeamStarts file={teamFile} />}

@@ -31,7 +31,6 @@ export const messages = {
   needsThree: () => t`With fewer than 3, only one runs the control plane.`,
   thisComputer: () => 'kind, minikube, Docker Desktop',
   edited: () => t`edited`,
-  changedValues: () => t`You started from here, and changed its values.`,
   need: () => t`What do you need?`,
   needs: (nodes: number, storageClass: string | null) => {
     const disk = storageClass === '' ? t`a default storage class` : t`the storage class ${storageClass ?? ''}`

@@ -1,12 +1,11 @@
-import type { Platform } from '../../core/index.ts'
 import { writeName } from '../base/components/NameField.tsx'
 import { search } from '../base/routing/setting-address.ts'
-import { choosePreset, chooseHost } from '../base/state/starting-point.ts'
+import { chooseStart } from '../base/state/starting-point.ts'
 
 /** What the inputs of the first step do: radio buttons by their name, text fields by their ID. */
 const actions: Readonly<Record<string, (value: string) => void>> = {
-  'start-platform': (platform) => chooseHost({ platform: platform as Platform }),
-  'starting-point': choosePreset,
+  'start-platform': (platform) => chooseStart('platform', platform),
+  'starting-point': (preset) => chooseStart('preset', preset),
   'release-name': (text) => writeName('name', text),
   'release-namespace': (text) => writeName('namespace', text),
   search,

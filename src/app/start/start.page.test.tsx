@@ -141,7 +141,7 @@ test('leads to Docker on this computer, and back to pods elsewhere', async () =>
   await user.click(await screen.findByRole('radio', { name: /^Three nodes/ }))
   await waitFor(() => expect(values()).toContain('- name: worker-2'))
   await user.click(radio('Google GKE'))
-  await waitFor(() => expect(config().start.presetId).toBe('ha'))
+  await waitFor(() => expect(config().start.presetId).toBe('try-out'))
   expect(values()).not.toContain('docker')
 })
 

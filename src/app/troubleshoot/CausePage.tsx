@@ -8,7 +8,8 @@ import { FixDialog } from '../base/components/FixDialog.tsx'
 import { notify } from '../base/state/notices.ts'
 import { openChapter } from '../base/state/output-view.ts'
 import { go } from '../base/routing/route.ts'
-import { applyPatch, undo, useWizard } from '../base/state/store.ts'
+import { dispatch, undo } from '../base/state/dispatch.ts'
+import { useWizard } from '../base/state/store.ts'
 import { openFailedNode } from '../base/state/what-if.ts'
 import styles from './Troubleshoot.module.css'
 import {
@@ -158,7 +159,7 @@ function FixButton({ rule, onApplied }: FixButtonProps): React.JSX.Element | nul
   if (!fix) return null
   const apply = (): void => {
     setAsking(null)
-    applyPatch(fix.patch)
+    dispatch({ type: 'fix', patch: fix.patch })
     notify({
       tone: 'info',
       text: messages.applied(fix.title),

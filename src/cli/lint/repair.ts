@@ -1,17 +1,19 @@
-import type { DeriveEnvironment } from '../../core/derive.ts'
+import { type DeriveEnvironment, manifestsFor } from '../../core/derive.ts'
 import {
+  type Config,
   diff,
   equals,
   type Finding,
   fixAll,
   formatPath,
-  type Config,
+  noStart,
   type PathChange,
   type Release,
 } from '../../core/index.ts'
 import { type ExitCode, type Io, printExact, nodeEnvironment, type CommandInput } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { type ImportedRelease, readInput } from '../../core/exchange/import/index.ts'
+import { perform } from '../../wizard/actions/perform.ts'
 import { type AcceptanceSources, teamOf, type LintVerdict, withRemarks } from './check-values.ts'
 import { oneLine } from '../print.ts'
 import { lintReport, listedBy, type ListOptions } from './report.ts'
@@ -53,10 +55,15 @@ export function applySafeFixes(asked: Fixable, options: ListOptions): ReturnType
   const known = environmentOf(asked)
   const isPrinted = listedBy({ verdict, failOn, find: imported.find }, options)
   const printed = new Set(verdict.findings.filter(isPrinted).map(subjectOf))
+  const charts = {
+    catalogOf: () => version.catalog,
+    manifestsOf: (config: Config) => manifestsFor(config, version),
+  }
   return fixAll(
     verdict.config,
     (next) => deriveKnown(next, version, known, unknown),
     (finding) => printed.has(subjectOf(finding)),
+    (config, patch) => perform({ ...config, start: noStart }, { type: 'fix', patch }, charts),
   )
 }
 

@@ -93,7 +93,7 @@ describe.each(endsUnlessFull(['0.20', '0.24', '0.30', '0.36']))(
       const faults = allPresets.flatMap(({ id }) =>
         clusters.flatMap((cluster) => {
           const start = apply({ ...defaultConfig, chart }, { cluster })
-          const config = apply(start, withPreset(start, id))
+          const config = withPreset(start, id)
           return faultsOf(config, version).map((fault) => `${id}: ${fault}`)
         }),
       )

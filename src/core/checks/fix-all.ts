@@ -20,11 +20,13 @@ interface Fixed {
  * at its own setting, is left to the user.
  * The rules decide which fixes are safe. `view`: derives a config with the current version; muted findings are not fixed.
  * `isWanted` limits the findings that are fixed; the others still count as consequences of a fix.
+ * `applyFix` also writes what follows from a patch.
  */
 export function fixAll(
   start: Config,
   view: (config: Config) => Pick<View, 'findings'>,
   isWanted: (finding: Finding) => boolean = () => true,
+  applyFix: (config: Config, patch: Patch) => Config = apply,
 ): Fixed {
   let config = start
   let { findings } = view(config)
@@ -35,7 +37,8 @@ export function fixAll(
     const step = nextStep(config, findings.filter(isWanted), rejected, repeated)
     if (!step) break
     const [first, ...others] = step.findings
-    const after = view(step.config).findings
+    const next = applyFix(config, step.patch)
+    const after = view(next).findings
     repeated = null
     if (hasNewError(findings, after) || hasNewWarning(step.findings, findings, after)) {
       // One of several fixes is to blame, so the next step has only the first.
@@ -44,7 +47,7 @@ export function fixAll(
     }
     repeated = first.rule
     applied.push(...step.findings)
-    config = step.config
+    config = next
     findings = after
   }
   return { config, applied, findings }
@@ -83,7 +86,7 @@ function hasNewWarning(
 
 interface Step {
   readonly findings: readonly [Finding, ...Finding[]]
-  readonly config: Config
+  readonly patch: Patch
 }
 
 /**
@@ -101,12 +104,12 @@ function nextStep(
   if (!first?.fix) return null
   const places = new PathSet()
   if (first.rule !== repeated || !take(places, first.fix.patch))
-    return { findings: [first], config: apply(start, first.fix.patch) }
+    return { findings: [first], patch: first.fix.patch }
   const others = safe.filter(
     (one) => one !== first && one.rule === first.rule && take(places, one.fix?.patch ?? {}),
   )
   const edits = [first, ...others].flatMap(({ fix }) => fix?.patch.edits ?? [])
-  return { findings: [first, ...others], config: apply(start, { edits }) }
+  return { findings: [first, ...others], patch: { edits } }
 }
 
 /** Adds the places that a patch changes; false if they overlap with others, or if list items may move. */

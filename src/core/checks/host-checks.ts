@@ -5,7 +5,6 @@ import type { Config, Release } from '../config.ts'
 import { type Platform, platformFacts } from '../chart/facts/platform.ts'
 import type { JsonObject } from '../text/json.ts'
 import { answerNeed } from '../cluster/needs/answer-need.ts'
-import { apiFileChecks } from '../cluster/needs/api-files.ts'
 import {
   type AnsweredCheck,
   type HostCheck,
@@ -17,7 +16,7 @@ import { kindChecks, syncedKindChecks } from '../cluster/needs/custom-resources.
 import { chartChecks, freeNameChecks, sourceObjectChecks } from '../cluster/needs/named-objects.ts'
 import { nodeChecks } from '../cluster/needs/nodes.ts'
 import { permissionChecks } from '../cluster/needs/permissions.ts'
-import { platformNetworkChecks } from '../cluster/needs/platform-network.ts'
+import type { Prerequisites } from '../cluster/needs/prerequisites.ts'
 import { loginChecks, podChecks } from '../cluster/needs/references.ts'
 import { registriesOf, registryCheck } from '../cluster/needs/registries.ts'
 import { storageChecks } from '../cluster/needs/storage.ts'
@@ -34,6 +33,7 @@ interface Installed {
   readonly effective: JsonObject
   /** Whether the values disable a ClusterRole that the control plane needs. */
   readonly lacksClusterRole?: boolean
+  readonly setUps?: readonly Prerequisites[] | undefined
 }
 
 /**
@@ -46,7 +46,7 @@ export function listHostChecks(
   installed: Installed,
   copying = '',
 ): readonly AnsweredCheck[] {
-  const { manifests, effective } = installed
+  const { manifests, effective, setUps = [] } = installed
   const host = facts?.isVirtual ? null : facts
   const objects = manifests.flatMap(({ object }) => (object ? [object] : []))
   if (objects.length === 0) return []
@@ -60,20 +60,21 @@ export function listHostChecks(
     ...objects.flatMap((object) => loginChecks(object, ground)),
   ].filter(isMissing)
   const isOwn = ({ needs }: HostCheck): boolean => needs.namespace === release.namespace
-  const sources = sourceObjectChecks(effective, release).filter((check) => !isOwn(check) || isMissing(check))
+  const sources = [
+    ...sourceObjectChecks(effective, release),
+    ...setUps.flatMap((setUp) => setUp.host?.(effective, { cluster, release }) ?? []),
+  ].filter((check) => !isOwn(check) || isMissing(check))
   const dns = corednsIn(effective)
   const all = [
     ...storageChecks(objects, { cluster, host }).filter(isMissing),
     ...registries.map((registry) => registryCheck(registry, copying)),
     ...(release.isUpgrade || ![...inPods, ...sources].some(isOwn) ? [] : [namespaceCheck(release)]),
     ...inPods,
-    ...apiFileChecks(effective, release).filter(isMissing),
     ...permissionChecks(installed, release),
     ...[...workloads, ...(dns ? [dns] : [])].flatMap(({ pod }) => nodeChecks(pod, cluster.platform)),
     ...objects
       .flatMap((object) => ingressChecks(object, host?.ingressClasses ? null : cluster.platform))
       .filter(isMissing),
-    ...platformNetworkChecks(effective, cluster.platform),
     ...objects.flatMap(kindChecks),
     ...syncedKindChecks(effective),
     ...workloadChecks(effective).filter((check) => check.needs.namespace !== null || isMissing(check)),

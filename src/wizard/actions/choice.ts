@@ -1,17 +1,30 @@
-import { type Catalog, type Config, type Manifest, partialView, type Patch } from '../../core/index.ts'
-import type { ChoiceInput } from '../form/step.ts'
+import {
+  apply,
+  type Catalog,
+  type Config,
+  type Edit,
+  equals,
+  get,
+  type Manifest,
+  partialView,
+} from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import type { ChoiceAnswer, ChoiceEntry, ChoiceInput } from '../form/step.ts'
 
-/** What a choice needs to know about charts. */
+/** What an action needs to know about charts. */
 export interface Charts {
   readonly catalogOf: (chart: string) => Catalog
   /** Empty if the values cannot be rendered, or the templates are not loaded yet. */
   readonly manifestsOf: (config: Config) => readonly Manifest[]
 }
 
-/** The input of a choice. Its view has only the values, because a click cannot wait for the templates and rules. */
-export function inputOf(config: Config, { catalogOf }: Charts): ChoiceInput {
+/** The input of a choice. A click cannot wait for the rules, so its view has only the values, and the manifests if they are read. */
+export function inputOf(config: Config, { catalogOf, manifestsOf }: Charts): ChoiceInput {
   const catalog = catalogOf(config.chart)
-  return { config, catalog, view: partialView(config, catalog) }
+  const view = Object.defineProperty(partialView(config, catalog), 'manifests', {
+    get: () => manifestsOf(config),
+  })
+  return { config, catalog, view }
 }
 
 /** A control that rewrites settings. Writing an answer needs no care for the way back: `choose` sets aside what that would lose. */
@@ -20,5 +33,41 @@ export interface FormChoice {
   readonly id: string
   /** Null if no answer leads back to these values. */
   readonly read: (input: ChoiceInput) => string | null
-  readonly write: (input: ChoiceInput, answer: string, charts: Charts) => Patch
+  readonly write: (input: ChoiceInput, answer: string, charts: Charts) => Config
+}
+
+/** Applies edits. A value that equals its default has no effect, so it is removed. */
+export const withEdits = ({ config, catalog }: ChoiceInput, edits: readonly Edit[]): Config =>
+  apply(config, {
+    edits: edits.map((edit) =>
+      edit.op === 'set' && equals(edit.value, get(catalog.defaults, edit.path))
+        ? { op: 'unset', path: edit.path }
+        : edit,
+    ),
+  })
+
+/** Stands for values that match no answer of a question. */
+const customAnswer = 'custom'
+
+/** A question of a step. */
+export const entryChoice = (entry: ChoiceEntry): FormChoice => ({
+  id: entry.choice,
+  read: (input) => entry.read(input) ?? customAnswer,
+  write: (input, answer) => withEdits(input, answer === customAnswer ? [] : entry.write(input, answer)),
+})
+
+/** Whether an earlier answer has anything to bring back. */
+export const hasValuesAside = ({ plain, wanted, facts }: Config['aside'][number]): boolean =>
+  facts !== undefined || !equals(plain, wanted)
+
+/** The answers to offer. One that stands for values of the user is offered while it applies, or has them set aside. */
+export function answersOf(entry: ChoiceEntry, input: ChoiceInput): readonly ChoiceAnswer[] {
+  const chosen = entryChoice(entry).read(input)
+  const isInUse = (answer: string): boolean =>
+    answer === chosen ||
+    input.config.aside.some(
+      (one) => one.choice === entry.choice && one.answer === answer && hasValuesAside(one),
+    )
+  const custom: ChoiceAnswer = { value: customAnswer, title: t`Custom`, isOwn: true }
+  return [...entry.answers(input), custom].filter(({ value, isOwn }) => !isOwn || isInUse(value))
 }

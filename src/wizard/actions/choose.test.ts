@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import {
   type Config,
   type JsonObject,
-  apply,
   budgetManifest,
   defaultConfig,
   get,
@@ -10,7 +9,7 @@ import {
   noStart,
 } from '../../core/index.ts'
 import { redactConfig } from '../../core/exchange/share/index.ts'
-import { clicked, firstVisit, resultOf, viewOf } from './wander.fixture.ts'
+import { clicked, faultsOf, firstVisit, resultOf, typed, viewOf } from './wander.fixture.ts'
 
 const statefulSet = { highAvailability: { replicas: 3 } }
 const etcd = (backing: JsonObject): JsonObject => ({ controlPlane: { backingStore: { etcd: backing } } })
@@ -100,10 +99,6 @@ test('the disruption budget of deployed etcd goes with it, and others stay', () 
 
 const etcdPods = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const at = (config: Config, path: string): Json | undefined => get(config.overrides, path.split('.'))
-const typed = (config: Config, path: string, value: Json): Config =>
-  apply(config, { edits: [{ op: 'set', path: path.split('.'), value }] })
-const faultsOf = (config: Config): readonly string[] =>
-  viewOf(config).findings.flatMap(({ severity, isOpen, rule }) => (severity === 'info' || isOpen ? [] : rule))
 
 const claim = { size: '50Gi', storageClass: 'fast-ssd' }
 const own = typed(

@@ -5,15 +5,17 @@ import {
   diff,
   equals,
   get,
-  type Json,
   type JsonObject,
-  listOf,
+  cameAfter,
   type PathChange,
   type SetAside,
   toEdit,
 } from '../../core/index.ts'
-import { type Charts, type FormChoice, inputOf } from './choice.ts'
-import { followNeeds } from './needs.ts'
+import { setUps } from '../set-ups/index.ts'
+import { withoutOwned } from '../set-ups/items.ts'
+import { mergeChanges } from '../set-ups/merge.ts'
+import { type Charts, type FormChoice, hasValuesAside, inputOf } from './choice.ts'
+import { followNeeds, rewriteAside } from './consequences.ts'
 
 /** Answers of one choice that are remembered, besides those with values of the user. Each costs time at the next click. */
 const remembered = 4
@@ -23,59 +25,34 @@ const treeOf = (changes: readonly PathChange[], side: 'before' | 'after'): JsonO
 
 const factsOf = ({ cluster: { nodes, zones, tool } }: Config) => ({ nodes, zones, ...(tool && { tool }) })
 
-type Difference = Pick<SetAside, 'plain' | 'wanted' | 'facts'>
+type Difference = Omit<SetAside, 'choice' | 'answer'>
 
 /** What a config lacks of the one that the user had. */
-function differenceOf(plain: Config, wanted: Config): Difference {
+function differenceOf(plain: Config, wanted: Config, charts: Charts): Difference {
   const changes = diff(plain.overrides, wanted.overrides)
   return {
     plain: treeOf(changes, 'before'),
     wanted: treeOf(changes, 'after'),
     ...(!equals(factsOf(plain), factsOf(wanted)) && { facts: factsOf(wanted) }),
+    ...(changes.length > 0 && followNeeds(plain, wanted, charts) !== wanted && { isVerbatim: true }),
   }
 }
 
-/** Whether an earlier answer has anything to bring back. */
-export const hasValuesAside = ({ plain, wanted, facts }: Difference): boolean =>
-  facts !== undefined || !equals(plain, wanted)
-
-/** Lists in which several choices have items. */
-const shared = ['extraArgs', 'addVolumes', 'addVolumeMounts']
-
-const isIn = (list: Json | undefined) => (item: Json) => listOf(list).some((one) => equals(one, item))
-
-/** The same change for a shared list whose other items have changed since. */
-function byItem(change: PathChange, now: Json | undefined): PathChange {
-  const { path, before, after } = change
-  if (!shared.includes(path.at(-1) ?? '') || equals(now, before)) return change
-  const isGone = (item: Json): boolean => isIn(before)(item) && !isIn(now)(item)
-  const added = listOf(now).filter((item) => !isIn(before)(item) && !isIn(after)(item))
-  const list = [...added, ...listOf(after).filter((item) => !isGone(item))]
-  return { path, before: now, after: list.length > 0 ? list : undefined }
-}
-
 /** Brings values back into the result of a choice, except where the user has set something else since. `from`: the config before it. */
-function restore(result: Config, { plain, wanted, facts }: Difference, from: Config): Config {
-  const edits = diff(plain, wanted)
-    .map((change) => byItem(change, get(result.overrides, change.path)))
-    .filter(
-      ({ path, before, after }) =>
-        equals(get(result.overrides, path), before) ||
-        (after !== undefined && get(from.overrides, path) === undefined),
-    )
+function restore(result: Config, aside: Difference, from: Config, charts: Charts): Config {
+  const { plain, wanted, facts, isVerbatim } = aside
+  const isFree = ({ path, after }: PathChange): boolean =>
+    after !== undefined && get(from.overrides, path) === undefined
+  // They may have been set aside under a later chart.
+  const known = diff(wanted, {})
+    .filter(({ path }) => result.chart === from.chart && cameAfter(result.chart, path))
     .map(toEdit)
-  return apply(result, { edits, ...(facts && { cluster: facts }) })
-}
-
-/** What a click has just turned on stays on when an earlier answer of another choice returns. */
-function keepingOn(aside: SetAside, before: Config, after: Config): SetAside {
-  const edits = diff(before.overrides, after.overrides)
-    .filter(
-      ({ path, after: value }) =>
-        value === true && get(aside.plain, path) === true && get(aside.wanted, path) === false,
-    )
-    .map(toEdit)
-  return edits.length > 0 ? { ...aside, wanted: edits.reduce(applyEdit, aside.wanted) } : aside
+    .reduce(applyEdit, wanted)
+  const restored = apply(result, {
+    overrides: mergeChanges(result.overrides, plain, known, isFree),
+    ...(facts && { cluster: facts }),
+  })
+  return isVerbatim ? restored : followNeeds(result, restored, charts)
 }
 
 /**
@@ -85,37 +62,36 @@ function keepingOn(aside: SetAside, before: Config, after: Config): SetAside {
  * any earlier answer gives. An answer that is new takes from them what it would have taken if it had been chosen next.
  */
 export function choose(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
-  const write = (from: Config, to: string): Config => {
-    const input = inputOf(from, charts)
-    return choice.read(input) === to
-      ? from
-      : followNeeds(from, apply(from, choice.write(input, to, charts)), charts)
-  }
-  const left = choice.read(inputOf(config, charts))
+  const read = (at: Config): string | null => choice.read(inputOf(at, charts))
+  const write = (from: Config, to: string): Config =>
+    read(from) === to ? from : followNeeds(from, choice.write(inputOf(from, charts), to, charts), charts)
+  const left = read(config)
   if (left === answer) return config
   const earlier = config.aside
     .filter((one) => one.choice === choice.id && one.answer !== left)
     .filter((one, index) => index < remembered || hasValuesAside(one))
     .map((one) => {
       const plain = write(config, one.answer)
-      return { answer: one.answer, plain, wanted: restore(plain, one, config) }
+      return { answer: one.answer, plain, wanted: restore(plain, one, config, charts) }
     })
-  const next =
+  const fresh = (): Config => write(config, answer)
+  const restored =
     earlier.find((one) => one.answer === answer)?.wanted ??
     earlier
       .filter(({ plain, wanted }) => plain !== wanted)
-      .reduce(
-        (result, { plain, wanted }) =>
-          restore(result, differenceOf(write(plain, answer), write(wanted, answer)), result),
-        write(config, answer),
-      )
+      .map(({ plain, wanted }) => differenceOf(write(plain, answer), write(wanted, answer), charts))
+      .reduce((result, difference) => restore(result, difference, result, charts), fresh())
+  // The promise of an answer wins over what was set aside.
+  const next = read(restored) === answer || read(fresh()) !== answer ? restored : fresh()
   const aside = [...(left === null ? [] : [{ answer: left, wanted: config }]), ...earlier]
     .filter((one) => one.answer !== answer)
     .map((one) => ({
       choice: choice.id,
       answer: one.answer,
-      ...differenceOf(write(next, one.answer), one.wanted),
+      ...differenceOf(write(next, one.answer), one.wanted, charts),
     }))
-  const others = next.aside.filter((one) => one.choice !== choice.id)
-  return apply(next, { aside: [...aside, ...others.map((one) => keepingOn(one, config, next))] })
+  // The answer of a set-up is the last word on its settings.
+  const { settings = [] } = setUps.find(({ question }) => question?.choice === choice.id) ?? {}
+  const others = rewriteAside(next, (values) => withoutOwned(values, { settings })).aside
+  return apply(next, { aside: [...aside, ...others.filter((one) => one.choice !== choice.id)] })
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { apply, type Config, get, type Platform } from '../../core/index.ts'
-import { clicked, firstVisit, viewOf } from './wander.fixture.ts'
+import { clicked, faultsOf, firstVisit, viewOf } from './wander.fixture.ts'
 
 const platforms = ['eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
 
@@ -13,11 +13,6 @@ const pairsOf = (some: readonly string[], others: readonly string[]) =>
 
 /** The wander test covers the other order. */
 const pairs = [...pairsOf(access, workloads), ...pairsOf([...access, ...workloads], isolation)]
-
-const faultsOf = (config: Config): readonly string[] =>
-  viewOf(config)
-    .findings.filter(({ severity, isOpen }) => severity !== 'info' && !isOpen)
-    .map(({ rule }) => rule)
 
 /** Only the user knows the allowed networks, and the namespace of the Ingress controller. */
 const asked: Readonly<Record<string, string>> = {

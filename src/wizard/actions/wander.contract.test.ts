@@ -1,22 +1,27 @@
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { toSparse } from '../../core/exchange/share/index.ts'
-import { type Config, defaultConfig, get, type Json, topologyOf } from '../../core/index.ts'
+import { type Config, defaultConfig, diff, equals, get, type Json, topologyOf } from '../../core/index.ts'
 import {
-  type Action,
-  action,
+  anyMove,
   click,
   clickOf,
-  type Control,
-  controlsOf,
-  firstVisit,
-  inputOf,
+  fixesOf,
+  type Move,
   pick,
   reloaded,
-  resultOf,
-  viewOf,
   type Walk,
   walkOn,
+} from './moves.fixture.ts'
+import {
+  acted,
+  type Control,
+  controlsOf,
+  faultsOf,
+  firstVisit,
+  inputOf,
+  resultOf,
+  viewOf,
 } from './wander.fixture.ts'
 
 const numRuns = process.env['TEST_DEPTH'] === 'full' ? 400 : 10
@@ -27,8 +32,8 @@ type Trial = readonly [tried: string, got: unknown, wanted: unknown] | null
 
 /** Tries a law after each action of generated walks, with two further clicks for its own use. Returns how often it applied. */
 function wander(
-  actions: fc.Arbitrary<Action>,
-  law: (config: Config, more: readonly [Action, Action]) => Trial,
+  actions: fc.Arbitrary<Move>,
+  law: (config: Config, more: readonly [Move, Move]) => Trial,
 ): number {
   const steps = fc.array(fc.tuple(actions, fc.tuple(click, click)), {
     minLength: 1,
@@ -52,10 +57,26 @@ function wander(
   return trials
 }
 
+const isValid = (config: Config): boolean => viewOf(config).rejections.length === 0
+
 const controlNamed = (config: Config, name: string): Control | undefined =>
   controlsOf(config).find((one) => one.name === name)
 
-function thereAndBack(config: Config, [first, second]: readonly [Action, Action]): Trial {
+/** It is shown as chosen afterwards, and has written no default. */
+function keepsPromise(config: Config, [step]: readonly [Move, Move]): Trial {
+  const [one, answer] = clickOf(config, step) ?? []
+  if (!one || answer === undefined || !isValid(config)) return null
+  const next = one.click(config, answer)
+  const isStart = /^(?:preset|platform|option|store|chart|distro)/.test(one.name)
+  const idle = diff(inputOf(next).view.minimal, next.overrides).filter(
+    ({ path }) => !isStart && !equals(get(next.overrides, path), get(config.overrides, path)),
+  )
+  return [`${one.name}: ${answer}`, [controlNamed(next, one.name)?.chosen ?? answer, idle], [answer, []]]
+}
+
+test('an answer keeps its promise', () => expect(wander(anyMove, keepsPromise)).toBeGreaterThan(numRuns))
+
+function thereAndBack(config: Config, [first, second]: readonly [Move, Move]): Trial {
   const [one, answer] = clickOf(config, first) ?? []
   if (!one?.chosen || answer === undefined || !one.answers.includes(one.chosen)) return null
   const route = [answer, pick(one.answers, second.answer) ?? answer, one.chosen]
@@ -64,7 +85,7 @@ function thereAndBack(config: Config, [first, second]: readonly [Action, Action]
 }
 
 test('a choice can be taken back, also by way of another answer and a reload', () =>
-  expect(wander(action, thereAndBack)).toBeGreaterThan(numRuns))
+  expect(wander(anyMove, thereAndBack)).toBeGreaterThan(numRuns))
 
 const topologyAt = (config: Config) => topologyOf(inputOf(config).view.effective, config.chart)
 
@@ -78,9 +99,7 @@ function dataVolumeOf(config: Config): readonly (Json | undefined)[] | null {
   return ['size', 'storageClass', 'retentionPolicy'].map((key) => get(effective, [...claim.split('.'), key]))
 }
 
-const isValid = (config: Config): boolean => viewOf(config).rejections.length === 0
-
-function followsStore(visited: Config, clicks: readonly Action[]): Trial {
+function followsStore(visited: Config, clicks: readonly Move[]): Trial {
   // An earlier visit of a store would bring its own settings back.
   const config = { ...visited, aside: [] }
   const [store, before] = [controlNamed(config, 'store'), topologyAt(config)]
@@ -98,7 +117,7 @@ function followsStore(visited: Config, clicks: readonly Action[]): Trial {
 }
 
 test('the volume and high availability follow the store, also past one that has neither', () =>
-  expect(wander(action, followsStore)).toBeGreaterThan(numRuns))
+  expect(wander(anyMove, followsStore)).toBeGreaterThan(numRuns))
 
 /** Controls that decide the same settings. */
 const related = [
@@ -126,7 +145,7 @@ function clickIfOffered(
   return config && one?.answers.includes(answer) ? one.click(config, answer) : null
 }
 
-function inEitherOrder(visited: Config, clicks: readonly Action[]): Trial {
+function inEitherOrder(visited: Config, clicks: readonly Move[]): Trial {
   // Until the visitor chooses a starting point, the platform does.
   const config = { ...visited, aside: [], start: { ...visited.start, isGiven: undefined } }
   const [one, other] = clicks.map((step) => clickOf(config, step))
@@ -140,22 +159,42 @@ function inEitherOrder(visited: Config, clicks: readonly Action[]): Trial {
 test('independent choices give the same values in either order', () =>
   expect(wander(click, inEitherOrder)).toBeGreaterThan(numRuns))
 
-const faultsOf = (config: Config) =>
-  viewOf(config).findings.filter(({ severity, isOpen }) => severity !== 'info' && !isOpen)
-
 /** These findings ask for what only the user knows: networks, and the namespace of a controller. */
 const asking = ['lb-public', 'isolation-blocks-ingress']
 
-function fitsOrHasFix(config: Config, [step]: readonly [Action, Action]): Trial {
+function fitsOrHasFix(config: Config, [step]: readonly [Move, Move]): Trial {
   const [one, answer] = clickOf(config, step) ?? []
   if (!one || answer === undefined || !isValid(config)) return null
-  const known = new Set([...faultsOf(config).map(({ rule }) => rule), ...asking])
-  const unfixable = faultsOf(one.click(config, answer)).filter(({ rule, fix }) => !known.has(rule) && !fix)
-  return [`${one.name}: ${answer}`, unfixable.map(({ rule }) => rule), []]
+  const known = new Set([...faultsOf(config), ...asking])
+  const next = one.click(config, answer)
+  const unfixable = faultsOf(next).filter(
+    (rule) => !known.has(rule) && !fixesOf(next).some(({ finding }) => finding.rule === rule),
+  )
+  return [`${one.name}: ${answer}`, unfixable, []]
 }
 
 test('a choice causes no fault, or one with a fix', () =>
   expect(wander(click, fitsOrHasFix)).toBeGreaterThan(numRuns))
+
+/** Warnings that an error hides, so that its fix only reveals them. */
+const hiddenBy: Record<string, readonly string[]> = {
+  'resources-request-over-limit': ['resources-suspicious'],
+  'etcd-ordered-ready': ['etcd-affinity-drops-default'],
+  'datavolume-replicas': ['datavolume-rollout', 'cp-antiaffinity-missing'],
+}
+
+function fixAddsNothing(config: Config, [step]: readonly [Move, Move]): Trial {
+  const { finding, fix } = pick(fixesOf(config), step.which) ?? {}
+  if (!finding || !fix || !isValid(config)) return null
+  const known = [...faultsOf(config), ...asking, ...(hiddenBy[finding.rule] ?? [])]
+  const added = faultsOf(acted(config, { type: 'fix', patch: fix.patch })).filter(
+    (rule) => !known.includes(rule),
+  )
+  return [`fix ${finding.rule}: ${fix.title}`, added, []]
+}
+
+test('a fix adds no error and no warning', () =>
+  expect(wander(anyMove, fixAddsNothing)).toBeGreaterThan(numRuns))
 
 const isStored = (config: Config): Trial => [
   'reload and share',
@@ -164,4 +203,4 @@ const isStored = (config: Config): Trial => [
 ]
 
 test('a draft has everything, and a link nothing that was set aside', () =>
-  expect(wander(action, isStored)).toBeGreaterThan(numRuns))
+  expect(wander(anyMove, isStored)).toBeGreaterThan(numRuns))

@@ -1,4 +1,4 @@
-import type { Catalog, Config, Edit, Json, View } from '../../core/index.ts'
+import type { Catalog, Config, Edit, Json, Parsed, View } from '../../core/index.ts'
 
 /** Title and help of a setting, both on one line. */
 export interface HelpEntry {
@@ -98,6 +98,8 @@ export interface ChoiceInput {
   readonly catalog: Catalog
 }
 
+export type Outcome = Pick<ChoiceInput, 'config' | 'view'>
+
 export interface ChoiceAnswer {
   readonly value: string
   /** In the page's language. */
@@ -123,6 +125,19 @@ export interface ChoiceEntry {
   readonly isSwitch?: true
   /** What the host cluster must have, as a sentence. Shown below a switch that is on. */
   readonly needs?: string
+}
+
+/** A text that only the user knows, and that goes into several settings, such as an address. */
+export interface TextEntry {
+  /** Dotted path of the main setting. */
+  readonly path: (input: ChoiceInput) => string
+  readonly example: string
+  readonly when?: ConfigTest
+  /** Null if it comes from elsewhere, such as a Secret. */
+  readonly read: (input: ChoiceInput) => string | null
+  readonly parse: (text: string, input: ChoiceInput) => Parsed<string>
+  /** Takes the result of `parse`. */
+  readonly write: (input: ChoiceInput, text: string) => readonly Edit[]
 }
 
 export type StepEntry = FieldEntry | ChoiceEntry

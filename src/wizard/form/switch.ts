@@ -1,18 +1,51 @@
-import { type Config, describe, type Edit, type Json, type View } from '../../core/index.ts'
+import {
+  type Config,
+  describe,
+  diff,
+  type Edit,
+  type Json,
+  type JsonObject,
+  toEdit,
+  type View,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { isOn, valueAt } from './conditions.ts'
+import { editAt, isOn, valueAt } from './conditions.ts'
 import type { ChoiceEntry, ChoiceInput, ConfigTest } from './step.ts'
 
 /** Values by dotted path; undefined removes one. */
 type Values = Readonly<Record<string, Json | undefined>>
 
 export const editsFor = (values: Values): readonly Edit[] =>
-  Object.entries(values).map(([dotted, value]): Edit => {
-    const path = dotted.split('.')
-    return value === undefined ? { op: 'unset', path } : { op: 'set', path, value }
-  })
+  Object.entries(values).map(([path, value]) => editAt(path, value))
 
-interface Feature extends Pick<ChoiceEntry, 'choice' | 'title' | 'help' | 'needs' | 'when'> {
+/** The edits that lead to other values. */
+export const editsTo = ({ config }: ChoiceInput, values: JsonObject): readonly Edit[] =>
+  diff(config.overrides, values).map(toEdit)
+
+type SwitchTexts = Pick<ChoiceEntry, 'choice' | 'paths' | 'title' | 'help' | 'needs' | 'when'>
+
+export interface SwitchEntry extends ChoiceEntry {
+  readonly isActive: ConfigTest
+}
+
+/** A question with the answers `on` and `off`. */
+export const switchEntry = (
+  texts: SwitchTexts,
+  isActive: ConfigTest,
+  turn: (input: ChoiceInput, isOn: boolean) => readonly Edit[],
+): SwitchEntry => ({
+  ...texts,
+  isSwitch: true,
+  isActive,
+  answers: () => [
+    { value: 'on', title: t`On` },
+    { value: 'off', title: t`Off` },
+  ],
+  read: ({ config, view }) => (isActive(config, view) ? 'on' : 'off'),
+  write: (input, answer) => turn(input, answer === 'on'),
+})
+
+interface Feature extends Omit<SwitchTexts, 'paths'> {
   /** What switching on writes. The switch is hidden if the chart lacks one of these settings. */
   readonly on: Readonly<Record<string, Json>>
   /** Dotted paths of settings that have no effect while it is off, and are set aside with it. */
@@ -23,36 +56,18 @@ interface Feature extends Pick<ChoiceEntry, 'choice' | 'title' | 'help' | 'needs
   readonly also?: (isWanted: boolean, config: Config, view: View) => Values
 }
 
-export interface FeatureSwitch extends ChoiceEntry {
-  readonly isActive: ConfigTest
-}
-
 /** A switch that writes all the values of a feature, and removes them again. */
-export function featureSwitch({ on, options = [], also, isActive, ...texts }: Feature): FeatureSwitch {
+export function featureSwitch({ on, options = [], also, isActive, ...texts }: Feature): SwitchEntry {
   const paths = Object.keys(on)
-  const holds = isActive ?? isOn(paths[0] ?? '')
   const off = Object.fromEntries([...paths, ...options].map((path) => [path, undefined]))
+  const entry = switchEntry(
+    { ...texts, paths },
+    isActive ?? isOn(paths[0] ?? ''),
+    ({ config, view }, isWanted) => editsFor({ ...(isWanted ? on : off), ...also?.(isWanted, config, view) }),
+  )
   const exists = ({ catalog }: ChoiceInput): boolean =>
     paths.map((path) => describe(catalog, path.split('.'))).every((facts) => facts && !facts.rejected)
-  return {
-    ...texts,
-    paths,
-    isSwitch: true,
-    isActive: holds,
-    answers: (input) =>
-      exists(input)
-        ? [
-            { value: 'on', title: t`On` },
-            { value: 'off', title: t`Off` },
-          ]
-        : [],
-    read: ({ config, view }) => (holds(config, view) ? 'on' : 'off'),
-    write: (input, answer) =>
-      editsFor({
-        ...(answer === 'on' ? on : off),
-        ...also?.(answer === 'on', input.config, input.view),
-      }),
-  }
+  return { ...entry, answers: (input) => (exists(input) ? entry.answers(input) : []) }
 }
 
 /** Holds if the values file has the setting. */

@@ -17,6 +17,7 @@ import { isolationSummary } from './isolation/step.ts'
 import { workloadsSummary } from './workloads/step.ts'
 import { stores } from './backing-store/stores.ts'
 import { quantityText, textWords } from '../form/words.ts'
+import { startAnswer } from './start/promises.ts'
 
 type ViewReader<Result> = (view: View, config: Config) => Result
 
@@ -86,13 +87,15 @@ const countSet = (step: string, minimal: JsonObject): number => {
 }
 
 const lines: Readonly<Record<string, ViewReader<string>>> = {
-  start: (_, config) =>
-    [
-      allPresets.find(({ id }) => id === config.start.presetId),
-      deploymentModeOf(config) ? undefined : platforms.find(({ id }) => id === config.cluster.platform),
-    ]
-      .flatMap((one) => (one ? [translate(one.title)] : []))
-      .join(', '),
+  start: (view, config) => {
+    const answer = startAnswer({ config, view })
+    const preset = allPresets.find(({ id }) => id === answer)
+    const place = deploymentModeOf(config) ? null : platforms.find(({ id }) => id === config.cluster.platform)
+    return [
+      preset ? translate(preset.title) : t`Your own values`,
+      ...(place ? [translate(place.title)] : []),
+    ].join(', ')
+  },
   distro: ({ effective }, { chart }) => `${kubernetes(effective)}, vCluster ${chartTitle(chart)}`,
   access: accessText,
   'backing-store': ({ effective }, { chart }) => storeOf(effective, chart),
@@ -118,3 +121,9 @@ const lines: Readonly<Record<string, ViewReader<string>>> = {
 /** A short summary of a step for the step list; empty if there is none. */
 export const summaryOf = (step: string, view: View, config: Config): string =>
   lines[step]?.(view, config) ?? ''
+
+/** What tells values apart from the starting points: `SQLite · One replica · 50 Gi, gp3`. */
+export const ownValuesText = (view: View, config: Config): string =>
+  ['backing-store', ...(deploymentModeOf(config) ? [] : ['high-availability', 'persistence'])]
+    .map((step) => summaryOf(step, view, config))
+    .join(' · ')

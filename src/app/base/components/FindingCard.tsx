@@ -7,9 +7,9 @@ import { Icon, type IconName } from '../../../ui/Icon.tsx'
 import { Note, FactSources, Tag } from '../../../ui/Text.tsx'
 import { keepingFocus } from './keep-focus.ts'
 import { needsPreview } from '../state/needs-preview.ts'
-import { changeChart } from '../state/change-chart.ts'
-import { applyPatch, current } from '../state/store.ts'
+import { current } from '../state/store.ts'
 import { lazyWithPreload } from '../loading/first-paint.tsx'
+import { dispatch } from '../state/dispatch.ts'
 import styles from './FindingCard.module.css'
 
 interface NoteAction {
@@ -110,9 +110,7 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
   const apply = ({ patch }: Fix): void => {
     keepingFocus(() => {
       setAsking(null)
-      // Another version may have settings under other names.
-      if (patch.chart === undefined) applyPatch(patch)
-      else void changeChart(patch.chart, { edits: patch.edits ?? [] })
+      dispatch({ type: 'fix', patch })
     })
   }
   const fixes = [fix, ...alternatives]

@@ -5,7 +5,8 @@ import { Dialog } from '../../../ui/Dialog.tsx'
 import { DiffLines } from '../../../ui/DiffLines.tsx'
 import styles from './FixDialog.module.css'
 import { fixMessages as messages } from '../messages.ts'
-import { current, preview } from '../state/store.ts'
+import { tryAction } from '../state/dispatch.ts'
+import { current, viewAt } from '../state/store.ts'
 
 interface FixDialogProps {
   readonly fix: Fix
@@ -16,7 +17,10 @@ interface FixDialogProps {
 /** Previews what a fix changes in the values file. */
 export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.Element {
   const texts = useMemo(
-    () => ({ before: current().view.valuesYaml, after: preview(fix.patch).valuesYaml }),
+    () => ({
+      before: current().view.valuesYaml,
+      after: viewAt(tryAction({ type: 'fix', patch: fix.patch })).valuesYaml,
+    }),
     [fix],
   )
   const actions = (

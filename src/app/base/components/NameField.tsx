@@ -1,10 +1,8 @@
 import { parseDns1035Label, parseDnsLabel } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { fieldIds, TextInput } from '../../../ui/Field.tsx'
-import { LabelledInput } from './LabelledInput.tsx'
-import { chooseName, chooseNamespace } from '../state/starting-point.ts'
-import { useWizard, type WizardState } from '../state/store.ts'
-import { useDraft } from '../state/use-draft.ts'
+import { dispatch, dispatchEdit } from '../state/dispatch.ts'
+import { type WizardState } from '../state/store.ts'
+import { DraftField } from './DraftField.tsx'
 
 const messages = {
   name: () => t`Name`,
@@ -14,12 +12,18 @@ const messages = {
 }
 
 const fields = {
-  name: { title: messages.name, help: messages.nameHelp, parse: parseDns1035Label, write: chooseName },
+  name: {
+    title: messages.name,
+    help: messages.nameHelp,
+    parse: parseDns1035Label,
+    write: (name: string) => dispatch({ type: 'name', name }, { undoGroup: 'release.name' }),
+  },
   namespace: {
     title: messages.namespace,
     help: messages.namespaceHelp,
     parse: parseDnsLabel,
-    write: chooseNamespace,
+    write: (namespace: string) =>
+      dispatchEdit({ release: { namespace } }, { undoGroup: 'release.namespace' }),
   },
 } as const
 
@@ -38,20 +42,5 @@ interface NameFieldProps {
 export function NameField({ of, id }: NameFieldProps): React.JSX.Element {
   const { title, help, parse, write } = fields[of]
   const select = ({ config }: WizardState): string => config.release[of]
-  const value = useWizard(select)
-  const field = { title: title(), select }
-  const { text, error, onChange, onBlur } = useDraft({ name: `release ${of}`, value, parse, write, field })
-  return (
-    <LabelledInput id={id} title={title()} help={help()} error={error}>
-      <TextInput
-        id={id}
-        value={text}
-        mono
-        invalid={error !== null}
-        aria-describedby={fieldIds(id).describedBy(error !== null)}
-        onChange={(event) => onChange(event.target.value)}
-        onBlur={onBlur}
-      />
-    </LabelledInput>
-  )
+  return <DraftField title={title()} help={help()} {...{ id, select, parse, write }} />
 }

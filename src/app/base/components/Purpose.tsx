@@ -2,8 +2,9 @@ import { confirm, purposeOf } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import { fieldIds, SelectInput } from '../../../ui/Field.tsx'
 import { intents } from '../../../wizard/form/conditions.ts'
+import { dispatchEdit } from '../state/dispatch.ts'
 import { LabelledInput } from './LabelledInput.tsx'
-import { applyPatch, current, useWizard } from '../state/store.ts'
+import { useWizard } from '../state/store.ts'
 
 /** Follows the values until somebody chooses. */
 export default function Purpose(): React.JSX.Element {
@@ -17,7 +18,7 @@ export default function Purpose(): React.JSX.Element {
         options={intents.map(({ id: value, title }) => ({ value, label: translate(title) }))}
         onChange={({ target }) => {
           const intent = intents.find((one) => one.id === target.value)?.id
-          if (intent) applyPatch(confirm(current().config, ['purpose'], { cluster: { intent } }))
+          if (intent) dispatchEdit((config) => confirm(config, ['purpose'], { cluster: { intent } }))
         }}
       />
     </LabelledInput>

@@ -4,8 +4,9 @@ import { fieldIds, SelectInput } from '../../../ui/Field.tsx'
 import { LabelledInput } from './LabelledInput.tsx'
 import { NameField } from './NameField.tsx'
 import Purpose from './Purpose.tsx'
-import { applyPatch, current, useWizard } from '../state/store.ts'
+import { useWizard } from '../state/store.ts'
 import { useDeploymentMode } from '../state/deployment-mode.ts'
+import { dispatchEdit } from '../state/dispatch.ts'
 
 const messages = {
   tool: () => t`Installed with`,
@@ -25,7 +26,7 @@ function Tool(): React.JSX.Element {
         options={tools.map((value) => ({ value, label: toolNames[value] }))}
         onChange={({ target }) => {
           const tool = tools.find((one) => one === target.value)
-          if (tool) applyPatch(installWith(current().config, tool))
+          if (tool) dispatchEdit((config) => installWith(config, tool))
         }}
       />
     </LabelledInput>

@@ -7,9 +7,9 @@ import {
 } from '../../../core/index.ts'
 import type { PackedFile } from '../../../core/chart/package/open-package.ts'
 import { t } from '../../../i18n/index.ts'
+import { dispatchEdit } from '../state/dispatch.ts'
 import { notify } from '../state/notices.ts'
 import { openDialog } from '../state/open-dialog.ts'
-import { applyPatch } from '../state/store.ts'
 import { messages } from './offered-charts.ts'
 import type { PackageSource } from './package-client.ts'
 import { openSource, packageTitle } from './packages.ts'
@@ -76,7 +76,7 @@ async function readChart(folder: FileSystemDirectoryEntry): Promise<PackageSourc
 export async function takePackage(chart: File | FileSystemDirectoryEntry): Promise<void> {
   try {
     const { catalog } = await openSource(await (chart instanceof File ? bytesOf(chart) : readChart(chart)))
-    applyPatch({ chart: catalog.minor })
+    dispatchEdit({ chart: catalog.minor })
     notify({ tone: 'info', ...(await describe(catalog)) })
   } catch (error) {
     notify({

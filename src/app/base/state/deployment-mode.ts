@@ -1,10 +1,10 @@
 import { type DeploymentMode, deploymentModeOf } from '../../../core/index.ts'
 import { steps } from '../../../wizard/steps/index.ts'
-import { targetConfig, useWizard } from './store.ts'
+import { useWizard } from './store.ts'
 
 /** How the cluster runs without a host cluster; null if it runs as pods. */
 export const useDeploymentMode = (): DeploymentMode | null =>
-  useWizard((state) => deploymentModeOf(targetConfig(state)))
+  useWizard((state) => deploymentModeOf(state.config))
 
 /** The steps that apply. The current one always does, because a finding can lead to any field. */
 export function useSteps(view: string): typeof steps {

@@ -1,14 +1,15 @@
 import { beforeEach, expect, test } from 'vitest'
 import { defaultConfig } from '../../../core/index.ts'
+import { loadActions, start } from './dispatch.ts'
 import { editValues } from './edit-values.ts'
-import { current, start, startEngine } from './store.ts'
+import { current, startEngine } from './store.ts'
 
 const text = 'telemetry:\n  enabled: false\nlogging:\n  encoding: json\n'
 const presetId = (): string | null => current().config.start.presetId
 
 beforeEach(async () => {
   await start({ ...defaultConfig, start: { presetId: 'small', presetOptions: [], text: '' } })
-  await startEngine()
+  await Promise.all([startEngine(), loadActions()])
 })
 
 test('a pasted file is no longer the chosen starting point', () => {

@@ -1,6 +1,7 @@
 import { noStart, patchOfText, type Config, type Patch } from '../../../core/index.ts'
 import { afterFrame, yieldToMain } from '../loading/first-paint.tsx'
-import { applyPatch, current } from './store.ts'
+import { dispatch } from './dispatch.ts'
+import { current } from './store.ts'
 
 /** Pause after which typing starts a new undo step, in milliseconds. */
 const pause = 1000
@@ -69,6 +70,6 @@ export function settleValues(): void {
   const now = performance.now()
   if (now - lastKey > pause) undoGroup++
   lastKey = now
-  applyPatch(patchOf(typed), { undoGroup: `text ${undoGroup}` })
+  dispatch({ type: 'verbatim', patch: () => patchOf(typed) }, { undoGroup: `text ${undoGroup}` })
   lastRead = null
 }

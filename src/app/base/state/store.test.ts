@@ -1,68 +1,57 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { defaultConfig } from '../../../core/index.ts'
-import { changeChart } from './change-chart.ts'
-import { applyPatch, current, redo, start, startEngine, subscribe, undo, whenState } from './store.ts'
+import {
+  dispatch,
+  dispatchAnswer,
+  dispatchEdit,
+  isBehind,
+  loadActions,
+  redo,
+  start,
+  undo,
+} from './dispatch.ts'
+import { current, startEngine, whenState } from './store.ts'
 
-/** Waits until no chart version is loading. */
-const arrived = (): Promise<void> =>
-  new Promise((resolve) => {
-    const stop = subscribe(({ pendingConfig }) => {
-      if (pendingConfig) return
-      stop()
-      resolve()
-    })
-  })
+const arrived = (): Promise<void> => vi.waitFor(() => expect(isBehind()).toBe(false), { timeout: 20_000 })
 const shown = (): readonly string[] => [current().config.chart, current().config.release.name]
-const wanted = (): string | undefined => current().pendingConfig?.chart
 
 beforeEach(async () => {
   await start()
-  await startEngine()
+  await Promise.all([loadActions(), startEngine()])
 })
 
-test('shows edits immediately while a chart version is loading and keeps them', async () => {
-  applyPatch({ chart: '0.24' })
-  expect(wanted()).toBe('0.24')
-  applyPatch({ release: { name: 'team-a' } })
-  expect(shown()).toEqual(['0.38', 'team-a'])
+test('actions wait their turn while a chart loads, and each is an undo step', async () => {
+  dispatchAnswer('chart', '0.24')
+  dispatch({ type: 'name', name: 'team-a' })
+  expect(shown()).toEqual(['0.38', 'my-vcluster'])
   await arrived()
-  expect(shown()).toEqual(['0.24', 'team-a'])
-  expect(current().catalog.minor).toBe('0.24')
-  expect(current().ready).toBe(true)
-})
-
-test('creates separate undo steps for the version and the edit', async () => {
-  applyPatch({ chart: '0.24' })
-  applyPatch({ release: { name: 'team-a' } })
-  await arrived()
+  expect([...shown(), current().catalog.minor, current().ready]).toEqual(['0.24', 'team-a', '0.24', true])
   undo()
   expect(shown()).toEqual(['0.24', 'my-vcluster'])
   undo()
-  await arrived()
-  expect(shown()).toEqual(['0.38', 'my-vcluster'])
+  redo()
   redo()
   await arrived()
-  redo()
   expect(shown()).toEqual(['0.24', 'team-a'])
 })
 
-test('cancels a version change while it is loading', () => {
-  applyPatch({ chart: '0.24' })
+test('undo takes back a change of version that is still loading', async () => {
+  dispatchAnswer('chart', '0.26')
   undo()
-  expect(wanted()).toBeUndefined()
+  await arrived()
   expect(shown()).toEqual(['0.38', 'my-vcluster'])
 })
 
-test('applies only the last selected version', async () => {
-  applyPatch({ chart: '0.24' })
-  applyPatch({ chart: '0.30' })
+test('only the last of several waiting answers counts', async () => {
+  dispatchAnswer('distro', 'k3s')
+  dispatchAnswer('distro', 'k8s')
   await arrived()
-  expect(current().config.chart).toBe('0.30')
+  expect([current().config, current().past]).toEqual([defaultConfig, []])
 })
 
-test('does not apply values for a new version to another one', async () => {
+test('does not show values for a new version with another one', async () => {
   const text = 'controlPlane: {}\n'
-  applyPatch({ chart: '0.24', text })
+  dispatch({ type: 'verbatim', patch: { chart: '0.24', text } })
   expect(current().config.text).toBe(defaultConfig.text)
   await arrived()
   expect(current().config).toMatchObject({ chart: '0.24', text })
@@ -73,7 +62,7 @@ function typeReplicas(value: number): void {
   vi.stubGlobal('requestAnimationFrame', () => 0)
   onTestFinished(() => void vi.unstubAllGlobals())
   const path = ['controlPlane', 'statefulSet', 'highAvailability', 'replicas']
-  applyPatch({ edits: [{ op: 'set', path, value }] }, { undoGroup: 'replicas', inField: true })
+  dispatch({ type: 'field', edits: () => [{ op: 'set', path, value }] }, { undoGroup: 'replicas' })
 }
 
 test('shows the file of an edit in a field first, and its findings after the frame', async () => {
@@ -89,13 +78,7 @@ test('shows the file of an edit in a field first, and its findings after the fra
 
 test('derives everything for an edit that follows within that frame', () => {
   typeReplicas(3)
-  applyPatch({ invalidText: 'a: [' })
+  dispatchEdit({ invalidText: 'a: [' })
   expect(current().complete).toBeNull()
   expect(current().view.findings.map(({ severity }) => severity)).toContain('error')
-})
-
-test('a version that is replaced before its code has loaded is never applied', async () => {
-  await Promise.all([changeChart('0.36'), changeChart('0.37')])
-  expect(current().config.chart).toBe('0.37')
-  expect(current().past.map(({ chart }) => chart)).toEqual(['0.38'])
 })

@@ -1,11 +1,11 @@
-import { apply, type Config, confirm, decodeFile, type FactId, type Patch } from '../../../core/index.ts'
+import { type Config, confirm, decodeFile, type FactId, type Patch } from '../../../core/index.ts'
 import { readTeam, type Team, teamCheck, type TeamCluster } from '../../../core/checks/team/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
+import { dispatchEdit, loadActions, start, tryAction } from './dispatch.ts'
 import { notify } from './notices.ts'
 import { openDialog } from './open-dialog.ts'
-import { applyPatch, current, setTeam, start } from './store.ts'
-import { follow } from '../../../wizard/steps/start/follow.ts'
+import { current, setTeam } from './store.ts'
 import { changeNewConfig, newConfig } from './support.ts'
 import { showTeamFile, teamTitle } from './team.ts'
 
@@ -53,11 +53,12 @@ export function dropTeam(): void {
 
 /** Fills in the facts that the user has not stated. A page without work starts with them, so that there is nothing to undo. */
 async function adoptFacts({ cluster = {} }: Team): Promise<void> {
+  await loadActions()
   const { config } = current()
   const isNew = isSameConfig(config, newConfig)
-  changeNewConfig(apply(newConfig, follow(newConfig, factsFor(newConfig, cluster))))
+  changeNewConfig(tryAction({ type: 'edit', patch: factsFor(newConfig, cluster) }, newConfig))
   if (isNew) await start(newConfig)
-  else applyPatch(factsFor(config, cluster))
+  else dispatchEdit((now) => factsFor(now, cluster))
 }
 
 function factsFor(config: Config, { purpose, installer, ...host }: TeamCluster): Patch {

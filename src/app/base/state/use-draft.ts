@@ -1,9 +1,11 @@
 import { useState } from 'react'
 import type { Json, Parsed } from '../../../core/index.ts'
+import type { TextEntry } from '../../../wizard/form/step.ts'
 import { currentAddress, go } from '../routing/route.ts'
-import type { WizardState } from './store.ts'
+import { current as currentState, type WizardState } from './store.ts'
 import { unfinishedInput, useUnfinished } from './unfinished.ts'
 import { whenReleased } from '../loading/when-released.ts'
+import { dispatch, useIsBehind } from './dispatch.ts'
 
 /** Extends a format to accept empty text as null. */
 export const orEmpty =
@@ -61,7 +63,8 @@ export function useDraft<Value extends Plain>({
 }: DraftOptions<Value>): DraftInput {
   const select = field?.select ?? (() => value)
   const [draft, setDraft] = useState(() => (unfinishedInput(name, select) as Draft | undefined) ?? null)
-  const current = draft?.over === shown(value) ? draft : null
+  const isWaiting = useIsBehind()
+  const current = isWaiting || draft?.over === shown(value) ? draft : null
   const parsed = current && parse(current.text)
   const reason = parsed && !parsed.ok ? parsed.reason : null
   useUnfinished(name, () =>
@@ -88,3 +91,11 @@ export function useDraft<Value extends Plain>({
   const error = current?.wasLeft ? reason : null
   return { text: current?.text ?? shown(value), error, onChange, onBlur }
 }
+
+/** Connects a text of a set-up to a field. */
+export const bindText = (entry: TextEntry, undoGroup: string) => ({
+  select: entry.read,
+  parse: (text: string) => entry.parse(text, currentState()),
+  write: (text: string) =>
+    dispatch({ type: 'field', edits: (input) => entry.write(input, text) }, { undoGroup }),
+})

@@ -9,8 +9,9 @@ import {
   get,
   type Json,
 } from '../../../core/index.ts'
+import { dispatchEdit } from '../../base/state/dispatch.ts'
 import { recentDrafts, saveDraft } from '../../base/state/drafts.ts'
-import { applyPatch, current } from '../../base/state/store.ts'
+import { current } from '../../base/state/store.ts'
 import { newConfig } from '../../base/state/support.ts'
 import { type TestPage, visitPage } from '../../page.fixture.tsx'
 
@@ -97,7 +98,7 @@ test('without a running cluster, a link is compared with the own draft, else wit
 
 test("the reader's first edit makes a copy, and their own work stays in the drafts", async () => {
   const page = await visitPage('high-availability')
-  act(() => applyPatch({ edits: [set(replicas, 2)] }))
+  act(() => dispatchEdit({ edits: [set(replicas, 2)] }))
   const link = linkOf(shop(set(replicas, 5)))
   paste(link)
   await hasHeading(title)

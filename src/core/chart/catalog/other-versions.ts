@@ -47,13 +47,17 @@ export function otherVersionsOf(minor: string | undefined, path: Path, value?: J
   const node = path.reduce<Spans | undefined>((above, key) => above && patternBelow(above, key), spanTree())
   if (!node?.value) return null
   const { first, last } = node.value
-  const isTooNew = !isAtLeast(minor, first)
-  if (!isTooNew && isAtLeast(last ?? minor, minor)) return null
-  const [newest = null] = [...datedBelow(node, path, isTooNew ? value : null)]
+  const isLater = !isAtLeast(minor, first)
+  if (!isLater && isAtLeast(last ?? minor, minor)) return null
+  const [newest = null] = [...datedBelow(node, path, isLater ? value : null)]
     .filter((below) => compareMinors(below.first, first) > 0)
     .toSorted((a, b) => compareMinors(b.first, a.first))
-  return { path, first, last, isTooNew, newest }
+  return { path, first, last, isTooNew: isLater, newest }
 }
+
+/** Whether a setting, or a section above it, came after a chart minor version. */
+export const cameAfter = (minor: string, path: Path): boolean =>
+  !isPackageId(minor) && path.some((_, last) => otherVersionsOf(minor, path.slice(0, last + 1))?.isTooNew)
 
 function* datedBelow(above: Spans, at: Path, value: Json | undefined): Generator<Dated> {
   if (typeof value !== 'object' || value === null) return

@@ -14,6 +14,8 @@ export interface WorstCase {
   /** `plain`: a single replica, which nobody expects to survive. `warning`: several replicas that may not survive. */
   readonly tone: 'ok' | 'plain' | 'warning'
   readonly title: string
+  /** How many nodes may fail. */
+  readonly failures: number
   /** Pods that share a node, and stop the API if it fails. */
   readonly crowded: readonly string[]
 }
@@ -27,14 +29,16 @@ export function worstCaseOf(installation: PlannedInstallation): WorstCase {
   const crowded = spreads.flatMap((spread) => spread.crowded)
   const failures = Math.min(...spreads.map((spread) => spread.failures))
   const replicas = needed.find(({ part }) => part === 'controlPlane')?.count ?? 0
-  if (replicas === 0) return { tone: 'warning', title: t`The control plane has 0 replicas`, crowded }
+  if (replicas === 0)
+    return { tone: 'warning', title: t`The control plane has 0 replicas`, failures, crowded }
   if (replicas === 1) {
     const isLost = needed.some(({ holdsData, disk, count }) => holdsData && disk === 'none' && count === 1)
     const title = isLost ? t`If its node fails, all data is lost` : t`If its node fails, the API is down`
-    return { tone: 'plain', title, crowded }
+    return { tone: 'plain', title, failures, crowded }
   }
-  if (failures === 0) return { tone: 'warning', title: t`The API may not survive a failed node`, crowded }
-  return { tone: 'ok', title: survivalText(failures), crowded }
+  if (failures === 0)
+    return { tone: 'warning', title: t`The API may not survive a failed node`, failures, crowded }
+  return { tone: 'ok', title: survivalText(failures), failures, crowded }
 }
 
 function survivalText(failures: number): string {
@@ -43,10 +47,7 @@ function survivalText(failures: number): string {
 }
 
 /** How many nodes may fail, the fullest first, before a workload has too few pods. */
-function spreadOf(
-  workload: PlacedWorkload,
-  pods: readonly Pod[],
-): Pick<WorstCase, 'crowded'> & { readonly failures: number } {
+function spreadOf(workload: PlacedWorkload, pods: readonly Pod[]): Pick<WorstCase, 'crowded' | 'failures'> {
   const byNode = new Map<string, readonly string[]>()
   for (const { name, node, workload: own } of pods)
     if (node && own === workload) byNode.set(node.name, [...(byNode.get(node.name) ?? []), name])

@@ -5,7 +5,6 @@ import { commandText, type Option } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { sleepSectionOf } from '../topology/sleep.ts'
 import { type HostCheck, clusterObject, namespacedObject } from './check.ts'
-import { snapshotChecks } from './snapshots.ts'
 
 /** Other text names no object, and rules report it. */
 const isName = (text: string): boolean => /^[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?$/.test(text)
@@ -40,10 +39,9 @@ function sourceChecks(kind: string, source: string, release: Release): readonly 
 
 const mapped = { secrets: 'Secret', configMaps: 'ConfigMap', gateways: 'Gateway' }
 
-/** The objects that are synced or replicated from the host cluster, those for snapshots, and the key with which sleep gets its licence. */
+/** The objects that are synced or replicated from the host cluster, and the key with which sleep gets its licence. */
 export function sourceObjectChecks(values: JsonObject, release: Release): readonly HostCheck[] {
-  const snapshots = snapshotChecks(values, release)
-  if (hasPrivateNodes(values)) return snapshots
+  if (hasPrivateNodes(values)) return []
   const synced = Object.entries(mapped).flatMap(([key, kind]) => {
     const section = read.map(values, ['sync', 'fromHost', key])
     const sources = read.flag(section, ['enabled']) ? read.map(section, ['mappings', 'byName']) : {}
@@ -52,12 +50,7 @@ export function sourceObjectChecks(values: JsonObject, release: Release): readon
   const services = read
     .maps(values, pathOf('networking.replicateServices.fromHost'))
     .flatMap((service) => sourceChecks('Service', read.text(service, ['from']), release))
-  return [
-    ...synced,
-    ...services,
-    ...snapshots,
-    ...(sleepSectionOf(values) ? platformKeyChecks(values, release) : []),
-  ]
+  return [...synced, ...services, ...(sleepSectionOf(values) ? platformKeyChecks(values, release) : [])]
 }
 
 function platformKeyChecks(values: JsonObject, release: Release): readonly HostCheck[] {

@@ -1,13 +1,13 @@
 import { t } from '../../../i18n/index.ts'
-import { type Platform, platformFacts } from '../../chart/facts/platform.ts'
-import type { JsonObject } from '../../text/json.ts'
+import { platformFacts } from '../../chart/facts/platform.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { hasLoadBalancer, mayUseCloudIdentity } from '../topology/cloud-use.ts'
 import { type HostCheck, softwareCheck } from './check.ts'
+import type { ForFeature } from './prerequisites.ts'
 
 /** The ServiceLB of k3s opens the port of a Service on the nodes themselves. Source: k3s-io/docs networking/networking-services.md. */
-function balancerChecks(platform: Platform): readonly HostCheck[] {
-  if (platformFacts(platform).isCloud) return []
+export const loadBalancerChecks: ForFeature<HostCheck> = (values, { cluster: { platform } }) => {
+  if (platform === null || platformFacts(platform).isCloud || !hasLoadBalancer(values)) return []
   const title =
     platform === 'k3s'
       ? t`No other load balancer, such as that of Traefik, uses the port of the API`
@@ -22,12 +22,9 @@ const metadataServerCheck = (): HostCheck =>
     'iam.gke.io/gke-metadata-server-enabled',
   ])
 
-/** Conditions of a platform's load balancer and identity that the values cannot show. */
-export function platformNetworkChecks(values: JsonObject, platform: Platform | null): readonly HostCheck[] {
-  if (platform === null) return []
-  const isShared = !read.flag(values, pathOf('privateNodes.enabled'))
-  return [
-    ...(hasLoadBalancer(values) ? balancerChecks(platform) : []),
-    ...(platform === 'gke' && isShared && mayUseCloudIdentity(values) ? [metadataServerCheck()] : []),
-  ]
-}
+export const cloudIdentityChecks: ForFeature<HostCheck> = (values, { cluster }) =>
+  cluster.platform === 'gke' &&
+  !read.flag(values, pathOf('privateNodes.enabled')) &&
+  mayUseCloudIdentity(values)
+    ? [metadataServerCheck()]
+    : []

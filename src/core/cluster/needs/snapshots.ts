@@ -7,6 +7,7 @@ import { read } from '../../text/values/tree.ts'
 import { paths } from '../topology/paths.ts'
 import { snapshotSectionOf } from '../topology/snapshots.ts'
 import { type HostCheck, namespacedObject } from './check.ts'
+import type { ForFeature } from './prerequisites.ts'
 
 /**
  * The keys of the Secret for a storage type, with placeholders. S3 needs the token even if it is empty. Azure accepts two sets of keys.
@@ -18,7 +19,7 @@ const secretKeys = new Map<string, Readonly<Record<string, string>>>([
 ])
 
 /** The Secret or volume claim that scheduled snapshots need. */
-export function snapshotChecks(values: JsonObject, release: Release): readonly HostCheck[] {
+export const snapshotChecks: ForFeature<HostCheck> = (values, { release }) => {
   const section = snapshotSectionOf(values)
   if (!section) return []
   const type = read.text(values, [...section, 'storage', 'type'])

@@ -92,6 +92,7 @@ const aside = z.strictObject({
   plain: values,
   wanted: values,
   facts: z.optional(z.pick(cluster, { nodes: true, zones: true, tool: true })),
+  isVerbatim: z.optional(z.literal(true)),
 })
 
 /** Drafts include the user's own installation file; links never do, because their recipients do not own it. */

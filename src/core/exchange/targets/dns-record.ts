@@ -1,28 +1,19 @@
 import { t } from '../../../i18n/index.ts'
+import type { ForFeature, LaterStep } from '../../cluster/needs/prerequisites.ts'
 import { type ApiName, apiNameIn } from '../../cluster/topology/api-name.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 
-/** The DNS record that the user must create for the API server. */
-export interface DnsRecord {
-  readonly title: string
-  /** Shows the address, and changes nothing. */
-  readonly command: string
-  readonly note: string
-}
-
-/** Null if the API server has no DNS name that needs a record. */
-export function dnsRecord(effective: JsonObject, release: Release): DnsRecord | null {
+/** The DNS record that the user must create for the API server, if it has a name. The command only shows the address. */
+export const dnsStep: ForFeature<LaterStep> = (effective, { release }) => {
   const api = apiNameIn(effective)
-  if (!api) return null
+  if (!api) return []
   const column = api.through === 'load-balancer' ? 'EXTERNAL-IP' : 'ADDRESS'
-  return {
-    title: t`Create the DNS record`,
-    command: showAddress(api, effective, release),
-    note: t`Wait until ${column} shows an address, then point ${api.name} to it at your DNS provider: an A record for an IP address, or a CNAME record for a host name, as on EKS.`,
-  }
+  const note = t`Wait until ${column} shows an address, then point ${api.name} to it at your DNS provider: an A record for an IP address, or a CNAME record for a host name, as on EKS.`
+  const commands = [showAddress(api, effective, release)]
+  return [{ id: 'dns', title: t`Create the DNS record`, note, commands, isInside: false }]
 }
 
 /** Istio has a kind of the same name. */

@@ -9,7 +9,7 @@ import { acceptNodes, addNodes } from '../../cluster/assumptions/node-plan.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { installSteps } from './install.ts'
 import { installCommands } from './install-files.ts'
-import { isDeploymentMode, targets } from './targets.ts'
+import { targets } from './targets.ts'
 
 const etcd = { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } }
 const available: Config = {
@@ -177,39 +177,6 @@ test("the user's own Secret is checked after its namespace is created", async ()
   expect(prepare?.commands).toBe(
     'kubectl create namespace team\nkubectl describe secret/mine --namespace=team',
   )
-})
-
-const host = 'vc.acme.eu'
-const balancer = (name: string): JsonObject => ({
-  service: { spec: { type: 'LoadBalancer' } },
-  proxy: { extraSANs: [name] },
-})
-const parentRefs = [{ name: 'public', namespace: 'infra' }]
-
-test.each<[JsonObject, string]>([
-  [balancer(host), 'service/dev --namespace=team'],
-  [{ ingress: { enabled: true, host } }, 'ingress/dev --namespace=team'],
-  [
-    { tlsRoute: { enabled: true, host, parentRefs } },
-    'gateways.gateway.networking.k8s.io/public --namespace=infra',
-  ],
-])('every tool has a step for the DNS record before Connect: %j', async (controlPlane, object) => {
-  for (const { id } of targets.filter((target) => !isDeploymentMode(target.id))) {
-    const [dns, connect] = (await stepsOf(id, withValues({ controlPlane }))).slice(-2)
-    expect(dns?.commands.replaceAll(/ \\\n */g, ' ')).toBe(`kubectl get ${object}`)
-    expect(dns?.note).toMatch(/point vc\.acme\.eu to it.* A record .* CNAME record/)
-    expect(connect?.id).toBe('connect')
-  }
-})
-
-test.each<JsonObject>([
-  balancer('203.0.113.7'),
-  balancer('a1.elb.eu-west-1.amazonaws.com'),
-  { service: { spec: { type: 'LoadBalancer' } } },
-  { proxy: { extraSANs: [host] } },
-  { ingress: { enabled: true } },
-])('no DNS record without a name that needs one: %j', async (controlPlane) => {
-  expect((await stepsOf('helm', withValues({ controlPlane }))).map(({ id }) => id)).not.toContain('dns')
 })
 
 test.each(['argocd', 'flux'])('%s: several members of embedded etcd are committed last', async (target) => {

@@ -10,32 +10,20 @@ import { read } from '../../text/values/tree.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { readingInput, type Script, scriptOf, type Shell, usingVariable } from '../../text/shell/script.ts'
 import { joiningNodes } from '../../cluster/assumptions/node-plan.ts'
+import type { Prerequisites } from '../../cluster/needs/prerequisites.ts'
 import { lookAtHost, remediesFor, type Remedy, toConfirm } from './check-host.ts'
 import { connectCommand } from './commands.ts'
 import { type PlatformConnection, platformConnection } from './connect-platform.ts'
 import { describeCommit } from './describe-commit.ts'
-import { dnsRecord } from './dns-record.ts'
 import type { ValuesDelivery } from './given-values.ts'
 import { connects, type InstallPlace, installStages, type InstallStage } from './install-files.ts'
 import { joinWorker, saveSettings } from './standalone.ts'
 import { isDeploymentMode, hostlessInstallSteps } from './hostless-install.ts'
-import { usersKubeconfig } from './users-kubeconfig.ts'
 
 /** One step of a manual installation. */
 export interface InstallStep {
-  readonly id:
-    | 'check'
-    | 'nodes'
-    | 'prepare'
-    | 'licence'
-    | 'commit'
-    | 'install'
-    | 'join'
-    | 'see'
-    | 'dns'
-    | 'connect'
-    | 'workers'
-    | 'users'
+  /** `check`, `prepare`, `install` and so on. */
+  readonly id: string
   readonly title: string
   readonly script: Script
   /** The expected result, in a few words. */
@@ -54,6 +42,7 @@ export interface WantedInstallation extends Omit<InstallPlace, 'values' | 'hasNa
   readonly effective: JsonObject
   /** What the host cluster must have. */
   readonly checks: readonly HostCheck[]
+  readonly setUps?: readonly Prerequisites[]
   /** Pods that will wait for a node. */
   readonly shortage?: Shortage | null
   /** How the command gets the values; unset if it reads the files. */
@@ -119,6 +108,11 @@ export function installSteps(
     ...(first ? [stageStep('install', t`Install`, first, delivery?.input ?? '', shell)] : []),
     ...(join ? [stageStep('join', t`Add the other etcd members`, join, '', shell)] : []),
   ].map((step) => ({ ...step, readsFiles: delivery ? delivery.inFile !== null : files.length > 0 }))
+  const laterSteps = (isInside: boolean): readonly InstallStep[] =>
+    (wanted.setUps ?? [])
+      .flatMap((setUp) => setUp.install?.(values, config) ?? [])
+      .filter((step) => step.isInside === isInside)
+      .map(({ id, title, note: text, commands }) => plainStep({ id, title, note: text }, commands, shell))
   return [
     // The second stage is an upgrade, which would change an existing release.
     checkStep(takesOver(target, config.release) || join !== undefined, { ...wanted, checks }, shell),
@@ -127,10 +121,10 @@ export function installSteps(
     ...licenceStep(platform, wanted, shell),
     ...(commit ? withCommit(target, commit, stages) : stages),
     seeStep(target, wanted, shell),
-    ...dnsStep(wanted, shell),
+    ...laterSteps(false),
     connectStep(wanted, shell),
     ...workersStep(wanted, shell),
-    ...usersStep(wanted, shell),
+    ...laterSteps(true),
   ]
 }
 
@@ -323,13 +317,6 @@ function seeStep(target: string, wanted: WantedInstallation, shell: Shell): Inst
   )
 }
 
-function dnsStep({ effective, config }: WantedInstallation, shell: Shell): readonly InstallStep[] {
-  const record = dnsRecord(effective, config.release)
-  return record
-    ? [plainStep({ id: 'dns', title: record.title, note: record.note }, [record.command], shell)]
-    : []
-}
-
 const connectStep = ({ config }: WantedInstallation, shell: Shell): InstallStep =>
   plainStep(
     { id: 'connect', title: t`Connect`, result: t`kubectl then uses the virtual cluster` },
@@ -345,11 +332,4 @@ function workersStep({ effective, config }: WantedInstallation, shell: Shell): r
   if (!isManual || config.release.isUpgrade) return []
   const note = t`Run the printed command as root on each node. Keep it secret: anyone who has it can add a node.`
   return [plainStep({ id: 'workers', title: t`Join nodes`, note }, [joinWorker().text], shell)]
-}
-
-function usersStep({ effective, config }: WantedInstallation, shell: Shell): readonly InstallStep[] {
-  const users = usersKubeconfig(effective, config.release)
-  return users
-    ? [plainStep({ id: 'users', title: users.title, note: users.note }, users.commands, shell)]
-    : []
 }

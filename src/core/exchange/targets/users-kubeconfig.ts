@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
+import type { ForFeature, LaterStep } from '../../cluster/needs/prerequisites.ts'
 import { apiFiles, apiFlag } from '../../cluster/topology/api-flags.ts'
 import { apiNameIn } from '../../cluster/topology/api-name.ts'
-import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { commandText, into, type Option } from '../../text/shell/command.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
@@ -19,13 +19,10 @@ const scopes: ReadonlyMap<string, string> = new Map([
 const config = (verb: string, entry: string, ...options: readonly Option[]): string =>
   commandText(`kubectl config ${verb}`, entry, ['--kubeconfig', file], ...options)
 
-/** The commands that write a kubeconfig without credentials, with which users sign in. Null without OIDC. */
-export function usersKubeconfig(
-  values: JsonObject,
-  { name }: Release,
-): { readonly title: string; readonly note: string; readonly commands: readonly string[] } | null {
+/** The commands that write a kubeconfig without credentials, with which users sign in with OIDC. */
+export const usersKubeconfig: ForFeature<LaterStep> = (values, { release: { name } }) => {
   const login = loginArgs(values)
-  if (!login) return null
+  if (!login) return []
   const server = serverOf(values)
   const notes = [
     t`Run this while connected. Users need the file and the kubectl plugin oidc-login (kubelogin), and your provider must allow the redirect to http://localhost:8000.`,
@@ -35,35 +32,39 @@ export function usersKubeconfig(
       ? [t`Dex and Okta send groups only with --exec-arg=--oidc-extra-scope=groups.`]
       : []),
   ]
-  return {
-    title: t`Create the kubeconfig for users`,
-    note: notes.join(' '),
-    commands: [
-      commandText(
-        'kubectl get',
-        'configmap/kube-root-ca.crt',
-        ['--namespace', 'default'],
-        ['--output', String.raw`jsonpath={.data.ca\.crt}`],
-        into(clusterCa),
-      ),
-      config(
-        'set-cluster',
-        name,
-        ['--server', server || 'https://ADDRESS'],
-        ['--certificate-authority', clusterCa],
-        ['--embed-certs'],
-      ),
-      config(
-        'set-credentials',
-        'oidc',
-        ['--exec-api-version', 'client.authentication.k8s.io/v1beta1'],
-        ['--exec-command', 'kubectl'],
-        ...login.map((arg): Option => ['--exec-arg', arg]),
-      ),
-      config('set-context', name, ['--cluster', name], ['--user', 'oidc']),
-      config('use-context', name),
-    ],
-  }
+  return [
+    {
+      id: 'users',
+      isInside: true,
+      title: t`Create the kubeconfig for users`,
+      note: notes.join(' '),
+      commands: [
+        commandText(
+          'kubectl get',
+          'configmap/kube-root-ca.crt',
+          ['--namespace', 'default'],
+          ['--output', String.raw`jsonpath={.data.ca\.crt}`],
+          into(clusterCa),
+        ),
+        config(
+          'set-cluster',
+          name,
+          ['--server', server || 'https://ADDRESS'],
+          ['--certificate-authority', clusterCa],
+          ['--embed-certs'],
+        ),
+        config(
+          'set-credentials',
+          'oidc',
+          ['--exec-api-version', 'client.authentication.k8s.io/v1beta1'],
+          ['--exec-command', 'kubectl'],
+          ...login.map((arg): Option => ['--exec-arg', arg]),
+        ),
+        config('set-context', name, ['--cluster', name], ['--user', 'oidc']),
+        config('use-context', name),
+      ],
+    },
+  ]
 }
 
 /** The call of the plugin; null without an issuer or a client. Source: int128/kubelogin docs/usage.md. */

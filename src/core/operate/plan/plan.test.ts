@@ -307,10 +307,11 @@ test('a defect of the versions on the way is shown once', async () => {
 
 test('each state is linted once', async () => {
   const linted: string[] = []
-  const environment = ({ catalog, overrides }: State) => {
-    linted.push(JSON.stringify([catalog.chartVersion, overrides]))
-    return {}
-  }
+  const environment = ({ catalog, overrides }: State) => ({
+    get team() {
+      return void linted.push(JSON.stringify([catalog.chartVersion, overrides]))
+    },
+  })
   await planBetween(['0.33', {}], ['0.36', {}], 'helm', undefined, undefined, { environment })
   expect(linted).toHaveLength(4)
   expect(new Set(linted).size).toBe(4)

@@ -89,6 +89,7 @@ export function conditionsOf(input: PlanInput, to: State): readonly HostCheck[] 
       withValues(input, state, overrides).manifests.flatMap(({ object }) => (object ? [object] : []))
     return listHostChecks(known, {
       ...shownState(input, state),
+      setUps: input.environment?.(state).setUps,
       lacksClusterRole: lacksClusterRole(state, objectsWith),
     })
   })

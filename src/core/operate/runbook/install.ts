@@ -6,7 +6,7 @@ import { command, type Command, inputFile, into, shellQuote } from '../../text/s
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { connectCommand, toolNames } from '../../exchange/targets/commands.ts'
 import { type PlatformConnection, platformConnection } from '../../exchange/targets/connect-platform.ts'
-import { dnsRecord } from '../../exchange/targets/dns-record.ts'
+import { dnsStep } from '../../exchange/targets/dns-record.ts'
 import { connects, installStages, usualFiles } from '../../exchange/targets/install-files.ts'
 import { targetFor, terraformFile } from '../../exchange/targets/tool-targets.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
@@ -115,14 +115,10 @@ function dnsCheck(facts: RunbookFacts): readonly RunbookBlock[] {
 
 /** The DNS record of the API server; null if it needs none. */
 export const dnsSection: SectionWriter = ({ view, config }) => {
-  const record = dnsRecord(view.effective, config.release)
-  return (
-    record && {
-      id: 'dns',
-      title: record.title,
-      blocks: [write.command(verbatim(record.command, 'nothing'), record.note)],
-    }
-  )
+  const [step] = dnsStep(view.effective, config)
+  if (!step) return null
+  const blocks = step.commands.map((text) => write.command(verbatim(text, 'nothing'), step.note))
+  return { id: step.id, title: step.title, blocks }
 }
 
 /** How to connect to the virtual cluster. */

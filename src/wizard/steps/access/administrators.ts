@@ -1,5 +1,7 @@
 import { fragmentYaml, get, isObject, type Json, type JsonObject, readFragment } from '../../../core/index.ts'
 import type { Lens } from '../../form/step.ts'
+import { itemsOf, joinItems } from '../../set-ups/items.ts'
+import type { Item } from '../../set-ups/set-up.ts'
 
 const bindingName = 'oidc-administrators'
 const apiGroup = 'rbac.authorization.k8s.io'
@@ -11,15 +13,15 @@ const newBinding: JsonObject = {
   roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
 }
 
-/** The documents of a text, each with the separator before it. */
-const documentsOf = (text: Json | undefined): readonly string[] =>
-  typeof text === 'string' && text !== '' ? text.split(/^(?=---)/m) : []
+export const initManifests = 'experimental.deploy.vcluster.manifests'
 
-const joined = (documents: readonly string[]): string | undefined => documents.join('') || undefined
+/** Whether a manifest is the binding that `administrators` adds. */
+export const isAdministratorBinding = ({ key }: Item): boolean => key === `ClusterRoleBinding/${bindingName}`
 
 /** The binding to cluster-admin in a document; null if it has something else. */
-function bindingIn(document: string): JsonObject | null {
-  const read = document.includes('cluster-admin') ? readFragment(document) : null
+function bindingIn({ entries: [document] }: Item): JsonObject | null {
+  const read =
+    typeof document === 'string' && document.includes('cluster-admin') ? readFragment(document) : null
   const object = read?.ok && isObject(read.value) ? read.value : {}
   return object['kind'] === 'ClusterRoleBinding' && get(object, ['roleRef', 'name']) === 'cluster-admin'
     ? object
@@ -27,7 +29,7 @@ function bindingIn(document: string): JsonObject | null {
 }
 
 /** The first group with a prefix that is bound to cluster-admin, other than those of Kubernetes itself. */
-function findGroup(documents: readonly string[], prefix: string) {
+function findGroup(documents: readonly Item[], prefix: string) {
   return documents
     .flatMap((document, index) => {
       const binding = bindingIn(document)
@@ -45,25 +47,16 @@ function findGroup(documents: readonly string[], prefix: string) {
 export const administrators = (prefix: string): Lens => ({
   name: `${prefix}administrators`,
   type: 'string',
-  read: (text) => findGroup(documentsOf(text), prefix)?.name.slice(prefix.length),
+  read: (text) => findGroup(itemsOf(initManifests, text), prefix)?.name.slice(prefix.length),
   write: (text, group) => {
     const subject = typeof group === 'string' ? [{ apiGroup, kind: 'Group', name: prefix + group }] : []
-    const found = findGroup(documentsOf(text), prefix)
+    const all = itemsOf(initManifests, text)
+    const found = findGroup(all, prefix)
     // A binding of our name that has another prefix is replaced.
-    const documents = documentsOf(found ? text : withoutAdministrators(text))
+    const documents = found ? all : all.filter((one) => !isAdministratorBinding(one))
     const { index = documents.length, binding = newBinding, subjects = [], at = 0 } = found ?? {}
     const next = subjects.toSpliced(at, 1, ...subject)
-    const before = documents[index - 1]
-    const separator = before === undefined ? '' : `${before.endsWith('\n') ? '' : '\n'}---\n`
-    const written = next.length > 0 ? [`${separator}${fragmentYaml({ ...binding, subjects: next })}\n`] : []
-    return joined(documents.toSpliced(index, 1, ...written))
+    const entries = next.length > 0 ? [`${fragmentYaml({ ...binding, subjects: next })}\n`] : []
+    return joinItems(initManifests, documents.toSpliced(index, 1, { key: '', entries }))
   },
 })
-
-/** The manifests without the binding that `administrators` adds. */
-export const withoutAdministrators = (text: Json | undefined): Json | undefined =>
-  typeof text === 'string'
-    ? joined(
-        documentsOf(text).filter((one) => get(bindingIn(one) ?? {}, ['metadata', 'name']) !== bindingName),
-      )
-    : text

@@ -1,17 +1,11 @@
-import { apiFiles, apiFlag, type JsonObject } from '../../../core/index.ts'
+import { apiFileCheck, apiFiles, apiFlag, type JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isOn, valueAt, withValue } from '../../form/conditions.ts'
 import type { ChoiceEntry, FieldGroup } from '../../form/step.ts'
-import {
-  apiServerArgs,
-  editsTo,
-  flagsLike,
-  readsApiFlags,
-  withApiFile,
-  withFlag,
-  withoutApiFile,
-  withoutFlags,
-} from './flags.ts'
+import { editsTo } from '../../form/switch.ts'
+import { withoutOwned } from '../../set-ups/items.ts'
+import type { SetUp } from '../../set-ups/set-up.ts'
+import { apiFileItems, apiServerArgs, hasFlagLike, readsApiFlags, withApiFile, withFlag } from './flags.ts'
 
 const file = apiFiles.auditPolicy
 
@@ -39,10 +33,10 @@ function answerIn(values: JsonObject): 'off' | 'metadata' | 'own' {
 }
 
 function withAnswer(values: JsonObject, answer: string): JsonObject {
-  const plain = withValue(withoutApiFile(values, file), annotation, undefined)
-  if (answer === 'off') return withoutFlags(plain, '--audit-')
-  const hasBackend = ['--audit-log-path', '--audit-webhook-config-file'].some(
-    (name) => flagsLike(plain, name).length > 0,
+  if (answer === 'off') return withoutOwned(values, auditLog)
+  const plain = withoutOwned(values, { settings: [annotation], items: apiFileItems(file) })
+  const hasBackend = ['--audit-log-path', '--audit-webhook-config-file'].some((name) =>
+    hasFlagLike(plain, name),
   )
   const logged = hasBackend ? plain : withFlag(plain, '--audit-log-path', '-')
   return answer === 'own'
@@ -50,7 +44,7 @@ function withAnswer(values: JsonObject, answer: string): JsonObject {
     : withValue(withApiFile(logged, file, fromAnnotation), annotation, metadataPolicy)
 }
 
-const auditLog: ChoiceEntry = {
+const question: ChoiceEntry = {
   choice: 'audit-log',
   paths: [`${apiServerArgs}.${file.flag}`, annotation],
   title: 'Audit log',
@@ -64,6 +58,13 @@ const auditLog: ChoiceEntry = {
   write: (input, answer) => editsTo(input, withAnswer(input.config.overrides, answer)),
 }
 
+export const auditLog: SetUp = {
+  question,
+  settings: [annotation],
+  items: apiFileItems(file, '--audit-'),
+  host: apiFileCheck(file),
+}
+
 /**
  * vCluster's proxy authenticates each request, and passes it on as itself, impersonating the user. It sends exec, attach, logs and
  * port-forward to the host cluster instead. Source: loft-sh/vcluster pkg/server/server.go, handler/handler.go, filters/redirect.go@v0.36.1.
@@ -75,7 +76,7 @@ export const auditGroup: FieldGroup = {
   decisions: [
     {
       title: 'Audit log',
-      entries: [auditLog],
+      entries: [question],
       note: (config, view) => {
         const { effective } = view
         if (answerIn(effective) === 'off') return null

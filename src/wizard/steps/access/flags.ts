@@ -2,18 +2,15 @@ import {
   type ApiFile,
   apiFiles,
   apiFlag,
-  diff,
-  type Edit,
   get,
-  type Json,
-  type JsonArray,
   type JsonObject,
   listOf,
   namedArgs,
-  toEdit,
 } from '../../../core/index.ts'
 import { distroIn, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceInput, ConfigTest, Lens } from '../../form/step.ts'
+import type { ConfigTest, Lens } from '../../form/step.ts'
+import { itemsOf, withItem, withoutOwned } from '../../set-ups/items.ts'
+import type { Item, Ownership } from '../../set-ups/set-up.ts'
 
 export const apiServerArgs = 'controlPlane.distro.k8s.apiServer.extraArgs'
 const volumes = 'controlPlane.statefulSet.persistence.addVolumes'
@@ -36,59 +33,24 @@ const order = [
   apiFiles.issuerCa.name,
 ]
 
-/** Replaces the last item of a name, or adds one before those that come later. Undefined removes all of that name. */
-function placed<Item>(
-  list: readonly Item[],
-  nameOf: (item: Item) => string,
-  name: string,
-  item: Item | undefined,
-): readonly Item[] {
-  const names = list.map(nameOf)
-  const later = names.findIndex((other) => order.indexOf(other) > order.indexOf(name))
-  const at = names.includes(name) ? names.lastIndexOf(name) : later < 0 ? list.length : later
-  const others = (part: readonly Item[]) => part.filter((one) => nameOf(one) !== name)
-  return [...others(list.slice(0, at)), ...(item === undefined ? [] : [item]), ...others(list.slice(at))]
-}
+/** The values with a flag of the API server; an empty value removes it. */
+export const withFlag = (values: JsonObject, key: string, value: string): JsonObject =>
+  withItem(values, apiServerArgs, { key, entries: value === '' ? [] : [`${key}=${value}`] }, order)
 
-const filled = (list: JsonArray): JsonArray | undefined => (list.length > 0 ? list : undefined)
-
-function textAt(item: Json, key: string): string {
-  const value = get({ item }, ['item', key])
-  return typeof value === 'string' ? value : ''
-}
-
-/** A flag with text in a list of arguments. */
+/** A flag of the API server with text. */
 export const textFlag = (name: string): Lens => ({
   name,
   type: 'string',
   read: (args) => namedArgs(listOf(args)).findLast((arg) => arg.name === name)?.value,
   write: (args, part) => {
     const value = typeof part === 'string' ? part.trim() : ''
-    const [flag] = value === '' ? [] : namedArgs([`${name}=${value}`])
-    return filled(
-      placed(namedArgs(listOf(args)), (arg) => arg.name, name, flag).flatMap(({ items }) => items),
-    )
+    return valueAt(withFlag(withValue({}, apiServerArgs, args), name, value), apiServerArgs)
   },
 })
 
-/** The names of the API server's flags that begin with a prefix. */
-export const flagsLike = (values: JsonObject, prefix: string): readonly string[] =>
-  namedArgs(listOf(valueAt(values, apiServerArgs))).flatMap(({ name }) =>
-    name.startsWith(prefix) ? name : [],
-  )
-
-/** The values with a flag of the API server; undefined removes it. */
-export const withFlag = (values: JsonObject, name: string, value: string | undefined): JsonObject =>
-  withValue(values, apiServerArgs, textFlag(name).write(valueAt(values, apiServerArgs), value))
-
-export const withoutFlags = (values: JsonObject, prefix: string): JsonObject =>
-  flagsLike(values, prefix).reduce((rest, name) => withFlag(rest, name, undefined), values)
-
-function withNamed(values: JsonObject, path: string, name: string, item?: JsonObject): JsonObject {
-  const list = listOf(valueAt(values, path))
-  const next = placed<Json>(list, (one) => textAt(one, 'name'), name, item && { name, ...item })
-  return withValue(values, path, filled(next))
-}
+/** Whether the API server has a flag that begins with a prefix. */
+export const hasFlagLike = (values: JsonObject, prefix: string): boolean =>
+  itemsOf(apiServerArgs, valueAt(values, apiServerArgs)).some(({ key }) => key.startsWith(prefix))
 
 /** The values with the flag, volume and mount of a file. By default, it comes from a ConfigMap that the user creates. */
 export function withApiFile(
@@ -97,26 +59,27 @@ export function withApiFile(
   source: JsonObject = { configMap: { name, items: [{ key, path: key }] } },
 ): JsonObject {
   const mountPath = `/etc/${name}`
-  const flagged = withFlag(values, flag, `${mountPath}/${key}`)
-  return withNamed(withNamed(flagged, volumes, name, source), mounts, name, { mountPath, readOnly: true })
+  const named = (rest: JsonObject): Item => ({ key: name, entries: [{ name, ...rest }] })
+  const withVolume = withItem(withFlag(values, flag, `${mountPath}/${key}`), volumes, named(source), order)
+  return withItem(withVolume, mounts, named({ mountPath, readOnly: true }), order)
 }
 
-/** The values without the flag of a file, and without its volume unless another setting names a path in it. */
-export function withoutApiFile(values: JsonObject, { flag }: ApiFile): JsonObject {
-  const file = `${apiFlag(values, flag)}/`
-  const rest = withFlag(values, flag, undefined)
-  const all = listOf(valueAt(values, mounts))
-  const folderOf = (mount: Json): string => textAt(mount, 'mountPath').replace(/\/$/, '')
-  const mount = all.findLast((one) => folderOf(one) !== '' && file.startsWith(`${folderOf(one)}/`))
-  if (mount === undefined) return rest
-  const name = textAt(mount, 'name')
-  const others = all.filter((one) => one !== mount)
-  const unmounted = withValue(rest, mounts, filled(others))
-  if (JSON.stringify(unmounted['controlPlane'] ?? {}).includes(folderOf(mount))) return rest
-  const isShared = JSON.stringify(withValue(unmounted, volumes, undefined)).includes(`"name":"${name}"`)
-  return isShared ? unmounted : withNamed(unmounted, volumes, name)
+/** The flags with a prefix, and the mount and volume of their file, whatever these are called, unless other settings use them too. */
+export function apiFileItems({ flag }: ApiFile, prefix = flag): NonNullable<Ownership['items']> {
+  const isFlag = ({ key }: Item): boolean => key.startsWith(prefix)
+  const isMount = ({ entries: [mount = null] }: Item, values: JsonObject): boolean => {
+    const path = get(mount, ['mountPath'])
+    const folder = typeof path === 'string' ? path.replace(/\/$/, '') : ''
+    if (folder === '' || !`${apiFlag(values, flag)}/`.startsWith(`${folder}/`)) return false
+    const rest = withoutOwned(values, { settings: [mounts, volumes], items: { [apiServerArgs]: isFlag } })
+    return !JSON.stringify(rest['controlPlane'] ?? {}).includes(folder)
+  }
+  const isVolume = ({ key }: Item, values: JsonObject): boolean => {
+    const uses = itemsOf(mounts, valueAt(values, mounts)).filter((mount) => mount.key === key)
+    const rest = JSON.stringify(withoutOwned(values, { settings: [mounts, volumes] }))
+    return (
+      uses.length > 0 && uses.every((mount) => isMount(mount, values)) && !rest.includes(`"name":"${key}"`)
+    )
+  }
+  return { [apiServerArgs]: isFlag, [mounts]: isMount, [volumes]: isVolume }
 }
-
-/** The edits that lead to other values. */
-export const editsTo = ({ config }: ChoiceInput, values: JsonObject): readonly Edit[] =>
-  diff(config.overrides, values).map(toEdit)

@@ -7,7 +7,9 @@ import {
   type JsonObject,
   type Platform,
 } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { valueAt, withValue } from '../../form/conditions.ts'
+import type { ChoiceEntry } from '../../form/step.ts'
 
 export type Scheme = 'public' | 'internal'
 
@@ -65,11 +67,7 @@ export const clearScheme = (values: JsonObject): readonly Edit[] =>
     .map(({ key }) => ({ op: 'unset', path: [...serviceAnnotations, key] }))
 
 /** Edits for a public or internal load balancer. Other annotations stay. */
-export const changeScheme = (
-  values: JsonObject,
-  platform: Platform | null,
-  scheme: Scheme,
-): readonly Edit[] => [
+const changeScheme = (values: JsonObject, platform: Platform | null, scheme: Scheme): readonly Edit[] => [
   ...clearScheme(values),
   ...Object.entries(cloudOf(platform)?.[scheme] ?? {}).map(([key, value]): Edit => ({
     op: 'set',
@@ -77,6 +75,21 @@ export const changeScheme = (
     value,
   })),
 ]
+
+/** Public or internal. */
+export const schemeChoice: ChoiceEntry = {
+  choice: 'scheme',
+  paths: [dotted],
+  title: '',
+  help: '',
+  answers: () => [
+    { value: 'public', title: t`Public` },
+    { value: 'internal', title: t`Internal` },
+  ],
+  read: ({ config, view }) => schemeIn(view.effective, config.cluster.platform),
+  write: ({ config, view }, scheme) =>
+    changeScheme(view.effective, config.cluster.platform, scheme === 'internal' ? scheme : 'public'),
+}
 
 const sourceRanges = 'controlPlane.service.spec.loadBalancerSourceRanges'
 

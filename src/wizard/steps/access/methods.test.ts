@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { apply, coalesce, defaultConfig, type JsonObject, loadCatalog, readValues } from '../../../core/index.ts'
 import {
-  addressIn,
-  changeAddress,
-  changeGateway,
-  changeAccessMethod,
-  gatewayIn,
-  parseGateway,
-  parseNetworks,
-  accessMethodIn,
-} from './methods.ts'
+  apply,
+  coalesce,
+  defaultConfig,
+  type JsonObject,
+  loadCatalog,
+  readValues,
+} from '../../../core/index.ts'
+import { inputOf } from '../../actions/wander.fixture.ts'
+import { addressIn, changeAddress, changeAccessMethod, accessMethodIn } from './methods.ts'
 import { parseAddress } from './address.ts'
+import { gatewayText, parseGateway, parseNetworks } from './set-up.ts'
 
 const catalog = await loadCatalog(defaultConfig.chart)
 
@@ -111,9 +111,9 @@ test('a Gateway keeps its other settings', () => {
   const text =
     'controlPlane: {tlsRoute: {enabled: true, parentRefs: [{name: a, sectionName: tls}, {name: b}]}}'
   const values = effective(valuesIn(text))
-  expect([gatewayIn(values), accessMethodIn(values)?.id]).toEqual(['a', 'gateway'])
-  const { overrides } = apply(defaultConfig, { edits: changeGateway({ effective: values }, 'infra/c') })
-  expect(gatewayIn(overrides)).toBe('infra/c')
+  expect([gatewayText.read(given(values)), accessMethodIn(values)?.id]).toEqual(['a', 'gateway'])
+  const { overrides } = apply(defaultConfig, { edits: gatewayText.write(given(values), 'infra/c') })
+  expect(gatewayText.read(given(overrides))).toBe('infra/c')
   expect(JSON.stringify(overrides)).toContain('"sectionName":"tls"},{"name":"b"}')
   expect(parseGateway(' gateway/a ')).toEqual({ ok: true, value: 'a' })
   expect(['a/b/c', 'A/b', 'a b'].map((one) => parseGateway(one).ok)).toEqual([false, false, false])
@@ -128,3 +128,7 @@ test.each([
   const read = parseNetworks(text)
   expect(read.ok ? read.value : null).toBe(value)
 })
+
+function given(overrides: JsonObject) {
+  return inputOf({ ...defaultConfig, overrides })
+}

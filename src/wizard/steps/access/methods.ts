@@ -2,27 +2,24 @@ import {
   describe,
   type Edit,
   equals,
-  formats,
-  isObject,
   type Json,
   type JsonObject,
   lacksHost,
-  type Parsed,
   type View,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { type Address, typedHost, isIp, joinAddress, serverOf } from './address.ts'
 import { editAt, valueAt } from '../../form/conditions.ts'
 import { clearScheme } from './load-balancer.ts'
-import type { ChoiceEntry, ConfigTest } from '../../form/step.ts'
+import type { ChoiceEntry } from '../../form/step.ts'
 
 const serviceType = 'controlPlane.service.spec.type'
 const nodePort = 'controlPlane.service.httpsNodePort'
 const certificateNames = 'controlPlane.proxy.extraSANs'
 const server = 'exportKubeConfig.server'
-const ranges = 'controlPlane.service.spec.loadBalancerSourceRanges'
+export const sourceRangesPath = 'controlPlane.service.spec.loadBalancerSourceRanges'
 const kubeletPort = 'controlPlane.service.kubeletNodePort'
-const fixedIp = 'controlPlane.service.spec.loadBalancerIP'
+export const fixedIpPath = 'controlPlane.service.spec.loadBalancerIP'
 const loadBalancerPorts = 'controlPlane.service.spec.allocateLoadBalancerNodePorts'
 
 /** A way to reach the API from outside the host cluster. */
@@ -49,7 +46,7 @@ export const accessMethods: readonly AccessMethod[] = [
     help: () => t`Gets its own address`,
     sign: [serviceType, 'LoadBalancer'],
     addressHelp: () => t`Enter a DNS name for the load balancer, or leave it empty.`,
-    others: [ranges, loadBalancerPorts, fixedIp, nodePort],
+    others: [sourceRangesPath, loadBalancerPorts, fixedIpPath, nodePort],
   },
   {
     id: 'ingress',
@@ -84,7 +81,7 @@ export const accessMethods: readonly AccessMethod[] = [
 export const accessMethodIn = (values: JsonObject): AccessMethod | undefined =>
   accessMethods.find(({ sign: [path, value] }) => valueAt(values, path) === value)
 
-const textAt = (values: JsonObject, path: string): string => {
+export const stringAt = (values: JsonObject, path: string): string => {
   const value = valueAt(values, path)
   return typeof value === 'string' ? value : ''
 }
@@ -97,9 +94,11 @@ export const certificateNamesIn = (values: JsonObject): readonly Json[] => {
 
 /** The address of the API in the effective values; null if it is missing. */
 function addressAt(values: JsonObject, method = accessMethodIn(values)): Address | null {
-  const exported = typedHost(textAt(values, server))
+  const exported = typedHost(stringAt(values, server))
   const own =
-    method?.host && !lacksHost(values, method.host.split('.').slice(0, -1)) ? textAt(values, method.host) : ''
+    method?.host && !lacksHost(values, method.host.split('.').slice(0, -1))
+      ? stringAt(values, method.host)
+      : ''
   // Without a setting of its own, the address is the first name in the certificate.
   const [name] = method && !method.host ? certificateNamesIn(values) : []
   const host = own || exported?.host || (typeof name === 'string' ? name : '')
@@ -129,7 +128,7 @@ function writeAddress(
   const isNamed = method && !method.isCertified && next && !names.includes(next.host)
   const all = isNamed ? [next.host, ...names] : names
   if (!equals(all, certificateNamesIn(values))) set(certificateNames, all.length > 0 ? all : undefined)
-  const exported = textAt(values, server)
+  const exported = stringAt(values, server)
   const isOurs = exported === '' || typedHost(exported)?.host === old?.host
   const isReachable = method?.sign[1] !== 'NodePort' || next?.port != null
   if (isOurs && (exported !== '' || next))
@@ -176,7 +175,7 @@ export function accessText({ effective, openValues }: View): string {
 }
 
 /** How clients outside the host cluster reach the API. */
-export const apiAccess: ChoiceEntry = {
+export const accessQuestion: ChoiceEntry = {
   choice: 'api-access',
   paths: [serviceType, 'controlPlane.tlsRoute.enabled', 'controlPlane.ingress.enabled'],
   title: 'API access',
@@ -189,94 +188,4 @@ export const apiAccess: ChoiceEntry = {
   ],
   read: ({ view }) => accessMethodIn(view.effective)?.id ?? 'host',
   write: ({ view }, value) => changeAccessMethod(view, value),
-}
-
-/** The networks that may use the load balancer, with commas; empty for everyone. */
-export function networksIn(values: JsonObject): string {
-  const list = valueAt(values, ranges)
-  return Array.isArray(list) ? list.join(', ') : ''
-}
-
-/** The edits that set the allowed networks. `networks` is the result of `parseNetworks`. */
-export const changeNetworks = (_: unknown, networks: string): readonly Edit[] => [
-  editAt(ranges, networks === '' ? undefined : networks.split(', ')),
-]
-
-/** Reads address ranges and single addresses, separated by anything usual. */
-export function parseNetworks(text: string): Parsed<string> {
-  const networks = text.split(/[\s,;]+/).filter((one) => one !== '')
-  const wrong = networks.find((one) => !isNetwork(one))
-  if (wrong !== undefined)
-    return { ok: false, reason: t`${wrong} is not an address range such as 10.0.0.0/8.` }
-  const whole = networks.map((one) => (one.includes('/') ? one : `${one}/${one.includes(':') ? 128 : 32}`))
-  return { ok: true, value: whole.join(', ') }
-}
-
-function isNetwork(text: string): boolean {
-  const [host = '', bits, ...rest] = text.split('/')
-  const most = host.includes(':') ? 128 : 32
-  return (
-    isIp(host) &&
-    rest.length === 0 &&
-    (bits === undefined || (/^\d{1,3}$/.test(bits) && Number(bits) <= most))
-  )
-}
-
-/** The IP address that the load balancer asks for; empty if it takes any. */
-export const fixedIpIn = (values: JsonObject): string => textAt(values, fixedIp)
-
-/** AWS rejects or ignores a fixed address. One that is set stays visible, so that it can be removed. */
-export const offersFixedIp: ConfigTest = ({ cluster }, { effective }) =>
-  valueAt(effective, serviceType) === 'LoadBalancer' &&
-  (cluster.platform !== 'eks' || fixedIpIn(effective) !== '')
-
-/** Edits for another IP address, as `parseIp` returns it. */
-export const changeFixedIp = (_: unknown, ip: string): readonly Edit[] => [editAt(fixedIp, ip || undefined)]
-
-/** Reads one IP address, or none. */
-export function parseIp(text: string): Parsed<string> {
-  const value = text.trim()
-  return value === '' || isIp(value)
-    ? { ok: true, value }
-    : { ok: false, reason: t`This must be an IP address, such as 192.0.2.10.` }
-}
-
-const parents = 'controlPlane.tlsRoute.parentRefs'
-
-/** The first Gateway of the TLSRoute as `namespace/name`; empty if there is none. */
-export function gatewayIn(values: JsonObject): string {
-  const [first] = parentsIn(values)
-  if (!isObject(first)) return ''
-  const parts = [first['namespace'], first['name']]
-  return parts.filter((part): part is string => typeof part === 'string' && part !== '').join('/')
-}
-
-/** Edits for another Gateway, as `parseGateway` returns it. Its other settings and further Gateways are kept. */
-export function changeGateway({ effective }: Pick<View, 'effective'>, gateway: string): readonly Edit[] {
-  const [first, ...others] = parentsIn(effective)
-  if (gateway === '') return [editAt(parents, others.length > 0 ? others : undefined)]
-  const { name: _, namespace: __, ...rest } = isObject(first) ? first : {}
-  const [name = '', namespace] = gateway.split('/').toReversed()
-  return [editAt(parents, [{ name, ...(namespace ? { namespace } : {}), ...rest }, ...others])]
-}
-
-const parentsIn = (values: JsonObject): readonly Json[] => {
-  const list = valueAt(values, parents)
-  return Array.isArray(list) ? list : []
-}
-
-/** Reads a Gateway as kubectl names it: `infra/public`, or `public` in the namespace of the virtual cluster. */
-export function parseGateway(text: string): Parsed<string> {
-  const parts = text
-    .trim()
-    .replace(/^gateway\//i, '')
-    .split('/')
-  const [name = '', namespace] = parts.toReversed()
-  if (text.trim() === '') return { ok: true, value: '' }
-  if (parts.length > 2) return { ok: false, reason: t`Enter its namespace and name, such as infra/public.` }
-  const wrong = [
-    formats['dns-subdomain'](name),
-    namespace === undefined ? null : formats['dns-label'](namespace),
-  ].find((one) => one?.ok === false)
-  return wrong ?? { ok: true, value: parts.join('/') }
 }

@@ -3,7 +3,8 @@ import { installSteps } from '../../../core/exchange/targets/install.ts'
 import { type Config, defaultConfig, type JsonObject, minors } from '../../../core/index.ts'
 import { scriptText } from '../../../core/text/shell/script.ts'
 import { valueAt } from '../../form/conditions.ts'
-import { clicked, controlsOf, firstVisit, viewOf } from '../../actions/wander.fixture.ts'
+import { clicked, controlsOf, faultsOf, firstVisit, viewOf } from '../../actions/wander.fixture.ts'
+import { setUps } from '../../set-ups/index.ts'
 import { administrators } from './administrators.ts'
 import { apiServerArgs } from './flags.ts'
 import { filledIn } from './access.fixture.ts'
@@ -15,8 +16,6 @@ const provider = {
 }
 
 const signedIn = (config: Config): Config => filledIn(clicked(config, 'oidc: on', 'oidc-ca: on'), provider)
-const faultsOf = (config: Config) =>
-  viewOf(config).findings.flatMap(({ rule, severity }) => (severity === 'info' ? [] : rule))
 
 test.each(minors)('sign-in and audit log add no fault in %s', (chart) => {
   const plain = { ...defaultConfig, chart }
@@ -87,6 +86,7 @@ test('Install creates both ConfigMaps first, and ends with the kubeconfig for us
     chart: '0.36.1',
     files: [],
     hasSecrets: false,
+    setUps,
   })
   const scripts = new Map(steps.map(({ id, script }) => [id, scriptText(script)]))
   expect(scripts.get('prepare')).toMatch(/create namespace.*=audit-policy\.yaml.*=oidc-ca\.crt/s)

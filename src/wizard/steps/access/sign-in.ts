@@ -1,21 +1,20 @@
-import { apiFiles, apiFlag, type JsonObject } from '../../../core/index.ts'
-import { t } from '../../../i18n/index.ts'
-import { allOf, valueAt, withValue } from '../../form/conditions.ts'
+import { apiFileCheck, apiFiles, apiFlag, type JsonObject, usersKubeconfig } from '../../../core/index.ts'
+import { allOf } from '../../form/conditions.ts'
 import type { ChoiceEntry, ConfigTest, FieldEntry, FieldGroup, Lens } from '../../form/step.ts'
-import { administrators, withoutAdministrators } from './administrators.ts'
+import { editsTo, switchEntry } from '../../form/switch.ts'
+import { withoutOwned } from '../../set-ups/items.ts'
+import type { SetUp } from '../../set-ups/set-up.ts'
+import { administrators, initManifests, isAdministratorBinding } from './administrators.ts'
 import {
+  apiFileItems,
   apiServerArgs,
-  editsTo,
-  flagsLike,
+  hasFlagLike,
   readsApiFlags,
   textFlag,
   withApiFile,
   withFlag,
-  withoutApiFile,
-  withoutFlags,
 } from './flags.ts'
 
-const manifests = 'experimental.deploy.vcluster.manifests'
 const ca = apiFiles.issuerCa
 
 /** Without a prefix, a group of the provider could have the name of one in Kubernetes, such as system:masters. */
@@ -27,45 +26,34 @@ const usualFlags = Object.entries({
   '--oidc-groups-prefix': prefix,
 })
 
-const usesOidc = (values: JsonObject): boolean => flagsLike(values, '--oidc-').length > 0
+const usesOidc = (values: JsonObject): boolean => hasFlagLike(values, '--oidc-')
 const signsIn: ConfigTest = (_, { effective }) => usesOidc(effective)
 
-/** A switch that rewrites the values. */
-const toggle = (
-  texts: Pick<ChoiceEntry, 'choice' | 'paths' | 'title' | 'help' | 'when'>,
-  isActive: (values: JsonObject) => boolean,
-  rewrite: Readonly<Record<'on' | 'off', (values: JsonObject) => JsonObject>>,
-): ChoiceEntry => ({
-  ...texts,
-  isSwitch: true,
-  answers: () => [
-    { value: 'on', title: t`On` },
-    { value: 'off', title: t`Off` },
-  ],
-  read: ({ view }) => (isActive(view.effective) ? 'on' : 'off'),
-  write: (input, answer) => editsTo(input, rewrite[answer === 'on' ? 'on' : 'off'](input.config.overrides)),
-})
+const withUsualFlags = (values: JsonObject): JsonObject =>
+  usualFlags.reduce((all, [name, value]) => withFlag(all, name, value), values)
 
-const signIn = toggle(
+const question: ChoiceEntry = switchEntry(
   {
     choice: 'oidc',
     paths: [`${apiServerArgs}.--oidc-groups-prefix`],
     title: 'Sign-in with OIDC',
     help: 'Users sign in at your identity provider.',
   },
-  usesOidc,
-  {
-    on: (values) => usualFlags.reduce((all, [name, value]) => withFlag(all, name, value), values),
-    off: (values) =>
-      withValue(
-        withoutFlags(withoutApiFile(values, ca), '--oidc-'),
-        manifests,
-        withoutAdministrators(valueAt(values, manifests)),
-      ),
+  signsIn,
+  (input, isOn) => {
+    const { overrides } = input.config
+    return editsTo(input, isOn ? withUsualFlags(overrides) : withoutOwned(overrides, signIn))
   },
 )
 
-const ownCa = toggle(
+export const signIn: SetUp = {
+  question,
+  items: { ...apiFileItems(ca, '--oidc-'), [initManifests]: isAdministratorBinding },
+  host: apiFileCheck(ca),
+  install: usersKubeconfig,
+}
+
+const ownCa = switchEntry(
   {
     choice: 'oidc-ca',
     paths: [`${apiServerArgs}.${ca.flag}`],
@@ -73,8 +61,14 @@ const ownCa = toggle(
     help: 'Save its certificate as oidc-ca.crt for Install.',
     when: signsIn,
   },
-  (values) => apiFlag(values, ca.flag) !== '',
-  { on: (values) => withApiFile(values, ca), off: (values) => withoutApiFile(values, ca) },
+  (_, { effective }) => apiFlag(effective, ca.flag) !== '',
+  (input, isOn) => {
+    const { overrides } = input.config
+    return editsTo(
+      input,
+      isOn ? withApiFile(overrides, ca) : withoutOwned(overrides, { items: apiFileItems(ca) }),
+    )
+  },
 )
 
 const flagField = (lens: Lens, title: string, help: string, example?: string): FieldEntry => ({
@@ -107,7 +101,7 @@ export const signInGroup: FieldGroup = {
   decisions: [
     {
       title: 'Sign-in with OIDC',
-      entries: [signIn],
+      entries: [question],
       more: [
         flagField(
           textFlag('--oidc-issuer-url'),
@@ -123,7 +117,7 @@ export const signInGroup: FieldGroup = {
         ),
         flagField(textFlag('--oidc-groups-claim'), 'Groups claim', 'Lists the groups of the user.', 'groups'),
         {
-          path: manifests,
+          path: initManifests,
           lens: administrators(prefix),
           title: 'Group of administrators',
           help: 'Gets cluster-admin. In RBAC, groups begin with “oidc:”.',
@@ -131,7 +125,7 @@ export const signInGroup: FieldGroup = {
           when: hasGroups(true),
         },
         {
-          path: manifests,
+          path: initManifests,
           lens: administrators(''),
           title: 'Group of administrators',
           help: 'Gets cluster-admin. Include your groups prefix, if any.',

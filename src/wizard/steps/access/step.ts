@@ -1,8 +1,9 @@
-import { apiAccess, accessMethodIn, offersFixedIp } from './methods.ts'
+import { accessQuestion, accessMethodIn } from './methods.ts'
 import { isOn } from '../../form/conditions.ts'
 import type { ConfigTest, StepEntry, FieldEntry, Step, Suggest } from '../../form/step.ts'
 import { auditGroup } from './audit.ts'
 import { accessFolds, hasServiceType } from './folds.ts'
+import { offersFixedIp } from './set-up.ts'
 import { signInGroup } from './sign-in.ts'
 
 /** Whether the access method has no setting of its own for the address. */
@@ -72,7 +73,7 @@ export const accessStep: Step = {
       title: 'Access from outside',
       isPlain: true,
       block: 'access',
-      decisions: [{ title: 'API access', entries: [apiAccess], more: accessFields }],
+      decisions: [{ title: 'API access', entries: [accessQuestion], more: accessFields }],
     },
     signInGroup,
     auditGroup,

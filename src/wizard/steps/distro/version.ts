@@ -10,12 +10,12 @@ import {
   type JsonObject,
   toEdit,
 } from '../../../core/index.ts'
-import { accessMethodIn, apiAccess } from '../access/methods.ts'
+import { accessMethodIn, changeAccessMethod } from '../access/methods.ts'
 import { distroIn, distros } from '../../form/conditions.ts'
 import { distribution } from './distribution.ts'
 import { follow } from '../start/follow.ts'
 import type { FormChoice } from '../../actions/choice.ts'
-import { patchTo } from '../../actions/choices.ts'
+import { rewriteAside } from '../../actions/consequences.ts'
 
 const answerOf = (distro: string, chart: string): string => `${distro}@${chart}`
 
@@ -53,15 +53,16 @@ export const versionChoice: FormChoice = {
       config.cluster.previous === null &&
       method &&
       describe(catalogOf(chart), method.sign[0].split('.')) === null
-    const switched = apply(config, { edits: [...edits, ...(isClosed ? apiAccess.write(input, 'host') : [])] })
-    const next = apply(switched, follow(switched, { chart }))
-    if (chart === config.chart) return patchTo(next)
-    const overrides = moveToChart(next.overrides, catalog, catalogOf(chart), config.cluster.previous?.values)
-    const isOlder = config.cluster.previous === null && !isAtLeast(chart, config.chart)
-    return patchTo({
-      ...next,
-      overrides: isOlder ? withoutNewer(overrides, catalog, catalogOf(chart)) : overrides,
+    const switched = apply(config, {
+      edits: [...edits, ...(isClosed ? changeAccessMethod(view, 'host') : [])],
     })
+    const next = follow(switched, { chart })
+    if (chart === config.chart) return next
+    const target = catalogOf(chart)
+    const overrides = moveToChart(next.overrides, catalog, target, config.cluster.previous?.values)
+    const isOlder = config.cluster.previous === null && !isAtLeast(chart, config.chart)
+    const moved = apply(next, { overrides: isOlder ? withoutNewer(overrides, catalog, target) : overrides })
+    return rewriteAside(moved, (values) => moveToChart(values, catalog, target), versionChoice.id)
   },
 }
 
@@ -69,7 +70,7 @@ const earlierOf = ({ aside }: Config) =>
   aside.filter(({ choice }) => choice === versionChoice.id).map(({ answer }) => partsOf(answer))
 
 /** The charts whose facts are needed to give this answer. */
-export const chartsFor = (config: Config, answer: string): readonly string[] => [
+export const chartsOfAnswer = (config: Config, answer: string): readonly string[] => [
   ...new Set([config.chart, ...[partsOf(answer), ...earlierOf(config)].map(({ chart }) => chart)]),
 ]
 

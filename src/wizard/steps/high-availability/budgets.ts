@@ -1,10 +1,18 @@
-import { budgetManifest, diff, isAtLeast, type JsonObject, mergeAll, toEdit } from '../../../core/index.ts'
-import { t } from '../../../i18n/index.ts'
+import { budgetManifest, isAtLeast, type JsonObject, mergeAll } from '../../../core/index.ts'
 import { hasEtcdPods, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceEntry } from '../../form/step.ts'
+import { editsTo, switchEntry } from '../../form/switch.ts'
+import { itemsOf, withItem, withoutOwned } from '../../set-ups/items.ts'
+import type { Ownership, SetUp } from '../../set-ups/set-up.ts'
 
 const budget = 'controlPlane.advanced.podDisruptionBudget'
 const hostManifests = 'experimental.deploy.host.manifestsTemplate'
+
+const apps = ['vcluster', 'vcluster-etcd'] as const
+type Budgeted = (typeof apps)[number]
+
+const owned: Ownership = {
+  items: { [hostManifests]: ({ entries }) => apps.some((app) => entries[0] === budgetManifest(app)) },
+}
 
 /** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
 export const hasBudgetKey = (chart: string): boolean => isAtLeast(chart, '0.31')
@@ -21,23 +29,17 @@ const manifestsIn = (values: JsonObject): string => {
 /** Whether the values have the chart's disruption budget, or one that the wizard wrote as a host manifest. */
 export const hasBudgets = (values: JsonObject): boolean =>
   valueAt(values, `${budget}.enabled`) === true ||
-  (['vcluster', 'vcluster-etcd'] as const).some((app) => manifestsIn(values).includes(budgetManifest(app)))
+  apps.some((app) => manifestsIn(values).includes(budgetManifest(app)))
 
 /** Adds or removes a disruption budget as a host manifest. Other manifests stay. */
-export function withBudget(
-  values: JsonObject,
-  app: 'vcluster' | 'vcluster-etcd',
-  isWanted: boolean,
-): JsonObject {
-  const [text, own] = [manifestsIn(values), budgetManifest(app)]
-  if (text.includes(own) === isWanted) return values
-  const others = text.split(/^---\n/m).filter((one) => one !== own && one !== '')
-  const all = isWanted ? [...others.map((one) => one.replace(/\n?$/, '\n')), own] : others
-  return withValue(values, hostManifests, all.join('---\n') || undefined)
+export function withBudget(values: JsonObject, app: Budgeted, isWanted: boolean): JsonObject {
+  const [item] = itemsOf(hostManifests, budgetManifest(app))
+  if (!item || manifestsIn(values).includes(budgetManifest(app)) === isWanted) return values
+  return withItem(values, hostManifests, isWanted ? item : { ...item, entries: [] })
 }
 
 export const withoutBudgets = (values: JsonObject): JsonObject =>
-  withBudget(withBudget(withValue(values, budget, undefined), 'vcluster', false), 'vcluster-etcd', false)
+  withoutOwned(values, { ...owned, settings: [budget] })
 
 function withBudgets(values: JsonObject, chart: string, hasEtcd: boolean): JsonObject {
   const hasLimit = ['minAvailable', 'maxUnavailable'].some(
@@ -52,21 +54,19 @@ function withBudgets(values: JsonObject, chart: string, hasEtcd: boolean): JsonO
 }
 
 /** One switch for the budgets of the control plane and of etcd. */
-export const disruptionBudgets: ChoiceEntry = {
-  choice: 'disruption-budgets',
-  paths: [`${budget}.enabled`],
-  title: 'Pod disruption budgets',
-  help: 'A node drain evicts one replica at a time.',
-  isSwitch: true,
-  answers: () => [
-    { value: 'on', title: t`On` },
-    { value: 'off', title: t`Off` },
-  ],
-  read: ({ view }) => (hasBudgets(view.effective) ? 'on' : 'off'),
-  write: ({ config, view }, answer) => {
-    const { overrides, chart } = config
-    const next =
-      answer === 'on' ? withBudgets(overrides, chart, hasEtcdPods(config, view)) : withoutBudgets(overrides)
-    return diff(overrides, next).map(toEdit)
+export const budgetSwitch = switchEntry(
+  {
+    choice: 'disruption-budgets',
+    paths: [`${budget}.enabled`],
+    title: 'Pod disruption budgets',
+    help: 'A node drain evicts one replica at a time.',
   },
-}
+  (_, { effective }) => hasBudgets(effective),
+  (input, isOn) => {
+    const { overrides, chart } = input.config
+    const hasEtcd = hasEtcdPods(input.config, input.view)
+    return editsTo(input, isOn ? withBudgets(overrides, chart, hasEtcd) : withoutBudgets(overrides))
+  },
+)
+
+export const disruptionBudgets: SetUp = { question: budgetSwitch, ...owned }

@@ -1,6 +1,6 @@
 import { takeOver } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { disruptionBudgets } from './budgets.ts'
+import { budgetSwitch } from './budgets.ts'
 import { valueAt, allOf, always, hasEtcdPods, isOn, not } from '../../form/conditions.ts'
 import { amounts } from '../../form/fields.ts'
 import { mayFail, replicasOf } from '../../form/components.ts'
@@ -217,7 +217,7 @@ export const highAvailabilityStep: Step = {
       decisions: [
         {
           title: 'Pod disruption budgets',
-          entries: [disruptionBudgets],
+          entries: [budgetSwitch],
           note: ({ cluster: { nodes } }, { effective }) => {
             const count = replicasOf(effective, 'controlPlane')
             return nodes !== null && count > 1 && nodes <= count

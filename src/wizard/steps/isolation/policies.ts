@@ -1,9 +1,14 @@
-import { type Config, type Edit, isObject, type JsonObject, type View } from '../../../core/index.ts'
+import { type Edit, equals, isObject, type JsonObject, type View } from '../../../core/index.ts'
 import { editAt, valueAt } from '../../form/conditions.ts'
-import { networkPolicy } from './network.ts'
-import type { ConfigTest } from '../../form/step.ts'
+import { networkLists, networkNeeds, networkPolicy, withItems } from './network.ts'
+import type { ChoiceInput, ConfigTest } from '../../form/step.ts'
+import { switchEntry } from '../../form/switch.ts'
+import { needing } from '../../set-ups/needing.ts'
+import type { SetUp } from '../../set-ups/set-up.ts'
+import { differsFromStart } from '../start/origin.ts'
+import { nodeShare, ownLimits, ownShare, portShare, roomFor } from './quota.ts'
 
-export const quotaPolicy = 'policies.resourceQuota'
+const quotaPolicy = 'policies.resourceQuota'
 export const limitsPolicy = 'policies.limitRange'
 export const podSecurity = 'policies.podSecurityStandard'
 
@@ -36,28 +41,112 @@ const switchOff = (policy: string, hasOther: boolean): Edit =>
   editAt(policy, hasOther ? { enabled: false } : undefined)
 
 /** The default limits come with the quota, and go with it unless the user changed them. */
-export function switchQuota(config: Config, view: View, isOn: boolean): readonly Edit[] {
-  if (isOn) return [editAt(`${quotaPolicy}.enabled`, true), editAt(`${limitsPolicy}.enabled`, true)]
-  const keepsLimits = hasLimits(config, view) && hasOptions(config.overrides, limitsPolicy)
-  return [
-    switchOff(quotaPolicy, keepsLimits),
-    keepsLimits ? editAt(`${limitsPolicy}.enabled`, true) : editAt(limitsPolicy, undefined),
-  ]
+export const quotaSwitch = switchEntry(
+  {
+    choice: 'quota',
+    paths: [`${quotaPolicy}.enabled`],
+    title: 'Quota',
+    help: 'Caps the total requests of all pods.',
+  },
+  hasQuota,
+  ({ config, view }, isOn) => {
+    if (isOn) return [editAt(`${quotaPolicy}.enabled`, true), editAt(`${limitsPolicy}.enabled`, true)]
+    const keepsLimits = hasLimits(config, view) && hasOptions(config.overrides, limitsPolicy)
+    return [
+      switchOff(quotaPolicy, keepsLimits),
+      keepsLimits ? editAt(`${limitsPolicy}.enabled`, true) : editAt(limitsPolicy, undefined),
+    ]
+  },
+)
+
+/** Room for what the virtual cluster itself takes. That for its pods is known only if they are rendered. */
+const roomForPods = needing(({ config, view }) => {
+  if (!hasQuota(config, view)) return {}
+  return view.manifests.length > 0 ? roomFor(ownShare(view)) : null
+})
+
+const roomForServices = needing(({ config, view }) => {
+  if (!hasQuota(config, view)) return {}
+  const nodes = config.host?.nodes?.length ?? config.cluster.nodes
+  return roomFor(new Map([...nodeShare(view.effective, nodes), ...portShare(view.effective)]))
+})
+
+export const quota: SetUp = {
+  question: quotaSwitch,
+  settings: [quotaPolicy],
+  needs: (before, after) =>
+    roomForServices(before, { ...after, config: { ...after.config, overrides: roomForPods(before, after) } }),
 }
 
 /** Leaves the quota as it is, although the chart would let it follow. */
-export function switchLimits(config: Config, view: View, isOn: boolean): readonly Edit[] {
-  const withQuota = hasQuota(config, view)
-  const isStated = isOn || withQuota || hasOptions(config.overrides, quotaPolicy)
-  return [
-    editAt(`${quotaPolicy}.enabled`, isStated ? withQuota : undefined),
-    isOn ? editAt(`${limitsPolicy}.enabled`, true) : switchOff(limitsPolicy, withQuota),
-  ]
+export const limitsSwitch = switchEntry(
+  {
+    choice: 'default-limits',
+    paths: [`${limitsPolicy}.enabled`],
+    title: 'Default requests and limits',
+    help: 'For containers that set none. A quota needs them.',
+  },
+  hasLimits,
+  ({ config, view }, isOn) => {
+    const withQuota = hasQuota(config, view)
+    const isStated = isOn || withQuota || hasOptions(config.overrides, quotaPolicy)
+    return [
+      editAt(`${quotaPolicy}.enabled`, isStated ? withQuota : undefined),
+      isOn ? editAt(`${limitsPolicy}.enabled`, true) : switchOff(limitsPolicy, withQuota),
+    ]
+  },
+)
+
+export const containerLimits: SetUp = {
+  question: limitsSwitch,
+  settings: [limitsPolicy],
+  // In an opened file, every limit is the user's own.
+  needs: needing(({ config, view }) =>
+    hasLimits(config, view)
+      ? ownLimits(view.effective, (path) => config.start.presetId !== null && differsFromStart(config, path))
+      : {},
+  ),
 }
 
-export const switchNetwork = (_config: Config, _view: View, isOn: boolean): readonly Edit[] => [
-  isOn ? editAt(`${networkPolicy}.enabled`, true) : editAt(networkPolicy, undefined),
-]
+export const networkSwitch = switchEntry(
+  {
+    choice: 'network-isolation',
+    paths: [`${networkPolicy}.enabled`],
+    title: 'Network isolation',
+    help: 'Blocks other namespaces, but not the internet.',
+  },
+  hasNetworkIsolation,
+  (_, isOn) => [isOn ? editAt(`${networkPolicy}.enabled`, true) : editAt(networkPolicy, undefined)],
+)
+
+function exceptionsOf({ config, view }: ChoiceInput): ReturnType<typeof networkNeeds> {
+  const ground = {
+    chart: config.chart,
+    platform: config.cluster.platform,
+    namespace: config.release.namespace,
+  }
+  return hasNetworkIsolation(config, view) ? networkNeeds(ground, view.effective) : []
+}
+
+const ruleLists = ['0.25', '0.31'].flatMap((chart) => {
+  const { except: _, ...lists } = networkLists(chart)
+  return Object.values(lists).filter((path) => path !== null)
+})
+
+export const networkIsolation: SetUp = {
+  question: networkSwitch,
+  settings: [networkPolicy],
+  items: Object.fromEntries(ruleLists.map((path) => [path, () => true])),
+  // Exceptions for another chart leave the keys that this one lacks.
+  needs: (before, after) => {
+    const was = exceptionsOf(before)
+    return exceptionsOf(after).reduce<JsonObject>((values, needed, index) => {
+      const [path = null, former = []] = was[index] ?? []
+      if (path === needed[0]) return equals(former, needed[1]) ? values : withItems(values, needed, former)
+      return withItems(withItems(values, [path, []], former), needed, former)
+    }, after.config.overrides)
+  },
+}
 
 export const isDistrusting: ConfigTest = (config, view) =>
   securityLevel(view) !== null && [hasQuota, hasLimits, hasNetworkIsolation].every((has) => has(config, view))

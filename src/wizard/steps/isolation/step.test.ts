@@ -16,10 +16,7 @@ import {
 import { valueAt } from '../../form/conditions.ts'
 import { listAt, namespacesLens, namespacesIn, networkLists, privateRanges } from './network.ts'
 import { quotaAmount, quotaAmounts, usualQuota } from './quota.ts'
-import { choose } from '../../actions/choose.ts'
-import { entryChoice } from '../../actions/choices.ts'
-import { withNeeds } from '../../actions/needs.ts'
-import { charts, clicked, viewOf } from '../../actions/wander.fixture.ts'
+import { acted, clicked, viewOf } from '../../actions/wander.fixture.ts'
 import { hasQuota } from './policies.ts'
 import { allPresets } from '../start/presets.ts'
 import { writeStartingPoint } from '../start/write.ts'
@@ -33,14 +30,10 @@ function start(presetId: string, chart: string, platform: Platform | null, more:
   })
 }
 
-const distrusting = (config: Config): Config =>
-  distrust(viewOf(config)).reduce(
-    (at, [entry, answer]) => choose(at, entryChoice(entry), answer, charts),
-    config,
-  )
+const distrusting = (config: Config): Config => acted(config, ...distrust(viewOf(config)))
 const put = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
 const need = (config: Config, ...edits: readonly Edit[]): Config =>
-  apply(config, { edits: withNeeds(config, charts.catalogOf(config.chart), edits) })
+  acted(config, { type: 'field', edits: () => edits })
 
 const summary = (config: Config): string => isolationSummary(viewOf(config), config)
 

@@ -1,6 +1,7 @@
-import { type Config, type Edit, isObject, type View, deploymentModeOf } from '../../../core/index.ts'
+import { type Config, isObject, type View, deploymentModeOf } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { allOf, before, since, valueAt } from '../../form/conditions.ts'
+import type { Answer } from '../../actions/action.ts'
+import { allOf, always, before, editAt, since, valueAt } from '../../form/conditions.ts'
 import { field, isSyncing } from '../../form/field.ts'
 import { namespacesLens, networkPolicy } from './network.ts'
 import { ownShare, quotaAmount, quotaAmounts, type QuotaKey } from './quota.ts'
@@ -9,14 +10,14 @@ import {
   hasNetworkIsolation,
   hasQuota,
   limitsPolicy,
+  limitsSwitch,
+  networkSwitch,
   podSecurity,
-  quotaPolicy,
+  quotaSwitch,
   securityLevel,
-  switchLimits,
-  switchNetwork,
-  switchQuota,
 } from './policies.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, Step } from '../../form/step.ts'
+import type { SwitchEntry } from '../../form/switch.ts'
 import { morePolicies } from './folds.ts'
 import { nodeSwitch } from '../workloads/features.ts'
 
@@ -26,33 +27,12 @@ const applies =
   (config, view) =>
     isSyncing(config, view) || (deploymentModeOf(config) === null && isOn(config, view))
 
-interface PolicySwitch extends Pick<ChoiceEntry, 'choice' | 'title' | 'help'> {
-  readonly policy: string
-  readonly isOn: ConfigTest
-  readonly turn: (config: Config, view: View, isOn: boolean) => readonly Edit[]
-}
-
 /** A switch, and the fields that are shown beside each other while it is on. */
-const policyRow = (
-  { policy, isOn, turn, ...texts }: PolicySwitch,
-  more: readonly FieldEntry[],
-): Decision => ({
-  title: texts.title,
-  when: applies(isOn),
-  entries: [
-    {
-      ...texts,
-      paths: [`${policy}.enabled`],
-      isSwitch: true,
-      answers: () => [
-        { value: 'on', title: t`on` },
-        { value: 'off', title: t`off` },
-      ],
-      read: ({ config, view }) => (isOn(config, view) ? 'on' : 'off'),
-      write: ({ config, view }, value) => turn(config, view, value === 'on'),
-    },
-  ],
-  more: more.map((entry) => ({ ...entry, when: entry.when ? allOf(isOn, entry.when) : isOn })),
+const policyRow = (entry: SwitchEntry, more: readonly FieldEntry[]): Decision => ({
+  title: entry.title,
+  when: applies(entry.isActive),
+  entries: [entry],
+  more: more.map((one) => ({ ...one, when: allOf(entry.isActive, one.when ?? always) })),
   isInline: true,
 })
 
@@ -72,23 +52,13 @@ const amount = (key: QuotaKey, title: string, format: 'quantity' | 'natural'): F
 const rounded = (value: number): number => Math.round(value * 10) / 10
 
 const quota: Decision = {
-  ...policyRow(
-    {
-      choice: 'quota',
-      title: 'Quota',
-      help: 'Caps the total requests of all pods.',
-      policy: quotaPolicy,
-      isOn: hasQuota,
-      turn: switchQuota,
-    },
-    [
-      amount('requests.cpu', 'CPU', 'quantity'),
-      amount('requests.memory', 'Memory', 'quantity'),
-      amount('requests.storage', 'Storage', 'quantity'),
-      amount('count/pods', 'Pods', 'natural'),
-      amount('services.loadbalancers', 'Load balancers', 'natural'),
-    ],
-  ),
+  ...policyRow(quotaSwitch, [
+    amount('requests.cpu', 'CPU', 'quantity'),
+    amount('requests.memory', 'Memory', 'quantity'),
+    amount('requests.storage', 'Storage', 'quantity'),
+    amount('count/pods', 'Pods', 'natural'),
+    amount('services.loadbalancers', 'Load balancers', 'natural'),
+  ]),
   note: (config, view) => {
     if (!hasQuota(config, view) || view.manifests.length === 0) return null
     const share = ownShare(view)
@@ -105,22 +75,12 @@ const preset = (key: string, title: string): FieldEntry => ({
   format: 'quantity',
 })
 
-const limits = policyRow(
-  {
-    choice: 'default-limits',
-    title: 'Default requests and limits',
-    help: 'For containers that set none. A quota needs them.',
-    policy: limitsPolicy,
-    isOn: hasLimits,
-    turn: switchLimits,
-  },
-  [
-    preset('defaultRequest.cpu', 'Default CPU request'),
-    preset('default.cpu', 'Default CPU limit'),
-    preset('defaultRequest.memory', 'Default memory request'),
-    preset('default.memory', 'Default memory limit'),
-  ],
-)
+const limits = policyRow(limitsSwitch, [
+  preset('defaultRequest.cpu', 'Default CPU request'),
+  preset('default.cpu', 'Default CPU limit'),
+  preset('defaultRequest.memory', 'Default memory request'),
+  preset('default.memory', 'Default memory limit'),
+])
 
 const limitsNote = (config: Config, view: View): string | null =>
   hasLimits(config, view)
@@ -133,31 +93,28 @@ const levelNotes = {
   restricted: () => t`Also no root, capabilities or escalation; requires seccomp.`,
 }
 
+const securityQuestion: ChoiceEntry = {
+  choice: 'pod-security',
+  paths: [podSecurity],
+  title: 'Pod Security level',
+  help: '',
+  answers: () => [
+    { value: '', title: t`None` },
+    { value: 'privileged', title: 'Privileged', isOwn: true },
+    { value: 'baseline', title: 'Baseline' },
+    { value: 'restricted', title: 'Restricted' },
+  ],
+  read: ({ view }) => {
+    const level = valueAt(view.effective, podSecurity) ?? ''
+    return level === '' || level === 'privileged' ? level : securityLevel(view)
+  },
+  write: (_, level) => [editAt(podSecurity, level || undefined)],
+}
+
 const security: Decision = {
   title: 'Pod Security level',
   note: (_, view) => levelNotes[securityLevel(view) ?? 'none'](),
-  entries: [
-    {
-      choice: 'pod-security',
-      paths: [podSecurity],
-      title: 'Pod Security level',
-      help: '',
-      answers: () => [
-        { value: '', title: t`None` },
-        { value: 'privileged', title: 'Privileged', isOwn: true },
-        { value: 'baseline', title: 'Baseline' },
-        { value: 'restricted', title: 'Restricted' },
-      ],
-      read: ({ view }) => {
-        const level = valueAt(view.effective, podSecurity) ?? ''
-        return level === '' || level === 'privileged' ? level : securityLevel(view)
-      },
-      write: (_, value) => {
-        const path = podSecurity.split('.')
-        return [value === '' ? { op: 'unset', path } : { op: 'set', path, value }]
-      },
-    },
-  ],
+  entries: [securityQuestion],
 }
 
 const allowTo = (key: string, when: ConfigTest): FieldEntry => ({
@@ -165,28 +122,18 @@ const allowTo = (key: string, when: ConfigTest): FieldEntry => ({
   lens: namespacesLens('to'),
 })
 
-const network = policyRow(
+const network = policyRow(networkSwitch, [
   {
-    choice: 'network-isolation',
-    title: 'Network isolation',
-    help: 'Blocks other namespaces, but not the internet.',
-    policy: networkPolicy,
-    isOn: hasNetworkIsolation,
-    turn: switchNetwork,
+    path: `${networkPolicy}.workload.ingress`,
+    title: 'Allow from',
+    help: 'Host namespaces, separated by commas.',
+    example: 'ingress-nginx',
+    lens: namespacesLens('from'),
+    when: isSyncing,
   },
-  [
-    {
-      path: `${networkPolicy}.workload.ingress`,
-      title: 'Allow from',
-      help: 'Host namespaces, separated by commas.',
-      example: 'ingress-nginx',
-      lens: namespacesLens('from'),
-      when: isSyncing,
-    },
-    allowTo('workload.egress', allOf(isSyncing, since('0.31'))),
-    allowTo('extraWorkloadRules', allOf(isSyncing, before('0.31'))),
-  ],
-)
+  allowTo('workload.egress', allOf(isSyncing, since('0.31'))),
+  allowTo('extraWorkloadRules', allOf(isSyncing, before('0.31'))),
+])
 
 const networkNote = (config: Config, view: View): string =>
   since('0.31')(config, view)
@@ -217,17 +164,15 @@ const pool: Decision = {
 }
 
 /** The answers for users who are not trusted. A stricter Pod Security level stays. */
-export function distrust(view: View): readonly (readonly [ChoiceEntry, string])[] {
-  const answers = [
-    [quota, 'on'],
-    [limits, 'on'],
-    [security, securityLevel(view) ?? 'baseline'],
-    [network, 'on'],
-  ] as const
-  return answers.flatMap(([{ entries }, answer]) =>
-    entries.flatMap((entry) => ('choice' in entry ? [[entry, answer] as const] : [])),
-  )
-}
+export const distrust = (view: View): readonly Answer[] =>
+  (
+    [
+      [quotaSwitch, 'on'],
+      [limitsSwitch, 'on'],
+      [securityQuestion, securityLevel(view) ?? 'baseline'],
+      [networkSwitch, 'on'],
+    ] as const
+  ).map(([control, answer]) => ({ type: 'answer', control, answer }))
 
 export const isolationStep: Step = {
   id: 'isolation',

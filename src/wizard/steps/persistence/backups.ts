@@ -6,6 +6,7 @@ import {
   isObject,
   type Json,
   minorOf,
+  snapshotChecks,
   tierNames,
   topologyOf,
 } from '../../../core/index.ts'
@@ -14,6 +15,7 @@ import { allOf, before, since, valueAt } from '../../form/conditions.ts'
 import { field } from '../../form/field.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, FieldGroup } from '../../form/step.ts'
 import { editsFor } from '../../form/switch.ts'
+import type { SetUp } from '../../set-ups/set-up.ts'
 
 /** Where some chart versions have the settings. */
 interface Layout {
@@ -198,6 +200,12 @@ function detailsOf(layout: Layout): Decision {
     ],
   }
 }
+
+export const scheduledSnapshots: readonly SetUp[] = layouts.map((layout) => ({
+  question: choiceOf(layout),
+  settings: [layout.root],
+  host: snapshotChecks,
+}))
 
 export const backupsGroup: FieldGroup = {
   title: 'Backups',

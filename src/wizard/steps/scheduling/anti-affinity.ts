@@ -228,7 +228,7 @@ export function spreadOver({ choice, app, path, over, help }: Spread): ChoiceEnt
               },
             ]
       const next = index < 0 ? [...list, ...changed] : list.toSpliced(index, 1, ...changed)
-      // An empty list is kept, because it removes the chart's default constraint.
+      // For CoreDNS, an empty list removes the chart's default constraint.
       return [{ op: 'set', path: path.split('.'), value: next }]
     },
   }

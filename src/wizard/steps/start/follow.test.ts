@@ -9,24 +9,20 @@ import {
   type Platform,
   readValues,
 } from '../../../core/index.ts'
-import {
-  withPresetOption,
-  withPreset,
-  follow,
-  withReleaseName,
-  withHostCluster,
-  recogniseStart,
-} from './follow.ts'
+import { acted } from '../../actions/wander.fixture.ts'
+import { withCircumstances } from './circumstances.ts'
+import { withPresetOption, withPreset, follow } from './follow.ts'
 import { allPresets, presetOptions } from './presets.ts'
+import { recogniseStart } from './recognise.ts'
 
 const at = (config: Config, path: string): Json | undefined => get(config.overrides, path.split('.'))
 const edited = (config: Config, path: string, value: Json): Config =>
   apply(config, { edits: [{ op: 'set', path: path.split('.'), value }] })
-const onPreset = (config: Config, presetId: string): Config => apply(config, withPreset(config, presetId))
+const onPreset = (config: Config, presetId: string): Config => withPreset(config, presetId)
 const onPlatform = (config: Config, platform: Platform | null): Config =>
-  apply(config, withHostCluster(config, { platform }))
+  withCircumstances(config, { cluster: { platform } })
 const withOption = (config: Config, option: string, isTicked = true): Config =>
-  apply(config, withPresetOption(config, option, isTicked))
+  withPresetOption(config, option, isTicked)
 const opened = (text: string): Config => {
   const read = readValues(text)
   return { ...defaultConfig, text, overrides: read.ok ? read.values : {}, start: noStart }
@@ -120,7 +116,7 @@ test.each<readonly [zones: number | null, required: number]>([
   [3, 2],
   [4, 2],
 ])('with %s zones, the rules for %s workloads are strict', (zones, required) => {
-  const { text } = apply(ha, withHostCluster(ha, { zones }))
+  const { text } = withCircumstances(ha, { cluster: { zones } })
   expect(text.match(/minDomains: 3/g) ?? []).toHaveLength(required)
   expect(text.match(/topology\.kubernetes\.io\/zone/g)).toHaveLength(3)
 })
@@ -139,21 +135,21 @@ test('a section that the user removed stays removed', () => {
 })
 
 test('settings move to the keys of another chart version', () => {
-  const old = apply(ha, follow(ha, { chart: '0.24' }))
+  const old = follow(ha, { chart: '0.24' })
   expect(at(old, 'controlPlane.advanced')).toBeUndefined()
   expect(at(old, 'experimental.deploy.host.manifestsTemplate')).toContain('app: vcluster\n')
-  expect(apply(old, follow(old, { chart: ha.chart }))).toEqual(ha)
+  expect(follow(old, { chart: ha.chart })).toEqual(ha)
 })
 
 test('another release name changes all selectors, including those of the user', () => {
   const term = { labelSelector: { matchLabels: { app: 'vcluster', release: 'my-vcluster' } } }
   const other = { matchLabels: { app: 'web', release: 'my-vcluster' } }
   const own = edited(edited(ha, 'controlPlane.coredns.deployment.affinity', [term]), 'x', [other])
-  const renamed = apply(own, withReleaseName(own, 'blue'))
+  const renamed = acted(own, { type: 'name', name: 'blue' })
   expect(renamed.release).toMatchObject({ name: 'blue', namespace: 'vcluster-blue' })
   expect(JSON.stringify(renamed.overrides).match(/my-vcluster/g)).toHaveLength(1)
   expect(renamed.text).toContain('release: blue')
-  const back = apply(renamed, withReleaseName(renamed, 'my-vcluster'))
+  const back = acted(renamed, { type: 'name', name: 'my-vcluster' })
   expect({ ...back, cluster: { ...back.cluster, confirmed: undefined } }).toEqual(own)
 })
 

@@ -161,3 +161,6 @@ export const presetOptions: readonly Named<PresetOptionId>[] = [
   { id: 'rootless', title: 'Non-root pods only' },
   { id: 'untrusted', title: 'Users you do not trust' },
 ]
+
+/** Where vCluster runs without a host cluster. */
+export const platformOfMode = { docker: 'kind', standalone: 'bare-metal' } as const

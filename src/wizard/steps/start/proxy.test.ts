@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import {
-  apply,
   type Config,
   decodeLink,
   defaultConfig,
@@ -8,13 +7,24 @@ import {
   type JsonArray,
   reduceToAddress,
 } from '../../../core/index.ts'
+import {
+  acted,
+  clicked,
+  firstVisit,
+  inputOf,
+  typed,
+  typedText,
+  viewOf,
+} from '../../actions/wander.fixture.ts'
 import { valueAt } from '../../form/conditions.ts'
-import { withNeeds } from '../../actions/needs.ts'
-import { charts, clicked, firstVisit, viewOf } from '../../actions/wander.fixture.ts'
-import { withReleaseName } from './follow.ts'
-import { proxyOf, withOwnExemptions, withProxyUrl } from './proxy.ts'
+import { proxyAddress, proxyExemptions } from './proxy.ts'
 
 const url = 'http://proxy.example.com:3128'
+const withProxyUrl = (config: Config, text: string): Config => typedText(config, proxyAddress, text)
+const proxyOf = (config: Config) => ({
+  url: proxyAddress.read(inputOf(config)),
+  own: proxyExemptions.read(inputOf(config)),
+})
 const behind = (config: Config): Config => withProxyUrl(config, url)
 const envOf = ({ overrides }: Config) => valueAt(overrides, 'controlPlane.statefulSet.env')
 const withEnv = (env: JsonArray): Config => ({
@@ -50,17 +60,13 @@ test('leaves the variables of a starting point behind with it', () => {
 })
 
 test('follows the name and the address of etcd, and keeps the entries of the user', () => {
-  const config = withOwnExemptions(behind(firstVisit()), '.corp.example')
-  const renamed = apply(config, withReleaseName(config, 'shop'))
+  const config = typedText(behind(firstVisit()), proxyExemptions, '.corp.example')
+  const renamed = acted(config, { type: 'name', name: 'shop' })
   expect(JSON.stringify(envOf(renamed))).toContain('"shop-etcd,')
   const external = clicked(renamed, 'store: external-etcd')
-  const path = 'controlPlane.backingStore.etcd.external.endpoint'.split('.')
-  const edits = withNeeds(external, charts.catalogOf(config.chart), [
-    { op: 'set', path, value: 'db.example:2379' },
-  ])
-  const typed = apply(external, { edits })
-  expect(JSON.stringify(envOf(typed))).toContain('"db.example,')
-  expect(proxyOf(typed)).toEqual({ url, own: '.corp.example' })
+  const named = typed(external, 'controlPlane.backingStore.etcd.external.endpoint', 'db.example:2379')
+  expect(JSON.stringify(envOf(named))).toContain('"db.example,')
+  expect(proxyOf(named)).toEqual({ url, own: '.corp.example' })
 })
 
 test('edits a hand-written list in place', () => {

@@ -1,4 +1,5 @@
 import {
+  apply,
   type Config,
   controlPlaneEnv,
   directEntries,
@@ -13,30 +14,35 @@ import {
   type Parsed,
   type Path,
   proxyVariable,
+  toEdit,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { keepingItems, withList } from '../../keep-items.ts'
+import type { TextEntry } from '../../form/step.ts'
+import { editsTo } from '../../form/switch.ts'
+import type { SetUp } from '../../set-ups/set-up.ts'
 
 /**
  * The HTTP proxy of the control plane. It is read from the environment variables, and is no option of the starting point: links treat the
  * text of a starting point as public, and the address of a proxy may contain a password.
  */
-export interface ProxySettings {
+interface ProxySettings {
   /** Empty without a proxy; null if it comes from a Secret or ConfigMap. */
   readonly url: string | null
   /** The entries of NO_PROXY besides those that the configuration needs; null if they come from a Secret or ConfigMap. */
   readonly own: string | null
 }
 
-const isAddress = ({ name }: EnvVariable): boolean => /^(?:HTTPS?_PROXY|https?_proxy)$/.test(name)
-const isExemption = ({ name }: EnvVariable): boolean => name === 'NO_PROXY' || name === 'no_proxy'
+type Named = Pick<EnvVariable, 'name'>
+
+const isAddress = ({ name }: Named): boolean => /^(?:HTTPS?_PROXY|https?_proxy)$/.test(name)
+const isExemption = ({ name }: Named): boolean => name === 'NO_PROXY' || name === 'no_proxy'
 
 const neededBy = ({ overrides, release }: Config): readonly string[] => directEntries(overrides, release)
 
 const without = (entries: readonly string[], others: readonly string[]): readonly string[] =>
   entries.filter((entry) => !others.includes(entry))
 
-export function proxyOf(config: Config): ProxySettings {
+function proxyOf(config: Config): ProxySettings {
   const variables = envVariables(config.overrides)
   const { value: url = '' } =
     proxyVariable(variables, 'HTTPS_PROXY') ?? proxyVariable(variables, 'HTTP_PROXY') ?? {}
@@ -45,6 +51,9 @@ export function proxyOf(config: Config): ProxySettings {
 }
 
 const listAt = ({ overrides }: Config, path: Path): JsonArray => listOf(get(overrides, path))
+
+const withList = (config: Config, path: Path, list: JsonArray): Config =>
+  apply(config, { edits: [toEdit({ path, after: list.length > 0 ? list : undefined })] })
 
 const appended = (config: Config, items: JsonArray): Config =>
   withList(config, controlPlaneEnv, [...listAt(config, controlPlaneEnv), ...items])
@@ -82,7 +91,7 @@ function withExemptions(config: Config, change: (entries: readonly string[]) => 
 }
 
 /** Sets the address for HTTP and HTTPS, with what NO_PROXY needs. An empty one removes all of that; the user's own entries stay. */
-export function withProxyUrl(config: Config, url: string): Config {
+function withProxyUrl(config: Config, url: string): Config {
   const { url: former } = proxyOf(config)
   const needed = neededBy(config)
   const addresses = envVariables(config.overrides).filter(isAddress)
@@ -110,13 +119,13 @@ export function withProxyUrl(config: Config, url: string): Config {
 }
 
 /** Replaces the entries of NO_PROXY that the configuration does not need. */
-export function withOwnExemptions(config: Config, own: string): Config {
+function withOwnExemptions(config: Config, own: string): Config {
   const needed = proxyOf(config).url === '' ? [] : neededBy(config)
   return withExemptions(config, () => [...needed, ...noProxyEntries(own)])
 }
 
 /** Lets NO_PROXY follow a change of the name, the store or an address. Only entries that the change affects are written. */
-export function followProxy(before: Config, after: Config): Config {
+function followProxy(before: Config, after: Config): Config {
   if (proxyOf(before).url === '' || proxyOf(after).url === '') return after
   const [was, is] = [neededBy(before), neededBy(after)]
   if (equals([...was], [...is])) return after
@@ -127,22 +136,11 @@ export function followProxy(before: Config, after: Config): Config {
   )
 }
 
-/** Keeps the proxy through a change that may replace the list of variables, as a starting point with variables of its own does. */
-export function keepingProxy(config: Config, change: (config: Config) => Config): Config {
-  const ofProxy = envVariables(config.overrides).map((one) => isAddress(one) || isExemption(one))
-  const isKept = (_: Json, index: number): boolean => ofProxy[index] === true
-  // References need the variables before them, so such a list stays in one piece.
-  const refers = /\$\((?!KUBERNETES_|VCLUSTER_)/.test(
-    JSON.stringify(listAt(config, controlPlaneEnv).filter(isKept)),
-  )
-  return (refers ? change : keepingItems(controlPlaneEnv, isKept, change))(config)
-}
-
-const proxyUrl = /^(?:(?:https?|socks5h?):\/\/(?:[^\s/?#]+@)?(?:\[[\da-f:]+\]|[\w.$()-]+)(?::\d{1,5})?\/?)?$/i
+const urlForm = /^(?:(?:https?|socks5h?):\/\/(?:[^\s/?#]+@)?(?:\[[\da-f:]+\]|[\w.$()-]+)(?::\d{1,5})?\/?)?$/i
 
 /** The scheme is required, so that the first letters do not count as a host. Empty text means no proxy. */
-export const parseProxyUrl = (text: string): Parsed<string> =>
-  proxyUrl.test(text.trim())
+const parseProxyUrl = (text: string): Parsed<string> =>
+  urlForm.test(text.trim())
     ? { ok: true, value: text.trim() }
     : {
         ok: false,
@@ -150,9 +148,40 @@ export const parseProxyUrl = (text: string): Parsed<string> =>
       }
 
 /** Go separates entries only at commas. */
-export function parseExemptions(text: string): Parsed<string> {
+function parseExemptions(text: string): Parsed<string> {
   const entries = text.split(/[\s,;]+/).filter((entry) => entry !== '')
   return entries.some((entry) => entry.includes('://'))
     ? { ok: false, reason: t`Enter hosts, domains or IP ranges, without http://.` }
     : { ok: true, value: [...new Set(entries)].join(',') }
+}
+
+const envPath = controlPlaneEnv.join('.')
+
+export const proxyAddress: TextEntry = {
+  path: () => envPath,
+  example: 'http://proxy.example:3128',
+  read: ({ config }) => proxyOf(config).url,
+  parse: parseProxyUrl,
+  write: (input, url) => editsTo(input, withProxyUrl(input.config, url).overrides),
+}
+
+export const proxyExemptions: TextEntry = {
+  path: () => envPath,
+  example: '.corp.example',
+  when: (config) => proxyOf(config).url !== '',
+  read: ({ config }) => proxyOf(config).own,
+  // An entry that the wizard adds by itself is not read back, but must stay while a longer one is typed.
+  parse: (text, { config }) => {
+    const parsed = parseExemptions(text)
+    return parsed.ok
+      ? { ok: true, value: proxyOf(withOwnExemptions(config, parsed.value)).own ?? '' }
+      : parsed
+  },
+  write: (input, own) => editsTo(input, withOwnExemptions(input.config, own).overrides),
+}
+
+export const httpProxy: SetUp = {
+  texts: [proxyAddress, proxyExemptions],
+  items: { [envPath]: ({ key: name }) => isAddress({ name }) || isExemption({ name }) },
+  needs: (before, after) => followProxy(before.config, after.config).overrides,
 }

@@ -1,7 +1,9 @@
+import { cloudIdentityChecks } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isOn, valueAt } from '../../form/conditions.ts'
 import type { ChoiceEntry, ConfigTest } from '../../form/step.ts'
 import { editsFor, featureSwitch, isInFile } from '../../form/switch.ts'
+import type { SetUp } from '../../set-ups/set-up.ts'
 
 const hostClasses = 'sync.fromHost.storageClasses.enabled'
 const ownClasses = 'sync.toHost.storageClasses.enabled'
@@ -101,6 +103,12 @@ export const identitySwitch = featureSwitch({
   needs: 'The cloud role must trust the name that the service account has on the host.',
   on: { 'sync.toHost.serviceAccounts.enabled': true },
 })
+
+export const cloudIdentity: SetUp = {
+  question: identitySwitch,
+  settings: identitySwitch.paths,
+  host: cloudIdentityChecks,
+}
 
 export const snapshotSwitch = featureSwitch({
   choice: 'volume-snapshots',

@@ -2,18 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { loadVersion } from '../../../core/chart/load-version.ts'
 import { derive } from '../../../core/derive.ts'
 import { defaultConfig, isAtLeast, type JsonObject, minors } from '../../../core/index.ts'
+import { entryChoice } from '../../actions/choice.ts'
 import { valueAt } from '../../form/conditions.ts'
 import { choose as give } from '../../actions/choose.ts'
-import { entryChoice } from '../../actions/choices.ts'
 import { charts } from '../../actions/wander.fixture.ts'
 import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
-import {
-  metricsSwitch,
-  nodeSwitch,
-  storageClassSwitch,
-  visibleNodes,
-  volumeSwitch,
-} from './features.ts'
+import { metricsSwitch, nodeSwitch, storageClassSwitch, visibleNodes, volumeSwitch } from './features.ts'
 import { workloadsStep, workloadsSummary } from './step.ts'
 
 const switches = workloadsStep.groups

@@ -1,0 +1,166 @@
+import { create } from 'zustand'
+import {
+  atPatch,
+  type Catalog,
+  type Config,
+  type DeriveEnvironment,
+  installedCatalog,
+  type LoadedChart,
+  partialView,
+  type View,
+} from '../../../core/index.ts'
+import type * as Deriving from '../../../core/derive.ts'
+import type { TeamCheck } from '../../../core/checks/team/index.ts'
+import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
+import { loadAnyChart } from '../loading/chart-version.ts'
+import { afterFrame, runTimeSliced, yieldToMain } from '../loading/first-paint.tsx'
+import { onRendered } from '../loading/offered-charts.ts'
+import { today } from './support.ts'
+
+/** The state of the page: the config, everything derived from it, and the undo history. */
+export interface WizardState {
+  readonly config: Config
+  /** Facts of the config's chart. */
+  readonly catalog: Catalog
+  readonly view: View
+  /** False until rules and templates are loaded after the first paint. Until then, there are no findings or outputs. */
+  readonly ready: boolean
+  /** The view before the last edit, used to mark changed lines. Null after a preset, an import, typed text or undo. */
+  readonly before: View | null
+  /** For one frame after an edit in a field, the view has the new file with the findings and manifests of this state; otherwise null. */
+  readonly complete: WizardState | null
+  readonly past: readonly Config[]
+  readonly future: readonly Config[]
+}
+
+export const wizardStore = create<WizardState | null>()(() => null)
+
+/** The current state. Call it only after `start`. */
+export function current(): WizardState {
+  const state = wizardStore.getState()
+  if (!state) throw new Error('start() has not finished')
+  return state
+}
+
+/** Rules and templates. Loaded after the first paint, and again when the chart version changes. */
+interface Engine extends Pick<
+  typeof Deriving,
+  'deriveFrom' | 'deriveOptimistic' | 'manifestsFor' | 'warmUp'
+> {
+  readonly version: LoadedChart
+  readonly setUps: readonly SetUp[]
+}
+let engine: Engine | null = null
+
+async function loadEngine({ chart, cluster }: Config): Promise<Engine> {
+  const [{ deriveFrom, deriveOptimistic, manifestsFor, warmUp }, { setUps }, version] = await Promise.all([
+    import('../../../core/derive.ts'),
+    import('../../../wizard/actions/perform.ts'),
+    loadAnyChart(chart, cluster.previous?.chart),
+  ])
+  if (!version) throw new Error(`Chart ${chart} is not offered`)
+  return { version, setUps, deriveFrom, deriveOptimistic, manifestsFor, warmUp }
+}
+
+let team: TeamCheck | undefined
+
+/** What the rules need to know besides the config. */
+export const pageEnvironment = (): DeriveEnvironment => ({
+  today: today(),
+  team,
+  setUps: engine?.setUps,
+  hasPlan: true,
+  isPage: true,
+})
+
+/** Sets the rules of a team, and what accepts findings. */
+export function setTeam(next: TeamCheck | undefined): void {
+  team = next
+  rederive()
+}
+
+/** Derives everything, or only what needs no rules and templates if they are not loaded yet. */
+export function viewAt(config: Config, catalog = current().catalog): View {
+  if (engine?.version.catalog.minor !== config.chart) return partialView(config, catalog)
+  const state = wizardStore.getState()
+  const known = state?.ready ? (state.complete ?? state) : null
+  return engine.deriveFrom(known, config, engine.version, pageEnvironment())
+}
+
+/** Empty until the templates of that chart are loaded. */
+export function manifestsAt(config: Config, chart = engine?.version): View['manifests'] {
+  return engine && chart?.catalog.minor === config.chart ? engine.manifestsFor(config, chart) : []
+}
+
+export type UndoSteps = Pick<WizardState, 'past' | 'future'>
+
+/** The initial state. Parts of the prerendered page may hydrate later and must start from what they show. */
+export let firstState: WizardState | null = null
+
+/** Replaces the state. `catalog`: the facts of the config's chart. */
+export function showConfig(
+  config: Config,
+  catalog: Catalog,
+  history: UndoSteps & Pick<WizardState, 'before'>,
+): void {
+  const { past, future, before } = history
+  const ready = engine?.version.catalog.minor === config.chart
+  const view = viewAt(config, catalog)
+  const installed = installedCatalog(config, atPatch(catalog, undefined))
+  wizardStore.setState(
+    { config, catalog: installed, view, ready, past, future, before, complete: null },
+    true,
+  )
+  firstState ??= current()
+}
+
+/** Shows the values and the file of a config, and derives the rest after the next frame. False if rules and templates are not loaded. */
+export function showOptimistic(config: Config, steps: UndoSteps): boolean {
+  const state = current()
+  if (!engine || !state.ready) return false
+  const view = engine.deriveOptimistic(state.view, config, engine.version)
+  const complete = state.complete ?? state
+  wizardStore.setState({ ...state, ...steps, config, view, before: complete.view, complete }, true)
+  afterFrame(() => {
+    const now = current()
+    if (now.complete && now.config === config) showConfig(config, now.catalog, now)
+  })
+  return true
+}
+
+/**
+ * Loads what a config needs besides the present chart: its own, and that of its running release. Null if there is nothing to load; otherwise
+ * it resolves with a function that puts it to use.
+ */
+export function loadChartsOf(config: Config): Promise<() => Catalog> | null {
+  const { chart, cluster } = config
+  const running = cluster.previous?.chart ?? chart
+  const hasRunning = running === chart || !engine || engine.version.running?.catalog.minor === running
+  if (chart === current().catalog.minor && hasRunning) return null
+  return loadEngine(config).then((loaded) => () => (engine = loaded).version.catalog)
+}
+
+/** Loads findings and outputs in small tasks that let input through. Call it once the form is visible. */
+export async function startEngine(): Promise<void> {
+  const loaded = await loadEngine(current().config)
+  await runTimeSliced(loaded.warmUp(current().config, loaded.version))
+  // Another version was selected in the meantime and has loaded its own engine.
+  if (current().config.chart !== loaded.version.catalog.minor) return
+  engine = loaded
+  const { config, catalog } = current()
+  const view = viewAt(config, catalog)
+  await yieldToMain()
+  const now = current()
+  if (now.config === config) wizardStore.setState({ ...now, view, ready: true }, true)
+  else if (!now.ready && now.config.chart === config.chart) showConfig(now.config, catalog, now)
+}
+
+/** Derives the state again: the user's chart has rendered, or the rules of the team have changed. */
+function rederive(): void {
+  const state = current()
+  const { config } = state
+  if (!engine || !state.ready || engine.version.catalog.minor !== config.chart) return
+  const view = engine.deriveFrom(null, config, engine.version, pageEnvironment())
+  wizardStore.setState({ ...state, view, complete: null }, true)
+}
+onRendered(rederive)

@@ -1,0 +1,31 @@
+import { partialView } from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import { ownValuesText } from '../../wizard/steps/summaries.ts'
+import { tryAction } from '../base/state/dispatch.ts'
+import { chooseStart } from '../base/state/starting-point.ts'
+import { useWizard } from '../base/state/store.ts'
+import styles from './Presets.module.css'
+
+interface OwnValuesProps {
+  readonly answer: string
+  readonly isChosen: boolean
+}
+
+/** Values that keep the promise of no starting point. They can be chosen again. */
+export default function OwnValues({ answer, isChosen }: OwnValuesProps): React.JSX.Element {
+  const config = useWizard((state) => state.config)
+  const catalog = useWizard((state) => state.catalog)
+  const own = isChosen ? config : tryAction({ type: 'answer', control: 'preset', answer }, config, false)
+  return (
+    <label className={styles['own']}>
+      <input
+        type="radio"
+        name="starting-point"
+        value={answer}
+        checked={isChosen}
+        onChange={() => chooseStart('preset', answer)}
+      />
+      <b>{t`Your own values`}</b> <span>{ownValuesText(partialView(own, catalog), own)}</span>
+    </label>
+  )
+}

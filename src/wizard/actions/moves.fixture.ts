@@ -1,0 +1,169 @@
+import {
+  describe,
+  type Field,
+  type Json,
+  patchOfText,
+  readConfig,
+  readFragment,
+  toStoredConfig,
+} from '../../core/index.ts'
+import fc from 'fast-check'
+import type { Config } from '../../core/config.ts'
+import { writeField } from '../form/field-value.ts'
+import type { ChoiceInput, FieldEntry } from '../form/step.ts'
+import {
+  acted,
+  type Control,
+  controlsOf,
+  inputOf,
+  shownEntries,
+  typedText,
+  viewOf,
+} from './wander.fixture.ts'
+import { setUps } from '../set-ups/index.ts'
+import { anchorOf } from '../steps/pages.ts'
+
+const samples: Readonly<Record<string, Json>> = {
+  quantity: '750m',
+  'go-duration': '90s',
+  'dns-label': 'mine',
+  'dns-subdomain': 'fast-ssd',
+  'image-registry': 'registry.example.com',
+  natural: 5,
+  positive: 5,
+  port: 31443,
+}
+
+/** A value that somebody could type into a field; undefined empties it. */
+function sampleFor({ path, format, example, options, lens }: FieldEntry, facts: Field): Json | undefined {
+  if (lens?.type === 'integer') return 500
+  if (facts.type === 'boolean') return facts.default !== true
+  if (format === 'quantity' && !(lens?.name ?? path).endsWith('cpu')) return '50Gi'
+  if (format && format in samples) return samples[format]
+  if (options && facts.type === 'string') return options.at(-1)
+  if (lens || facts.type === 'string') return example ?? 'mine'
+  const read = example === undefined ? null : readFragment(example)
+  return read?.ok ? read.value : undefined
+}
+
+/** Something that a user does. The numbers select among what the page offers at that moment. */
+export interface Move {
+  readonly kind: 'choose' | 'type' | 'half-type' | 'fix' | 'undo' | 'reload'
+  readonly which: number
+  readonly answer: number
+}
+
+const kinds = [
+  'choose',
+  'choose',
+  'choose',
+  'choose',
+  'type',
+  'type',
+  'type',
+  'half-type',
+  'fix',
+  'undo',
+  'reload',
+] as const
+const number = fc.noBias(fc.nat(9999))
+
+export const anyMove: fc.Arbitrary<Move> = fc.record({
+  kind: fc.constantFrom(...kinds),
+  which: number,
+  answer: number,
+})
+export const click: fc.Arbitrary<Move> = fc.record({
+  kind: fc.constant('choose'),
+  which: number,
+  answer: number,
+})
+
+export const pick = <Item>(list: readonly Item[], index: number): Item | undefined =>
+  list[index % list.length]
+
+/** Controls that rewrite most are chosen more often than the many switches. */
+export function clickOf(config: Config, { which, answer }: Move): readonly [Control, string] | null {
+  const controls = controlsOf(config)
+  const main = controls.filter(({ answers, name }) => answers.length > 2 && !name.startsWith('synced'))
+  const policies = controls.filter(({ name }) => /quota|limits|isolation|option|scheme/.test(name))
+  const one = pick([main, main, policies, controls][which % 4] ?? [], which >> 2) ?? pick(controls, which)
+  const next =
+    one &&
+    pick(
+      one.answers.filter((other) => other !== one.chosen),
+      answer,
+    )
+  return one && next !== undefined ? [one, next] : null
+}
+
+/** The configs so far, the current one first, and what was done in words. */
+export interface Walk {
+  readonly history: readonly [Config, ...Config[]]
+  readonly said: readonly string[]
+}
+
+/** Every field that is shown can be typed into. Those that others depend on are chosen more often. */
+function typeInField(config: Config, { which, answer }: Move): readonly [Config, string] {
+  const input = inputOf(config)
+  const texts = setUps
+    .flatMap((one) => one.texts ?? [])
+    .filter(({ when }) => when?.(config, input.view) !== false)
+  const text = which % 5 === 0 ? pick(texts, answer) : undefined
+  if (text) return [typedText(config, text, text.example), `type ${text.example}`]
+  if (which % 20 === 1) return [acted(config, { type: 'name', name: `team-${answer}` }), 'name']
+  const fields = shownEntries(input).filter((entry) => 'path' in entry)
+  const usual = fields.filter(
+    ({ path, lens }) => lens ?? /volumeClaim\.s|replicas|backingStore|ingress|resources/.test(path),
+  )
+  const field = pick(which % 2 ? fields : usual, answer)
+  const facts = field && describe(input.catalog, field.path.split('.'))
+  if (!field || !facts || facts.rejected) return [config, '']
+  const value = sampleFor(field, facts)
+  const edits = (now: ChoiceInput) => writeField(field, facts, now, value)
+  return [acted(config, { type: 'field', edits }), `type ${anchorOf(field)}`]
+}
+
+/** Every fix that is offered, with its finding. */
+export const fixesOf = (config: Config) =>
+  viewOf(config).findings.flatMap((finding) =>
+    [finding.fix ?? [], finding.alternatives ?? []].flat().map((fix) => ({ finding, fix })),
+  )
+
+/** Cuts one line of the file, as if it were being typed. */
+function halfType(config: Config, { which, answer }: Move): readonly [Config, string] {
+  const shown = viewOf(config).valuesYaml
+  const lines = shown.split('\n')
+  const line = pick(lines, which) ?? ''
+  const half = line.slice(0, line.length - (answer % 4) - 1)
+  const typed = lines.with(which % lines.length, half).join('\n')
+  return [
+    acted(config, { type: 'verbatim', patch: patchOfText(config, typed, shown) }),
+    `half-type ${half.trim()}`,
+  ]
+}
+
+/** The config as a new tab reads it from a draft. */
+export const reloaded = (config: Config): Config | null =>
+  readConfig(JSON.parse(JSON.stringify(toStoredConfig(config))))
+
+function take(config: Config, step: Move): readonly [Config, string] {
+  if (step.kind === 'type') return typeInField(config, step)
+  if (step.kind === 'half-type') return halfType(config, step)
+  if (step.kind === 'reload') return [reloaded(config) ?? config, 'reload']
+  if (step.kind === 'fix') {
+    const { fix } = pick(fixesOf(config), step.which) ?? {}
+    return fix ? [acted(config, { type: 'fix', patch: fix.patch }), `fix ${fix.title}`] : [config, '']
+  }
+  const [one, answer] = clickOf(config, step) ?? []
+  return one && answer !== undefined ? [one.click(config, answer), `${one.name}: ${answer}`] : [config, '']
+}
+
+/** Takes one more step of a walk. */
+export function walkOn({ history, said }: Walk, step: Move): Walk {
+  const [config, previous, ...earlier] = history
+  if (step.kind === 'undo')
+    return previous ? { history: [previous, ...earlier], said: [...said, 'undo'] } : { history, said }
+  const [next, words] = take(config, step)
+  return next === config ? { history, said } : { history: [next, ...history], said: [...said, words] }
+}

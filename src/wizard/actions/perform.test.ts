@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest'
+import { type Config, defaultConfig, noStart } from '../../core/index.ts'
+import { valueAt } from '../form/conditions.ts'
+import { filledIn } from '../steps/access/access.fixture.ts'
+import { proxyAddress } from '../steps/start/proxy.ts'
+import {
+  acted,
+  clicked,
+  controlsOf,
+  faultsOf,
+  firstVisit,
+  resultOf,
+  typed,
+  typedText,
+  viewOf,
+} from './wander.fixture.ts'
+
+const at = ({ overrides }: Config, path: string) => valueAt(overrides, path)
+const startOf = (config: Config) => controlsOf(config).find(({ name }) => name === 'preset')
+const behindProxy = (config: Config): Config => typedText(config, proxyAddress, proxyAddress.example)
+const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
+
+test('the fix for SQLite with several replicas takes NO_PROXY and the volume along', () => {
+  const small = typed(behindProxy(clicked(firstVisit(), 'store: sqlite')), replicas, 3)
+  const { patch = {} } = viewOf(small).findings.find(({ severity }) => severity === 'error')?.fix ?? {}
+  const fixed = acted(small, { type: 'fix', patch })
+  expect(JSON.stringify(at(fixed, 'controlPlane.statefulSet.env'))).toContain('my-vcluster-etcd,')
+  expect(faultsOf(fixed).filter((rule) => !faultsOf(small).includes(rule))).toEqual([])
+})
+
+test('what was set aside returns in the form of the present chart', () => {
+  const old = clicked(firstVisit(), 'chart: 0.30', 'network-isolation: on')
+  const own = typed(old, 'policies.networkPolicy.outgoingConnections.ipBlock.except', ['10.0.0.0/8'])
+  const back = clicked(own, 'network-isolation: off', 'chart: 0.38', 'network-isolation: on')
+  expect(resultOf(back)).toEqual(resultOf(clicked(own, 'chart: 0.38')))
+  const newer = typed(back, 'policies.networkPolicy.workload.ingress', [{}])
+  const off = clicked(newer, 'network-isolation: off', 'chart: 0.30')
+  expect(viewOf(clicked(off, 'network-isolation: on')).rejections).toEqual([])
+  expect(resultOf(clicked(off, 'chart: 0.38', 'network-isolation: on'))).toEqual(resultOf(newer))
+})
+
+test('what was set aside gets what a later set-up needs', () => {
+  const endpoint = 'controlPlane.backingStore.etcd.external.endpoint'
+  const own = typed(clicked(firstVisit(), 'store: external-etcd'), endpoint, 'db.example:2379')
+  const back = clicked(behindProxy(clicked(own, 'store: embedded-etcd')), 'store: external-etcd')
+  expect(resultOf(back)).toEqual(resultOf(behindProxy(own)))
+})
+
+test('a starting point keeps the list items that it did not write', () => {
+  const persistence = {
+    addVolumes: [{ name: 'mine', configMap: { name: 'mine' } }],
+    addVolumeMounts: [{ name: 'mine', mountPath: '/etc/mine' }],
+  }
+  const extraArgs = [
+    '--audit-policy-file=/etc/mine/policy.yaml',
+    '--audit-log-path=-',
+    '--max-requests-inflight=1',
+  ]
+  const overrides = {
+    controlPlane: { distro: { k8s: { apiServer: { extraArgs } } }, statefulSet: { persistence } },
+  }
+  const file = { ...defaultConfig, start: noStart, overrides }
+  const database = clicked(file, 'preset: own-database')
+  expect(faultsOf(database)).not.toContain('flag-file-missing')
+  expect(at(database, 'controlPlane.statefulSet.persistence.addVolumes')).toHaveLength(2)
+  const flags = at(clicked(file, 'preset: large'), 'controlPlane.distro.k8s.apiServer.extraArgs')
+  expect(flags).toEqual(expect.arrayContaining([extraArgs[0], '--max-requests-inflight=800']))
+  expect(flags).not.toContain(extraArgs[2])
+})
+
+test('a document of a set-up returns beside those that were added since', () => {
+  const manifests = 'experimental.deploy.vcluster.manifests'
+  const bound = filledIn(clicked(firstVisit(), 'oidc: on'), { 'Group of administrators': 'ops' })
+  const own = 'kind: Namespace\nmetadata:\n  name: shop\n'
+  const back = clicked(typed(clicked(bound, 'oidc: off'), manifests, own), 'oidc: on')
+  expect(at(back, manifests)).toBe(`${own}---\n${at(bound, manifests) as string}`)
+})
+
+test.each(['store: sqlite', 'nodes-etcd: if-possible', 'nodes-control-plane: none'])(
+  'after "%s", the values are an answer of their own, and the card gives what it says',
+  (click) => {
+    const own = clicked(firstVisit(), click)
+    expect(startOf(own)?.chosen).toBe('own:ha')
+    const again = clicked(own, 'preset: try-out', 'preset: ha')
+    expect([again, clicked(own, 'preset: ha')].map(resultOf)).toEqual(
+      [firstVisit(), firstVisit()].map(resultOf),
+    )
+    expect(resultOf(clicked(again, 'preset: own:ha'))).toEqual(resultOf(own))
+  },
+)
+
+const viaDocker = (config: Config): Config =>
+  acted(
+    clicked(config, 'platform: kind'),
+    { type: 'answer', control: 'mode', answer: 'docker' },
+    { type: 'answer', control: 'platform', answer: 'eks' },
+  )
+
+test.each([[[]], [['preset: try-out']]])('a visit to Docker changes no starting point: %j', (clicks) => {
+  const start = clicked(firstVisit(), ...clicks)
+  expect(resultOf(viaDocker(start))).toEqual(resultOf(clicked(start, 'platform: eks')))
+})

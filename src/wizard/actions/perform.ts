@@ -1,0 +1,87 @@
+import { apply, type Config, type Patch, type Store, topologyOf } from '../../core/index.ts'
+import { backingStoreChoice } from '../steps/backing-store/choice.ts'
+import { answerForChart, answerForDistro, chartsOfAnswer, versionChoice } from '../steps/distro/version.ts'
+import { optionChoice, presetChoice, teamChoice, toMode, toPlatform } from '../steps/start/choices.ts'
+import { namePatch, withCircumstances } from '../steps/start/circumstances.ts'
+import type { Action, Answer } from './action.ts'
+import { type Charts, entryChoice, inputOf, withEdits } from './choice.ts'
+import { choose } from './choose.ts'
+import { followNeeds } from './consequences.ts'
+
+export { setUps } from '../set-ups/index.ts'
+export { isEdited } from '../steps/start/follow.ts'
+export { startAnswers } from '../steps/start/promises.ts'
+
+/** The answer of `versionChoice` that a control stands for. */
+const versions = { chart: answerForChart, distro: answerForDistro }
+
+function answered(config: Config, { control, answer }: Omit<Answer, 'type'>, charts: Charts): Config {
+  if (typeof control !== 'string') return choose(config, entryChoice(control), answer, charts)
+  if (control === 'platform') return toPlatform(config, answer, charts)
+  if (control === 'mode') return toMode(config, answer, charts)
+  if (control === 'chart' || control === 'distro')
+    return choose(config, versionChoice, versions[control](config, answer), charts)
+  if (control === 'store') return choose(config, backingStoreChoice, answer, charts)
+  return choose(config, control === 'preset' ? presetChoice : optionChoice(control), answer, charts)
+}
+
+/** A patch that names a chart also moves the settings that have other names there. */
+function edited(config: Config, { chart, ...patch }: Patch, charts: Charts): Config {
+  const next = followNeeds(config, withCircumstances(config, patch), charts)
+  return chart === undefined ? next : answered(next, { control: 'chart', answer: chart }, charts)
+}
+
+/** The one store that the values enable; null if there are several. */
+function storeOf(config: Config, charts: Charts): Store | null {
+  const { declared, stores } = topologyOf(inputOf(config, charts).view.effective, config.chart)
+  return stores.length > 1 ? null : declared
+}
+
+/** A fix that gives a new cluster another store first chooses it, so that the volume and the replicas go along. */
+function fixed(config: Config, patch: Patch, charts: Charts): Config {
+  const [store, answer] = [config, apply(config, { ...patch, chart: config.chart })].map((one) =>
+    storeOf(one, charts),
+  )
+  const isMoved = store && answer && config.cluster.previous === null && !config.release.isUpgrade
+  return edited(isMoved ? choose(config, backingStoreChoice, answer, charts) : config, patch, charts)
+}
+
+const patchOf = ({ patch }: Extract<Action, { patch: unknown }>, config: Config): Patch =>
+  typeof patch === 'function' ? patch(config) : patch
+
+/** The config after an action of the user, with all that follows from it. The page, the walks and `lint --fix` have no other way. */
+export function perform(config: Config, action: Action, charts: Charts): Config {
+  switch (action.type) {
+    case 'answer':
+      return answered(config, action, charts)
+    case 'team':
+      return choose(config, teamChoice(action), 'team', charts)
+    case 'name':
+      return edited(config, namePatch(config, action.name), charts)
+    case 'fix':
+      return fixed(config, action.patch, charts)
+    case 'edit':
+      return edited(config, patchOf(action, config), charts)
+    case 'verbatim':
+      return apply(config, patchOf(action, config))
+    case 'field': {
+      const input = inputOf(config, charts)
+      const edits = action.edits(input)
+      // A key cannot wait for the templates, and a value that is being retyped is empty for a moment.
+      const next = followNeeds(config, withEdits(input, edits), { ...charts, manifestsOf: () => [] })
+      return apply(next, { edits: edits.filter(({ op }) => op === 'unset') })
+    }
+  }
+}
+
+/** The charts that must be loaded before an action is performed. */
+export function chartsFor(config: Config, action: Action): readonly string[] {
+  if (action.type === 'answer') {
+    const { control, answer } = action
+    return control === 'chart' || control === 'distro'
+      ? chartsOfAnswer(config, versions[control](config, answer))
+      : []
+  }
+  const { chart } = action.type === 'edit' || action.type === 'fix' ? patchOf(action, config) : {}
+  return chart === undefined ? [] : chartsOfAnswer(config, answerForChart(config, chart))
+}

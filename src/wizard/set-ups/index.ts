@@ -1,0 +1,23 @@
+import { auditLog } from '../steps/access/audit.ts'
+import { apiAccess } from '../steps/access/set-up.ts'
+import { signIn } from '../steps/access/sign-in.ts'
+import { disruptionBudgets } from '../steps/high-availability/budgets.ts'
+import { containerLimits, networkIsolation, quota } from '../steps/isolation/policies.ts'
+import { scheduledSnapshots } from '../steps/persistence/backups.ts'
+import { httpProxy } from '../steps/start/proxy.ts'
+import { cloudIdentity } from '../steps/workloads/features.ts'
+import type { SetUp } from './set-up.ts'
+
+/** All set-ups. Their items stand in this order, and their needs are met in it: the quota counts the limits. */
+export const setUps: readonly SetUp[] = [
+  disruptionBudgets,
+  httpProxy,
+  apiAccess,
+  auditLog,
+  signIn,
+  ...scheduledSnapshots,
+  cloudIdentity,
+  networkIsolation,
+  containerLimits,
+  quota,
+]

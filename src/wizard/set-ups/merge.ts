@@ -1,0 +1,69 @@
+import {
+  applyEdit,
+  diff,
+  equals,
+  get,
+  isObject,
+  type Json,
+  type JsonObject,
+  type Path,
+  type PathChange,
+  toEdit,
+} from '../../core/index.ts'
+import { setUps } from './index.ts'
+import { itemsOf, joinItems, replaceItems } from './items.ts'
+import type { Item } from './set-up.ts'
+
+/** Whether a value of the user gives way to a change. */
+type Yields = (change: PathChange) => boolean
+
+/** Whether a path can be set without replacing a value of the user by a map. */
+const hasRoom = (values: JsonObject, path: Path): boolean =>
+  path.every((_, depth) => {
+    const above = get(values, path.slice(0, depth))
+    return above === undefined || isObject(above)
+  })
+
+/** Whether set-ups have items in a list. */
+export const isSharedList = (path: Path): boolean => setUps.some(({ items }) => items?.[path.join('.')])
+
+/** The list of `values` with the items that a change adds, alters or removes. New ones go before those of later set-ups. */
+function mergeItems(values: JsonObject, next: JsonObject, change: PathChange, yields: Yields) {
+  const path = change.path.join('.')
+  const [own = [], before = [], after = []] = [get(values, change.path), change.before, change.after].map(
+    (value) => itemsOf(path, value),
+  )
+  const rank = (item: Item, all: JsonObject): number =>
+    setUps.findIndex(({ items }) => items?.[path]?.(item, all))
+  const merged = [...new Set([...after, ...before].map(({ key }) => key))].reduce((items, key) => {
+    const [mine, was, added] = [items, before, after].map((list) => list.filter((one) => one.key === key))
+    const [has, from, to] = [mine, was, added].map((list = []) => joinItems(path, list))
+    if (equals(from, to) || !(equals(has, from) || yields({ ...change, before: from, after: to })))
+      return items
+    const [first] = added ?? []
+    const following = after.slice(first ? after.indexOf(first) : 0).map((one) => one.key)
+    const isLater = (one: Item): boolean =>
+      following.includes(one.key) || (first !== undefined && rank(one, values) > rank(first, next))
+    return replaceItems(items, key, added ?? [], isLater)
+  }, own)
+  return merged === own ? get(values, change.path) : joinItems(path, merged)
+}
+
+/**
+ * A three-way merge: makes the changes from `base` to `next`, except where `values` have something else than `base`. Lists in which
+ * set-ups have items are merged item by item.
+ */
+export const mergeChanges = (
+  values: JsonObject,
+  base: JsonObject,
+  next: JsonObject,
+  yields: Yields = () => false,
+): JsonObject =>
+  diff(base, next).reduce((all, change) => {
+    const { path, before } = change
+    const own = get(all, path)
+    const write = (after: Json | undefined): JsonObject => applyEdit(all, toEdit({ path, after }))
+    if (equals(own, before)) return hasRoom(all, path) ? write(change.after) : all
+    if (isSharedList(path)) return write(mergeItems(all, next, change, yields))
+    return yields(change) ? write(change.after) : all
+  }, values)

@@ -1,0 +1,17 @@
+import { applyEdit, diff, equals, get, type JsonObject, toEdit } from '../../core/index.ts'
+import type { ChoiceInput } from '../form/step.ts'
+
+/**
+ * The needs of a set-up, from the values that it wants for a config; null if they cannot be known now. Only what differs is written, and
+ * nothing over another value of the user.
+ */
+export const needing =
+  (wanted: (input: ChoiceInput) => JsonObject | null) =>
+  (before: ChoiceInput, after: ChoiceInput): JsonObject => {
+    const { overrides } = after.config
+    const now = wanted(after)
+    return (now ? diff(wanted(before) ?? {}, now) : [])
+      .filter(({ path, before: was }) => [undefined, was].some((one) => equals(get(overrides, path), one)))
+      .map(toEdit)
+      .reduce(applyEdit, overrides)
+  }

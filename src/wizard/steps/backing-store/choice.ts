@@ -1,0 +1,46 @@
+import { apply, type Config, type Edit, get, isObject, type Store } from '../../../core/index.ts'
+import type { FormChoice } from '../../actions/choice.ts'
+import { follow } from '../start/follow.ts'
+import { presetInputOf } from '../start/write.ts'
+import { storeIn } from './stores.ts'
+import { withStore } from './with-store.ts'
+
+const deploy = 'controlPlane.backingStore.etcd.deploy'.split('.')
+const embedded = 'controlPlane.backingStore.etcd.embedded'.split('.')
+
+/** Whether the installed release uses deployed etcd, based on its values or, if they are unknown, on those in the wizard. */
+function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
+  const values = cluster.previous?.values ?? (release.isUpgrade ? overrides : {})
+  return get(values, [...deploy, 'enabled']) === true && get(values, [...embedded, 'enabled']) !== true
+}
+
+/** The old etcd must keep running while its data is copied, with the settings on the page or else those of the installed release. */
+function migration({ cluster, overrides }: Config): readonly Edit[] {
+  const settings = get(overrides, deploy) ?? get(cluster.previous?.values ?? {}, deploy)
+  // The copy needs a volume like that of the original.
+  const claimEdits = ['size', 'storageClass'].flatMap((key): readonly Edit[] => {
+    const claim = ['statefulSet', 'persistence', 'volumeClaim', key]
+    const [path, value] = [['controlPlane', ...claim], get(settings ?? {}, claim)]
+    return value === undefined || get(overrides, path) !== undefined ? [] : [{ op: 'set', path, value }]
+  })
+  return [
+    { op: 'unset', path: ['controlPlane', 'backingStore', 'database'] },
+    { op: 'unset', path: ['controlPlane', 'backingStore', 'etcd', 'external'] },
+    ...(isObject(settings) ? [{ op: 'set', path: deploy, value: settings } as const] : []),
+    ...claimEdits,
+    { op: 'unset', path: [...deploy, 'enabled'] },
+    { op: 'set', path: [...embedded, 'migrateFromDeployedEtcd'], value: true },
+    { op: 'set', path: [...embedded, 'enabled'], value: true },
+  ]
+}
+
+export const backingStoreChoice: FormChoice = {
+  id: 'store',
+  read: ({ view }) => storeIn(view.effective),
+  write: ({ config }, store) =>
+    store === 'embedded-etcd' && runsDeployedEtcd(config)
+      ? apply(config, { edits: migration(config) })
+      : follow(
+          apply(config, { overrides: withStore(config.overrides, store as Store, presetInputOf(config)) }),
+        ),
+}

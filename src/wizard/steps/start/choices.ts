@@ -1,0 +1,84 @@
+import {
+  apply,
+  type Config,
+  type DeploymentMode,
+  deploymentModeOf,
+  type JsonObject,
+  noStart,
+  type Platform,
+  platformIds,
+} from '../../../core/index.ts'
+import type { Charts, FormChoice } from '../../actions/choice.ts'
+import { choose } from '../../actions/choose.ts'
+import { backingStoreChoice } from '../backing-store/choice.ts'
+import { storeIn } from '../backing-store/stores.ts'
+import { withCircumstances } from './circumstances.ts'
+import { withDefaultPreset, withPreset, withPresetOption, withTeamValues } from './follow.ts'
+import { allPresets, platformOfMode } from './presets.ts'
+import { presetBehind, startAnswer } from './promises.ts'
+import { startingValues } from './write.ts'
+
+/** The preset that a platform suggests. */
+const usualPreset = (platform: Platform | null): string => (platform === 'kind' ? 'try-out' : 'ha')
+
+const modeOf = (answer: string): DeploymentMode | null =>
+  allPresets.find(({ id }) => id === presetBehind(answer))?.deploymentMode ?? null
+
+/** The empty answer stands for an unknown platform. */
+const platformChoice: FormChoice = {
+  id: 'platform',
+  read: ({ config }) => config.cluster.platform ?? '',
+  write: ({ config }, answer) => {
+    const platform = platformIds.find((id) => id === answer) ?? null
+    const placed = withCircumstances(config, { cluster: { platform } })
+    return deploymentModeOf(placed) ? placed : withDefaultPreset(placed, usualPreset(platform))
+  },
+}
+
+export const presetChoice: FormChoice = {
+  id: 'preset',
+  read: startAnswer,
+  write: ({ config }, answer, charts) => {
+    const presetId = presetBehind(answer)
+    if (presetId === null) return apply(config, { start: noStart })
+    // The nodes and the tool of a host cluster are not those of Standalone or Docker.
+    const facts =
+      modeOf(answer) === deploymentModeOf(config) ? {} : { nodes: null, zones: null, tool: undefined }
+    // The settings of the old store then also return with that store.
+    const store = storeIn(startingValues({ presetId, presetOptions: [] }, config))
+    return withPreset(choose(apply(config, { cluster: facts }), backingStoreChoice, store, charts), presetId)
+  },
+}
+
+/** The starting points, with one of a team among them. Its answer is never read back: the values become the user's own. */
+export const teamChoice = (point: { readonly title: string; readonly values: JsonObject }): FormChoice => ({
+  ...presetChoice,
+  write: (input, answer, charts) =>
+    answer === 'team' ? withTeamValues(input.config, point) : presetChoice.write(input, answer, charts),
+})
+
+/** A restriction on Start, such as `option.offline`, with the answers `on` and `off`. */
+export function optionChoice(id: string): FormChoice {
+  const option = id.replace('option.', '')
+  return {
+    id,
+    read: ({ config }) => (config.start.presetOptions.includes(option) ? 'on' : 'off'),
+    write: ({ config }, answer) => withPresetOption(config, option, answer === 'on'),
+  }
+}
+
+/** Returns to the last starting point of a deployment mode, or takes its usual one. The empty answer stands for a host cluster. */
+export function toMode(config: Config, answer: string, charts: Charts): Config {
+  const mode = answer === 'docker' || answer === 'standalone' ? answer : null
+  if (mode === deploymentModeOf(config)) return config
+  const platform = mode ? platformOfMode[mode] : config.cluster.platform
+  const earlier = config.aside.find((one) => one.choice === presetChoice.id && modeOf(one.answer) === mode)
+  const next = choose(config, presetChoice, earlier?.answer ?? mode ?? usualPreset(platform), charts)
+  // The user has still not chosen a starting point.
+  const given = config.start.isGiven ? apply(next, { start: { ...next.start, isGiven: true } }) : next
+  return choose(given, platformChoice, platform ?? '', charts)
+}
+
+/** A platform stands for a host cluster on it. */
+export const toPlatform = (config: Config, answer: string, charts: Charts): Config =>
+  choose(toMode(config, '', charts), platformChoice, answer, charts)
