@@ -81,11 +81,11 @@ const afterPaintChunks = [
     test: /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field)\.ts$/,
   },
   // The step definitions, shared by the form, the step list and the output.
-  { name: 'steps', priority: 2, test: /src\/wizard\/pages\.ts$/ },
+  { name: 'steps', priority: 2, test: /src\/wizard\/steps\/pages\.ts$/ },
   // Presets need this to write their values file.
   { name: 'file-text', priority: 2, test: /src\/core\/exchange\/values-file\/file-text\.ts$/ },
   // Start and the form share what a choice does.
-  { name: 'choices', priority: 2, test: /src\/app\/base\/state\/make-choice\.ts$/ },
+  { name: 'choices', priority: 2, test: /src\/wizard\/actions\/perform\.ts$/ },
   { name: 'schema', priority: 2, test: /src\/core\/chart\/catalog\/schema-validator\.ts$/ },
   { name: 'templates', priority: 2, test: /src\/core\/chart\/render\/templates\/index\.ts$/ },
   {
