@@ -84,7 +84,7 @@ test.describe('on a wide screen', () => {
     await wizard.open()
     await visitor.choose('Google GKE')
     await expect(wizard.output.getByText('# Highly available on Google GKE, vCluster 0.38')).toBeVisible()
-    await expect(wizard.output.getByText('The API survives one failed node')).toBeVisible()
+    await expect(wizard.output.getByText('Survives one failed node')).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.33)
     await visitor.click('Skip to Install')
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])

@@ -23,7 +23,7 @@ test('switching a node off shows the same results as the table', async ({ wizard
   await wizard.whole()
   await makeHighlyAvailable(wizard)
   const picture = page.getByRole('region', { name: 'What will run' })
-  await expect(picture).toContainText('The API survives one failed node')
+  await expect(picture).toContainText('Survives one failed node')
   const node = { name: 'Zone a · node 1: Control plane, etcd, CoreDNS. Switch off' }
   await picture.getByRole('button', node).click()
   await expect(picture).toContainText('Without node 1, the API recovers within 75 s')
@@ -107,9 +107,7 @@ test('a zone can be switched off and a scheduling rule added with the keyboard o
   await expect(page.getByText('No rule keeps the pods in different zones.')).toHaveCount(0)
   await page.keyboard.press('Escape')
   await expect(opener).toBeFocused()
-  await expect(page.getByRole('region', { name: 'What will run' })).toContainText(
-    'The API survives one failed node',
-  )
+  await expect(page.getByRole('region', { name: 'What will run' })).toContainText('Survives one failed node')
   expect(await wizard.values()).toContain('whenUnsatisfiable: DoNotSchedule')
 })
 

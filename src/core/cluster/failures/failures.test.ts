@@ -176,8 +176,8 @@ test.each([
     3,
   ],
   ['2 members', embeddedApart(2), 'warning', 'The API may not survive a failed node', 0],
-  ['4 members', embeddedApart(4), 'ok', 'The API survives one failed node', 0],
-  ['5 members', embeddedApart(5), 'ok', 'The API survives two failed nodes', 0],
+  ['4 members', embeddedApart(4), 'ok', 'Survives one failed node', 0],
+  ['5 members', embeddedApart(5), 'ok', 'Survives two failed nodes', 0],
 ] as const)('the worst placement with %s', (_, overrides, tone, title, crowded) => {
   const worst = worstCaseOf(plan(overrides))
   expect([worst.tone, worst.title, worst.crowded.length]).toEqual([tone, title, crowded])
