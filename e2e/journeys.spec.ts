@@ -134,8 +134,7 @@ test('each mistake of the guide has a warning with its name, and a changed line'
   }
   await wizard.open()
   await wizard.step('High availability')
-  for (const name of ['Lease duration', 'Renew deadline', 'Retry period'])
-    await expect(page.getByRole('main').getByText(name, { exact: true })).toBeVisible()
+  await expect(page.getByRole('radio', { name: /^One / })).toBeChecked()
   await page.getByRole('button', { name: 'More etcd members' }).click()
   await shows('Even number of etcd members', /replicas:\s4/)
 
@@ -157,7 +156,7 @@ test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizar
   await expect(page.getByRole('main').getByText('It will not start')).toBeVisible()
   await visitor.follow('Findings')
   await expect(page.getByRole('main').getByText('3 replicas cannot share one SQLite file')).toBeVisible()
-  await visitor.click('Use deployed etcd with 3 members')
+  await visitor.click('Make it highly available')
   await expect(page.getByRole('main').getByText('It will not start')).toHaveCount(0)
   expect(await visitor.download()).toContain('replicas: 3')
 })

@@ -42,7 +42,7 @@ test('without the editor, all outputs are there and the values can be edited as 
 })
 
 test(
-  'reports missing dialogs and chart versions, does not block while loading, and keeps edits',
+  'reports missing dialogs and chart versions, and applies edits once the chart has loaded',
   { tag: '@network' },
   async ({ wizard, page }) => {
     const stopped: Route[] = []
@@ -78,7 +78,8 @@ test(
     await expect(replicas).toHaveValue('4')
     await replicas.fill('5')
     await wizard.tab(/^Manifests/)
-    await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.38\.[^]*replicas: 5/)
+    await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.38\.[^]*replicas: 4/)
+    await expect(replicas).toHaveValue('5')
     isOpen = true
     for (const route of stopped) await route.continue()
     await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.25\.[^]*replicas: 5/)

@@ -36,6 +36,8 @@ test('all steps can be used with the keyboard only', async ({ wizard, page }) =>
   await tabTo(wizard, /^etcd members/)
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('ArrowUp')
+  await tabTo(wizard, /^CPU and memory/)
+  await page.keyboard.press('Enter')
   await tabTo(wizard, /^etcd, Memory request/)
   await page.keyboard.type('512Mi')
   const values = await wizard.values()
@@ -46,22 +48,43 @@ test('all steps can be used with the keyboard only', async ({ wizard, page }) =>
 test('the focus shows the path of a field and moves nothing', async ({ wizard, page }) => {
   await wizard.open('high-availability')
   await wizard.whole()
+  await page.getByRole('button', { name: /^Leader election/ }).click()
   const last = page.getByRole('textbox', { name: 'Retry period' })
-  const before = await last.boundingBox()
+  const gap = async () =>
+    ((await last.boundingBox())?.y ?? 0) - ((await wizard.heading.boundingBox())?.y ?? 0)
+  const before = await gap()
   for (const [name, path] of [
     ['Control-plane replicas', 'replicas'],
     ['Lease duration', 'leaseDuration'],
   ] as const) {
     await page.getByLabel(name, { exact: true }).click()
     await expect(wizard.output.getByText(`statefulSet.highAvailability.${path}`)).toBeVisible()
-    expect(await last.boundingBox()).toEqual(before)
+    expect(await gap()).toBe(before)
   }
+})
+
+test('a switch stays under the pointer when its warning appears', async ({ wizard, page }) => {
+  await wizard.open('high-availability')
+  await wizard.whole()
+  await page.getByRole('button', { name: /^Pod disruption budgets/ }).click()
+  const budgets = page.getByRole('switch', { name: 'Pod disruption budgets' })
+  await budgets.scrollIntoViewIfNeeded()
+  const before = await budgets.boundingBox()
+  await budgets.click()
+  await expect(
+    page
+      .getByRole('main')
+      .getByText(/^Warning: /)
+      .first(),
+  ).toBeAttached()
+  expect((await budgets.boundingBox())?.y).toBeCloseTo(before?.y ?? 0, -0.3)
 })
 
 test('tables stay tables at 1280 by 720', async ({ wizard, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await wizard.open('high-availability')
   await wizard.whole()
+  await page.getByRole('button', { name: /^CPU and memory/ }).click()
   const [first, last] = await Promise.all(
     ['CoreDNS, CPU request', 'CoreDNS, Memory limit'].map((name) => page.getByLabel(name).boundingBox()),
   )
@@ -73,6 +96,7 @@ test('in a narrow form, components are blocks, and nothing scrolls sideways', as
   await page.setViewportSize({ width: 390, height: 844 })
   await wizard.open('high-availability')
   await wizard.whole()
+  await page.getByRole('button', { name: /^CPU and memory/ }).click()
   const [name, cell] = await Promise.all([
     page.getByRole('rowheader', { name: /^CoreDNS/ }).boundingBox(),
     page.getByRole('textbox', { name: 'CoreDNS, Memory limit' }).boundingBox(),

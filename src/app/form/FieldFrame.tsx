@@ -10,7 +10,7 @@ import { useWizard } from '../base/state/store.ts'
 import { Consequences, type InUse } from './Consequences.tsx'
 import { FindingCards, StepContext, useFindingsAt } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
-import { holdPlace } from './hold-place.ts'
+import { holdingPlace } from './hold-place.ts'
 import { HasLicenceTag, LicenceTag, tierText } from './LicenceTag.tsx'
 import { FormFrame } from './shown.ts'
 
@@ -39,8 +39,6 @@ interface FieldFrameProps {
   readonly below?: React.ReactNode
   readonly children: React.ReactNode
 }
-
-const typed = 'textarea, input:not([type=checkbox], [type=radio])'
 
 /** Safari does not focus buttons on click, so the field would lose the focus and the button would vanish under the pointer. */
 const keepFocus = (event: React.MouseEvent): void => event.preventDefault()
@@ -76,9 +74,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
       setFocus(currentTarget.contains(relatedTarget)),
     // Safari does not focus buttons on click.
     onClickCapture: mark,
-    onInputCapture: ({ target }: React.FormEvent) => {
-      if (target instanceof HTMLElement && target.matches(typed)) holdPlace(target)
-    },
+    onInputCapture: holdingPlace.onInputCapture,
     onKeyDown: (event: React.KeyboardEvent) => {
       if (event.key !== 'F1' || !props.onHelp) return
       event.preventDefault()

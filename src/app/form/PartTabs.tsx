@@ -32,7 +32,7 @@ interface PartTabsProps {
   readonly tabs: readonly ComponentTab[]
 }
 
-/** The same fields for each component. "All" is offered while their values are the same. */
+/** The same fields for each component. "All" writes to each of them. */
 export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
   const name = useId()
   const all = useMemo(() => forAll(tabs), [tabs])
@@ -49,9 +49,10 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
       )
     return all.every((entry) => !isEntryShown(entry, state) || isSame(entry))
   })
-  const options = isAlike && shown.length > 1 ? [{ value: 'all', label: messages.all() }, ...shown] : shown
+  const options = shown.length > 1 ? [{ value: 'all', label: messages.all() }, ...shown] : shown
   const wanted = useOpened(({ tab }) => tab)
-  const chosen = (options.find(({ value }) => value === wanted) ?? options[0])?.value ?? 'all'
+  const chosen =
+    (options.find(({ value }) => value === wanted) ?? (isAlike ? options : shown)[0])?.value ?? 'all'
   // Otherwise "All" would take over as soon as a typed value matches those of the other components.
   useEffect(() => {
     if (!isAlike) openPartTab(chosen)
@@ -76,6 +77,7 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
       }
     >
       <Panel>
+        {!tab && !isAlike && <PanelRow>{messages.differ()}</PanelRow>}
         <Entries key={chosen} entries={tab?.entries ?? all} />
         {elsewhere.length > 0 && (
           <PanelRow>

@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useState } from 'react'
 import { type Path, proFeatureAround } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
+import { classNames } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
-import { anchorOf, questionId } from '../../wizard/steps/pages.ts'
-import type { Decision, FieldGroup, FieldSet, StepEntry } from '../../wizard/form/step.ts'
+import { anchorOf, cellsOf, questionId } from '../../wizard/steps/pages.ts'
+import type { Decision, FieldGroup, FieldSet, FoldSet, StepEntry } from '../../wizard/form/step.ts'
 import { differsFromStart } from '../../wizard/steps/start/origin.ts'
 import { setFold, useOpened } from '../base/routing/open-field.ts'
 import { withWas } from '../base/state/running-values.ts'
@@ -12,6 +13,7 @@ import { Entries } from './Entries.tsx'
 import { FieldFindings, useFindingsAt } from './FieldFindings.tsx'
 import { HasLicenceTag, LicenceTag } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
+import { PartTable } from './PartTable.tsx'
 import styles from './Questions.module.css'
 import { FormFrame, isAsked, isEntrySet, isEntryShown } from './shown.ts'
 
@@ -78,17 +80,23 @@ function licenceOf(entries: readonly StepEntry[], state: WizardState): 'free' | 
 
 interface FoldRowProps {
   readonly group: FieldGroup
-  readonly fold: FieldSet
-  /** Shows the fields in another layout than rows. Such a fold does not open because something in it is set. */
-  readonly children?: React.ReactNode
+  readonly fold: FoldSet
+  readonly opensIfSet?: boolean
+  /** For its table. */
+  readonly className?: string | undefined
 }
 
 /** A collapsible section. It opens when something in it gets a finding. */
-export function FoldRow({ group, fold, children }: FoldRowProps): React.JSX.Element | null {
+export function FoldRow({
+  group,
+  fold,
+  className,
+  opensIfSet = true,
+}: FoldRowProps): React.JSX.Element | null {
   const id = questionId(group, fold.title)
-  const { entries } = fold
+  const entries = useMemo(() => [...cellsOf(fold.table), fold].flatMap((one) => one.entries), [fold])
   const anchors = useMemo(() => entries.map(anchorOf), [entries])
-  const asked = useWizard((state) => isAsked(fold, state))
+  const asked = useWizard((state) => isAsked({ ...fold, entries }, state))
   const isSet = useWizard((state) => countSet(entries, state) > 0)
   const value = useWizard((state) =>
     withWas(
@@ -100,7 +108,7 @@ export function FoldRow({ group, fold, children }: FoldRowProps): React.JSX.Elem
   const open = useOpened((state) => state.folds.has(id))
   const isWrong = useFindingsAt(anchors).length > 0
   const licence = useWizard((state) => licenceOf(entries, state))
-  useFirstVisit(id, entries, isSet && !children)
+  useFirstVisit(id, entries, isSet && opensIfSet)
   useEffect(() => {
     if (isWrong) setFold(id, true)
   }, [isWrong, id])
@@ -115,7 +123,14 @@ export function FoldRow({ group, fold, children }: FoldRowProps): React.JSX.Elem
       onToggle={() => setFold(id, !open)}
       whileClosed={isWrong && <FieldFindings anchors={anchors} />}
     >
-      <HasLicenceTag value={licence !== null}>{children ?? <Entries entries={entries} />}</HasLicenceTag>
+      <HasLicenceTag value={licence !== null}>
+        {fold.table && (
+          <div className={classNames(styles['table'], className)}>
+            <PartTable caption={fold.title} table={fold.table} />
+          </div>
+        )}
+        <Entries entries={fold.entries} />
+      </HasLicenceTag>
     </Fold>
   )
 }

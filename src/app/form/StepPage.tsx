@@ -1,4 +1,4 @@
-import { Fragment, memo } from 'react'
+import { memo } from 'react'
 import { t, translate } from '../../i18n/index.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Group } from '../../ui/Group.tsx'
@@ -18,7 +18,9 @@ import { AccessMethods } from './AccessMethods.tsx'
 import { Backups } from './Backups.tsx'
 import { ChartVersion } from './ChartVersion.tsx'
 import { DistroRows } from './DistroRows.tsx'
+import { FailureCards } from './FailureCards.tsx'
 import { FieldForm } from './FieldRow.tsx'
+import { holdingPlace } from './hold-place.ts'
 import { pageMessages } from './messages.ts'
 import { NodesRow } from './NodesRow.tsx'
 import { useNews } from './page-warnings.ts'
@@ -94,6 +96,8 @@ const blocks: Readonly<Record<BlockName, Block>> = {
   distro: { View: DistroRows, place: 'decisions' },
   access: { View: AccessMethods, place: 'decisions' },
   stores: { View: StoreTable, place: 'above' },
+  failures: { View: FailureCards, place: 'group' },
+  nodes: { View: NodesRow, place: 'group' },
   backups: { View: Backups, place: 'decisions' },
   'storage-class': { View: StorageClass, place: 'group' },
   'priority-class': { View: PriorityClass, place: 'group' },
@@ -151,15 +155,12 @@ const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.J
   return (
     <StepContext value={step.id}>
       <FieldForm>
-        <form noValidate onSubmit={(event) => event.preventDefault()} aria-label={title}>
+        <form {...holdingPlace} noValidate onSubmit={(event) => event.preventDefault()} aria-label={title}>
           <div className={styles['top']}>
             <FieldFindings anchors={[topOfStep]} />
           </div>
-          {step.groups.map((group, index) => (
-            <Fragment key={group.title}>
-              <GroupView group={group} />
-              {step.id === 'high-availability' && index === 0 && <NodesRow />}
-            </Fragment>
+          {step.groups.map((group) => (
+            <GroupView key={group.title} group={group} />
           ))}
         </form>
       </FieldForm>

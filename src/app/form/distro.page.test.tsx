@@ -85,7 +85,7 @@ test('a store says what it changes on other steps, and its row what it would giv
   })
   await user.click(radio(/^SQLite/))
   await form().findByText(
-    /^SQLite supports only one replica, so the others are gone\. The control plane now has the volumes: 5 Gi, default class\./,
+    /^SQLite supports only one replica, so the others are gone\. The control plane now claims 5 Gi, default class\./,
   )
   expect(values()).not.toContain('replicas: 3')
   form().getByRole('row', { name: /^Deployed etcd.*only with 3 pods.*1 more pod$/ })

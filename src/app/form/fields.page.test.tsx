@@ -15,6 +15,39 @@ const withEtcd = (statefulSet: JsonObject, controlPlane: JsonObject = {}): Confi
 })
 const members = (replicas: number): JsonObject => ({ highAvailability: { replicas } })
 
+/** Opens High availability, and one of its folds. */
+async function openFold(name: RegExp, config?: Config) {
+  const page = await openPage({ at: 'high-availability', ...(config && { config }) })
+  const button = screen.getByRole('button', { name })
+  if (button.getAttribute('aria-expanded') !== 'true') await page.user.click(button)
+  return page
+}
+
+test('one click lets two nodes fail, and each card has its figures', async () => {
+  const { user, values } = await openPage({ at: 'high-availability' })
+  screen.getByRole('radio', { name: /^None.*1 node · 2 pods$/, checked: true })
+  await user.click(await screen.findByRole('radio', { name: /^Two.*5 nodes · 11 pods$/ }))
+  expect(values()).toContain('replicas: 5')
+  await screen.findByText(/^Backing store: now Deployed etcd\. etcd now claims 5 × /)
+  await user.click(screen.getByRole('button', { name: 'Fewer CoreDNS replicas' }))
+  await screen.findByRole('radio', { name: /^One/, checked: true })
+})
+
+test('a running virtual cluster is offered only the answers that it can change to', async () => {
+  const previous = { chart: defaultConfig.chart, values: {} }
+  await openPage({
+    at: 'high-availability',
+    config: { ...defaultConfig, cluster: { ...defaultConfig.cluster, previous } },
+  })
+  await waitFor(() =>
+    expect(
+      screen
+        .getAllByRole<HTMLInputElement>('radio', { name: /Needs a new virtual cluster$/ })
+        .map(({ disabled }) => disabled),
+    ).toEqual([true, true]),
+  )
+})
+
 test('writes a typed number to the values file', async () => {
   const { user, values } = await openPage({ at: 'high-availability' })
   const replicas = screen.getByRole('spinbutton', { name: 'Control-plane replicas' })
@@ -44,7 +77,7 @@ test('warns about an even number of etcd members after one click, and fixes it w
 })
 
 test('always shows the help, and the path and Reset only with the focus', async () => {
-  const { user, values } = await openPage({ at: 'high-availability' })
+  const { user, values } = await openFold(/^Leader election/)
   const path = 'controlPlane.statefulSet.highAvailability.leaseDuration'
   screen.getByText('How long the lease is valid without renewal.')
   expect(screen.queryByText(path)).toBeNull()
@@ -61,7 +94,7 @@ test('always shows the help, and the path and Reset only with the focus', async 
 test('does not offer Reset if the default would cause a warning', async () => {
   const highAvailability = { replicas: 3, leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
   const config = withEtcd(members(3), { statefulSet: { highAvailability } })
-  const { user } = await openPage({ at: 'high-availability', config })
+  const { user } = await openFold(/^Leader election/, config)
   // The default deadline of 40 seconds would be longer than the lease.
   await user.click(screen.getByRole('textbox', { name: 'Renew deadline' }))
   expect(screen.queryByRole('button', { name: /^Reset/ })).toBeNull()
@@ -75,7 +108,7 @@ test('shows a finding about several fields once, at the field that caused it', a
     ['Lease duration', '30'],
     ['Renew deadline', '90'],
   ] as const) {
-    const { user } = await openPage({ at: 'high-availability', config })
+    const { user } = await openFold(/^Leader election/, config)
     const field = screen.getByRole('textbox', { name })
     await user.click(field)
     await user.paste(text)
@@ -86,7 +119,7 @@ test('shows a finding about several fields once, at the field that caused it', a
 })
 
 test('edits requests and limits in the table, with the defaults as placeholders', async () => {
-  const { user, values } = await openPage({ at: 'high-availability' })
+  const { user, values } = await openFold(/^CPU and memory/)
   expect(screen.getByRole('textbox', { name: 'CoreDNS, Memory limit' }).getAttribute('placeholder')).toBe(
     '170Mi',
   )
@@ -125,7 +158,7 @@ const priorities = ({ overrides }: Config): readonly unknown[] =>
   )
 const isChosen = (name: string): boolean => screen.getByRole<HTMLInputElement>('radio', { name }).checked
 
-test('"All" writes each component, and is offered only while they are alike', async () => {
+test('"All" writes each component, and says so if they differ', async () => {
   const { user, config } = await openPage({ at: 'scheduling', config: withEtcd(members(3)) })
   await user.click(screen.getByRole('radio', { name: 'All' }))
   await user.type(screen.getByLabelText('Priority class'), 'high')
@@ -133,9 +166,10 @@ test('"All" writes each component, and is offered only while they are alike', as
   await user.click(screen.getByRole('radio', { name: 'etcd' }))
   await user.type(screen.getByLabelText('Priority class'), 'er')
   expect(priorities(config())).toEqual(['high', 'higher', 'high'])
-  expect(screen.queryByRole('radio', { name: 'All' })).toBeNull()
   await user.keyboard('{Backspace}{Backspace}{Backspace}')
   expect(priorities(config())).toEqual(['high', 'hig', 'high'])
+  await user.click(screen.getByRole('radio', { name: 'All' }))
+  screen.getByText(/^The components differ/)
 })
 
 test('shows the error of a component whose tab is closed, and opens the tab of a field', async () => {
@@ -188,7 +222,12 @@ test.each<[string, Readonly<Record<string, string>>]>([
   ],
   ['persistence', { Size: '10Gi', 'Storage class': 'fast-ssd' }],
 ])('shows the settings of the high availability guide by their names in %s', async (at, expected) => {
-  await openPage({ at, config: { ...defaultConfig, overrides: guide } })
+  const { user } = await openPage({ at, config: { ...defaultConfig, overrides: guide } })
+  for (const closed of screen.queryAllByRole('button', {
+    name: /^(?:CPU|Leader|Pod disruption)/,
+    expanded: false,
+  }))
+    await user.click(closed)
   const shown = Object.keys(expected).map((name) => {
     const [field] = screen.getAllByLabelText<HTMLInputElement>(name, { selector: 'input, select' })
     return [name, field?.value || field?.placeholder]

@@ -12,9 +12,8 @@ let held: { readonly field: Element; readonly end: () => void } | null = null
  * Keeps a field at its place on the screen until it loses the focus, while findings appear or vanish above it. The scroll anchoring of
  * browsers is not enough: Safari has none, and the others stop at both ends of the page.
  */
-export function holdPlace(field: HTMLElement): void {
+function holdPlace(field: HTMLElement): void {
   if (held?.field === field) return
-  held?.end()
   // A long text area scrolls inside its frame.
   const outline = (field.localName === 'textarea' && field.parentElement) || field
   const scroller = scrollerOf(outline)
@@ -22,6 +21,7 @@ export function holdPlace(field: HTMLElement): void {
   if (!scroller || !(content instanceof HTMLElement)) return
   const top = (): number => outline.getBoundingClientRect().top
   let place = top()
+  held?.end()
   const room = { above: 0, below: 0 }
 
   const restore = (): void => {
@@ -58,4 +58,19 @@ export function holdPlace(field: HTMLElement): void {
   observer.observe(scroller, { childList: true, characterData: true, subtree: true })
   scroller.addEventListener('scroll', onScroll)
   field.addEventListener('blur', onLeave)
+  // The room that was made for the last field is gone.
+  restore()
+}
+
+const holdIf =
+  (controls: string) =>
+  ({ target }: React.SyntheticEvent): void => {
+    const control = target instanceof Element && target.closest<HTMLElement>(controls)
+    if (control) holdPlace(control)
+  }
+
+/** Props for an element whose controls keep their place, whether they are typed into or clicked. */
+export const holdingPlace = {
+  onInputCapture: holdIf('input, select, textarea'),
+  onClickCapture: holdIf('[data-path] button'),
 }

@@ -21,6 +21,7 @@ export const formMessages = {
   resetOf: (field: string) => t`Reset ${field}`,
   changed: (count: number) => (count === 0 ? t`defaults` : t`${count} changed`),
   all: () => t`All`,
+  differ: () => t`The components differ. This shows the control plane, and a change applies to all of them.`,
   component: () => t`Component`,
   templates: () => t`Helm evaluates {{ }} in this field`,
   templateSupport: () =>
@@ -36,7 +37,7 @@ export const pageMessages = {
     distro: () => t`Which Kubernetes does the virtual cluster run?`,
     access: () => t`How do people and tools reach the API?`,
     'backing-store': () => t`Where does the virtual cluster keep its objects?`,
-    'high-availability': () => t`How many failures should the API survive?`,
+    'high-availability': () => t`How many nodes may fail at the same time?`,
     scheduling: () => t`Which nodes should the control plane run on?`,
     persistence: () => t`Which volumes hold the data?`,
     'pods-and-image': () => t`Which images and pod settings does the control plane use?`,

@@ -49,7 +49,7 @@ test('sets aside only the settings that conflict with a preset', async () => {
   await waitFor(() => expect(config().start.presetId).toBe('throw-away'))
   expect(config().overrides).toMatchObject(overrides)
   await user.click(radio(/^Highly available/))
-  await screen.findByText(/^1 of your settings is set aside, and returns if you switch back\.$/)
+  await screen.findByText('This also changes what you entered for CoreDNS replicas.')
   expect(config().overrides).toMatchObject({
     sync,
     controlPlane: { coredns: { deployment: { replicas: 2 } } },

@@ -10,6 +10,7 @@ export type ControlName =
   | 'chart'
   | 'distro'
   | 'store'
+  | 'failures' // none, one or two
 
 export interface Answer {
   readonly type: 'answer'

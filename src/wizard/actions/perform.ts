@@ -1,6 +1,9 @@
-import { apply, type Config, type Patch, type Store, topologyOf } from '../../core/index.ts'
+import { apply, type Config, deploymentModeOf, type Patch, topologyOf } from '../../core/index.ts'
+import { replicasPath } from '../form/components.ts'
+import { editAt } from '../form/conditions.ts'
 import { backingStoreChoice } from '../steps/backing-store/choice.ts'
 import { answerForChart, answerForDistro, chartsOfAnswer, versionChoice } from '../steps/distro/version.ts'
+import { answerForFailures, failureChoice } from '../steps/high-availability/choice.ts'
 import { optionChoice, presetChoice, teamChoice, toMode, toPlatform } from '../steps/start/choices.ts'
 import { namePatch, withCircumstances } from '../steps/start/circumstances.ts'
 import type { Action, Answer } from './action.ts'
@@ -22,6 +25,7 @@ function answered(config: Config, { control, answer }: Omit<Answer, 'type'>, cha
   if (control === 'chart' || control === 'distro')
     return choose(config, versionChoice, versions[control](config, answer), charts)
   if (control === 'store') return choose(config, backingStoreChoice, answer, charts)
+  if (control === 'failures') return choose(config, failureChoice, answerForFailures(config, answer), charts)
   return choose(config, control === 'preset' ? presetChoice : optionChoice(control), answer, charts)
 }
 
@@ -31,19 +35,29 @@ function edited(config: Config, { chart, ...patch }: Patch, charts: Charts): Con
   return chart === undefined ? next : answered(next, { control: 'chart', answer: chart }, charts)
 }
 
-/** The one store that the values enable; null if there are several. */
-function storeOf(config: Config, charts: Charts): Store | null {
-  const { declared, stores } = topologyOf(inputOf(config, charts).view.effective, config.chart)
-  return stores.length > 1 ? null : declared
-}
-
-/** A fix that gives a new cluster another store first chooses it, so that the volume and the replicas go along. */
+/**
+ * A fix that gives a new cluster another store first chooses it, so that the volume and the replicas go along. If it replaces SQLite to have
+ * several replicas, it is the answer that one node may fail.
+ */
 function fixed(config: Config, patch: Patch, charts: Charts): Config {
-  const [store, answer] = [config, apply(config, { ...patch, chart: config.chart })].map((one) =>
-    storeOf(one, charts),
-  )
-  const isMoved = store && answer && config.cluster.previous === null && !config.release.isUpgrade
-  return edited(isMoved ? choose(config, backingStoreChoice, answer, charts) : config, patch, charts)
+  const topology = (one: Config) => topologyOf(inputOf(one, charts).view.effective, one.chart)
+  const [before, after] = [topology(config), topology(apply(config, { ...patch, chart: config.chart }))]
+  const isNew = config.cluster.previous === null && !config.release.isUpgrade
+  if (!isNew || before.stores.length > 1 || after.stores.length > 1) return edited(config, patch, charts)
+  const isScaled =
+    before.declared === 'sqlite' &&
+    after.declared !== 'sqlite' &&
+    after.replicas > 1 &&
+    !deploymentModeOf(config)
+  const from = isScaled
+    ? withEdits(inputOf(config, charts), [editAt(replicasPath('controlPlane'), undefined)])
+    : config
+  // "One" chooses deployed etcd by itself, and then remembers SQLite.
+  const stored =
+    isScaled && after.declared === 'deployed-etcd'
+      ? from
+      : choose(from, backingStoreChoice, after.declared, charts)
+  return edited(isScaled ? choose(stored, failureChoice, 'one', charts) : stored, patch, charts)
 }
 
 const patchOf = ({ patch }: Extract<Action, { patch: unknown }>, config: Config): Patch =>

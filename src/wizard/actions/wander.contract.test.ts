@@ -67,7 +67,7 @@ function keepsPromise(config: Config, [step]: readonly [Move, Move]): Trial {
   const [one, answer] = clickOf(config, step) ?? []
   if (!one || answer === undefined || !isValid(config)) return null
   const next = one.click(config, answer)
-  const isStart = /^(?:preset|platform|option|store|chart|distro)/.test(one.name)
+  const isStart = /^(?:preset|platform|option|store|failures|chart|distro)/.test(one.name)
   const idle = diff(inputOf(next).view.minimal, next.overrides).filter(
     ({ path }) => !isStart && !equals(get(next.overrides, path), get(config.overrides, path)),
   )
@@ -121,8 +121,8 @@ test('the volume and high availability follow the store, also past one that has 
 
 /** Controls that decide the same settings. */
 const related = [
-  /^(?:preset|store|volume|disruption-budgets)$/,
-  /^(?:preset|nodes-.*|zones-.*|api-access|scheme)$/,
+  /^(?:preset|store|failures|volume|disruption-budgets)$/,
+  /^(?:preset|failures|nodes-.*|zones-.*|api-access|scheme)$/,
   /^(?:platform|scheme|api-access)$/,
   /^(?:distro|chart|kubernetes-minor)$/,
   /^(?:quota|default-limits)$/,

@@ -18,6 +18,7 @@ import { pages, questionsOf } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
 import { allPresets, mainPresets, others } from '../steps/start/presets.ts'
 import type { ChoiceInput, StepEntry, TextEntry } from '../form/step.ts'
+import { failureAnswer, failureAnswers } from '../steps/high-availability/failures.ts'
 import { setUps } from '../set-ups/index.ts'
 import { storeIn, stores } from '../steps/backing-store/stores.ts'
 import { startAnswers } from '../steps/start/promises.ts'
@@ -153,6 +154,7 @@ export function controlsOf(config: Config): readonly Control[] {
       chart,
       minors.filter((one) => isAtLeast(one, from)),
     ),
+    control('failures', failureAnswer(input), failureAnswers),
     control('store', storeIn(input.view.effective), idsOf(stores)),
     ...[...(hasScheme ? [schemeChoice] : []), ...entries, ...synced].map((entry) =>
       control(

@@ -15,7 +15,8 @@ import type { ChoiceEntry, ConfigTest, Lens } from './step.ts'
 /** Components with their own pods. */
 export type PartId = 'controlPlane' | 'etcd' | 'coredns'
 
-const homes: Readonly<Record<PartId, string>> = {
+/** The dotted path of the workload of each component. */
+export const homes: Readonly<Record<PartId, string>> = {
   controlPlane: 'controlPlane.statefulSet',
   etcd: 'controlPlane.backingStore.etcd.deploy.statefulSet',
   coredns: 'controlPlane.coredns.deployment',
@@ -44,10 +45,12 @@ export const nodeRules: Readonly<Record<PartId, ChoiceEntry>> = {
   }),
 }
 
+export const replicasPath = (part: PartId): string =>
+  part === 'coredns' ? `${homes.coredns}.replicas` : `${homes[part]}.highAvailability.replicas`
+
 /** Number of pods of a component. */
 export function replicasOf(effective: JsonObject, part: PartId): number {
-  const path = part === 'coredns' ? `${homes.coredns}.replicas` : `${homes[part]}.highAvailability.replicas`
-  const value = valueAt(effective, path)
+  const value = valueAt(effective, replicasPath(part))
   return typeof value === 'number' ? value : 1
 }
 

@@ -189,6 +189,12 @@ export interface ComponentTable {
   readonly rows: readonly ComponentRow[]
 }
 
+/** Fields that are hidden until it is opened. */
+export interface FoldSet extends FieldSet {
+  /** Shown above the other fields. */
+  readonly table?: ComponentTable
+}
+
 /** The fields of one component. Fields with the same title are the same setting in each component. */
 export interface ComponentTab {
   readonly title: string
@@ -202,6 +208,8 @@ export type BlockName =
   | 'distro' // the distributions, in place of the decisions
   | 'access' // the ways to reach the API, in place of the decisions
   | 'stores' // table of the backing stores
+  | 'failures' // how many nodes may fail
+  | 'nodes' // what to do about missing nodes
   | 'backups' // the decisions, followed by a link to the runbook
   | 'storage-class' // manifests of storage classes that do not exist yet
   | 'priority-class'
@@ -216,7 +224,7 @@ export interface FieldGroup {
   readonly decisions?: readonly Decision[]
   readonly table?: ComponentTable
   readonly tabs?: readonly ComponentTab[]
-  readonly folds?: readonly FieldSet[]
+  readonly folds?: readonly FoldSet[]
   /** A few words after the title: `3 volumes`. */
   readonly note?: (config: Config, view: View) => string
   /** Whether only screen readers need the title. */

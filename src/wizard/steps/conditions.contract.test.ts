@@ -4,7 +4,15 @@ import { describe } from '../../core/chart/catalog/fields.ts'
 import { defaultConfig } from '../../core/config.ts'
 import { type Config, type JsonObject, partialView } from '../../core/index.ts'
 import { hasFields, pages } from './pages.ts'
-import type { CellEntry, ConfigTest, FieldEntry, FieldGroup, ComponentRow, Step, Suggestion } from '../form/step.ts'
+import type {
+  CellEntry,
+  ConfigTest,
+  FieldEntry,
+  FieldGroup,
+  ComponentRow,
+  Step,
+  Suggestion,
+} from '../form/step.ts'
 
 interface Setup {
   readonly minor: string
@@ -20,7 +28,10 @@ async function inputOf({ minor, overrides = {} }: Setup) {
     typeof part === 'function' || (part.when?.(config, view) ?? true)
   const questionsOf = ({ decisions = [], table, tabs = [], folds = [] }: FieldGroup) => [
     ...decisions.map((one) => ({ ...one, entries: [...one.entries, ...(one.more ?? [])] })),
-    ...(table?.rows ?? []).filter(holds).flatMap(({ cells }) => Object.values(cells).filter(hasFields)),
+    ...[table, ...folds.map((one) => one.table)]
+      .flatMap((one) => one?.rows ?? [])
+      .filter(holds)
+      .flatMap(({ cells }) => Object.values(cells).filter(hasFields)),
     ...tabs,
     ...folds,
   ]

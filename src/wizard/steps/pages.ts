@@ -2,11 +2,13 @@ import type { Config, Path, View } from '../../core/index.ts'
 import type {
   CellEntry,
   ChoiceEntry,
+  ComponentTable,
   ConfigTest,
   StepEntry,
   FieldEntry,
   FieldGroup,
   FieldSet,
+  FoldSet,
   Step,
 } from '../form/step.ts'
 import { accessStep } from './access/step.ts'
@@ -36,7 +38,7 @@ export const pages: readonly Step[] = [
 
 /** The fields of one question, table cell, tab or fold. */
 interface Placed {
-  /** Unique ID: the group, followed by the title or by row and column. */
+  /** The group, followed by the title or by row and column. */
   readonly id: string
   /** Empty for a cell of a table. */
   readonly title: string
@@ -61,18 +63,27 @@ export function* questionsOf(group: FieldGroup): Generator<Placed> {
       entries: [...entries, ...more],
       when: [group.when, when],
     }
-  for (const row of group.table?.rows ?? [])
-    for (const [column, cell] of Object.entries(row.cells))
-      if (hasFields(cell))
-        yield {
-          id: questionId(group, row.id, column),
-          title: '',
-          entries: cell.entries,
-          when: [group.when, row.when, cell.when],
-        }
-  for (const { title, entries, when } of [...(group.tabs ?? []), ...(group.folds ?? [])])
-    yield { id: questionId(group, title), title, entries, when: [group.when, when] }
+  for (const { id, ...cell } of cellsOf(group.table))
+    yield { ...cell, id: questionId(group, id), when: [group.when, ...cell.when] }
+  for (const { title, entries, when, table } of [
+    ...(group.tabs ?? []),
+    ...(group.folds ?? []),
+  ] as readonly FoldSet[]) {
+    const id = questionId(group, title)
+    for (const cell of cellsOf(table)) yield { ...cell, id, when: [group.when, when, ...cell.when] }
+    yield { id, title, entries, when: [group.when, when] }
+  }
 }
+
+/** The cells of a table that contain fields. */
+export const cellsOf = (table: ComponentTable | undefined): readonly Placed[] =>
+  (table?.rows ?? []).flatMap((row) =>
+    Object.entries(row.cells).flatMap(([column, cell]) =>
+      hasFields(cell)
+        ? { id: `${row.id}/${column}`, title: '', entries: cell.entries, when: [row.when, cell.when] }
+        : [],
+    ),
+  )
 
 /** All fields of a step in page order, including those that are hidden. */
 export const fieldsOf = ({ groups }: Step): readonly FieldEntry[] =>

@@ -291,7 +291,7 @@ export const haSqliteReplicas: Rule = {
     'loft-sh/vcluster pkg/config/validation.go@v0.36.1',
     'loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1',
   ],
-  check({ topology, deployed, minor, deploymentMode, convertedFrom }) {
+  check({ topology, deployed, minor, deploymentMode, convertedFrom, isPage }) {
     const { store, declared, stores, replicas } = topology
     if (declared !== 'sqlite' || replicas <= 1 || (store !== 'sqlite' && minor === 20)) return []
     if (convertedFrom && store !== 'sqlite')
@@ -311,7 +311,8 @@ export const haSqliteReplicas: Rule = {
       ]
     const off = stores.map((name) => editFix.unset(storeSwitch[name]))
     const toEtcd = fix.confirm(
-      t`Use deployed etcd with 3 members`,
+      // The page also keeps the pods apart and adds disruption budgets.
+      isPage && !deployed ? t`Make it highly available` : t`Use deployed etcd with 3 members`,
       ...off,
       editFix.set(paths.deployedEtcdEnabled, true),
       editFix.set(paths.etcdReplicas, 3),

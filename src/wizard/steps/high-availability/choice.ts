@@ -1,0 +1,118 @@
+import { apply, type Config, equals, type JsonObject, mergeAll, topologyOf } from '../../../core/index.ts'
+import { type Charts, type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
+import { choose } from '../../actions/choose.ts'
+import { homes, nodeRules, type PartId, replicasPath } from '../../form/components.ts'
+import { editAt, hasEtcdPods, isOn, valueAt, withValue } from '../../form/conditions.ts'
+import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
+import { backingStoreChoice } from '../backing-store/choice.ts'
+import { storeIn } from '../backing-store/stores.ts'
+import { deployedEtcd, dnsReplicas, fastClaim, productionResources, spreadOut } from '../start/parts.ts'
+import { presetInputOf } from '../start/write.ts'
+import { budgetSwitch, withoutBudgets } from './budgets.ts'
+import { failureAnswer, failureAnswers } from './failures.ts'
+import { runsDnsPods } from './step.ts'
+
+/** The answer "None" with SQLite. It is one of its own, so that the way back from "One" also leads back to that store. */
+const single = 'sqlite'
+
+/** The pods of each component with which exactly so many nodes may fail. Components without pods are left out. */
+function countsFor({ config, view }: ChoiceInput, failures: number): readonly (readonly [PartId, number])[] {
+  const [hasEtcd, hasDns] = [hasEtcdPods(config, view), runsDnsPods(config, view)]
+  const members = 2 * failures + 1
+  // Three replicas are the usual number, as long as another component sets the limit.
+  const isLimited = hasEtcd || (hasDns && !isOn('privateNodes.enabled')(config, view))
+  const usual = failures > 0 && isLimited ? 3 : failures + 1
+  return [
+    ['controlPlane', storeIn(view.effective) === 'embedded-etcd' ? members : usual],
+    ...(hasEtcd ? [['etcd', members] as const] : []),
+    ...(hasDns ? [['coredns', failures + 1] as const] : []),
+  ]
+}
+
+/** What the starting point "Highly available" writes for a component, besides its number of pods. */
+function usualSettings(part: PartId, config: Config): JsonObject {
+  const ground = presetInputOf(config)
+  if (part === 'etcd') return { controlPlane: { backingStore: deployedEtcd(ground) } }
+  if (part === 'coredns') return { controlPlane: { coredns: dnsReplicas(2, ground) } }
+  const statefulSet = {
+    resources: productionResources(config.chart),
+    scheduling: spreadOut('vcluster', ground),
+    ...(storeIn(config.overrides) === 'embedded-etcd' && { persistence: fastClaim('10Gi', ground) }),
+  }
+  return { controlPlane: { statefulSet } }
+}
+
+const scheduling = (part: PartId): readonly string[] =>
+  ['affinity', 'topologySpreadConstraints'].map(
+    (key) => `${homes[part]}${part === 'coredns' ? '' : '.scheduling'}.${key}`,
+  )
+
+/** One pod needs no rules that keep it away from others. Those that the user wrote stay. */
+const withOnePod = (values: JsonObject, part: PartId, usual: JsonObject): JsonObject =>
+  scheduling(part)
+    .filter((path) => equals(valueAt(values, path), valueAt(usual, path)))
+    .reduce((all, path) => withValue(all, path, undefined), values)
+
+/** Several replicas cannot share one existing volume, and members of embedded etcd cannot do without one. */
+function withOwnVolumes(values: JsonObject): JsonObject {
+  const persistence = `${homes.controlPlane}.persistence`
+  const isUnclaimed = valueAt(values, `${persistence}.volumeClaim.enabled`) === false
+  const claimed = isUnclaimed ? withValue(values, `${persistence}.volumeClaim.enabled`, undefined) : values
+  return withValue(claimed, `${persistence}.dataVolume`, undefined)
+}
+
+function answered(config: Config, entry: ChoiceEntry, answer: string, charts: Charts): Config {
+  const input = inputOf(config, charts)
+  return entry.read(input) === answer ? config : withEdits(input, entry.write(input, answer))
+}
+
+function withPods(config: Config, [part, count]: readonly [PartId, number], charts: Charts): Config {
+  const { overrides } = config
+  const usual = usualSettings(part, config)
+  const wasSingle = Number(valueAt(overrides, replicasPath(part)) ?? 1) < 2
+  // The user's values win, and their keys keep their order.
+  const filled = wasSingle ? mergeAll([overrides, usual, overrides]) : overrides
+  const next = apply(config, { overrides: count > 1 ? filled : withOnePod(overrides, part, usual) })
+  const counted = withEdits(inputOf(next, charts), [editAt(replicasPath(part), count)])
+  return count > 1 ? answered(counted, nodeRules[part], 'always', charts) : counted
+}
+
+/** How many nodes may fail: the store, the replicas, their anti-affinity and the disruption budgets. */
+export const failureChoice: FormChoice = {
+  id: 'failures',
+  read: (input) => {
+    const answer = failureAnswer(input)
+    return answer === 'none' && storeIn(input.view.effective) === 'sqlite' ? single : answer
+  },
+  write: ({ config, view }, answer, charts) => {
+    const failures = Math.max(
+      0,
+      failureAnswers.findIndex((one) => one === answer),
+    )
+    const { declared } = topologyOf(view.effective, config.chart)
+    const store =
+      answer === single
+        ? single
+        : declared === single && (failures > 0 || answer === 'none')
+          ? 'deployed-etcd'
+          : declared
+    const stored = choose(config, backingStoreChoice, store, charts)
+    const next = countsFor(inputOf(stored, charts), failures).reduce(
+      (at, pods) => withPods(at, pods, charts),
+      stored,
+    )
+    if (failures === 0) return apply(next, { overrides: withoutBudgets(next.overrides) })
+    const input = inputOf(apply(next, { overrides: withOwnVolumes(next.overrides) }), charts)
+    return withEdits(input, budgetSwitch.write(input, 'on'))
+  },
+}
+
+/** The answer of `failureChoice` that a card stands for. */
+export function answerForFailures({ aside, overrides }: Config, card: string): string {
+  if (card !== 'none') return card
+  const last = aside.find(
+    ({ choice, answer }) => choice === failureChoice.id && [single, card].includes(answer),
+  )
+  const store = storeIn(overrides)
+  return store === single || (last?.answer === single && store === 'deployed-etcd') ? single : card
+}
