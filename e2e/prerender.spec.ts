@@ -1,4 +1,4 @@
-import { type Browser, expect, type Page, test } from '@playwright/test'
+import { type Browser, expect, type Page, type Route, test } from '@playwright/test'
 
 const nothing = (): void => {}
 
@@ -53,6 +53,7 @@ for (const viewport of [
     await painted(page)
     // Findings are loaded later and are not part of the prerendered page.
     await page.route(/\/engine-[^/]*\.js$/, () => {})
+    await page.route(/\.woff2$/, () => {})
     const seen = (): Promise<readonly unknown[][]> =>
       page.evaluate(() =>
         [...document.querySelectorAll('header *, nav *, main section:first-of-type *')].map((element) => {
@@ -90,6 +91,45 @@ for (const viewport of [
     await page.context().close()
   })
 
+for (const width of [1440, 390])
+  test(`the fonts follow the scripts, and nothing jumps when they arrive, ${width} pixels wide`, async ({
+    browser,
+    baseURL,
+  }) => {
+    const { page, release } = await held(browser, baseURL, { viewport: { width, height: 900 } })
+    const fonts = (): Promise<readonly string[]> =>
+      page.evaluate(() =>
+        [...document.fonts]
+          .filter(({ family, status }) => /Inter|JetBrains/.test(family) && status !== 'unloaded')
+          .map(({ status }) => status),
+      )
+    const tops = (): Promise<readonly number[]> =>
+      page.locator('main legend').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().y))
+    await page.goto('./', { waitUntil: 'commit' })
+    await painted(page)
+    expect(await fonts()).toEqual([])
+    const before = await tops()
+    release()
+    await expect.poll(fonts).toEqual(['loaded', 'loaded'])
+    expect(await tops()).toEqual(before)
+    await page.context().close()
+  })
+
+test('the editor measures its font again when that arrives late', async ({ page }) => {
+  const fonts: Route[] = []
+  await page.route(/\.woff2$/, (route) => void fonts.push(route))
+  await page.goto('./', { waitUntil: 'commit' })
+  // Until then, the editor has a font with clearly other widths.
+  await page.addStyleTag({ content: ':root:root { --mono-installed: serif }' })
+  const line = page.locator('.monaco-editor .view-line > span').first()
+  await line.waitFor()
+  await Promise.all(fonts.map((route) => route.continue()))
+  await page.evaluate(() => document.fonts.ready.then(() => {}))
+  const digits = page.locator('.monaco-editor .line-numbers').first()
+  // Four digits of 7.5 pixels.
+  await expect.poll(async () => (await digits.boundingBox())?.width).toBe(30)
+})
+
 test('the page keeps the choices and the scroll position of the prerendered one', async ({
   browser,
   baseURL,
@@ -99,7 +139,7 @@ test('the page keeps the choices and the scroll position of the prerendered one'
   await painted(page)
   const form = page.locator('main > :first-child')
   await form.evaluate((part) => part.scrollTo(0, 40))
-  await page.getByRole('radio', { name: 'Amazon EKS' }).check()
+  await page.getByRole('radio', { name: /^EKS/ }).check()
   await page.getByRole('radio', { name: /^Throw-away/ }).check()
   release()
   await expect(page.locator('#root[data-prerendered]')).toHaveCount(0)

@@ -8,7 +8,7 @@ import { isAllowed, shippedPackages } from './build/notices.ts'
  */
 
 /** Before adding more, decide whether they are needed, then raise this number and add the reason to ARCHITECTURE.md. */
-const most = 36
+const most = 38
 
 const root = join(import.meta.dirname, '..')
 const packages = shippedPackages(root)

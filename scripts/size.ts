@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { defaultConfig } from '../src/core/config.ts'
@@ -75,6 +75,10 @@ const total = (files: readonly string[]): number => files.reduce((sum, file) => 
 /** Translations for the page; the worker has its own files with them. */
 const german = (file: string): string[] => [manifest[`src/i18n/de/${file}`]?.file ?? '']
 
+const fonts = readdirSync(join(dist, 'assets'))
+  .filter((file) => file.endsWith('.woff2'))
+  .map((file) => `assets/${file}`)
+
 /** The first load has a hard limit. What loads later has about 15 % of room, so that a budget catches an accidental import, not a sentence. */
 const rows = [
   {
@@ -83,6 +87,7 @@ const rows = [
     budget: 122,
   },
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
+  { what: 'fonts, after first paint', bytes: total(fonts), budget: 100 },
   { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 100 },
   { what: 'fields of the form, after first paint', bytes: total(form), budget: 65 },
   { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },

@@ -116,14 +116,14 @@ export function shippedPackages(root: string, folders: readonly string[] = ['.']
 /** The packages that the sources import, without those of tests and of types. */
 function importedPackages(folder: string): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /\.tsx?$/.test(file) && !/\.(test|bench|arbitrary|fixture|setup|d)\.tsx?$/.test(file),
+    (file) => /\.(tsx?|css)$/.test(file) && !/\.(test|bench|arbitrary|fixture|setup|d)\.tsx?$/.test(file),
   )
   const imported = files.flatMap((file) => {
     const text = readFileSync(join(folder, file), 'utf8').replaceAll(
       /^(?:import|export) type\b[^'"]*'.*/gm,
       '',
     )
-    return [...text.matchAll(/(?:\bfrom |^import |\bimport\()'((?:@[\w-]+\/)?[\w-]+)[/']/gm)]
+    return [...text.matchAll(/(?:\bfrom |^import |\b(?:import|url)\()'((?:@[\w-]+\/)?[\w-]+)[/']/gm)]
   })
   return imported.map(([, name = '']) => name)
 }
@@ -139,6 +139,7 @@ const allowed = new Set([
   'CC0-1.0',
   'ISC',
   'MIT',
+  'OFL-1.1',
   'Unlicense',
 ])
 

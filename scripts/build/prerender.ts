@@ -37,9 +37,11 @@ function unknownClasses(html: string, styles: string): readonly string[] {
 function inlineStyles(html: string, styles: string): string {
   const link = /<link rel="stylesheet"([^>]*)>/
   if (!link.test(html)) throw new Error('The page has no style sheet')
+  // The page is one folder above the style sheet.
+  const moved = styles.replaceAll('url(./', 'url(./assets/')
   return html.replace(
     link,
-    (_, rest: string) => `<style>${styles}</style>\n    <link rel="stylesheet" disabled${rest}>`,
+    (_, rest: string) => `<style>${moved}</style>\n    <link rel="stylesheet" disabled${rest}>`,
   )
 }
 

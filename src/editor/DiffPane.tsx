@@ -30,7 +30,7 @@ const options: NonNullable<Parameters<typeof monaco.editor.createDiffEditor>[1]>
   scrollBeyondLastLine: false,
   fontSize: 12.5,
   lineHeight: 18,
-  fontFamily: 'ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace',
+  fontFamily: 'var(--mono)',
   fontLigatures: false,
   renderLineHighlight: 'none',
   fixedOverflowWidgets: true,

@@ -41,7 +41,7 @@ export function createEditor(host: HTMLElement, label: string, canWrite: boolean
     scrollBeyondLastLine: false,
     fontSize: 12.5,
     lineHeight: 18,
-    fontFamily: 'ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace',
+    fontFamily: 'var(--mono)',
     fontLigatures: false,
     tabSize: 2,
     insertSpaces: true,
