@@ -31,7 +31,6 @@ test('switching a node off shows the same results as the table', async ({ wizard
   await expect(picture.getByRole('status')).toHaveText(
     'etcd has 1 of 3 members, and needs 2. DNS is down too.',
   )
-  await picture.getByRole('button', { name: 'Restore nodes' }).click()
   await picture.getByRole('button', { name: 'What if…' }).click()
   await expect(wizard.heading).toBeFocused()
   await page.getByRole('main').getByRole('button', node).click()
@@ -49,13 +48,25 @@ test('switching a node off shows the same results as the table', async ({ wizard
   await expect(answers).toContainText('Are deleted, possibly with their volumes')
 })
 
-test('in a low window, the diagram keeps its nodes and its height', async ({ wizard, page }) => {
+test('in a low window, the diagram keeps its nodes and its height, also with an error', async ({
+  wizard,
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await wizard.open()
   await wizard.whole()
   const picture = page.getByRole('region', { name: 'What will run' })
   await expect(picture.getByRole('button', { name: /^Node 1/ })).toBeInViewport({ ratio: 1 })
-  await expect.poll(async () => (await picture.boundingBox())?.height).toBe(164)
+  const height = async (): Promise<number | undefined> => (await picture.boundingBox())?.height
+  await expect.poll(height).toBe(172)
+  await page.locator('.monaco-editor .view-line', { hasText: 'cpu: 2000m' }).first().click()
+  await page.keyboard.press('End')
+  await page.keyboard.press('Enter')
+  await page.keyboard.insertText('memroy: 8Gi')
+  const headline = picture.getByRole('alert')
+  await expect(headline).toHaveText('Line 12: "memroy" is not a resource')
+  expect((await headline.boundingBox())?.height).toBeLessThan(24)
+  expect(await height()).toBe(172)
 })
 
 /** Three etcd members on different nodes, but not necessarily in different zones. */
@@ -80,6 +91,7 @@ const apartByNode = {
         },
       },
       backingStore: { etcd: { embedded: { enabled: true } } },
+      coredns: { deployment: { replicas: 2 } },
     },
   },
 }

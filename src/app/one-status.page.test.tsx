@@ -138,9 +138,8 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     if (status.errors === 0) return
     const installation = installationOf(config, view)
     expect(status.tone).toBe('error')
-    expect(installation ? headlineOf(status, worstCaseOf(installation)).title : status.title).toBe(
-      status.title,
-    )
+    const { tone, title } = installation ? headlineOf(status, worstCaseOf(installation)) : status
+    expect([tone, title === status.title || title.includes(' is down: ')]).toEqual(['error', true])
     expect(steps.map(({ summary }) => summary).join()).not.toMatch(/survives/i)
   })
   fc.assert(agree, { numRuns: 8 })

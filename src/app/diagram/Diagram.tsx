@@ -21,7 +21,7 @@ const totalIn = memoSelector(({ view }) => footprint(view.manifests, view.effect
 /** Deferred like the pods, so that the headline always describes the pods that are shown. */
 const statusIn = memoSelector(({ view, config }) => readiness(view, config))
 
-/** Diagram above the values: the pods in the worst placement that their rules allow, what the API survives, and the footprint. */
+/** Diagram above the values: the pods in the worst placement that their rules allow, what the API and DNS survive, and the footprint. */
 export default function Diagram(): React.JSX.Element {
   const machines = useDeferredSelector(machinesIn)
   const status = useDeferredSelector(statusIn)
@@ -58,16 +58,18 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
   return (
     <Picture
       headline={headline}
-      action={drawn && <Action isDown={failure !== null} onRestore={() => setFailure(null)} />}
+      action={drawn && <WhatIfLink onOpen={() => setFailure(null)} />}
       isStale={isFaulty || !installation}
       isBusy={status.state === 'loading'}
       effect={effect?.detail ?? ''}
       foot={
-        isFaulty
-          ? last && messages.lastWorking()
-          : isCrowded
-            ? messages.worst()
-            : installation && <Totals total={total} hint={canFail ? messages.clickNode() : ''} />
+        isFaulty ? (
+          last && <span>{messages.lastWorking()}</span>
+        ) : isCrowded ? (
+          <span>{messages.worst()}</span>
+        ) : (
+          installation && <Totals total={total} hint={canFail ? messages.clickNode() : ''} />
+        )
       }
     >
       {drawn && (
@@ -83,26 +85,20 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
   )
 })
 
-interface ActionProps {
-  readonly isDown: boolean
-  readonly onRestore: () => void
-}
-
-/** Opens What if, or restores the nodes that were clicked. One button does both, so that it keeps the focus. */
-function Action({ isDown, onRestore }: ActionProps): React.JSX.Element {
+function WhatIfLink({ onOpen }: { readonly onOpen: () => void }): React.JSX.Element {
   const here = useHere()
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (here !== largeView && takesFocusBack()) button.current?.focus()
   }, [here])
   const onClick = (): void => {
-    // Also before What if, which would otherwise show a node that was clicked on another step.
-    onRestore()
-    if (!isDown) openWhatIf(here)
+    // What if would otherwise show a node that was clicked on another step.
+    onOpen()
+    openWhatIf(here)
   }
   return (
     <Button ref={button} variant="link" onClick={onClick}>
-      {isDown ? messages.restoreNodes() : messages.whatIf()}
+      {messages.whatIf()}
     </Button>
   )
 }

@@ -46,9 +46,9 @@ test.each([
 ])('%d bytes are %s', (bytes, text) => expect(shortBytes(bytes)).toBe(text))
 
 test('lists the figures', () =>
-  expect(figuresOf(etcd({})).map(({ value, unit }) => `${value} ${unit}`)).toEqual([
+  expect(figuresOf(etcd({})).map(({ value, unit }) => `${value} ${unit}`.trim())).toEqual([
     '3 pods',
     '0 CPU',
     '0 memory',
-    '0 disk',
+    'no disk',
   ]))

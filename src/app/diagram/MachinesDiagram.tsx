@@ -1,11 +1,12 @@
 import { useState } from 'react'
 import { answersWithout, machinesVerdict, machineTitle } from '../../core/cluster/failures/index.ts'
 import type { Machine, Machines, Readiness } from '../../core/index.ts'
-import { t } from '../../i18n/index.ts'
 import { isBlocked } from './headline.ts'
 import { messages } from './messages.ts'
 import { type GridCell, type GridColumn, type GridRow, maxGridColumns, NodeGrid } from './NodeGrid.tsx'
 import { Picture } from './Picture.tsx'
+
+const rows: readonly GridRow[] = [{ kind: 'controlPlane' }, { kind: 'workloads' }]
 
 const cellsOf = (machines: readonly Machine[]): readonly GridCell[] => [
   { count: machines.filter(({ isControlPlane }) => isControlPlane).length },
@@ -28,10 +29,6 @@ export function MachinesDiagram({ machines, status, isFaulty }: MachinesProps): 
   const off = clicked.filter((name) => canFail && shown.some((one) => one.name === name))
   const toggle = (name: string): void =>
     setClicked(off.includes(name) ? off.filter((one) => one !== name) : [...off, name])
-  const rows: readonly GridRow[] = [
-    { kind: 'controlPlane', title: messages.parts.controlPlane() },
-    { kind: 'workloads', title: t`Workloads` },
-  ]
   const columns = shown.map((machine): GridColumn => ({
     kind: 'node',
     title: machineTitle(machines, machine),
@@ -52,7 +49,7 @@ export function MachinesDiagram({ machines, status, isFaulty }: MachinesProps): 
       headline={canFail ? headline : status}
       isStale={isFaulty}
       effect={workloads ? `${workloads.title}: ${workloads.text}.` : ''}
-      foot={canFail && messages.clickNode()}
+      foot={canFail && <span>{messages.clickNode()}</span>}
     >
       <NodeGrid rows={rows} columns={columns} />
     </Picture>

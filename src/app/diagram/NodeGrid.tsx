@@ -6,9 +6,10 @@ import { messages } from './messages.ts'
 import styles from './NodeGrid.module.css'
 
 export interface GridRow {
-  readonly title: string
-  /** Decides the colour of its chips. `note`: the row continues the title above it. */
-  readonly kind: PlacedComponent | 'workloads' | 'note'
+  /** Decides the name and colour of its chips. */
+  readonly kind: PlacedComponent | 'workloads'
+  /** The backing store inside its pods, which gets a second line. */
+  readonly store?: string | undefined
 }
 
 /** The pods of one row on one node. */
@@ -16,10 +17,8 @@ export interface GridCell {
   readonly count: number
   /** `crowded`: their node is a single point of failure. `lost`: they run, but cannot work. */
   readonly state?: 'crowded' | 'lost' | undefined
-  /** Size of the volume: `10 Gi`. */
-  readonly disk?: string | undefined
-  /** What happens to them after a failure, in place of the size. */
-  readonly fate?: string | undefined
+  /** The size of the volume, or what happens to them after a failure. */
+  readonly note?: string | undefined
 }
 
 export interface GridColumn {
@@ -38,8 +37,11 @@ export interface GridColumn {
   readonly onClick?: (() => void) | undefined
 }
 
-/** More columns would be too narrow to click on a phone. */
-export const maxGridColumns = 7
+/** More columns would be too narrow for the names of the pods on a phone. */
+export const maxGridColumns = 6
+
+/** How many named chips fit side by side. Pods that would need more room become one chip with their number. */
+const maxChips = 9
 
 interface NodeGridProps {
   readonly rows: readonly GridRow[]
@@ -47,42 +49,35 @@ interface NodeGridProps {
   readonly large?: boolean | undefined
 }
 
-/** One row for each component, one column for each node, one chip for each pod. */
+/** One box for each node, one named chip for each pod. */
 export function NodeGrid({ rows, columns, large }: NodeGridProps): React.JSX.Element {
-  const inUse = useFieldInUse(({ part }) => part)
+  const room = Math.min(3, maxChips / columns.length)
   return (
     <div className={classNames(styles['grid'], large && styles['large'])}>
-      <div className={styles['names']} aria-hidden="true">
-        <span />
-        {rows.map(({ title, kind }) => (
-          <span
-            key={kind}
-            className={classNames(kind === 'note' && styles['note'], kind === inUse && styles['inUse'])}
-          >
-            {title}
-          </span>
-        ))}
-      </div>
       {columns.map((column, index) => (
         // Workers in a faulty file may have the same name.
         // oxlint-disable-next-line react/no-array-index-key
-        <Column key={index} rows={rows} column={column} />
+        <Column key={index} {...{ rows, column, room }} />
       ))}
     </div>
   )
 }
 
-function Column({
-  rows,
-  column,
-}: Pick<NodeGridProps, 'rows'> & { readonly column: GridColumn }): React.JSX.Element {
+interface ColumnProps extends Pick<NodeGridProps, 'rows'> {
+  readonly column: GridColumn
+  /** How many chips fit side by side. */
+  readonly room: number
+}
+
+const counted = (count: number, name: string): string => (count > 1 ? `${count} × ${name}` : name)
+
+function Column({ rows, column, room }: ColumnProps): React.JSX.Element {
   const { title, word, name, zone, off, kind, cells, onClick } = column
+  const filled = rows.map((row, index) => ({ ...row, count: 0, ...cells[index] }))
   const pods =
-    rows
-      .flatMap((row, index) => {
-        const count = cells[index]?.count ?? 0
-        return count === 0 ? [] : [count > 1 ? `${count} × ${row.title}` : row.title]
-      })
+    filled
+      .filter(({ count }) => count > 0)
+      .map((row) => counted(row.count, messages.parts[row.kind]()))
       .join(', ') || messages.empty()
   const className = classNames(
     styles['column'],
@@ -96,10 +91,11 @@ function Column({
         <span className={styles['name']}>
           <bdi>{name}</bdi>
         </span>
-        {off ? <b className={styles['word']}>{off}</b> : zone && <span>· {zone}</span>}
+        {off ? <b>{off}</b> : zone && <span>· {zone}</span>}
+        {kind === 'node' && !off && <Icon name="off" size={13} />}
       </span>
-      {rows.map((row, index) => (
-        <Chips key={row.kind} kind={row.kind} cell={cells[index] ?? { count: 0 }} />
+      {filled.map((row) => (
+        <Chips key={row.kind} {...row} room={room} />
       ))}
     </>
   )
@@ -122,29 +118,33 @@ function Column({
   )
 }
 
-/** More pods in a cell become one chip with their number. */
-const maxChips = 5
+/** For chips that are too narrow for the full name. */
+const shortNames = { controlPlane: 'API', etcd: 'etcd', coredns: 'DNS', workloads: 'pods' } as const
 
-function Chips({
-  kind,
-  cell: { count, state, disk, fate },
-}: Pick<GridRow, 'kind'> & { readonly cell: GridCell }): React.JSX.Element {
-  const className = classNames(styles['chips'], count > 0 && styles[state ?? kind])
-  if (count > maxChips)
-    return (
-      <span className={className}>
-        <span className={styles['chip']}>{count}</span>
-      </span>
-    )
-  const label = count === 1 && (fate ?? disk)
+function Chips(props: GridRow & GridCell & Pick<ColumnProps, 'room'>): React.JSX.Element {
+  const { kind, store, count, state, note, room } = props
+  const isInUse = useFieldInUse(({ part }) => part === kind)
+  const [chips, each] = count > room ? [1, count] : [count, 1]
+  const className = classNames(
+    styles['chips'],
+    styles[state ?? kind],
+    store && styles['tall'],
+    isInUse && styles['inUse'],
+  )
+  const remark = count === 1 && note && <span className={styles['note']}>{note}</span>
   return (
     <span className={className}>
-      {Array.from({ length: count }, (_, index) => (
+      {Array.from({ length: chips }, (_, index) => (
         <span key={index} className={styles['chip']}>
-          {label && (
-            <span className={styles['label']}>
-              {!fate && <Icon name="disk" size={11} />}
-              {label}
+          <span className={styles['line']}>
+            <span className={styles['full']}>{counted(each, messages.parts[kind]())}</span>
+            <span className={styles['short']}>{counted(each, shortNames[kind])}</span>
+            {!store && remark}
+          </span>
+          {store && (
+            <span className={classNames(styles['line'], styles['note'])}>
+              <span>{store}</span>
+              {remark}
             </span>
           )}
         </span>

@@ -42,7 +42,7 @@ export function Picture(props: PictureProps): React.JSX.Element {
         )}
         {action}
       </div>
-      <div className={classNames(isStale && styles['stale'])} inert={isStale}>
+      <div className={classNames(styles['drawing'], isStale && styles['stale'])} inert={isStale}>
         {children}
       </div>
       <div className={styles['foot']}>
@@ -53,8 +53,8 @@ export function Picture(props: PictureProps): React.JSX.Element {
   )
 }
 
-const Reason = ({ line, reason }: FileProblem): React.JSX.Element => (
-  <p className={styles['reason']} role="alert">
+const Reason = ({ line, reason, gist }: FileProblem): React.JSX.Element => (
+  <p role="alert" title={reason}>
     <VerdictLine tone="error">
       {line !== null && (
         <>
@@ -64,7 +64,7 @@ const Reason = ({ line, reason }: FileProblem): React.JSX.Element => (
           {': '}
         </>
       )}
-      {reason}
+      {gist ?? reason}
     </VerdictLine>
   </p>
 )

@@ -5,7 +5,6 @@ import {
   nodesOff,
   outcomeOf,
   place,
-  type PlacedComponent,
   type PlannedInstallation,
   type Pod,
   podsHit,
@@ -53,11 +52,11 @@ export function PodGrid(props: PodGridProps): React.JSX.Element {
       const own = here.filter(({ workload }) => workload.part === kind)
       const isHit = own.some(({ name }) => hit.includes(name))
       const isCrowded = !failure && own.some(({ name }) => crowded.includes(name))
+      const hasFate = large && failure && (isOff || isHit)
       return {
         count: own.length,
         state: isHit || (stranded === kind && !isOff) ? 'lost' : isCrowded ? 'crowded' : undefined,
-        disk: disks[own[0]?.workload.name ?? ''],
-        fate: large && failure && (isOff || isHit) ? fateOf(own, installation, failure) : undefined,
+        note: hasFate ? fateOf(own, installation, failure) : disks[own[0]?.workload.name ?? ''],
       }
     })
   const waiting = pods.filter(({ node }) => !node)
@@ -99,15 +98,18 @@ export function PodGrid(props: PodGridProps): React.JSX.Element {
   return <NodeGrid rows={rows} columns={columns} large={large} />
 }
 
-function rowsOf({ workloads, store }: PlannedInstallation): readonly GridRow[] {
-  const row = (kind: PlacedComponent): readonly GridRow[] =>
-    workloads.some(({ part }) => part === kind) ? [{ kind, title: messages.parts[kind]() }] : []
-  const etcd = row('etcd')
-  const isEmbedded = store === 'embedded-etcd' && etcd.length === 0
+const storesInside: Partial<Record<PlannedInstallation['store'], string>> = {
+  sqlite: 'SQLite',
+  'embedded-etcd': 'etcd',
+}
+
+function rowsOf({ store, workloads }: PlannedInstallation): readonly GridRow[] {
+  const hasEtcd = workloads.some(({ part }) => part === 'etcd')
+  const inside = hasEtcd ? undefined : storesInside[store]
   return [
-    ...row('controlPlane'),
-    ...(isEmbedded ? [{ kind: 'note', title: messages.withEtcd() } as const] : etcd),
-    ...row('coredns'),
+    { kind: 'controlPlane', store: inside },
+    ...(hasEtcd ? [{ kind: 'etcd' } as const] : []),
+    { kind: 'coredns' },
   ]
 }
 

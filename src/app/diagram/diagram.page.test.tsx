@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { hostClusterOf, readHost } from '../../core/cluster/host/index.ts'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
-import { openPage } from '../page.fixture.tsx'
+import { openPage, visitPage } from '../page.fixture.tsx'
 
 const threeOfEach: Config = {
   ...defaultConfig,
@@ -35,11 +35,11 @@ test('resets a simulated failure when the step changes and never touches the val
   const { user, step, values } = await openPage({ config: threeOfEach, at: 'scheduling' })
   const shown = await picture()
   const before = values()
-  await user.click(within(shown).getByRole('button', { name: /^Node 2/ }))
-  expect(shown.textContent).toContain('Without node 2, the API keeps working')
+  await user.click(within(shown).getByRole('button', { name: /^Node 3/ }))
+  expect(shown.textContent).toContain('Without node 3, the API keeps working')
   expect(
     within(shown)
-      .getByRole('button', { name: /^Node 2/ })
+      .getByRole('button', { name: /^Node 3/ })
       .getAttribute('aria-pressed'),
   ).toBe('true')
   expect(values()).toBe(before)
@@ -94,7 +94,7 @@ test('invents no node if none of the real ones can run the pods', async () => {
   const cluster = { ...defaultConfig.cluster, ...hostClusterOf(read.facts) }
   await openPage({ config: { ...defaultConfig, host: read.facts, cluster } })
   const shown = await picture()
-  expect(shown.textContent).toContain('It will not start')
+  expect(shown.textContent).toContain('The API is down: too few nodes')
   expect(within(shown).queryByRole('button', { name: /^Node/ })).toBeNull()
 })
 
@@ -105,4 +105,44 @@ test('keeps the last picture, with a message, if Helm rejects the values', async
   expect(await within(shown).findByText('Helm rejects this file')).toBeTruthy()
   expect((await within(shown).findByRole('alert')).textContent).toMatch(/^Line \d+: .*nonsense/)
   expect(shown.querySelector('[inert]')?.textContent).toContain('Control plane')
+})
+
+const set = (path: string, value: number | string): void =>
+  dispatchEdit({ edits: [{ op: 'set', path: path.split('.'), value }] })
+
+test('names the line and the reason of an error in a few words', async () => {
+  await openPage()
+  const shown = await picture()
+  set('controlPlane.statefulSet.resources.limits.memroy', '8Gi')
+  const alert = await within(shown).findByRole('alert')
+  expect(alert.textContent).toMatch(/^Line \d+: "memroy" is not a resource$/)
+})
+
+test('draws a component without replicas, and says what is down', async () => {
+  await openPage({ config: threeOfEach })
+  const shown = await picture()
+  set('controlPlane.statefulSet.highAvailability.replicas', 0)
+  await within(shown).findByText('The API is down: the control plane has 0 replicas')
+  within(shown).getByRole('button', { name: /^Node 1: 3 × etcd, CoreDNS/ })
+  expect(shown.querySelector('[inert]')).toBeNull()
+})
+
+test('says that DNS is down without the node of its only pod', async () => {
+  const { user } = await visitPage()
+  const shown = await picture()
+  set('controlPlane.coredns.deployment.replicas', 1)
+  await within(shown).findByText('DNS may not survive a failed node')
+  await user.click(within(shown).getByRole('button', { name: /CoreDNS/ }))
+  expect(shown.textContent).toContain('Without node 1, DNS is down')
+})
+
+test('shows two known nodes, and the pods that wait for a third', async () => {
+  const { config } = await visitPage()
+  const shown = await picture()
+  const read = readHost(output.slice(0, output.indexOf('\n\n')))
+  if (!read.ok) throw new Error(read.message)
+  dispatchEdit({ host: read.facts, cluster: { ...config().cluster, ...hostClusterOf(read.facts) } })
+  await within(shown).findByRole('figure', { name: 'Pending: Control plane, etcd' })
+  expect(within(shown).getAllByRole('button', { name: /^worker-0/ })).toHaveLength(2)
+  expect(shown.querySelector('[inert]')).toBeNull()
 })

@@ -23,7 +23,11 @@ export const figuresOf = ({ pods, cpu, memory, storage }: Footprint): readonly F
   },
   { value: shortNumber(cpu), unit: 'CPU', title: t`CPU requests of these pods` },
   { value: shortBytes(memory), unit: t`memory`, title: t`Memory requests of these pods` },
-  { value: shortBytes(storage), unit: t`disk`, title: t`Total size of all volume claims` },
+  {
+    value: storage === 0 ? '' : shortBytes(storage),
+    unit: storage === 0 ? t`no disk` : t`disk`,
+    title: t`Total size of all volume claims`,
+  },
 ]
 
 interface FootprintFigure {

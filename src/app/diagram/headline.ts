@@ -19,8 +19,9 @@ export type PictureHeadline = Pick<Readiness, 'tone' | 'title'>
 export const isBlocked = ({ state }: Readiness): boolean =>
   state === 'refused' || state === 'broken' || state === 'unplaced' || state === 'unfilled'
 
-/** The headline of the diagram: the status if it would not run, else what a failed node does. A risk whose warning is muted has no colour. */
+/** The headline of the diagram: what is down, the status if it would not run, or else what a failed node does. A risk whose warning is muted has no colour. */
 export function headlineOf(readiness: Readiness, worst: WorstCase): PictureHeadline {
+  if (worst.tone === 'error' && readiness.state !== 'refused') return worst
   if (isBlocked(readiness)) return readiness
   return worst.tone === 'warning' && readiness.state !== 'warnings' ? { ...worst, tone: 'plain' } : worst
 }
@@ -60,10 +61,9 @@ export function withoutNodes(
     const detail = dns.state === 'down' ? `${reason} ${messages.dnsDown()}` : reason
     return { tone: 'error', title: messages.without.down(what), detail }
   }
-  if (!api.seconds) return { tone: 'ok', title: messages.without.works(what), detail: messages.podsRunOn() }
-  return {
-    tone: 'ok',
-    title: messages.without.partly(what, api.seconds[1]),
-    detail: `${messages.someCallsFail()} ${messages.podsRunOn()}`,
-  }
+  const detail = `${messages.podsRunOn()} ${messages.clickAgain()}`
+  if (dns.state === 'down' && !installation.hasOwnNodes)
+    return { tone: 'error', title: messages.without.dns(what), detail }
+  const title = api.seconds ? messages.without.partly(what, api.seconds[1]) : messages.without.works(what)
+  return { tone: 'ok', title, detail }
 }

@@ -9,8 +9,8 @@ export const messages = {
   notYet: () => t`Failures can be simulated once this is resolved.`,
   findings: () => t`Findings`,
   whatIf: () => t`What if…`,
-  restoreNodes: () => t`Restore nodes`,
   line: (line: number) => t`Line ${line}`,
+  unknown: (key: string) => t`"${key}" is not a setting`,
   lastWorking: () => t`The last file that worked.`,
   restoreFile: () => t`Restore the last valid file`,
   cleanUp: () => t`Clean up the copied text`,
@@ -23,16 +23,16 @@ export const messages = {
   zoneAndNodes: (zone: string, nodes: number) =>
     nodes === 1 ? t`Zone ${zone} · 1 node` : t`Zone ${zone} · ${nodes} nodes`,
   moreNodes: (count: number) => (count === 1 ? t`1 more node` : t`${count} more nodes`),
-  pending: () => t`No node`,
+  pending: () => t`Pending`,
   holds: (place: string, pods: string) => t`${place}: ${pods}. Switch off`,
   empty: () => t`empty`,
   off: () => t`down`,
   drained: () => t`drained`,
-  withEtcd: () => t`with etcd`,
   parts: {
     controlPlane: () => t`Control plane`,
     etcd: () => 'etcd',
     coredns: () => 'CoreDNS',
+    workloads: () => t`Workloads`,
   },
 
   moves: () => t`moves`,
@@ -45,9 +45,9 @@ export const messages = {
     works: (what: string) => t`Without ${what}, the API keeps working`,
     partly: (what: string, seconds: number) => t`Without ${what}, the API recovers within ${seconds} s`,
     down: (what: string) => t`Without ${what}, the API is down`,
+    dns: (what: string) => t`Without ${what}, DNS is down`,
     lost: (what: string) => t`Without ${what}, all data is lost`,
   },
-  someCallsFail: () => t`Until then, some calls fail.`,
   noQuorum: (left: number, members: number, needed: number) =>
     t`etcd has ${left} of ${members} members, and needs ${needed}.`,
   dnsDown: () => t`DNS is down too.`,
@@ -55,6 +55,7 @@ export const messages = {
   podsDeleted: () => t`Running pods are deleted.`,
   footprint: () => t`Footprint`,
   explain: () => t`Explain these figures`,
+  clickAgain: () => t`Click the node to restore it.`,
   clickNode: () => t`Click a node to fail it.`,
 
   running: () => t`Running virtual clusters`,
