@@ -82,7 +82,7 @@ test.describe('on a wide screen', () => {
   }) => {
     const visitor = new Visitor(page)
     await wizard.open()
-    await visitor.choose('Google GKE')
+    await visitor.choose('GKE')
     await expect(wizard.output.getByText('# Highly available on Google GKE, vCluster 0.38')).toBeVisible()
     await expect(wizard.output.getByText('Survives one failed node')).toBeVisible()
     expect(await shareOf(page, wizard.output)).toBeGreaterThan(0.33)
@@ -167,7 +167,7 @@ test.describe('on a phone', () => {
   test('creates a development cluster', async ({ wizard, page }) => {
     const visitor = new Visitor(page)
     await wizard.open()
-    await visitor.choose('Amazon EKS')
+    await visitor.choose('EKS')
     await visitor.choose('Small')
     await visitor.follow('Result')
     await expect(wizard.output.getByText('# Small on Amazon EKS, vCluster 0.38')).toBeVisible()
@@ -186,7 +186,7 @@ test('gives a team what it needs behind a quota and network isolation, and its I
 }) => {
   const visitor = new Visitor(page)
   await wizard.open()
-  await visitor.choose('Amazon EKS')
+  await visitor.choose('EKS')
   await visitor.follow('Workloads')
   await wizard.whole()
   for (const need of ['Ingresses', 'Storage classes', 'Real nodes']) await visitor.switchOn(need)

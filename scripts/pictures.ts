@@ -9,7 +9,7 @@ await withSite(async (browser, url) => {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme })
     await page.goto(url)
     await page.getByTestId('code-pane').waitFor()
-    await page.getByRole('radio', { name: 'Google GKE' }).click()
+    await page.getByRole('radio', { name: /^GKE/ }).click()
     // Waits until the notice and the highlights of recent changes are gone.
     await page.mouse.move(0, 0)
     await page.waitForTimeout(9000)

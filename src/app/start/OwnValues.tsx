@@ -4,7 +4,7 @@ import { ownValuesText } from '../../wizard/steps/summaries.ts'
 import { tryAction } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
 import { useWizard } from '../base/state/store.ts'
-import styles from './Presets.module.css'
+import styles from './Options.module.css'
 
 interface OwnValuesProps {
   readonly answer: string
@@ -25,7 +25,9 @@ export default function OwnValues({ answer, isChosen }: OwnValuesProps): React.J
         checked={isChosen}
         onChange={() => chooseStart('preset', answer)}
       />
-      <b>{t`Your own values`}</b> <span>{ownValuesText(partialView(own, catalog), own)}</span>
+      <span>
+        {t`Your own values`} <small>{ownValuesText(partialView(own, catalog), own)}</small>
+      </span>
     </label>
   )
 }

@@ -3,13 +3,14 @@ import { hostlessPresets, platformOfMode } from '../../wizard/steps/start/preset
 import { useComingAnswer } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
 import { messages } from './messages.ts'
-import styles from './StartStep.module.css'
+import styles from './Cards.module.css'
 
-const places = ['kind', 'eks', 'gke', 'aks', 'openshift', 'bare-metal', 'other'] as const
+/** The empty answer stands for an unknown platform. */
+const places = ['kind', 'eks', 'gke', 'aks', 'openshift', 'bare-metal', 'other', ''] as const
 
-/** Platforms without a tile of their own, such as k3s, run on the user's servers. */
-const placeOf = (platform: Platform | null): Platform | null =>
-  platform && (places.find((id) => id === platform) ?? 'bare-metal')
+/** Platforms without a card of their own, such as k3s, run on the user's servers. */
+const placeOf = (platform: Platform | null): Platform | '' =>
+  places.find((id) => id === (platform ?? '')) ?? 'bare-metal'
 
 /** Where the virtual cluster will run, which decides about storage and warnings. */
 export function PlaceQuestion({ config }: { readonly config: Config }): React.JSX.Element {
@@ -21,7 +22,7 @@ export function PlaceQuestion({ config }: { readonly config: Config }): React.JS
       <fieldset className={styles['places']}>
         <legend>{messages.where()}</legend>
         {places.map((id) => (
-          <label key={id}>
+          <label key={id} className={styles['card']}>
             <input
               type="radio"
               name="start-platform"
@@ -29,8 +30,7 @@ export function PlaceQuestion({ config }: { readonly config: Config }): React.JS
               checked={(coming ?? place) === id}
               onChange={() => chooseStart('platform', id)}
             />
-            <span>{messages.places[id]()}</span>
-            {id === 'kind' && <small>{messages.thisComputer()}</small>}
+            <b>{messages.places[id]()[0]}</b> <small>{messages.places[id]()[1]}</small>
           </label>
         ))}
       </fieldset>
@@ -51,12 +51,12 @@ function DeploymentModes({
   const from = hostlessPresets.find(({ deploymentMode }) => deploymentMode === own)?.from ?? ''
   const isMissing = !isAtLeast(config.chart, from)
   return (
-    <fieldset className={styles['places']}>
+    <fieldset className={styles['cards']}>
       <legend>{messages.how()}</legend>
       {([null, own] as const).map((deploymentMode) => {
         const [title, note] = messages.deploymentModes[deploymentMode ?? place]()
         return (
-          <label key={deploymentMode}>
+          <label key={deploymentMode} className={styles['card']}>
             <input
               type="radio"
               name="start-way"
@@ -64,8 +64,7 @@ function DeploymentModes({
               disabled={deploymentMode !== null && isMissing}
               onChange={() => chooseStart('mode', deploymentMode ?? '')}
             />
-            <span>{title}</span>
-            <small>{deploymentMode !== null && isMissing ? messages.from(from) : note}</small>
+            <b>{title}</b> <small>{deploymentMode !== null && isMissing ? messages.from(from) : note}</small>
           </label>
         )
       })}

@@ -1,14 +1,12 @@
 import { type Config, isAtLeast, deploymentModeOf } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
+import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { RichText } from '../../ui/Text.tsx'
 import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
-import { LazyPart } from '../base/components/LazyPart.tsx'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { actionCode, useComingAnswer } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
 import { useDeepSelector } from '../base/state/store.ts'
-import styles from './Presets.module.css'
+import styles from './Cards.module.css'
 import { messages } from './messages.ts'
 
 /** Diagrams of the starting points: boxes are pods, and a line marks those that store the state. */
@@ -64,21 +62,10 @@ function Drawing({ of }: { readonly of: Point }): React.JSX.Element | null {
   )
 }
 
-const marks = { b: (words: string) => <b>{words}</b> }
-
 /** Resources that a starting point needs from the host cluster. */
-export function Needs({ of: { disk, nodes } }: { readonly of: Point['needs'] }): React.JSX.Element {
-  const figures = [messages.nodes(nodes), messages.disk(String(disk))]
-  return (
-    <span className={styles['needs']}>
-      {figures.map((text) => (
-        <span key={text}>
-          <RichText text={text} marks={marks} />
-        </span>
-      ))}
-    </span>
-  )
-}
+export const Needs = ({ of: { disk, nodes } }: { readonly of: Point['needs'] }): React.JSX.Element => (
+  <span className={styles['needs']}>{`${messages.nodes(nodes)} · ${messages.disk(disk)}`}</span>
+)
 
 /** In place of the figures, which may no longer be true. */
 export const Edited = (): React.JSX.Element => <span className={styles['needs']}>{messages.edited()}</span>
@@ -109,14 +96,14 @@ function Preset(props: ChoiceProps): React.JSX.Element {
   const { point, chosen } = props
   const isEdited = useStart().isEdited && point.id === chosen
   return (
-    <label className={styles['card']}>
+    <label className={classNames(styles['card'], styles['preset'])}>
       <Radio {...props} />
       <Drawing of={point} />
       <span className={styles['tick']}>
         <Icon name="check" size={12} />
       </span>
       <b>{translate(point.title)}</b>
-      <span className={styles['summary']}>{translate(point.summary)}</span>
+      <small>{translate(point.summary)}</small>
       {isEdited ? <Edited /> : !point.deploymentMode && <Needs of={point.needs} />}
     </label>
   )
@@ -133,25 +120,20 @@ export function useStart() {
   return { ...start, chosen: coming ?? start.chosen }
 }
 
-const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), null)
-
 /** The most common starting points. They apply immediately. */
 export function Presets({ config }: { readonly config: Config }): React.JSX.Element {
   const { chart } = config
-  const { chosen, own } = useStart()
+  const { chosen } = useStart()
   const deploymentMode = deploymentModeOf(config)
   return (
-    <fieldset>
+    <fieldset className={styles['cards']}>
       <legend>{messages.need()}</legend>
-      <div className={styles['cards']}>
-        {(deploymentMode
-          ? hostlessPresets.filter((point) => point.deploymentMode === deploymentMode)
-          : mainPresets
-        ).map((point) => (
-          <Preset key={point.id} {...{ point, chosen, chart }} />
-        ))}
-      </div>
-      <LazyPart quiet>{own !== null && <OwnValues answer={own} isChosen={own === chosen} />}</LazyPart>
+      {(deploymentMode
+        ? hostlessPresets.filter((point) => point.deploymentMode === deploymentMode)
+        : mainPresets
+      ).map((point) => (
+        <Preset key={point.id} {...{ point, chosen, chart }} />
+      ))}
     </fieldset>
   )
 }

@@ -29,6 +29,7 @@ const Problems = lazyAfterPaint(() => import('./Problems.tsx'))
 const Diagram = lazyAfterPaint(() => import('../diagram/Diagram.tsx'))
 const TeamStarts = lazyWithPreload(() => import('./TeamStarts.tsx'), null)
 const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), null)
+const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), null)
 const MoreStarts = lazyWithPreload(() => import('./MoreStarts.tsx'))
 const Restrictions = lazyWithPreload(() => import('./Restrictions.tsx'))
 const Purpose = lazyWithPreload(() => import('../base/components/Purpose.tsx'), null)
@@ -51,22 +52,25 @@ function HostNeeds(): React.JSX.Element {
 const titles = (list: readonly { readonly title: string }[]): string =>
   list.map(({ title }) => translate(title)).join(', ')
 
-/** The starting points that few people need. */
-function MoreFold(): React.JSX.Element {
-  const presetId = useStart().chosen
+/** The answers without a card: the user's own values, and the starting points that few people need. */
+function OtherStarts({ hasHost }: { readonly hasHost: boolean }): React.JSX.Element {
+  const { chosen, own } = useStart()
   const isOpen = useMore()
-  const chosen = others.filter(({ id }) => id === presetId)
+  const title = titles(others.filter(({ id }) => id === chosen))
   return (
     <Panel className={styles['folds']}>
-      <Fold
-        title={messages.others()}
-        value={titles(chosen) || `${titles(others.slice(0, 3))}, …`}
-        isSet={chosen.length > 0}
-        open={isOpen}
-        onToggle={() => openMore(!isOpen)}
-      >
-        <MoreStarts />
-      </Fold>
+      <LazyPart quiet>{own !== null && <OwnValues answer={own} isChosen={own === chosen} />}</LazyPart>
+      {hasHost && (
+        <Fold
+          title={messages.others()}
+          value={title || `${titles(others.slice(1, 4))}, …`}
+          isSet={title !== ''}
+          open={isOpen}
+          onToggle={() => openMore(!isOpen)}
+        >
+          <MoreStarts />
+        </Fold>
+      )}
     </Panel>
   )
 }
@@ -117,7 +121,7 @@ export function StartStep(): React.JSX.Element {
       <ChoiceNote control="mode" step="start" />
       <Presets config={config} />
       {!others.some(({ id }) => id === config.start.presetId) && <ChoiceNote control="preset" step="start" />}
-      {deploymentMode === null && <MoreFold />}
+      <OtherStarts hasHost={deploymentMode === null} />
       {deploymentMode === null && <HostNeeds />}
       {deploymentMode === 'standalone' && <MachineCount config={config} />}
       {teamFile && <TeamStarts file={teamFile} />}

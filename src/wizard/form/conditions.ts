@@ -119,7 +119,7 @@ export const platforms: readonly { readonly id: Platform; readonly title: string
   { id: 'gke', title: 'GKE' },
   { id: 'aks', title: 'AKS' },
   { id: 'openshift', title: 'OpenShift' },
-  { id: 'bare-metal', title: 'On premises' },
+  { id: 'bare-metal', title: 'Bare metal' },
   { id: 'k3s', title: 'k3s' },
   { id: 'rke2', title: 'RKE2' },
   { id: 'talos', title: 'Talos' },

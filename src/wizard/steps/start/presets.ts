@@ -83,14 +83,14 @@ export const others: readonly Preset[] = [
   },
   {
     id: 'own-nodes',
-    title: 'Own nodes',
+    title: 'Private nodes',
     summary: 'Workloads run on nodes in your private network. Needs vCluster Platform.',
     from: '0.26',
     needs: { disk: 60, nodes: 3 },
   },
   {
     id: 'own-database',
-    title: 'Own database',
+    title: 'External database',
     summary: 'PostgreSQL or MySQL stores the state. Needs vCluster Platform, paid.',
     needs: { disk: 0, nodes: 3 },
     blank: {
@@ -100,7 +100,7 @@ export const others: readonly Preset[] = [
   },
   {
     id: 'own-etcd',
-    title: 'Own etcd',
+    title: 'External etcd',
     summary: 'An etcd cluster that you run stores the state.',
     from: '0.25',
     needs: { disk: 0, nodes: 3 },
@@ -108,7 +108,7 @@ export const others: readonly Preset[] = [
   },
   {
     id: 'own-volume',
-    title: 'Own volume',
+    title: 'Existing volume',
     summary: 'Mounts an existing volume claim. Limited to one pod.',
     needs: { disk: 0, nodes: 1 },
     blank: { path: 'controlPlane.statefulSet.persistence.dataVolume', title: 'Enter the claim name' },

@@ -229,3 +229,11 @@ test.each(hostlessPresets)(
     }
   },
 )
+
+test.each(['Own nodes', 'Own database', 'Own etcd', 'Own volume'])(
+  'recognises the earlier title %s',
+  (title) => {
+    const first = `# ${title} on Amazon EKS, vCluster 0.38`
+    expect([isHeading(first), revisedHeading(first, {})]).toEqual([true, '# For vCluster 0.38'])
+  },
+)
