@@ -100,3 +100,27 @@ test.each([[[]], [['preset: try-out']]])('a visit to Docker changes no starting 
   const start = clicked(firstVisit(), ...clicks)
   expect(resultOf(viaDocker(start))).toEqual(resultOf(clicked(start, 'platform: eks')))
 })
+
+test.each([
+  ['size', '50Gi'],
+  ['storageClass', 'fast'],
+  ['retentionPolicy', 'Delete'],
+])('the %s of the volume follows the data to another store', (key, value) => {
+  const claim = `statefulSet.persistence.volumeClaim.${key}`
+  const etcd = typed(firstVisit(), `controlPlane.backingStore.etcd.deploy.${claim}`, value)
+  expect(at(clicked(etcd, 'store: sqlite'), `controlPlane.${claim}`)).toBe(value)
+})
+
+test.each([
+  ['ha', 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled', false],
+  ['ha', 'controlPlane.coredns.deployment.replicas', 1],
+  ['try-out', 'controlPlane.statefulSet.persistence.volumeClaim.enabled', false],
+  ['try-out', replicas, 0],
+  ['throw-away', 'controlPlane.statefulSet.persistence.volumeClaim.enabled', true],
+])('%s does not keep its promise if %s is %s', (preset, path, value) => {
+  const chosen = clicked(firstVisit(), `preset: ${preset}`)
+  expect(startOf(typed(chosen, path, value))?.chosen).toBe(`own:${preset}`)
+})
+
+test('a typed value that equals its default is not kept', () =>
+  expect(at(typed(firstVisit(), replicas, 1), replicas)).toBeUndefined())

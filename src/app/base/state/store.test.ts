@@ -82,3 +82,12 @@ test('derives everything for an edit that follows within that frame', () => {
   expect(current().complete).toBeNull()
   expect(current().view.findings.map(({ severity }) => severity)).toContain('error')
 })
+
+test('the keys in one field are one undo step, and the next field is another', () => {
+  for (const name of ['a', 'ab']) dispatch({ type: 'name', name }, { undoGroup: 'name' })
+  for (const value of [2, 3]) typeReplicas(value)
+  undo()
+  expect([current().config.overrides, current().config.release.name]).toEqual([{}, 'ab'])
+  undo()
+  expect(current().config).toEqual(defaultConfig)
+})
