@@ -1,6 +1,7 @@
 import { useId } from 'react'
 import { type Config, partialView } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import styles from '../../ui/Cards.module.css'
 import { replicasOf } from '../../wizard/form/components.ts'
 import { hasEtcdPods } from '../../wizard/form/conditions.ts'
 import { storeIn } from '../../wizard/steps/backing-store/stores.ts'
@@ -15,7 +16,7 @@ import {
   viewAt,
   type WizardState,
 } from '../base/state/store.ts'
-import styles from './FailureCards.module.css'
+import page from './StepPage.module.css'
 
 const cards = {
   none: () => [t`None`, t`The API pauses until its pod is back.`],
@@ -80,7 +81,7 @@ export function FailureCards(): React.JSX.Element {
   const offers = useDeferredSelector(offersOf)
   const isReady = useWizard(({ ready }) => ready)
   return (
-    <div className={styles['question']}>
+    <div className={page['cards']}>
       <div role="radiogroup" aria-label={messages.group()} className={styles['cards']}>
         {failureAnswers.map((answer, index) => {
           const [title, summary] = cards[answer]()
@@ -96,10 +97,10 @@ export function FailureCards(): React.JSX.Element {
                 onChange={() => dispatchAnswer('failures', answer)}
               />
               <b>{title}</b>
-              <span>{summary}</span>
-              <small>
+              <small>{summary}</small>
+              <span className={styles['needs']}>
                 {isRefused ? messages.refused() : isReady && messages.needs(Math.max(...pods), total)}
-              </small>
+              </span>
             </label>
           )
         })}

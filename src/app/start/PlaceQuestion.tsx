@@ -3,7 +3,7 @@ import { hostlessPresets, platformOfMode } from '../../wizard/steps/start/preset
 import { useComingAnswer } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
 import { messages } from './messages.ts'
-import styles from './Cards.module.css'
+import styles from '../../ui/Cards.module.css'
 
 /** The empty answer stands for an unknown platform. */
 const places = ['kind', 'eks', 'gke', 'aks', 'openshift', 'bare-metal', 'other', ''] as const

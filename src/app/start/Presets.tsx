@@ -6,7 +6,7 @@ import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard
 import { actionCode, useComingAnswer } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
 import { useDeepSelector } from '../base/state/store.ts'
-import styles from './Cards.module.css'
+import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 
 /** Diagrams of the starting points: boxes are pods, and a line marks those that store the state. */
