@@ -91,6 +91,7 @@ const layers: readonly {
       'core/checks/startup-validation',
       'core/cluster/topology',
       'core/cluster/changes',
+      'core/cluster/failures',
       'core/checks/kubernetes',
       'core/cluster/host',
       'core/cluster/needs',

@@ -27,7 +27,7 @@ const lint = (...args: readonly string[]) => tryRun(['lint', 'values.yaml', ...a
 
 test('facts replace what the options do not say', async () => {
   const { out, err } = await lint('--cluster', 'nodes.txt')
-  expect(out).toContain('error antiaffinity-needs-nodes')
+  expect(out).toContain('warning antiaffinity-needs-nodes')
   expect(err).toContain(
     '2 can probably run the control plane of a virtual cluster: worker-a, worker-b. Others',
   )
@@ -45,7 +45,7 @@ test("the team's file names a file with facts, and its other facts and the optio
   const run = (args: readonly string[], others: Readonly<Record<string, string>> = {}) =>
     tryRun(args, { ...more, ...others }, { folder: '/repo' })
   const { out, err } = await run(['lint', 'clusters'])
-  expect(out.match(/error antiaffinity-needs-nodes/g)).toHaveLength(2)
+  expect(out.match(/warning antiaffinity-needs-nodes/g)).toHaveLength(2)
   expect(err.match(/nodes\.txt/g)).toHaveLength(1)
   expect((await run(['lint', 'clusters', '--nodes', '3'])).out).not.toContain('antiaffinity-needs-nodes')
   const own = { 'clusters/vcluster-wizard.yaml': 'cluster: { facts: nodes.txt, nodes: 3 }\n' }

@@ -105,6 +105,4 @@ export const restFunctions: Translations = {
       hooks === 1
         ? 'Eines der Objekte ist ein Helm-Hook. Ohne Helm ist es ein gewöhnliches Objekt: keine Reihenfolge, kein Warten, kein Aufräumen.'
         : `${hooks} der Objekte sind Helm-Hooks. Ohne Helm sind es gewöhnliche Objekte: keine Reihenfolge, kein Warten, kein Aufräumen.`,
-  '{0} {1} need a node each, but there {2} {3}.': (replicas, pods, _verb, nodes) =>
-    `${replicas} ${pods} brauchen je einen Node, es gibt aber nur ${nodes}.`,
 }

@@ -1,6 +1,5 @@
 import { t } from '../../../i18n/index.ts'
 import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
-import { paths } from '../../cluster/topology/paths.ts'
 import {
   type AffinityTerm,
   affinityTermsOf,
@@ -15,8 +14,9 @@ import { read, set } from '../../text/values/tree.ts'
 import { nodeNames, nodesFor, nodesIn, otherNodes, zonesFor } from './host-nodes.ts'
 import type { Example, Rule, RuleContext, Fix, Problem } from './rule.ts'
 import { editList, fix, editFix } from './fixes.ts'
-import { isHeldApart, keepApartFix, selectorToWrite } from './keep-apart.ts'
+import { keepApartFix, selectorToWrite } from './keep-apart.ts'
 import { shown, selectorText } from './wording.ts'
+import { isHeldApart, pendingSeverity } from './worst-placement.ts'
 
 const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
 
@@ -130,12 +130,6 @@ export const affinityShape: Rule = {
 const hostname = 'kubernetes.io/hostname'
 const kubernetes = 'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'
 
-const replicasPath: Readonly<Record<WorkloadSettings['name'], readonly string[]>> = {
-  'control plane': paths.replicas,
-  etcd: paths.etcdReplicas,
-  CoreDNS: [...paths.coredns, 'deployment', 'replicas'],
-}
-
 const selectsItself = ({ term, workload }: AffinityTerm): boolean =>
   selects(isObject(term) ? term['labelSelector'] : undefined, workload.labels)
 
@@ -199,18 +193,11 @@ function withFewNodes(
   const { title, patch } = keepApartFix(context, workload)
   // A plan for more nodes does not change those that were read.
   const fits = nodes === context.cluster.nodes && !(patch.cluster && context.host?.nodes)
-  if (!fits || workload.name === 'CoreDNS') return { fix: preference }
+  if (!fits) return { fix: preference }
   const kept = patch.cluster
     ? { cluster: patch.cluster }
     : { edits: [removal(context, term), ...(patch.edits ?? [])] }
   return { fix: { kind: 'confirm', title, patch: kept }, alternatives: [preference] }
-}
-
-/** Whether enough pods find a node for the API to start: one of the control plane, and most members of etcd. */
-function startsWithout({ cluster: { nodes }, topology }: RuleContext): boolean {
-  const { store, replicas, etcdReplicas } = topology
-  const members = store === 'deployed-etcd' ? etcdReplicas : store === 'embedded-etcd' ? replicas : 1
-  return nodes === null || nodes > members / 2
 }
 
 /** Required terms that put the pods of a workload on different nodes, or in different zones. */
@@ -227,7 +214,7 @@ const lackingZones = (context: RuleContext): readonly Problem[] =>
     if (zones.length === 0 || zones.length >= workload.replicas) return []
     if (nodesFor(context, workload)?.fitting.some(({ zone }) => !zone)) return []
     const message = t`The ${workload.pods} need ${workload.replicas} zones, but the host cluster has ${`${zones.length} (${zones.join(', ')})`}.`
-    return [{ paths: [path, replicasPath[workload.name]], severity: 'error', message }]
+    return [{ paths: [path, workload.replicasPath], message }]
   })
 
 const deploy = { enabled: true }
@@ -275,7 +262,7 @@ export const affinity: readonly Rule[] = [
     ],
     check(context) {
       const harmless = workloadsOf(context)
-        .filter((workload) => workload.replicas <= 1 || isHeldApart(context, workload))
+        .filter((workload) => isHeldApart(context, workload))
         .map(({ name }) => name)
       return affinityTermsOf(context)
         .filter((term) => term.kind === 'podAntiAffinity' && isObject(term.term) && !selectsItself(term))
@@ -312,7 +299,7 @@ export const affinity: readonly Rule[] = [
   },
   {
     id: 'antiaffinity-needs-nodes',
-    severity: (context) => (startsWithout(context) ? 'warning' : 'error'),
+    severity: pendingSeverity,
     title: 'Too few nodes for required anti-affinity',
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [kubernetes],
@@ -332,11 +319,10 @@ export const affinity: readonly Rule[] = [
               ? t`${workload.replicas} ${workload.pods} need a node each, but only ${nodeNames(fit.fitting)} can run them (${otherNodes(fit)}).`
               : nodes === null
                 ? t`${workload.replicas} ${workload.pods} need ${workload.replicas} nodes: with fewer, some stay Pending.`
-                : t`${workload.replicas} ${workload.pods} need a node each, but there ${nodes === 1 ? 'is' : 'are'} ${nodes}.`
+                : t`${workload.replicas} ${workload.pods} need a node each, but the host cluster has only ${nodes}.`
             return {
-              paths: [path, replicasPath[workload.name]],
+              paths: [path, workload.replicasPath],
               message,
-              ...(fit && { severity: 'error' }),
               ...(nodes === null ? { fact: 'nodes' } : withFewNodes(context, term, nodes)),
             }
           })
@@ -417,7 +403,7 @@ export const affinity: readonly Rule[] = [
             workload.replicas === (nodesFor(context, workload)?.fitting.length ?? context.cluster.nodes),
         )
         .map(({ workload, path }) => ({
-          paths: [path, replicasPath[workload.name]],
+          paths: [path, workload.replicasPath],
           message: t`${workload.replicas} ${workload.pods} on ${workload.replicas} nodes: draining a node leaves one of them Pending.`,
         }))
     },

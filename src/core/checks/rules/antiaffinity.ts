@@ -3,8 +3,9 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { workloadsOf, type WorkloadSettings } from '../../cluster/topology/scheduling.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
-import { isHeldApart, keepApartFix, ownPlacementRules } from './keep-apart.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
+import { keepApartFix } from './keep-apart.ts'
+import { isHeldApart, ownPlacementRules, sharingText } from './worst-placement.ts'
 
 const hostname = 'kubernetes.io/hostname'
 
@@ -29,6 +30,17 @@ const nodeAffinity = {
   },
 }
 
+/** A title that says why the rules for nodes are not enough. Without any, that of the rule applies. */
+export function sharingTitle(context: RuleContext, workload: WorkloadSettings): Pick<Problem, 'title'> {
+  const rules = ownPlacementRules(context, workload).filter(({ by }) => by === 'node')
+  if (rules.length === 0) return {}
+  return {
+    title: rules.some(({ isStrict }) => isStrict)
+      ? t`Replicas may share a node`
+      : t`Anti-affinity is only preferred`,
+  }
+}
+
 export const cpAntiaffinityMissing: Rule = {
   id: 'cp-antiaffinity-missing',
   severity: 'warning',
@@ -36,26 +48,13 @@ export const cpAntiaffinityMissing: Rule = {
   why: 'The chart spreads etcd members across nodes, but not control-plane pods. If all replicas run on one node, the API fails with it.',
   docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
   check(context) {
-    const { topology } = context
     const workload = workloadsOf(context).find(({ name }) => name === 'control plane')
-    if (!workload || topology.replicas <= 1) return []
-    if (isHeldApart(context, workload)) return []
-    const rules = ownPlacementRules(context, workload).filter(({ by }) => by === 'node')
-    const title = rules.some(({ isStrict }) => isStrict)
-      ? t`Replicas may share a node`
-      : t`Anti-affinity is only preferred`
-    const affinity = [...workload.scheduling, 'affinity']
-    const { nodes } = context.cluster
+    if (!workload || isHeldApart(context, workload)) return []
     return [
       {
-        paths: [affinity, paths.replicas],
-        ...(rules.length > 0 && { title }),
-        message:
-          nodes === 1
-            ? t`All ${topology.replicas} control-plane replicas share the only node.`
-            : nodes && nodes < topology.replicas
-              ? t`${topology.replicas} control-plane replicas run on ${nodes} nodes, so some share one.`
-              : t`All ${topology.replicas} control-plane replicas may run on one node, and fail together.`,
+        paths: [[...workload.scheduling, 'affinity'], paths.replicas],
+        ...sharingTitle(context, workload),
+        message: sharingText(context, workload),
         fix: keepApartFix(context, workload),
       },
     ]
@@ -141,23 +140,13 @@ const podAntiAffinity = {
   ],
 }
 
-/** How members without a strict rule use the nodes. */
-function sharingText(members: number, nodes: number | null): string {
-  if (nodes === null) return t`Two of the ${members} etcd members may share a node.`
-  if (nodes === 1) return t`All ${members} etcd members share the only node.`
-  return nodes < members
-    ? t`${members} etcd members run on ${nodes} nodes, so some share one.`
-    : t`The ${members} etcd members have enough nodes, but after a drain two can share one.`
-}
-
 /** The etcd members if a failed node may cost the quorum, and whether the user's affinity has dropped even the chart's preference. */
 function looseMembers(
   context: RuleContext,
 ): { readonly workload: WorkloadSettings; readonly isDropped: boolean } | null {
   const { topology, values } = context
   const workload = workloadsOf(context).find(({ name }) => name === 'etcd')
-  if (!workload || topology.store !== 'deployed-etcd' || topology.etcdReplicas <= 1) return null
-  if (isHeldApart(context, workload)) return null
+  if (!workload || topology.store !== 'deployed-etcd' || isHeldApart(context, workload)) return null
   const isDropped =
     Object.keys(read.map(values, etcdAffinityPath)).length > 0 &&
     !ownPlacementRules(context, workload).some(({ kind }) => kind === 'apart')
@@ -179,7 +168,7 @@ export const etcdAffinity: readonly Rule[] = [
       return [
         {
           paths: [etcdAffinityPath, paths.etcdReplicas],
-          message: t`Your affinity replaces the default anti-affinity, so the ${loose.workload.replicas} etcd members may share a node.`,
+          message: `${sharingText(context, loose.workload)} ${t`Your affinity replaces the default anti-affinity.`}`,
           fix: keepApartFix(context, loose.workload),
         },
       ]
@@ -194,7 +183,7 @@ export const etcdAffinity: readonly Rule[] = [
     severity: 'warning',
     needs: 'store',
     title: 'Anti-affinity of etcd is only preferred',
-    why: 'The default anti-affinity is only preferred. If two members share a node, its failure can cost the quorum.',
+    why: 'The default anti-affinity is only preferred. If several members share a node, etcd can lose its quorum when that node fails.',
     docs,
     check(context) {
       const loose = looseMembers(context)
@@ -202,7 +191,7 @@ export const etcdAffinity: readonly Rule[] = [
       return [
         {
           paths: [etcdAffinityPath],
-          message: sharingText(loose.workload.replicas, context.cluster.nodes),
+          message: sharingText(context, loose.workload),
           fix: keepApartFix(context, loose.workload),
         },
       ]

@@ -61,12 +61,15 @@ const many = three({
 })
 
 test.each<readonly [string, Example]>([
-  ['error antiaffinity-needs-nodes', { ...apart(node), host: inZones('a', 'b') }],
+  ['warning antiaffinity-needs-nodes', { ...apart(node), host: inZones('a', 'b') }],
   ['warning antiaffinity-needs-nodes', { ...apart(node), cluster: { nodes: 2 } }],
-  ['error antiaffinity-needs-nodes', { ...apart(zone), host: inZones('a', 'b', 'b') }],
+  ['warning antiaffinity-needs-nodes', { ...apart(zone), host: inZones('a', 'b', 'b') }],
   ['error spread-zone-label-missing', { ...spread(zone), host: inZones(null, null, null) }],
-  ['error spread-needs-zones', { ...spread(zone), host: { ...inZones(null, null, null), platform: 'aks' } }],
-  ['error spread-needs-zones', { ...spread(node), host: inZones('a', 'b') }],
+  [
+    'warning spread-needs-zones',
+    { ...spread(zone), host: { ...inZones(null, null, null), platform: 'aks' } },
+  ],
+  ['warning spread-needs-zones', { ...spread(node), host: inZones('a', 'b') }],
   ['warning affinity-shape', many],
   ['error no-node-fits', { ...many, host: inZones('a') }],
   ['warning ingress-class', { ...at('controlPlane.ingress.enabled', true), host: { ingressClasses: [] } }],
@@ -103,7 +106,7 @@ test('only a tag that exists is a safe fix', () => {
 
 test('replicas on the only node share it for certain', () =>
   expect(found({ ...three({}), host: inZones('a') }).map(({ message }) => message)).toContain(
-    'All 3 control-plane replicas share the only node.',
+    'All 3 control-plane pods share the only node.',
   ))
 
 test('the store is named once, and not at all if a template chooses it', () => {

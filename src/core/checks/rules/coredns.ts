@@ -8,7 +8,6 @@ import { editFix, fix } from './fixes.ts'
 const enabled = [...paths.coredns, 'enabled']
 const embedded = [...paths.coredns, 'embedded']
 const deployment = [...paths.coredns, 'deployment']
-const replicas = [...deployment, 'replicas']
 const resolveDns = pathOf('networking.resolveDNS')
 const fallback = pathOf('networking.advanced.fallbackHostCluster')
 const podSync = pathOf('sync.toHost.pods.enabled')
@@ -21,10 +20,6 @@ export const runsPods = (values: JsonObject): boolean =>
 export const withCoredns = (settings: JsonObject, controlPlane: JsonObject = {}): Example => ({
   overrides: { controlPlane: { ...controlPlane, coredns: settings } },
 })
-const ha = {
-  backingStore: { etcd: { deploy: { enabled: true } } },
-  statefulSet: { highAvailability: { replicas: 3 } },
-}
 
 const overwriteConfig = [...paths.coredns, 'overwriteConfig']
 
@@ -164,34 +159,6 @@ export const corednsRules: readonly Rule[] = [
         withCoredns({ enabled: false, overwriteConfig: '.:53 {\n}\n' }),
         withCoredns({ overwriteConfig: '(shared) {\n  errors\n}\n' }),
       ],
-    },
-  },
-  {
-    id: 'coredns-single',
-    severity: 'warning',
-    title: 'DNS depends on a single pod',
-    why: 'The control plane survives the loss of a pod, but DNS is down until CoreDNS restarts.',
-    docs,
-    check: ({ values, topology }) =>
-      topology.replicas > 1 &&
-      runsPods(values) &&
-      read.number(values, replicas) === 1 &&
-      !read.flag(values, embedded) &&
-      read.word(values, enabled) !== 'false'
-        ? [
-            {
-              paths: [replicas, paths.replicas],
-              message: t`There are ${topology.replicas} control-plane replicas, but only one CoreDNS pod.`,
-              fix: fix.safe(t`Use 2 CoreDNS replicas`, editFix.set(replicas, 2)),
-            },
-          ]
-        : [],
-    examples: {
-      bad: [
-        { overrides: { controlPlane: ha } },
-        { overrides: { controlPlane: { ...ha, statefulSet: { highAvailability: { replicas: 2 } } } } },
-      ],
-      good: [withCoredns({ deployment: { replicas: 2 } }, ha), withCoredns({ embedded: true }, ha), {}],
     },
   },
   {

@@ -22,11 +22,10 @@ const embedded = (replicas: number, cluster: Example['cluster'] = {}): Example =
 
 /** An even number of members tolerates as many failures as one less. */
 function evenText(members: number): string {
-  const [quorum, failures, odd] = [members / 2 + 1, members / 2 - 1, members - 1]
-  if (failures === 0) return t`2 members need a quorum of 2, so etcd stops if either one fails.`
-  return failures === 1
-    ? t`4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.`
-    : t`${members} members need a quorum of ${quorum}, so they tolerate ${failures} failures: no more than ${odd} members do.`
+  if (members === 2) return t`2 members need a quorum of 2, so etcd stops if either one fails.`
+  return members === 4
+    ? t`4 members survive one failure, the same as 3.`
+    : t`${members} members survive ${members / 2 - 1} failures, the same as ${members - 1}.`
 }
 
 /**
@@ -157,11 +156,11 @@ export const etcdReplicas: readonly Rule[] = [
     severity: 'warning',
     needs: 'store',
     title: 'Even number of etcd members',
-    why: 'Four members need a quorum of 3, so they tolerate one failure, as three members do. Two members tolerate none.',
+    why: 'More than half of the members must run. A fourth member raises that quorum from 2 to 3, so it adds cost but no safety.',
     docs: [faq],
     check(context) {
       const { store, etcdReplicas: members } = context.topology
-      if (store !== 'deployed-etcd' || members % 2 !== 0) return []
+      if (store !== 'deployed-etcd' || members < 2 || members % 2 !== 0) return []
       const counts = oddCounts(context, members, context.deployed?.topology.etcdReplicas)
       return [{ paths: [membersPath], message: evenText(members), ...fixesOf(counts, setTo) }]
     },
@@ -221,24 +220,6 @@ export const etcdReplicas: readonly Rule[] = [
         { overrides: withMembers(1, 2) },
       ],
       good: [{ overrides: withMembers(3, 3) }, { overrides: withMembers(1) }],
-    },
-  },
-  {
-    id: 'etcd-replicas-zero',
-    severity: 'error',
-    needs: 'store',
-    hides: ['etcd-replicas-even', 'etcd-replicas-many', 'etcd-replicas-one'],
-    title: 'No etcd members',
-    why: 'The control plane waits 10 minutes for etcd and then exits. Kubernetes rejects negative numbers.',
-    docs: ['loft-sh/vcluster pkg/etcd/util.go@v0.36.1'],
-    check({ topology, cluster }) {
-      if (!topology.etcd || topology.etcdReplicas > 0) return []
-      const message = t`etcd has ${topology.etcdReplicas} members, so the control plane will not start.`
-      return [{ paths: [membersPath], message, fix: setTo(cluster.intent !== 'development' ? 3 : 1) }]
-    },
-    examples: {
-      bad: [{ overrides: withMembers(0) }, { overrides: withMembers(-1), cluster: { intent: 'production' } }],
-      good: [{ overrides: withMembers(1) }],
     },
   },
 ]

@@ -121,21 +121,6 @@ export const haReplicas: readonly Rule[] = [
     examples: { bad: [{ overrides: onEtcd(7) }, { overrides: onEtcd(6) }], good: [{ overrides: onEtcd(5) }] },
   },
   {
-    id: 'ha-replicas-zero',
-    severity: 'info',
-    title: 'No control-plane replicas',
-    why: 'Without a replica there is no API, and nothing is synced. Use 0 replicas only to pause the virtual cluster.',
-    docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
-    check: ({ topology }) =>
-      topology.replicas === 0
-        ? [{ paths: [replicasPath], message: t`With 0 replicas there is no control plane.`, fix: setTo(1) }]
-        : [],
-    examples: {
-      bad: [{ overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 0 } } } } }],
-      good: [{}],
-    },
-  },
-  {
     id: 'ha-single-production',
     severity: 'warning',
     needs: 'store',
@@ -147,7 +132,7 @@ export const haReplicas: readonly Rule[] = [
       const three = { ...setTo(3), kind: 'confirm' as const }
       // Replicas cannot share a SQLite file or a single data volume.
       const isShared = topology.store !== 'sqlite' && topology.data !== 'volume'
-      const message = t`Only one pod runs the control plane: no other one takes over.`
+      const message = t`If the only control-plane pod fails, no other pod can take over.`
       return [{ paths: [replicasPath], message, ...(isShared ? { fix: three } : {}) }]
     },
     examples: {

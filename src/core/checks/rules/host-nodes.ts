@@ -30,12 +30,13 @@ export function nodesFor(context: RuleContext, workload: WorkloadSettings): Node
   return pods && findFittingNodes(host, pods)
 }
 
+/** Undefined if it was not read. On AKS, nodes without a zone have the label, too. */
+export const zoneOfNode = ({ host }: RuleContext, { zone }: HostNode): HostNode['zone'] =>
+  zone === null && host?.platform === 'aks' ? '0' : zone
+
 /** The zones of the real nodes for the pods of a workload; null if they are not known. */
 export function zonesFor(context: RuleContext, workload: WorkloadSettings): readonly string[] | null {
-  const zones = nodesFor(context, workload)?.fitting.map(
-    // On AKS, nodes without a zone have the label, too.
-    ({ zone }) => (zone === null && context.host?.platform === 'aks' ? '0' : zone),
-  )
+  const zones = nodesFor(context, workload)?.fitting.map((one) => zoneOfNode(context, one))
   return zones && !zones.includes(undefined)
     ? [...new Set(zones.flatMap((zone) => zone ?? []))].toSorted()
     : null
@@ -104,6 +105,8 @@ export const hostNodes: readonly Rule[] = [
           {
             paths: [get(context.overrides, selector) === undefined ? workload.scheduling : selector],
             message: t`No node can run the ${workload.pods} (${otherNodes(fit)}).`,
+            // The API starts without DNS.
+            ...(workload.name === 'CoreDNS' && { severity: 'warning' as const }),
             ...(isSelector && { fix: fix.confirm(t`Remove the node selector`, editFix.unset(selector)) }),
           },
         ]

@@ -9,6 +9,7 @@ import { cloudEgressRules } from './cloud-egress.ts'
 import { componentFlags } from './component-flags.ts'
 import { centralAdmissionRule, componentRules } from './components.ts'
 import { corednsOverwriteRules } from './coredns-overwrites.ts'
+import { corednsReplicas } from './coredns-replicas.ts'
 import { corednsRules } from './coredns.ts'
 import { dataVolume, retention } from './data-volume.ts'
 import { databaseSecurity, databaseTls } from './database.ts'
@@ -20,6 +21,7 @@ import { dnsForwarding } from './dns-forwarding.ts'
 import { existingObjects } from './existing-objects.ts'
 import { exportNames } from './export-names.ts'
 import { exposureRules } from './exposure.ts'
+import { noReplicas } from './no-replicas.ts'
 import { ownRouting } from './own-routing.ts'
 import { externalDatabase } from './external-database.ts'
 import { externalEtcd } from './external-etcd.ts'
@@ -114,6 +116,7 @@ export const rules: readonly Rule[] = [
   ...componentFlags,
   ...componentRules,
   ...corednsRules,
+  ...corednsReplicas,
   ...corednsOverwriteRules,
   cpAntiaffinityMissing,
   ...dataVolume,
@@ -162,6 +165,7 @@ export const rules: readonly Rule[] = [
   ...networkIsolationRules,
   ...networkPolicyRules,
   noProxyIncomplete,
+  ...noReplicas,
   optionsWithoutSwitch,
   otherDistroOptions,
   ...ownPods,

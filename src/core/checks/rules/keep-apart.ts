@@ -1,12 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import { affinityLists, nodeAntiAffinity } from '../../cluster/topology/anti-affinity.ts'
-import { type PlacementRule, placementRules } from '../../cluster/topology/placement.ts'
+import type { PlacementRule } from '../../cluster/topology/placement.ts'
 import {
   affinityTermsOf,
   spreadConstraintsOf,
   type WorkloadSettings,
-  workloadsOf,
 } from '../../cluster/topology/scheduling.ts'
 import { selects } from '../../cluster/topology/selector.ts'
 import type { Labels } from '../../cluster/topology/workloads.ts'
@@ -14,14 +13,9 @@ import type { Edit } from '../../config.ts'
 import { get, read } from '../../text/values/tree.ts'
 import { editFix, fix, isNameUnknown } from './fixes.ts'
 import type { Fix, RuleContext } from './rule.ts'
+import { isHeldApart, ownPlacementRules, worstPlacement } from './worst-placement.ts'
 
 const hostname = 'kubernetes.io/hostname'
-
-/** The anti-affinity terms and spread constraints in the values that are about a workload's own pods. */
-export const ownPlacementRules = (
-  { values }: RuleContext,
-  { scheduling, labels }: WorkloadSettings,
-): readonly PlacementRule[] => placementRules({ pod: read.map(values, scheduling), labels })
 
 /** The labels by which a fix selects a workload. From 0.25, a namespace has only one virtual cluster, so an unknown name can be left out. */
 export function selectorToWrite(context: RuleContext, { selector }: WorkloadSettings): Labels {
@@ -29,46 +23,52 @@ export function selectorToWrite(context: RuleContext, { selector }: WorkloadSett
   return context.minor >= 25 && isNameUnknown(context) ? others : selector
 }
 
-/** Whether strict rules leave enough pods when one node fails. */
-export function isHeldApart(context: RuleContext, workload: WorkloadSettings): boolean {
-  const { zones } = context.cluster
-  // As in the diagram, unknown numbers are as large as the pods need.
-  const needed = Math.max(...workloadsOf(context).map(({ replicas }) => replicas))
-  const nodes = knownNodes(context) ?? Math.max(needed, zones ?? 0)
-  return ownPlacementRules(context, workload).some(
-    ({ kind, by, isStrict, skew, minDomains, honorsTaints }) => {
-      // A constraint that honours taints ignores a drained node, and the moved pods do not return.
-      if (!isStrict || honorsTaints) return false
-      if (kind === 'apart') return by === 'node' || zones !== 0
-      const domains = by === 'node' ? nodes : Math.min(nodes, zones ?? needed)
-      const most = domains < minDomains ? skew : mostTogether(workload, domains, skew)
-      return most <= mayFail(context, workload)
-    },
-  )
-}
-
 /** Null if the number is unknown, or grows with the pods. */
 const knownNodes = ({ cluster, host }: RuleContext): number | null =>
   hasNodesOnDemand(host) ? null : cluster.nodes
 
-const mostTogether = ({ replicas }: WorkloadSettings, domains: number, skew: number): number =>
-  Math.floor((replicas + (domains - 1) * skew) / Math.max(1, domains))
+/** The chart keeps CoreDNS apart with a spread constraint, and so does the form. */
+const apartEdits = (context: RuleContext, workload: WorkloadSettings): readonly Edit[] =>
+  workload.name === 'CoreDNS' ? [spreadEvenly(context, workload)] : requireNodes(context, workload)
 
-/** Pods that may fail together; at least 1, because other rules report too few members. */
-function mayFail({ topology }: RuleContext, { name, replicas }: WorkloadSettings): number {
-  const needsQuorum = name === 'etcd' || topology.store === 'embedded-etcd'
-  return Math.max(1, needsQuorum ? Math.floor((replicas - 1) / 2) : replicas - 1)
+/** Whether an even spread in place of the other rules for nodes would be enough. */
+function isSpreadEnough(context: RuleContext, workload: WorkloadSettings): boolean {
+  const even: PlacementRule = {
+    kind: 'spread',
+    by: 'node',
+    isStrict: true,
+    skew: 1,
+    minDomains: 1,
+    weight: 1,
+  }
+  const forZones = ownPlacementRules(context, workload).filter(({ by }) => by === 'zone')
+  return worstPlacement(context, workload, [...forZones, even]).crowded.length === 0
+}
+
+/** Gives a workload more replicas, and keeps them apart. Null if some would find no node of their own. */
+export function scaleUpEdits(
+  context: RuleContext,
+  workload: WorkloadSettings,
+  replicas: number,
+): readonly Edit[] | null {
+  const scaled = { ...workload, replicas }
+  if ((knownNodes(context) ?? replicas) < replicas || worstPlacement(context, scaled).running < replicas)
+    return null
+  return [
+    editFix.set(workload.replicasPath, replicas),
+    ...(isHeldApart(context, scaled) ? [] : apartEdits(context, workload)),
+  ]
 }
 
 /** The fix after which `isHeldApart` holds. A required term is safe only if there is a node for each replica. */
 export function keepApartFix(context: RuleContext, workload: WorkloadSettings): Fix {
   const { replicas } = workload
   const nodes = knownNodes(context)
-  const edits = requireNodes(context, workload)
+  const edits = apartEdits(context, workload)
   const hasRoom = hasNodesOnDemand(context.host) || (nodes ?? nodesRequired(context)) >= replicas
   if (hasRoom) return fix.safe(t`Require different nodes`, ...edits)
   if (nodes === null) return fix.confirm(t`Require different nodes`, ...edits)
-  if (mostTogether(workload, nodes, 1) <= mayFail(context, workload))
+  if (isSpreadEnough(context, workload))
     return fix.confirm(t`Require an even spread`, spreadEvenly(context, workload))
   return {
     kind: 'confirm',

@@ -25,25 +25,10 @@ const etcd = (replicas: number): JsonObject => ({
 })
 
 test.each<[number, number | null, string, readonly string[]]>([
-  [
-    4,
-    5,
-    '4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.',
-    ['Use 3', 'Use 5'],
-  ],
-  [4, 4, '4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.', ['Use 3']],
-  [
-    4,
-    null,
-    '4 members need a quorum of 3, so they tolerate 1 failure: no more than 3 members do.',
-    ['Use 3', 'Use 5'],
-  ],
-  [
-    6,
-    7,
-    '6 members need a quorum of 4, so they tolerate 2 failures: no more than 5 members do.',
-    ['Use 5', 'Use 7'],
-  ],
+  [4, 5, '4 members survive one failure, the same as 3.', ['Use 3', 'Use 5']],
+  [4, 4, '4 members survive one failure, the same as 3.', ['Use 3']],
+  [4, null, '4 members survive one failure, the same as 3.', ['Use 3', 'Use 5']],
+  [6, 7, '6 members survive 2 failures, the same as 5.', ['Use 5', 'Use 7']],
   [2, 3, '2 members need a quorum of 2, so etcd stops if either one fails.', ['Use 3']],
   [2, null, '2 members need a quorum of 2, so etcd stops if either one fails.', ['Use 3']],
   [2, 2, '2 members need a quorum of 2, so etcd stops if either one fails.', ['Use 1']],
@@ -54,10 +39,9 @@ test.each<[number, number | null, string, readonly string[]]>([
 })
 
 test.each<[number | null, string]>([
-  [null, 'Two of the 3 etcd members may share a node.'],
+  [null, 'All 3 etcd members may run on one node, and fail together.'],
   [1, 'All 3 etcd members share the only node.'],
-  [2, '3 etcd members run on 2 nodes, so some share one.'],
-  [3, 'The 3 etcd members have enough nodes, but after a drain two can share one.'],
+  [3, 'All 3 etcd members may run on one node, and fail together.'],
 ])('without a strict rule, on %s nodes: %s', (nodes, message) => {
   const found = finding('etcd-antiaffinity-soft', { overrides: etcd(3), cluster: { nodes } })
   expect(found.message).toBe(message)
@@ -99,11 +83,9 @@ test('pods of a failed zone stay Pending', () => {
   expect(found.message).toBe('3 control-plane pods use 3 zones: if one fails, its pods stay Pending.')
 })
 
-test.each<[number, string]>([
-  [2, '3 control-plane replicas run on 2 nodes, so some share one.'],
-  [3, 'All 3 control-plane replicas may run on one node, and fail together.'],
-])('control-plane replicas without anti-affinity on %i nodes', (nodes, message) => {
-  expect(finding('cp-antiaffinity-missing', { overrides: etcd(3), cluster: { nodes } }).message).toBe(message)
+test('a spread constraint limits how many pods share a node', () => {
+  const found = finding('cp-antiaffinity-missing', { overrides: embedded, cluster: { nodes: 4, zones: 2 } })
+  expect(found.message).toBe('2 of the 3 control-plane pods may run on one node, and fail together.')
 })
 
 test('GKE rejects a system priority class if no quota can allow it', () => {

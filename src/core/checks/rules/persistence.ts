@@ -169,7 +169,9 @@ export const persistenceRules: readonly Rule[] = [
   },
   {
     id: 'persistence-unneeded',
-    severity: 'info',
+    // Templates may be for other files, and a running StatefulSet cannot drop its volumes.
+    severity: ({ values, deployed }) =>
+      deployed || read.list(values, paths.volumeClaimTemplates).length > 0 ? 'info' : 'warning',
     needs: 'store',
     title: 'Unneeded persistent volumes',
     why: 'With this store, the control plane has no data of its own, but each replica would still wait for its volume at startup.',

@@ -14,6 +14,7 @@ import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 import { selectorToWrite } from './keep-apart.ts'
 import { selectorText } from './wording.ts'
+import { pendingSeverity } from './worst-placement.ts'
 
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
 const zone = 'topology.kubernetes.io/zone'
@@ -56,7 +57,7 @@ const lackingNodes = (context: RuleContext) =>
   })
 
 const own = { matchLabels: { app: 'vcluster', release: 'my-vcluster' } }
-function spread(constraint: JsonObject, replicas = 3): Example {
+function spread(constraint: JsonObject, replicas = 3, etcd = 'deploy'): Example {
   const full = {
     maxSkew: 1,
     topologyKey: zone,
@@ -67,7 +68,7 @@ function spread(constraint: JsonObject, replicas = 3): Example {
   return {
     overrides: {
       controlPlane: {
-        backingStore: { etcd: { deploy: { enabled: true } } },
+        backingStore: { etcd: { [etcd]: { enabled: true } } },
         statefulSet: { highAvailability: { replicas }, scheduling: { topologySpreadConstraints: [full] } },
       },
     },
@@ -123,7 +124,7 @@ export const spreadConstraints: readonly Rule[] = [
   },
   {
     id: 'spread-needs-zones',
-    severity: 'error',
+    severity: pendingSeverity,
     title: 'Too few zones or nodes for minDomains',
     why: 'With fewer zones than minDomains, each zone takes at most maxSkew pods. The other pods stay Pending.',
     docs,
@@ -151,6 +152,7 @@ export const spreadConstraints: readonly Rule[] = [
           ...spread({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }),
           host: { nodes: nodesIn('a', 'b') },
         },
+        { ...spread({ minDomains: 3 }, 3, 'embedded'), cluster: { zones: 1 } },
       ],
       good: [
         { ...spread({ minDomains: 3 }), cluster: { zones: 3 } },
@@ -256,7 +258,14 @@ export const spreadConstraints: readonly Rule[] = [
           const message = t`No node has the label topology.kubernetes.io/zone, so the scheduler cannot place the ${workload.pods}.`
           return zones > 0
             ? []
-            : [{ paths: [path], message, severity: 'error', fix: relax(context, constraint) }]
+            : [
+                {
+                  paths: [path],
+                  message,
+                  severity: pendingSeverity(context),
+                  fix: relax(context, constraint),
+                },
+              ]
         })
     },
     examples: {

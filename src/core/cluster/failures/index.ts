@@ -19,6 +19,6 @@ export {
   type Pod,
 } from './placement.ts'
 export { toDoAfter } from './to-do.ts'
-export { atWorst, type WorstCase, worstCaseOf } from './worst-case.ts'
+export { atWorst, type WorstCase, worstCaseOf, worstSpread } from './worst-case.ts'
 
 /** Public API for failures: what still works when a pod, node, zone, volume or the host API server fails, and where the pods run. */

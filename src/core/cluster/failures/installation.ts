@@ -9,7 +9,7 @@ import {
 } from '../topology/placement.ts'
 import { topologyOf } from '../topology/topology.ts'
 import { controlPlaneIn, corednsIn, dnsIn, etcdIn, volumeOf, type Workload } from '../topology/workloads.ts'
-import { type Cluster, type Config, defaultKubeVersion } from '../../config.ts'
+import { type Config, defaultKubeVersion } from '../../config.ts'
 import { estimates } from '../../chart/facts/failure-times.ts'
 import { platformFacts } from '../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../chart/facts/storage-classes.ts'
@@ -17,28 +17,20 @@ import { minorOf } from '../../text/formats/minor.ts'
 import { hasNodesOnDemand, realNodesOf } from '../host/host-cluster.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { findClass, isZoneRedundant } from '../needs/fitting-class.ts'
+import { findFittingNodes } from '../needs/node-fit.ts'
 import { read } from '../../text/values/tree.ts'
 import type { PlacedInstallation } from './losses.ts'
-import type { SchedulableNode, PlacedComponent, PlacedWorkload } from './placement.ts'
+import type { PlacedComponent, PlacedWorkload } from './placement.ts'
+import { modelledPods, type PlannedHost, plannedHost } from './planned-host.ts'
 
 /** A configuration on the known nodes, or on as many as it needs. */
-export interface PlannedInstallation extends PlacedInstallation {
-  /** What the user has not described, so that it is as large as the pods need. */
-  readonly assumed: readonly ('nodes' | 'zones')[]
-  /** Number of host nodes. `nodes` may omit some of the empty ones. */
-  readonly size: number
-  /** Zones with the number of their nodes; empty if there are no zone labels or none are known. */
-  readonly zones: readonly { readonly name: string; readonly size: number }[]
+export interface PlannedInstallation extends PlacedInstallation, PlannedHost {
   /** Workloads run on private nodes, so the host does not affect DNS and running pods. */
   readonly hasOwnNodes: boolean
 }
 
-/** Larger numbers are usually typos and would only cost time. */
-const maxPods = 100
-const maxNodes = 1000
-
 interface HostOptions {
-  /** Includes empty nodes, up to `maxNodes`. */
+  /** Includes empty nodes. */
   readonly allNodes?: boolean
   /** Number of other nodes, whose taints keep the pods off; null if unknown. */
   readonly tainted?: number | null
@@ -57,11 +49,7 @@ export function installationOf(
   if (!controlPlane) return null
   const { store } = topologyOf(effective, chart)
   const coredns = corednsIn(effective, minorOf(chart) ?? 0)
-  // The real number, even if there are more pods than the model has.
-  const needed = Math.max(...[controlPlane, etcd, coredns].map((one) => Math.floor(one?.replicas ?? 0)))
-  const isGrowing = hasNodesOnDemand(host)
-  const real = realNodesOf(cluster, host)
-  const nodes = isGrowing && (real?.length ?? 0) < needed ? undefined : real
+  const replicas = [controlPlane, etcd, coredns].map((one) => one?.replicas ?? 0)
   const isOfControlPlane = store === 'sqlite' || store === 'embedded-etcd'
   const placed = (part: PlacedComponent, workload: Workload, holdsData: boolean): PlacedWorkload => ({
     ...placedAs(part, workload, { cluster, host: host ?? null }, tainted),
@@ -74,7 +62,11 @@ export function installationOf(
     ...(coredns ? [placed('coredns', coredns, false)] : []),
   ]
   return {
-    ...(nodes ? knownHost(nodes) : hostOf(cluster, workloads, { needed, allNodes, isGrowing })),
+    ...plannedHost(
+      { cluster, host: host ?? null },
+      { replicas, rules: workloads.flatMap(({ rules }) => rules) },
+      allNodes,
+    ),
     kube: minorOf(cluster.kubeVersion ?? defaultKubeVersion) ?? 0,
     store,
     workloads,
@@ -102,7 +94,7 @@ function placedAs(
   return {
     part,
     name: workload.name,
-    count: Math.min(maxPods, Math.max(0, Math.floor(workload.replicas))),
+    count: modelledPods(workload.replicas),
     isStateful: workload.kind === 'StatefulSet',
     disk: diskOf(workload, known),
     toleration: tolerationOf(workload),
@@ -110,7 +102,21 @@ function placedAs(
     rules: placementRules(workload).map((rule) => (isShort(rule) ? { ...rule, minDomains: Infinity } : rule)),
     isSpreadByDefault: read.list(workload.pod, ['topologySpreadConstraints']).length === 0,
     countsTainted,
+    ...fittingOf(workload, known),
   }
+}
+
+/** The real nodes that can run the pods, if these are only some of the usual ones. Tolerations may add others, which the model does not have. */
+function fittingOf(
+  workload: Workload,
+  { cluster, host }: Pick<Config, 'cluster' | 'host'>,
+): Pick<PlacedWorkload, 'fitting'> {
+  const usual = new Set(realNodesOf(cluster, host)?.map(({ name }) => name))
+  if (!host || usual.size === 0 || hasNodesOnDemand(host)) return {}
+  const names = findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? []
+  return names.length < usual.size && names.every((name) => usual.has(name))
+    ? { fitting: new Set(names) }
+    : {}
 }
 
 /** Cloud disks belong to a zone, directories and local disks to a node. Network storage can be reached from everywhere. */
@@ -146,62 +152,3 @@ function reachOfVolume(volume: JsonObject): PlacedWorkload['disk'] {
   if (has('nfs', 'cephfs')) return 'shared'
   return has('iscsi', 'csi') ? 'any' : 'none'
 }
-
-type Host = Pick<PlannedInstallation, 'nodes' | 'assumed' | 'size' | 'zones'>
-
-interface HostSize extends Required<Pick<HostOptions, 'allNodes'>> {
-  /** The number of nodes with which each pod of a component can have its own. */
-  readonly needed: number
-  /** Whether nodes are created as soon as pods need them. */
-  readonly isGrowing: boolean
-}
-
-/** The known nodes, distributed evenly over the zones. Unknown numbers are as large as the pods need. */
-function hostOf(
-  cluster: Cluster,
-  workloads: readonly PlacedWorkload[],
-  { needed, allNodes, isGrowing }: HostSize,
-): Host {
-  // Single-node clusters are rare, so assume at least 2 nodes.
-  const stated = cluster.nodes ?? Math.max(2, needed, cluster.zones ?? 0)
-  const size = Math.max(1, stated, isGrowing ? needed : 0)
-  // With a strict zone rule, all pods would stay Pending without zones, so assume zones unless the user has set 0.
-  const hasZoneRule = workloads.some(({ rules }) => rules.some((rule) => rule.isStrict && rule.by === 'zone'))
-  const count = Math.min(size, cluster.zones ?? (hasZoneRule ? needed : 0), letters.length)
-  const pods = workloads.reduce((total, workload) => total + workload.count, 0)
-  // More empty nodes hardly change the result, but cost time at each keystroke.
-  const most = allNodes ? maxNodes : Math.ceil(Math.max(60, 2 * pods) / Math.max(1, count))
-  const start = (zone: number): number => Math.ceil((zone * size) / count)
-  const zones = Array.from({ length: count }, (_, zone) => ({
-    name: letters[zone] ?? '',
-    size: start(zone + 1) - start(zone),
-  }))
-  return {
-    nodes:
-      count === 0
-        ? nodesFrom(0, Math.min(size, most), null)
-        : zones.flatMap((zone, index) => nodesFrom(start(index), Math.min(zone.size, most), zone.name)),
-    size,
-    zones,
-    assumed: [
-      ...(cluster.nodes === null ? (['nodes'] as const) : []),
-      ...(cluster.zones === null && count > 0 ? (['zones'] as const) : []),
-    ],
-  }
-}
-
-function knownHost(nodes: readonly SchedulableNode[]): Host {
-  const zones = new Map<string, number>()
-  for (const { zone } of nodes) if (zone !== null) zones.set(zone, (zones.get(zone) ?? 0) + 1)
-  return {
-    nodes: nodes.slice(0, maxNodes),
-    size: nodes.length,
-    zones: [...zones].map(([name, size]) => ({ name, size })),
-    assumed: [],
-  }
-}
-
-const letters = 'abcdefghijklmnopqrstuvwxyz'
-
-const nodesFrom = (start: number, count: number, zone: string | null): readonly SchedulableNode[] =>
-  Array.from({ length: count }, (_, index) => ({ name: String(start + index + 1), zone }))

@@ -29,6 +29,8 @@ export interface PlacedWorkload {
   readonly toleration: number
   readonly start: SecondsRange
   readonly rules: readonly PlacementRule[]
+  /** The names of the nodes that its selectors and requests allow; missing if all do. */
+  readonly fitting?: ReadonlySet<string>
   /** Whether Kubernetes spreads the pods over nodes and zones. It does so only for pods without a spread constraint of their own. */
   readonly isSpreadByDefault: boolean
   /** Whether strict spread constraints would count a tainted node as an empty one, on which the pods cannot run. */
@@ -38,6 +40,9 @@ export interface PlacedWorkload {
   /** `place` puts its pods as close together as strict rules allow, not on their probable nodes. */
   readonly isPacked?: boolean
 }
+
+/** All that limits where the pods of a workload run. */
+export type PodConstraints = Pick<PlacedWorkload, 'count' | 'rules' | 'fitting'>
 
 export interface Pod {
   readonly name: string
@@ -98,14 +103,22 @@ export interface Host {
 
 export const noNodes: ReadonlySet<string> = new Set()
 
+/** The scheduler does not count other nodes, not even as empty ones. */
+const fittingOf = (
+  { fitting }: PodConstraints,
+  nodes: readonly SchedulableNode[],
+): readonly SchedulableNode[] => (fitting ? nodes.filter(({ name }) => fitting.has(name)) : nodes)
+
 /** Nodes that can run another pod of a workload, given those already placed. */
 function roomFor(
-  { rules }: PlacedWorkload,
+  workload: PodConstraints,
   placed: readonly Placed[],
-  { nodes, off }: Host,
+  host: Host,
 ): readonly SchedulableNode[] {
+  const { off } = host
+  const nodes = fittingOf(workload, host.nodes)
   const usable = off.size === 0 ? nodes : nodes.filter(({ name }) => !off.has(name))
-  const tests = rules
+  const tests = workload.rules
     .filter(({ isStrict }) => isStrict)
     .map((rule) => allows(rule, placed, rule.honorsTaints ? usable : nodes))
   return usable.filter((node) => tests.every((test) => test(node)))
@@ -165,11 +178,10 @@ export function nodeFor(
  * drained nodes, and moved pods do not return.
  */
 function fullestNode(
-  workload: PlacedWorkload,
-  others: readonly Pod[],
+  workload: PodConstraints,
+  own: readonly Placed[],
   nodes: readonly SchedulableNode[],
 ): SchedulableNode | null {
-  const own = others.filter(hasNode).filter((pod) => pod.workload === workload)
   const [onNode, inZone] = [tally('node', own), tally('zone', own)]
   const lasting = { ...workload, rules: workload.rules.filter(({ honorsTaints }) => !honorsTaints) }
   const first = own[0]?.node.name
@@ -186,25 +198,40 @@ function fullestNode(
   return best
 }
 
+/** The node of each pod that finds one, if they are as close together as strict rules allow. */
+export function packedNodes(
+  workload: PodConstraints,
+  nodes: readonly SchedulableNode[],
+): readonly SchedulableNode[] {
+  const own: Placed[] = []
+  while (own.length < workload.count) {
+    const node = fullestNode(workload, own, nodes)
+    if (!node) break
+    own.push({ node })
+  }
+  return own.map(({ node }) => node)
+}
+
 /** The probable placement of the pods, or the worst one of packed workloads. The host scheduler decides, and also considers other pods. */
 export function place(
   nodes: readonly SchedulableNode[],
   workloads: readonly PlacedWorkload[],
 ): readonly Pod[] {
   const pods: Pod[] = []
-  for (const workload of workloads)
+  for (const workload of workloads) {
+    const packed = workload.isPacked ? packedNodes(workload, nodes) : null
     for (let index = 0; index < workload.count; index++) {
       const pod = { name: `${workload.name}-${index}`, workload, node: null }
-      const node = workload.isPacked
-        ? fullestNode(workload, pods, nodes)
-        : nodeFor(pod, pods, { nodes, off: noNodes })
+      const node = packed ? (packed[index] ?? null) : nodeFor(pod, pods, { nodes, off: noNodes })
       pods.push({ ...pod, node })
     }
+  }
   return pods
 }
 
 /** The most pods of a workload that strict rules allow on one node or in one zone. */
-export function most(workload: PlacedWorkload, by: Domain, nodes: readonly SchedulableNode[]): number {
+export function most(workload: PodConstraints, by: Domain, all: readonly SchedulableNode[]): number {
+  const nodes = fittingOf(workload, all)
   const node = Math.min(limit(workload, 'node', nodes), limit(workload, 'zone', nodes))
   if (by === 'node') return node
   return Math.min(
@@ -221,7 +248,7 @@ export const zoneSizes = (nodes: readonly SchedulableNode[]): readonly number[] 
   ).values(),
 ]
 
-function limit({ rules, count }: PlacedWorkload, by: Domain, nodes: readonly SchedulableNode[]): number {
+function limit({ rules, count }: PodConstraints, by: Domain, nodes: readonly SchedulableNode[]): number {
   const domains = labelled(by, nodes).size
   const isBound = nodes.every((node) => domainOf(by, node) !== null)
   const limits = rules

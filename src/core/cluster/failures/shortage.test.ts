@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import type { Cluster, Config } from '../../config.ts'
 import { apply } from '../../apply.ts'
 import { defaultConfig } from '../../config.ts'
-import { derive } from '../../derive.ts'
+import { nodesIn } from '../../checks/rules/host-nodes.ts'
+import { derive, exampleConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { addNodes } from '../assumptions/node-plan.ts'
@@ -59,6 +60,17 @@ test('more nodes do not help if the nodes have no zone labels', () => {
     starts: false,
     pods: [{ name: 'my-vcluster-0', part: 'controlPlane' }],
   })
+})
+
+test('real nodes that a selector rules out do not count', () => {
+  const nodes = nodesIn('a', 'b', 'c').map((node) => (node.zone === 'c' ? { ...node, arch: 'amd64' } : node))
+  const path = ['controlPlane', 'statefulSet', 'scheduling', 'nodeSelector']
+  const overrides = set(highlyAvailable(), path, { 'kubernetes.io/arch': 'arm64' })
+  const config = exampleConfig(
+    {},
+    { chart: '0.36', overrides, cluster: { nodes: 3, zones: 3 }, host: { nodes } },
+  )
+  expect(shortage(config)).toMatchObject({ needed: null, starts: true, pods: [{ part: 'controlPlane' }] })
 })
 
 test('a node that will be added counts', () => {

@@ -51,7 +51,8 @@ export const isKeptApart = (
   !waitsForTainted(workload, nodes)
 
 /** The pods of a workload that the API needs. */
-export const podsNeeded = ({ count, holdsData }: PlacedWorkload): number => (holdsData ? quorum(count) : 1)
+export const podsNeeded = ({ count, holdsData }: Pick<PlacedWorkload, 'count' | 'holdsData'>): number =>
+  holdsData ? quorum(count) : 1
 
 /**
  * Without the constraints that an upgrade of the nodes suspends, because moved pods do not return. Some leave out tainted nodes, and so

@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
+import { groupBy } from '../../text/values/group-by.ts'
 import type { PlannedInstallation } from './installation.ts'
-import { place, type PlacedWorkload, type Pod } from './placement.ts'
+import { packedNodes, type PlacedWorkload, type PodConstraints, type SchedulableNode } from './placement.ts'
 import { podsNeeded } from './survival.ts'
 
 /** The same installation in the worst placement that its strict rules allow. Pods that move later go to their probable node. */
@@ -22,13 +23,14 @@ export interface WorstCase {
 
 /** Judges the worst placement. It only counts pods, because the page asks after every edit. */
 export function worstCaseOf(installation: PlannedInstallation): WorstCase {
-  const { nodes, workloads, hasOwnNodes } = atWorst(installation)
+  const { nodes, workloads, hasOwnNodes, store } = installation
   const needed = workloads.filter(({ part, holdsData }) =>
     part === 'coredns' ? !hasOwnNodes : part === 'controlPlane' || holdsData,
   )
-  const pods = place(nodes, needed)
-  const spreads = needed.map((workload) => ({ ...workload, ...spreadOf(workload, pods) }))
-  const crowded = spreads.flatMap((spread) => spread.crowded)
+  const spreads = needed.map((workload) => ({ ...workload, ...worstSpread(workload, nodes) }))
+  const crowded = spreads.flatMap((spread) => spread.crowded.map((index) => `${spread.name}-${index}`))
+  if (store === 'sqlite' && needed.some(({ holdsData, count }) => holdsData && count > 1))
+    return { tone: 'error', title: t`The API is down: SQLite allows one replica`, failures: 0, crowded }
   const failures = Math.min(...spreads.map((spread) => spread.failures))
   const down = spreads.find(({ isDown }) => isDown)
   if (down) return { tone: 'error', title: downText(down), failures, crowded }
@@ -60,21 +62,40 @@ function survivalText(failures: number): string {
   return failures === 2 ? t`Survives two failed nodes` : t`Survives ${failures} failed nodes`
 }
 
-/** How many nodes may fail, the fullest first, before a workload has too few pods. */
-function spreadOf(workload: PlacedWorkload, pods: readonly Pod[]) {
-  const byNode = new Map<string, readonly string[]>()
-  for (const { name, node, workload: own } of pods)
-    if (node && own === workload) byNode.set(node.name, [...(byNode.get(node.name) ?? []), name])
-  const groups = [...byNode.values()].toSorted((one, other) => other.length - one.length)
-  const spare = groups.flat().length - podsNeeded(workload)
+/** The pods of one workload in the worst placement. */
+export interface WorstSpread {
+  /** The number of pods that find a node. */
+  readonly running: number
+  /** The most pods on one node. */
+  readonly together: number
+  /** Whether too few pods run even without a failure. */
+  readonly isDown: boolean
+  /** How many nodes may fail, the fullest first, before too few pods are left. */
+  readonly failures: number
+  /** The ordinals of the pods that share a node, if its failure leaves too few. */
+  readonly crowded: readonly number[]
+}
+
+/** The picture, the step list and the rules all judge this placement. */
+export function worstSpread(
+  workload: PodConstraints & Pick<PlacedWorkload, 'holdsData'>,
+  nodes: readonly SchedulableNode[],
+): WorstSpread {
+  const packed = packedNodes(workload, nodes)
+  const groups = [...groupBy([...packed.keys()], (index) => packed[index]?.name ?? '').values()].toSorted(
+    (one, other) => other.length - one.length,
+  )
+  const spare = packed.length - podsNeeded(workload)
   let [failures, lost] = [0, 0]
   for (const group of groups) {
     lost += group.length
     if (lost <= spare) failures++
   }
   return {
-    failures,
+    running: packed.length,
+    together: groups[0]?.length ?? 0,
     isDown: spare < 0,
+    failures,
     crowded: groups.filter(({ length }) => length > Math.max(1, spare)).flat(),
   }
 }

@@ -34,6 +34,7 @@ export const paths = {
   etcdClaimEnabled: pathOf(`${etcd}.persistence.volumeClaim.enabled`),
   etcdClaimTemplates: pathOf(`${etcd}.persistence.volumeClaimTemplates`),
   coredns: pathOf('controlPlane.coredns'),
+  dnsReplicas: pathOf('controlPlane.coredns.deployment.replicas'),
   k8s: pathOf('controlPlane.distro.k8s'),
   podDisruptionBudget: pathOf('controlPlane.advanced.podDisruptionBudget'),
   hostManifests: pathOf('experimental.deploy.host.manifests'),

@@ -16,6 +16,7 @@ export interface WorkloadSettings {
   readonly selector: Labels
   readonly labels: Labels
   readonly replicas: number
+  readonly replicasPath: Path
 }
 
 const cache = new WeakMap<Settings, readonly WorkloadSettings[]>()
@@ -40,6 +41,7 @@ function find(context: Settings): readonly WorkloadSettings[] {
       scheduling: [...paths.controlPlane, 'scheduling'],
       selector: { app: 'vcluster', release: release.name },
       replicas: topology.replicas,
+      replicasPath: paths.replicas,
     },
     [...paths.controlPlane, 'pods', 'labels'],
   )
@@ -51,6 +53,7 @@ function find(context: Settings): readonly WorkloadSettings[] {
         scheduling: [...paths.etcd, 'scheduling'],
         selector: { app: 'vcluster-etcd', release: release.name },
         replicas: topology.etcdReplicas,
+        replicasPath: paths.etcdReplicas,
       },
       [...paths.etcd, 'pods', 'labels'],
     )
@@ -62,7 +65,8 @@ function find(context: Settings): readonly WorkloadSettings[] {
         pods: t`CoreDNS pods`,
         scheduling: deployment,
         selector: dnsLabels(minor),
-        replicas: read.number(values, [...deployment, 'replicas']) ?? 1,
+        replicas: read.number(values, paths.dnsReplicas) ?? 1,
+        replicasPath: paths.dnsReplicas,
       },
       [...deployment, 'pods', 'labels'],
     )

@@ -47,6 +47,15 @@ const contains =
   (values: JsonObject): boolean =>
     JSON.stringify(get(values, path) ?? '').includes(example)
 
+/** Whether a component has several replicas, and a strict rule that keeps them apart if there are enough nodes. */
+export function survivesNode(values: JsonObject, replicas: Path, scheduling: Path): boolean {
+  const terms = read.list(values, [...scheduling, 'affinity', 'podAntiAffinity', affinityLists.required])
+  const isSpread = read
+    .maps(values, [...scheduling, 'topologySpreadConstraints'])
+    .some(({ whenUnsatisfiable, maxSkew }) => whenUnsatisfiable === 'DoNotSchedule' && maxSkew === 1)
+  return (read.number(values, replicas) ?? 1) > 1 && (terms.length > 0 || isSpread)
+}
+
 function onePerNode(workload: string): FileComment {
   const terms = `${workload}.scheduling.affinity.podAntiAffinity.${affinityLists.required}`
   return comment(
@@ -63,7 +72,7 @@ export const fileComments = {
   dnsReplicas: comment(
     'controlPlane.coredns.deployment.replicas',
     'DNS keeps working when a node fails',
-    (values) => (read.number(values, [...paths.coredns, 'deployment', 'replicas']) ?? 1) > 1,
+    (values) => survivesNode(values, paths.dnsReplicas, [...paths.coredns, 'deployment']),
   ),
   drain: comment(
     'controlPlane.advanced.podDisruptionBudget',
@@ -244,74 +253,3 @@ export const writtenComments: readonly FileComment[] = [
   ...formerComments,
   ...formerPlaces.map(([{ textFor }, above]) => ({ above: pathOf(above), textFor })),
 ]
-
-type Claim = (values: JsonObject) => boolean
-
-const isSingle: Claim = (values) => (read.number(values, paths.replicas) ?? 1) <= 1
-const hasEmbeddedEtcd = isOn(paths.embeddedEtcdEnabled)
-const hasOwnDatabase = isOn(paths.externalDatabaseEnabled)
-const hasOwnEtcd = isOn(paths.externalEtcdEnabled)
-const hasOwnNodes = isOn(pathOf('privateNodes.enabled'))
-const hasOwnVolume: Claim = (values) => fileComments.ownVolume.textFor(values) !== null
-const hasNoVolume: Claim = (values) => fileComments.noVolume.textFor(values) !== null
-const isStandalone = isOn(pathOf('controlPlane.standalone.enabled'))
-const isInDocker: Claim = (values) => fileComments.dockerVolume.textFor(values) !== null
-
-const hasWorkers =
-  (count: number): Claim =>
-  (values) =>
-    read.list(values, pathOf('experimental.docker.nodes')).length === count
-
-/** Neither SQLite nor fewer than 3 etcd members survive the loss of a pod. */
-const isHighlyAvailable: Claim = (values) =>
-  !isSingle(values) &&
-  (read.flag(values, paths.deployedEtcdEnabled)
-    ? (read.number(values, paths.etcdReplicas) ?? 1) > 2
-    : hasEmbeddedEtcd(values)
-      ? (read.number(values, paths.replicas) ?? 1) > 2
-      : hasOwnDatabase(values) || hasOwnEtcd(values))
-
-/** What the name in the first line of a starting point claims. */
-const claims = new Map<string, readonly Claim[]>([
-  ['Highly available', [isHighlyAvailable]],
-  ['Small', [isSingle]],
-  ['Throw-away', [hasNoVolume]],
-  ['HA with fewer pods', [isHighlyAvailable, hasEmbeddedEtcd]],
-  ['Large', [isHighlyAvailable]],
-  ['Private nodes', [hasOwnNodes]],
-  ['External database', [hasOwnDatabase]],
-  ['External etcd', [hasOwnEtcd]],
-  ['Existing volume', [hasOwnVolume]],
-  ['One control plane, Standalone', [isStandalone]],
-  ['Three control planes, Standalone', [isStandalone, hasEmbeddedEtcd]],
-  ['One node in Docker', [isInDocker, hasWorkers(0)]],
-  ['Three nodes in Docker', [isInDocker, hasWorkers(2)]],
-  // Names that earlier versions wrote.
-  ['Own nodes', [hasOwnNodes]],
-  ['Own database', [hasOwnDatabase]],
-  ['Own etcd', [hasOwnEtcd]],
-  ['Own volume', [hasOwnVolume]],
-  ['Minimal setup', [isSingle]],
-  ['Ephemeral', [hasNoVolume]],
-  ['Highly available with embedded etcd', [isHighlyAvailable, hasEmbeddedEtcd]],
-  ['Large, highly available with embedded etcd', [isHighlyAvailable, hasEmbeddedEtcd]],
-  ['Highly available with your own database', [isHighlyAvailable, hasOwnDatabase]],
-  ['Highly available with your own etcd', [isHighlyAvailable, hasOwnEtcd]],
-  ['With private nodes', [hasOwnNodes]],
-  ['With an existing volume', [hasOwnVolume]],
-  ['Standalone', [isStandalone]],
-  ['Standalone with embedded etcd', [isStandalone, hasEmbeddedEtcd]],
-  ['In Docker', [isInDocker]],
-])
-
-const heading = /^# (.+?)(?: on [\w ]+)?, (vCluster \d+\.\d+)$/
-
-/** Whether a line is the first one of a starting point, of this version or an earlier one. */
-export const isHeading = (line: string): boolean =>
-  claims.has(heading.exec(line)?.[1] ?? '') || /^# For vCluster \d+\.\d+$/.test(line)
-
-/** The first line of a starting point without its name, if that is false for these values; else null. */
-export function revisedHeading(line: string, values: JsonObject): string | null {
-  const [, name = '', version] = heading.exec(line) ?? []
-  return claims.get(name)?.some((holds) => !holds(values)) ? `# For ${version}` : null
-}

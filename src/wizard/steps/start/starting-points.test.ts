@@ -17,7 +17,7 @@ import {
   deploymentModeOf,
 } from '../../../core/index.ts'
 import { loadVersion } from '../../../core/chart/load-version.ts'
-import { revisedHeading } from '../../../core/exchange/values-file/file-comments.ts'
+import { revisedHeading } from '../../../core/exchange/values-file/file-heading.ts'
 import { explainedKeys } from '../../../core/text/values/comments.ts'
 import { parseDocument } from '../../../core/text/values/read-document.ts'
 import { allPresets, presetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
