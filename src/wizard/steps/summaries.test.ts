@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { derive } from '../../core/derive.ts'
 import { defaultConfig, loadCatalog, type Config, type JsonObject } from '../../core/index.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
+import { set } from '../../core/text/values/tree.ts'
 import { steps } from './index.ts'
 import { mayFail } from '../form/components.ts'
 import { summaryOf } from './summaries.ts'
@@ -74,6 +75,20 @@ test('says "Any node" only without a node selector and a rule', () => {
   expect(scheduled({ nodeSelector, ...spread('vcluster') })).toBe('pool=infra, one per node')
 })
 
+test('says "One replica per node" only if that holds for CoreDNS, too', () => {
+  const withDns = (deployment: JsonObject) =>
+    linesOf(set(highlyAvailable, ['controlPlane', 'coredns'], { deployment }))
+  expect(withDns({ replicas: 2 })).toMatchObject({
+    'high-availability': 'One node may fail',
+    scheduling: 'One replica per node',
+  })
+  expect(withDns({ replicas: 2, topologySpreadConstraints: [] })).toMatchObject({
+    'high-availability': 'No node may fail',
+    scheduling: 'CoreDNS may share a node',
+  })
+  expect(withDns({ replicas: 0 })).toMatchObject({ 'high-availability': 'DNS is down' })
+})
+
 test('no replica on SQLite can fail, because several cannot run', () => {
   const { config, view } = inputOf({
     controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } },
@@ -95,6 +110,6 @@ const onNodes = (nodes: number) => {
 }
 
 test('only pods with a node count among those that can fail', () => {
-  expect(onNodes(3)).toEqual(['3 replicas, etcd × 3', 2, 1])
+  expect(onNodes(3)).toEqual(['No node may fail', 2, 1])
   expect(onNodes(2)).toEqual(['2 of 3 nodes', 1, 0])
 })

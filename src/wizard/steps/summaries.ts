@@ -7,6 +7,7 @@ import {
   type View,
   deploymentModeOf,
 } from '../../core/index.ts'
+import { installationOf, worstCaseOf, worstSpread } from '../../core/cluster/failures/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { accessText } from './access/methods.ts'
 import { distroIn, platforms, valueAt } from '../form/conditions.ts'
@@ -62,8 +63,9 @@ function disks(view: View, config: Config): string {
 }
 
 /** Node selectors as kubectl prints them, and how the pods are spread: `pool=infra, one per node`. */
-function placement({ effective }: View, { chart }: Config): string {
-  const parts = partsOf(effective, chart)
+function placement(view: View, config: Config): string {
+  const { effective } = view
+  const parts = partsOf(effective, config.chart)
   const homes = parts.map((part) => `${part === 'etcd' ? etcd : controlPlane}.scheduling`)
   const labels = [...homes, 'controlPlane.coredns.deployment'].flatMap((home) => {
     const selector = valueAt(effective, `${home}.nodeSelector`)
@@ -71,13 +73,51 @@ function placement({ effective }: View, { chart }: Config): string {
       ([key, value]) => `${key}=${textWords(value, '')}`,
     )
   })
-  const [spread = '', other] = new Set(parts.map((part) => spreadText(effective, part)))
+  const isApart = apartness(view, config)
+  const [spread = '', other] = new Set(
+    parts.map((part) => (isApart.get(part) ? t`one per node` : spreadText(effective, part))),
+  )
+  const isDnsBehind = spread === t`one per node` && isApart.get('coredns') === false
   if (labels.length > 0)
-    return [...new Set(labels), ...(other || spread === t`any node` ? [] : [spread])].join(', ')
+    return [...new Set(labels), ...(other || isDnsBehind || spread === t`any node` ? [] : [spread])].join(
+      ', ',
+    )
   if (other) return t`Varies by component`
+  if (isDnsBehind) return t`CoreDNS may share a node`
   return spread === t`one per node`
     ? t`One replica per node`
     : spread.charAt(0).toUpperCase() + spread.slice(1)
+}
+
+/** For each component with several pods: whether each has a node of its own in the worst placement. */
+function apartness(view: View, config: Config): ReadonlyMap<string, boolean> {
+  const { workloads = [], nodes = [] } = installationOf(config, view) ?? {}
+  const several = workloads.filter(({ count }) => count > 1)
+  return new Map(several.map((workload) => [workload.part, worstSpread(workload, nodes).together <= 1]))
+}
+
+/** `3 replicas, etcd × 3` */
+function replicaCounts({ effective }: View, { chart }: Config): string {
+  const count = replicasOf(effective, 'controlPlane')
+  const replicas = count === 1 ? t`One replica` : t`${count} replicas`
+  return topologyOf(effective, chart).etcd ? `${replicas}, etcd × ${replicasOf(effective, 'etcd')}` : replicas
+}
+
+/** How many nodes may fail in the worst placement. Without manifests, only the replicas are known. */
+function availability(view: View, config: Config): string {
+  const { shortage } = view
+  if (shortage?.needed) return t`${shortage.nodes} of ${shortage.needed} nodes`
+  const installation = installationOf(config, view)
+  if (!installation) return replicaCounts(view, config)
+  const { tone, failures } = worstCaseOf(installation)
+  if (tone === 'error') {
+    const workloads = installation.workloads.filter(({ part }) => part !== 'coredns')
+    return worstCaseOf({ ...installation, workloads }).tone === 'error' ? t`The API is down` : t`DNS is down`
+  }
+  return (
+    [t`No node may fail`, t`One node may fail`, t`Two nodes may fail`][failures] ??
+    t`${failures} nodes may fail`
+  )
 }
 
 const countSet = (step: string, minimal: JsonObject): number => {
@@ -99,14 +139,7 @@ const lines: Readonly<Record<string, ViewReader<string>>> = {
   distro: ({ effective }, { chart }) => `${kubernetes(effective)}, vCluster ${chartTitle(chart)}`,
   access: accessText,
   'backing-store': ({ effective }, { chart }) => storeOf(effective, chart),
-  'high-availability': ({ shortage, effective }, { chart }) => {
-    if (shortage?.needed) return t`${shortage.nodes} of ${shortage.needed} nodes`
-    const count = replicasOf(effective, 'controlPlane')
-    const replicas = count === 1 ? t`One replica` : t`${count} replicas`
-    return topologyOf(effective, chart).etcd
-      ? `${replicas}, etcd × ${replicasOf(effective, 'etcd')}`
-      : replicas
-  },
+  'high-availability': availability,
   scheduling: placement,
   persistence: disks,
   workloads: workloadsSummary,
@@ -124,6 +157,7 @@ export const summaryOf = (step: string, view: View, config: Config): string =>
 
 /** What tells values apart from the starting points: `SQLite · One replica · 50 Gi, gp3`. */
 export const ownValuesText = (view: View, config: Config): string =>
-  ['backing-store', ...(deploymentModeOf(config) ? [] : ['high-availability', 'persistence'])]
-    .map((step) => summaryOf(step, view, config))
-    .join(' · ')
+  [
+    storeOf(view.effective, config.chart),
+    ...(deploymentModeOf(config) ? [] : [replicaCounts(view, config), disks(view, config)]),
+  ].join(' · ')
