@@ -75,9 +75,10 @@ test('says "Any node" only without a node selector and a rule', () => {
   expect(scheduled({ nodeSelector, ...spread('vcluster') })).toBe('pool=infra, one per node')
 })
 
+const withDns = (deployment: JsonObject) =>
+  linesOf(set(highlyAvailable, ['controlPlane', 'coredns'], { deployment }))
+
 test('says "One replica per node" only if that holds for CoreDNS, too', () => {
-  const withDns = (deployment: JsonObject) =>
-    linesOf(set(highlyAvailable, ['controlPlane', 'coredns'], { deployment }))
   expect(withDns({ replicas: 2 })).toMatchObject({
     'high-availability': 'One node may fail',
     scheduling: 'One replica per node',
