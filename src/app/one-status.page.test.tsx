@@ -197,7 +197,8 @@ test('an amber diagram has a warning with a fix, and crowded pods have one about
     tones.add(tone)
     const warnings = listedFindings(view).filter(({ severity }) => severity === 'warning')
     const fixable = warnings.filter(
-      ({ fix, paths }) => fix && /\.(?:affinity|highAvailability\.replicas)$/.test(paths[0]?.join('.') ?? ''),
+      ({ fix, paths }) =>
+        fix && /\.(?:affinity|topologySpreadConstraints|replicas)$/.test(paths[0]?.join('.') ?? ''),
     )
     const sharing = warnings.filter(({ rule }) => /antiaffinity-(?:missing|soft)|drops-default/.test(rule))
     expect(tone === 'warning' && fixable.length === 0).toBe(false)

@@ -65,10 +65,7 @@ test.each<readonly [string, Example]>([
   ['warning antiaffinity-needs-nodes', { ...apart(node), cluster: { nodes: 2 } }],
   ['warning antiaffinity-needs-nodes', { ...apart(zone), host: inZones('a', 'b', 'b') }],
   ['error spread-zone-label-missing', { ...spread(zone), host: inZones(null, null, null) }],
-  [
-    'warning spread-needs-zones',
-    { ...spread(zone), host: { ...inZones(null, null, null), platform: 'aks' } },
-  ],
+  ['error spread-needs-zones', { ...spread(zone), host: { ...inZones(null, null, null), platform: 'aks' } }],
   ['warning spread-needs-zones', { ...spread(node), host: inZones('a', 'b') }],
   ['warning affinity-shape', many],
   ['error no-node-fits', { ...many, host: inZones('a') }],

@@ -3,7 +3,9 @@ import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
 import { hasHostBudget } from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { type WorkloadSettings, workloadsOf } from '../../cluster/topology/scheduling.ts'
+import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
 import { withCoredns } from './coredns.ts'
 import { addHostManifest, editFix, fix } from './fixes.ts'
 import { scaleUpEdits } from './keep-apart.ts'
@@ -14,12 +16,21 @@ const stopped = (context: RuleContext, name: WorkloadSettings['name']): readonly
 
 /** Goes back to the wanted number of replicas, kept apart; or to one if the nodes are too few for that. */
 function restore(context: RuleContext, workload: WorkloadSettings, wanted: number): Fix {
-  const { values } = context
   const edits = wanted > 1 ? scaleUpEdits(context, workload, wanted) : null
   if (!edits) return fix.safe(titleFor(workload, 1), editFix.set(workload.replicasPath, 1))
-  const needsBudget = workload.name === 'etcd' && !hasHostBudget(values, 'vcluster-etcd')
-  const all = [...edits, ...(needsBudget ? [addHostManifest(values, budgetManifest('vcluster-etcd'))] : [])]
+  const all = [...edits, ...companionEdits(context, workload)]
   return (all.length > 1 ? fix.confirm : fix.safe)(titleFor(workload, wanted), ...all)
+}
+
+/** Several etcd members need a disruption budget, and several control-plane replicas a second CoreDNS pod. */
+function companionEdits(context: RuleContext, { name }: WorkloadSettings): readonly Edit[] {
+  const { values } = context
+  if (name === 'etcd')
+    return hasHostBudget(values, 'vcluster-etcd')
+      ? []
+      : [addHostManifest(values, budgetManifest('vcluster-etcd'))]
+  const dns = workloadsOf(context).find((one) => one.name === 'CoreDNS' && one.replicas === 1)
+  return (dns && scaleUpEdits(context, dns, 2)) ?? []
 }
 
 function titleFor({ name }: WorkloadSettings, count: number): string {
@@ -29,16 +40,12 @@ function titleFor({ name }: WorkloadSettings, count: number): string {
     : t`Use ${count} replica${plural(count)}`
 }
 
-/** Whether the store and all other components are made for several control-plane replicas. */
-function isRestRedundant(context: RuleContext): boolean {
-  const { store, data } = context.topology
-  const others = workloadsOf(context).filter(({ name }) => name !== 'control plane')
-  return (
-    store !== 'sqlite' &&
-    data !== 'volume' &&
-    others.length > 0 &&
-    others.every(({ replicas }) => replicas > 1)
-  )
+/** Whether the store allows several control-plane replicas, and another setting shows that they were meant. */
+function wantsReplicas(context: RuleContext): boolean {
+  const { store, data, etcd, etcdReplicas } = context.topology
+  if (store === 'sqlite' || data === 'volume' || (etcd && etcdReplicas <= 1)) return false
+  const hasBudget = read.flag(context.values, [...paths.podDisruptionBudget, 'enabled'])
+  return hasBudget || workloadsOf(context).some(({ replicas }) => replicas > 1)
 }
 
 const count = (replicas: number): JsonObject => ({ highAvailability: { replicas } })
@@ -80,7 +87,7 @@ export const noReplicas: readonly Rule[] = [
     check: (context) =>
       stopped(context, 'etcd').map((workload) => ({
         paths: [paths.etcdReplicas],
-        message: t`etcd has ${workload.replicas} members, so the API is down.`,
+        message: t`With ${workload.replicas} members, the control plane has no backing store, so the API is down.`,
         fix: restore(
           context,
           workload,
@@ -102,12 +109,12 @@ export const noReplicas: readonly Rule[] = [
       stopped(context, 'control plane').map((workload) => ({
         paths: [paths.replicas],
         message: t`With 0 replicas, the API is down and nothing is synced.`,
-        fix: restore(context, workload, isRestRedundant(context) ? 3 : 1),
+        fix: restore(context, workload, wantsReplicas(context) ? 3 : 1),
       })),
     examples: {
       bad: [
         { overrides: { controlPlane: { statefulSet: count(0) } } },
-        onEtcd(0, 3, 2),
+        onEtcd(0, 3),
         { ...onEtcd(0, 3, 2), cluster: { nodes: 2 } },
       ],
       good: [{}],

@@ -158,8 +158,9 @@ const onePerNode = {
     },
   },
 }
-const embeddedApart = (replicas: number): JsonObject => ({
+const embeddedApart = (replicas: number, dns = 3): JsonObject => ({
   controlPlane: {
+    coredns: { deployment: { replicas: dns } },
     statefulSet: { highAvailability: { replicas }, scheduling: onePerNode },
     backingStore: { etcd: { embedded: { enabled: true } } },
   },
@@ -178,6 +179,9 @@ test.each([
   ['2 members', embeddedApart(2), 'warning', 'The API may not survive a failed node', 0],
   ['4 members', embeddedApart(4), 'ok', 'Survives one failed node', 0],
   ['5 members', embeddedApart(5), 'ok', 'Survives two failed nodes', 0],
+  ['5 members and 2 CoreDNS pods', embeddedApart(5, 2), 'ok', 'Survives one failed node', 0],
+  ['one CoreDNS pod', embeddedApart(3, 1), 'warning', 'DNS may not survive a failed node', 0],
+  ['no CoreDNS pod', embeddedApart(3, 0), 'error', 'DNS is down: CoreDNS has 0 replicas', 0],
 ] as const)('the worst placement with %s', (_, overrides, tone, title, crowded) => {
   const worst = worstCaseOf(plan(overrides))
   expect([worst.tone, worst.title, worst.crowded.length]).toEqual([tone, title, crowded])

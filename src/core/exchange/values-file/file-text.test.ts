@@ -109,7 +109,9 @@ test('a comment of a starting point changes with its value', () => {
 test('the first line of a starting point goes with what it claims', () => {
   const count = 'controlPlane.statefulSet.highAvailability.replicas'
   const store = '  backingStore:\n    etcd:\n      embedded:\n        enabled: true\n'
-  const values = `controlPlane:\n${store}  statefulSet:\n    highAvailability:\n      replicas: 3\n`
+  const apart = 'topologySpreadConstraints: [{ maxSkew: 1, whenUnsatisfiable: DoNotSchedule }]'
+  const dns = '  coredns: { deployment: { replicas: 2 } }\n'
+  const values = `controlPlane:\n${store}${dns}  statefulSet:\n    scheduling: { ${apart} }\n    highAvailability:\n      replicas: 3\n`
   const heading = '# Highly available on Google GKE, vCluster 0.38\n'
   expect(edited(heading + values, [count, 5])).toContain(heading)
   expect(edited(heading + values, [count, 1])).toMatch(/^# For vCluster 0\.38\n/)
