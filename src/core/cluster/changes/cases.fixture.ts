@@ -671,6 +671,18 @@ export const cases: readonly Case[] = [
     ],
   },
   {
+    name: 'etcd 1 to 0',
+    from: ['0.36', { 'controlPlane.backingStore.etcd.deploy.enabled': true }],
+    to: [
+      '0.36',
+      {
+        'controlPlane.backingStore.etcd.deploy.enabled': true,
+        'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas': 0,
+      },
+    ],
+    effects: ['E etcd-quorum-lost keep-value', 'W etcd-away choose-the-time', 'I rolling', 'I two-syncers'],
+  },
+  {
     name: 'etcd 5 to 3',
     from: [
       '0.36',

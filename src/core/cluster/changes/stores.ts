@@ -158,7 +158,8 @@ export function memberEffects(from: State, to: State): readonly ChangeEffect[] {
   const isMoved = storeOf(from) !== storeOf(to)
   // Deployed etcd keeps running while its data is copied, with the replicas of the new values (chart/templates/etcd-statefulset.yaml).
   const isNeeded = (!isMoved && storeOf(to) === 'deployed-etcd') || isCopied(from, to)
-  const name = isNeeded ? memberEffect(workloadReplicas(before.etcd), workloadReplicas(after.etcd)) : null
+  const name =
+    isNeeded && after.etcd ? memberEffect(workloadReplicas(before.etcd), after.etcd.replicas) : null
   return [...replicaEffects(to, was, is, isMoved), ...(name ? [effect(name, members, { part: 'etcd' })] : [])]
 }
 
@@ -180,7 +181,7 @@ function replicaEffects(to: State, was: number, is: number, isMoved: boolean): r
  * chart/templates/etcd-statefulset.yaml of loft-sh/vcluster), and nothing adds or removes members.
  */
 function memberEffect(before: number, after: number): EffectName | null {
-  if (before === after || before === 0 || after === 0) return null
+  if (before === after || before === 0) return null
   if (after > before)
     return after - before >= quorum(after) ? 'etcd-second-cluster' : 'etcd-members-never-join'
   return after >= quorum(before) ? 'etcd-dead-voters' : 'etcd-quorum-lost'
