@@ -61,7 +61,7 @@ async function journey(session: Session, url: string): Promise<void> {
   await click('//*[@role="option"][contains(., "standard-rwo")]')
   await shows(editor, 'standard-rwo')
   await open(`${url}#install`)
-  await confirms(button('Copy install command'), 'Command copied')
+  await confirms(button('Copy install command'), 'Copied')
   await click('//header//button[contains(., "Share")]')
   await shows('dialog', 'Link copied')
   await open(`${url}#open`)

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { Button, type ButtonProps } from './Button.tsx'
 import styles from './CopyButton.module.css'
 import { copyNames, copyText } from './messages.ts'
-import { StatusRegion } from './Text.tsx'
+import { StatusRegion, VisuallyHidden } from './Text.tsx'
 import { keepClick, writeClipboard } from './write-clipboard.ts'
 
 interface CopyButtonProps {
@@ -10,30 +10,19 @@ interface CopyButtonProps {
   readonly text: () => string | Promise<string>
   /** Follows the word "Copy" for screen readers: `values.yaml`. */
   readonly what?: string
-  readonly variant?: 'plain' | 'quiet' | 'primary'
+  /** Without one, it is a blue word at its text. Among other buttons, it looks like them. */
+  readonly variant?: 'plain' | 'primary'
   readonly size?: 'medium' | 'small'
-  /** Visible label: the icon with "Copy", also with the name of the content, only the icon, or only the word. */
-  readonly look?: 'word' | 'name' | 'picture' | 'text'
-  /** Custom text that replaces the label. */
+  /** Replaces the word "Copy". */
   readonly label?: string
   readonly disabled?: boolean
-  /** Reports the success elsewhere, instead of the button's own announcement. */
-  readonly onCopied?: () => void
 }
 
 type Outcome = 'idle' | 'copied' | 'failed'
 
 /** Copies a text and confirms it for a moment. */
-export function CopyButton({
-  text,
-  what,
-  variant = 'quiet',
-  size = 'medium',
-  look = 'word',
-  label,
-  disabled,
-  onCopied,
-}: CopyButtonProps): React.JSX.Element {
+export function CopyButton(props: CopyButtonProps): React.JSX.Element {
+  const { text, what, variant, size = 'small', label = copyText.idle(), disabled } = props
   const [outcome, setOutcome] = useState<Outcome>('idle')
   useEffect(() => {
     if (outcome === 'idle') return undefined
@@ -43,38 +32,27 @@ export function CopyButton({
   const copy = (event: React.MouseEvent): void => {
     keepClick(event)
     writeClipboard(text()).then(
-      () => {
-        setOutcome('copied')
-        onCopied?.()
-      },
+      () => setOutcome('copied'),
       () => setOutcome('failed'),
     )
   }
   return (
     <>
       <Button
-        variant={variant}
+        variant={variant ?? 'quiet'}
         size={size}
-        {...(look !== 'text' && { icon: outcome === 'copied' ? 'check' : 'copy' })}
         onClick={copy}
         disabled={disabled}
         aria-label={what && copyNames[outcome](what)}
-        title={look === 'picture' && what ? copyNames[outcome](what) : undefined}
-        className={styles[look]}
+        className={variant ? undefined : styles['word']}
       >
-        {look !== 'picture' && (
-          <span>
-            {outcome === 'idle' && label
-              ? label
-              : look === 'name' && what
-                ? copyNames[outcome](what)
-                : copyText[outcome]()}
-          </span>
-        )}
+        <span className={styles['label']} data-idle={label} data-copied={copyText.copied()}>
+          {outcome === 'idle' ? label : copyText[outcome]()}
+        </span>
       </Button>
-      <StatusRegion
-        text={outcome === 'idle' || (outcome === 'copied' && onCopied) ? '' : copyText[outcome]()}
-      />
+      <VisuallyHidden>
+        <StatusRegion text={outcome === 'idle' ? '' : copyText[outcome]()} />
+      </VisuallyHidden>
     </>
   )
 }
@@ -128,18 +106,13 @@ function firstLine(text: string): string {
   return line.replace(/ \\$/, '')
 }
 
-interface CommandBlockProps extends CommandBox {
-  /** Label of the copy button: "Copy", or only the icon if space is limited. */
-  readonly look: 'word' | 'picture'
-}
-
 /** Commands with a copy button and the expected output. */
-export function CommandBlock({ text, note, look }: CommandBlockProps): React.JSX.Element {
+export function CommandBlock({ text, note }: CommandBox): React.JSX.Element {
   return (
     <div className={styles['command']}>
       <pre>{text.split(flags).map(wordOrFlag)}</pre>
       <div className={styles['copy']}>
-        <CopyButton text={() => text} what={copyNames.command(firstLine(text))} size="small" look={look} />
+        <CopyButton text={() => text} what={copyNames.command(firstLine(text))} />
       </div>
       {note !== undefined && note !== '' && <p className={styles['note']}>{note}</p>}
     </div>
@@ -191,7 +164,7 @@ function TableView({ head, rows }: StepTable): React.JSX.Element {
 function partView(part: StepPart, index: number): React.JSX.Element {
   if (typeof part === 'string') return <p key={index}>{part}</p>
   if ('rows' in part) return <TableView key={index} {...part} />
-  if (!('warning' in part)) return <CommandBlock key={index} {...part} look="picture" />
+  if (!('warning' in part)) return <CommandBlock key={index} {...part} />
   return (
     <p key={index} className={styles['warning']}>
       {part.warning}

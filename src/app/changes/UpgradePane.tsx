@@ -53,7 +53,6 @@ function UpgradePath({ changes, config }: UpgradePathProps): React.JSX.Element {
           <p className={styles['copy']}>
             <CopyButton
               variant="plain"
-              size="small"
               label={messages.copyRequest()}
               text={() => requestText(changes, plan)}
             />

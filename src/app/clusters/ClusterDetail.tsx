@@ -60,6 +60,7 @@ export function ClusterDetail({ cluster }: { readonly cluster: ComparedCluster }
           {cluster.health?.state === 'down' && <ButtonLink href="#broken">{messages.toRepair()}</ButtonLink>}
           {hasFile && isUpgradable(cluster) && (
             <CopyButton
+              size="medium"
               variant="plain"
               label={messages.copyRequest()}
               text={() => clusterMarkdown(cluster)}

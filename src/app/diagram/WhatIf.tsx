@@ -253,7 +253,7 @@ function Steps({ installation, failure }: PartProps & { readonly failure: Failur
               {command && (
                 <span className={styles['command']}>
                   <code>{command}</code>
-                  <CopyButton size="small" look="picture" text={() => command} what={command} />
+                  <CopyButton text={() => command} what={command} />
                 </span>
               )}
             </li>

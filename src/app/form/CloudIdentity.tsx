@@ -48,7 +48,7 @@ function Binding({ onHost, inside }: BindingProps): React.JSX.Element {
       {method?.steps(onHost, inside).map(([what, text]) => (
         <Fragment key={what}>
           <p>{what}</p>
-          <CommandBlock text={text} look="picture" />
+          <CommandBlock text={text} />
         </Fragment>
       ))}
     </div>
@@ -58,7 +58,7 @@ function Binding({ onHost, inside }: BindingProps): React.JSX.Element {
       <LabelledRow title={messages.onHost()} note={messages.inNamespace(onHost.namespace)}>
         <span className={styles['name']}>
           <code>{onHost.name}</code>
-          <CopyButton text={() => onHost.name} what={messages.hostName()} size="small" look="picture" />
+          <CopyButton text={() => onHost.name} what={messages.hostName()} />
         </span>
       </LabelledRow>
       <LabelledRow title={messages.method()} below={steps}>

@@ -55,14 +55,7 @@ function MakeFirst({ prefix }: MakeFirstProps): React.JSX.Element {
           <Group
             key={id}
             title={messages.title(name)}
-            aside={
-              <CopyButton
-                variant="plain"
-                size="small"
-                text={() => help.text}
-                what={messages.manifest(name)}
-              />
-            }
+            aside={<CopyButton text={() => help.text} what={messages.manifest(name)} />}
           >
             <Panel>
               <pre className={styles['manifest']}>{help.text}</pre>

@@ -23,7 +23,7 @@ function ReadingCommand({ text }: { readonly text: string }): React.JSX.Element 
   return (
     <>
       <div className={classNames(!isWhole && styles['start'])}>
-        <CommandBlock text={text} look="picture" />
+        <CommandBlock text={text} />
       </div>
       <Button variant="link" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
         {isWhole ? messages.showLess() : messages.showAll()}

@@ -41,10 +41,10 @@ function Need({ check }: { readonly check: View['answers'][number] }): React.JSX
   )
   const below = isOpen && isMet !== true && (
     <div className={styles['help']}>
-      <CommandBlock text={command} look="picture" />
+      <CommandBlock text={command} />
       {help && <p>{messages.ifMissing()}</p>}
       {[help, help?.other].map(
-        (one) => one && <CommandBlock key={one.label} text={one.text} note={one.label} look="picture" />,
+        (one) => one && <CommandBlock key={one.label} text={one.text} note={one.label} />,
       )}
     </div>
   )

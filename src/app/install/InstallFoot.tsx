@@ -4,7 +4,7 @@ import { CopyButton } from '../../ui/CopyButton.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
 import { saveMain } from '../export/save-main.ts'
-import { mainStep, notifyCopied } from './InstallSteps.tsx'
+import { mainStep } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
 import { useSecrets } from '../export/use-secrets.ts'
 import { useGuide } from './use-guide.ts'
@@ -38,7 +38,7 @@ export default function InstallFoot(): React.JSX.Element {
       variant={variant}
       label={messages.copyCommand()}
       disabled={!step}
-      onCopied={() => notifyCopied(messages.commandCopied())}
+      size="medium"
     />
   )
 }

@@ -10,8 +10,8 @@ import { languageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
 import { CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
+import { hangingIndent } from '../../ui/hanging-indent.ts'
 import { Icon } from '../../ui/Icon.tsx'
-import { notify } from '../base/state/notices.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { save } from '../export/save.ts'
@@ -20,8 +20,6 @@ import { messages, shellNames } from './messages.ts'
 import type { InstallGuide } from './use-guide.ts'
 import { WithoutLicence } from './WithoutLicence.tsx'
 import { baseName } from '../../core/index.ts'
-
-export const notifyCopied = (text: string): void => notify({ tone: 'info', text })
 
 /** The step whose command the foot of the page copies. */
 export const mainStep = ({ steps }: InstallGuide): InstallStep | undefined =>
@@ -128,12 +126,10 @@ export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.
         <CopyButton
           text={() => scriptText(script)}
           what={before.split('\n', 1)[0]?.replace(/ [\\`]$/, '') ?? ''}
-          size="small"
-          onCopied={() => notifyCopied(messages.commandCopied())}
         />
       </div>
       <pre>
-        <Words text={before} />
+        <Lines text={before} />
         {isLong && (
           <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             <Icon name={isOpen ? 'chevron-down' : 'chevron-right'} size={12} />
@@ -141,12 +137,22 @@ export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.
           </button>
         )}
         {isLong && '\n'}
-        {(!isLong || isOpen) && input}
-        <Words text={after} />
+        {(!isLong || isOpen) && <Lines text={input} />}
+        <Lines text={after} />
       </pre>
     </div>
   )
 }
+
+/** Wrapped lines keep their indentation. */
+const Lines = ({ text }: { readonly text: string }): React.ReactNode =>
+  text.match(/[^\n]*\n|[^\n]+/g)?.map((line, index) => (
+    // Lines have no other identity than their position.
+    // oxlint-disable-next-line react/no-array-index-key
+    <span key={index} className={styles['line']} style={hangingIndent(line)}>
+      <Words text={line} />
+    </span>
+  ))
 
 /** Keeps the start of each option on one line: broken after a hyphen, it looks like another one. */
 const Words = ({ text }: { readonly text: string }): React.ReactNode =>
@@ -196,13 +202,8 @@ function File({ file }: { readonly file: TargetFile }): React.JSX.Element {
         <code>{name}</code> {kindsIn(file)}
       </summary>
       <div>
-        <CopyButton
-          text={() => text}
-          what={fileName}
-          size="small"
-          onCopied={() => notifyCopied(messages.fileCopied())}
-        />
-        <DownloadButton fileName={fileName} text={() => text} variant="quiet" size="small">
+        <CopyButton text={() => text} what={fileName} variant="plain" />
+        <DownloadButton fileName={fileName} text={() => text} size="small">
           {messages.download(fileName)}
         </DownloadButton>
       </div>

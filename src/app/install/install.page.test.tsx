@@ -74,7 +74,7 @@ test('copies the command with all values, and says so', async () => {
   }
   const { user } = await openInstall({ ...named, overrides })
   await user.click(await copyButton())
-  await screen.findByText('Command copied')
+  await screen.findByRole('button', { name: 'Copied' })
   expect(await navigator.clipboard.readText()).toMatch(
     /^helm install team-a [^]* --values=- <<'VALUES'\n[^]*note: ä\n[^]*\nVALUES$/,
   )

@@ -24,7 +24,7 @@ export function FromCluster(): React.JSX.Element {
   return (
     <section className={styles['part']}>
       <h2>{messages.getIt()}</h2>
-      <CommandBlock text={listCommand} look="word" />
+      <CommandBlock text={listCommand} />
       <p aria-live="polite" data-listed={ids.length > 0}>
         {ids.length > 0 ? messages.listed(ids.length) : messages.firstCommand()}
       </p>
@@ -39,7 +39,7 @@ export function FromCluster(): React.JSX.Element {
           onChange={({ target }) => setChosen(target.value)}
         />
       )}
-      <CommandBlock text={getCommands(name, namespace)} look="word" />
+      <CommandBlock text={getCommands(name, namespace)} />
       <p>{messages.gitIsBetter()}</p>
       <p>
         <Button variant="link" size="small" aria-haspopup="dialog" onClick={listAll}>

@@ -107,7 +107,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
             {!stated && (
               <div>
                 <p>{messages.versionHelp()}</p>
-                <CommandBlock text={listCommand} look="word" />
+                <CommandBlock text={listCommand} />
               </div>
             )}
           </>

@@ -31,14 +31,7 @@ export function FileActions({ name, parcel }: FileActionsProps): React.JSX.Eleme
     void import('../export/save.ts').then((module) => module.save(parcel), reportLoadFailure)
   return (
     <>
-      <CopyButton
-        text={() => text?.() ?? ''}
-        what={name}
-        variant="plain"
-        size="small"
-        look="text"
-        disabled={!text}
-      />
+      <CopyButton text={() => text?.() ?? ''} what={name} variant="plain" disabled={!text} />
       <Button size="small" aria-label={messages.downloadNamed(name)} disabled={!text} onClick={save}>
         {messages.download()}
       </Button>

@@ -1,5 +1,6 @@
 import { memo, useEffect, useRef } from 'react'
 import type { EditorMarker, LineRequest } from '../../editor/CodePane.tsx'
+import { hangingIndent } from '../../ui/hanging-indent.ts'
 import styles from './PlainText.module.css'
 
 interface PlainTextProps {
@@ -69,7 +70,12 @@ const Line = memo(function Line({ number, text, isMarked, severity }: LineProps)
   const [, indent, key, rest = ''] = parts.exec(text) ?? []
   const isComment = key === undefined && rest.startsWith('#')
   return (
-    <span className={styles['line']} data-line={number} data-marked={isMarked || undefined}>
+    <span
+      className={styles['line']}
+      data-line={number}
+      data-marked={isMarked || undefined}
+      style={hangingIndent(text)}
+    >
       {indent}
       <span className={isComment ? styles['comment'] : undefined} data-severity={severity}>
         {key && <span className={styles['key']}>{key}</span>}

@@ -7,6 +7,7 @@ import {
 } from '../../core/operate/runbook/runbook.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock, CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
+import { copyNames } from '../../ui/messages.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { PathCode, VisuallyHidden, RichText } from '../../ui/Text.tsx'
@@ -43,7 +44,7 @@ function BlockView({ block, chapter }: BlockViewProps): React.JSX.Element {
   if (block.kind === 'text') return <p>{block.text}</p>
   if (block.kind === 'warning') return <Warning text={block.text} />
   if (block.kind === 'list') return <List items={block.items} />
-  if (block.kind === 'command') return <CommandBlock {...block} look="word" />
+  if (block.kind === 'command') return <CommandBlock {...block} />
   return <Table block={block} chapter={chapter} />
 }
 
@@ -177,7 +178,7 @@ function Actions({ book }: { readonly book: Runbook }): React.JSX.Element {
   const markdown = (): string => runbookMarkdown(book)
   return (
     <div className={styles['actions']}>
-      <CopyButton text={markdown} what={messages.copiedMarkdown()} variant="plain" size="small" look="name" />
+      <CopyButton text={markdown} label={copyNames.idle(messages.copiedMarkdown())} variant="plain" />
       <DownloadButton fileName={runbookName()} text={markdown} size="small">
         {messages.download()}
       </DownloadButton>

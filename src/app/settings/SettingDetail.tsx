@@ -166,7 +166,7 @@ export function SettingDetail({ path }: { readonly path: Path }): React.JSX.Elem
         <h2 id="setting-name" tabIndex={-1}>
           <PathCode path={nameOf(path)} />
         </h2>
-        <CopyButton size="small" what={settingsMessages.thePath()} text={() => text} />
+        <CopyButton what={settingsMessages.thePath()} text={() => text} />
       </header>
       <FieldForm key={text}>{facts ? <Present facts={facts} /> : <AbsentSetting path={path} />}</FieldForm>
     </article>

@@ -242,7 +242,9 @@ function ConfigActions(): React.JSX.Element {
         <IconButton icon="undo" label={messages.undo()} onClick={undo} disabled={!canUndo} />
         <IconButton icon="redo" label={messages.redo()} onClick={redo} disabled={!canRedo} />
       </span>
-      <Button onClick={share}>{messages.share()}</Button>
+      <Button className={styles['share']} onClick={share}>
+        {messages.share()}
+      </Button>
     </>
   )
 }

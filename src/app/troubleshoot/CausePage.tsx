@@ -56,7 +56,7 @@ export function CausePage({ found, answer, at }: CausePageProps): React.JSX.Elem
           <p id={id}>
             <b>{messages.confirm()}</b> {check.expected !== null && messages.expected(check.expected)}
           </p>
-          <CommandBlock text={check.command} look="picture" />
+          <CommandBlock text={check.command} />
           <PasteField
             label={messages.output()}
             placeholder={messages.addOutput()}
@@ -91,7 +91,7 @@ function Remark({ text }: { readonly text: string }): React.JSX.Element {
   return (
     <div className={styles['remark']}>
       <p>{at < 0 ? text : text.slice(0, at)}</p>
-      {at >= 0 && <CommandBlock text={text.slice(at)} look="picture" />}
+      {at >= 0 && <CommandBlock text={text.slice(at)} />}
     </div>
   )
 }
@@ -128,7 +128,7 @@ function ToDo({ answer, never, isOther }: ToDoProps): React.JSX.Element | null {
                 {messages.whatIf()}
               </Button>
             ) : (
-              commands.map((command) => <CommandBlock key={command} text={command} look="picture" />)
+              commands.map((command) => <CommandBlock key={command} text={command} />)
             )}
             {runbook !== undefined && !isOther && isFileOpen() && (
               <Button variant="link" onClick={() => openChapter(runbook)}>

@@ -65,7 +65,7 @@ export function MorePage(): React.JSX.Element {
       <Group title={command === null ? messages.pasteError() : messages.runThis()}>
         {command !== null && (
           <div id={id} className={styles['run']}>
-            <CommandBlock text={command} look="picture" />
+            <CommandBlock text={command} />
           </div>
         )}
         <PasteField

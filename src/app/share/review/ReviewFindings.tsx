@@ -209,7 +209,7 @@ export function ReviewText({ text }: { readonly text: string }): React.JSX.Eleme
       title="values.yaml"
       aside={
         <span className={styles['copy']}>
-          <CopyButton text={() => text} what="values.yaml" size="small" />
+          <CopyButton text={() => text} what="values.yaml" />
         </span>
       }
     >
