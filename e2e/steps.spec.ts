@@ -140,3 +140,32 @@ test('Tab leaves the editor after a change that the user did not type', async ({
   await page.keyboard.press('Tab')
   await expect(editor.locator(':focus')).toHaveCount(0)
 })
+
+test('a licence tag explains itself to the pointer and to the keyboard', async ({ wizard, page }) => {
+  await wizard.open('backing-store')
+  await wizard.whole()
+  const tip = page.getByRole('tooltip')
+  await page.getByText('Platform, paid').first().hover()
+  await expect(tip).toContainText('paid licence')
+  await wizard.heading.hover()
+  await expect(tip).toBeHidden()
+  await page.getByRole('radio', { name: /^Deployed etcd/ }).press('ArrowDown')
+  await expect(tip).toContainText('free tier')
+  await page.keyboard.press('Escape')
+  await expect(tip).toBeHidden()
+})
+
+test('on a phone, the tools are in one row, and wrapped YAML keeps its indentation', async ({
+  wizard,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await wizard.open('install')
+  const tools = page.getByRole('radiogroup', { name: 'Install with' }).getByRole('radio')
+  expect((await tools.last().boundingBox())?.y).toBe((await tools.first().boundingBox())?.y)
+  await page.getByRole('link', { name: /^Result/ }).click()
+  const key = page.getByText('requiredDuringSchedulingIgnoredDuringExecution:').first()
+  await expect(key).toBeVisible()
+  const [first = 0, second = 0] = await key.evaluate((one) => [...one.getClientRects()].map(({ x }) => x))
+  expect(second).toBeGreaterThan(first)
+})

@@ -6,9 +6,9 @@ export const steps = [
   'High availability',
   'Scheduling',
   'Persistence',
-  'Pods and images',
+  'Install',
   'Access',
   'Workloads',
   'Isolation',
-  'Install',
+  'Pods and images',
 ]

@@ -138,7 +138,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
   {
     file: 'src/wizard/steps',
     data: [steps, pages],
-    keys: ['title', 'help', 'needs', 'unit', 'note', 'rowTitle', 'group', ...optionsWithNames],
+    keys: ['title', 'help', 'needs', 'unit', 'note', 'rowTitle', ...optionsWithNames],
   },
   { file: 'src/wizard/steps/start', data: [allPresets, presetOptions], keys: ['title', 'summary'] },
   { file: 'src/wizard/steps/workloads', data: syncedWords, keys: ['title', 'rowTitle'] },

@@ -125,9 +125,9 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     const config = apply(startingPoint(id, cluster), { edits })
     const view = viewAt(config)
     const status = readiness(view, config)
-    const steps = Object.values(stepStatusesIn({ view, config, catalog: version.catalog } as WizardState))
+    const steps = stepStatusesIn({ view, config, catalog: version.catalog } as WizardState)
     const count = (severity: string) => listedFindings(view).filter((one) => one.severity === severity).length
-    const sum = (key: 'errors' | 'warnings') => steps.reduce((all, step) => all + step[key], 0)
+    const sum = (key: 'errors' | 'warnings') => steps[key].filter((step) => step in steps.summaries).length
     expect([status.errors, sum('errors')]).toEqual([count('error'), count('error')])
     expect([status.warnings, sum('warnings')]).toEqual([count('warning'), count('warning')])
     expect(status.state).not.toBe('ready')

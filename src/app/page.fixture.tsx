@@ -14,6 +14,7 @@ import { openMore } from './base/routing/open-fact.ts'
 import { restrictionsFold, setFold } from './base/routing/open-field.ts'
 import { loadActions, start } from './base/state/dispatch.ts'
 import { current, startEngine } from './base/state/store.ts'
+import { restoreInputs } from './base/state/unfinished.ts'
 
 /** The page in happy-dom. Use `screen` to query the document and `config()` for the state. */
 export interface TestPage {
@@ -66,6 +67,7 @@ async function show(
   setReceivedLink(null)
   openTab('values')
   dismiss()
+  restoreInputs({})
   // Assigning `location.hash` would fire an event that a previous page still handles.
   history.replaceState(null, '', `${location.pathname}#${fragment}`)
   endSession = (await begin()) ?? (() => {})

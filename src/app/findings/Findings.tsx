@@ -13,7 +13,7 @@ import { keepingFocus } from '../base/components/keep-focus.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { openFactOf } from '../base/routing/open-fact.ts'
 import { openField } from '../base/routing/open-field.ts'
-import { Page } from '../base/components/Page.tsx'
+import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
 import { placeFinding, revealLine } from '../base/routing/place-finding.ts'
 import { listedFindings, useReadiness } from '../base/state/readiness.ts'
 import { go } from '../base/routing/route.ts'
@@ -62,33 +62,33 @@ export default function Findings(): React.JSX.Element {
   const isHeading = state === 'unfilled' || title === messages.warning(count)
   const own = read?.ok ? (read.team.rules?.length ?? 0) : 0
   return (
-    <Page foot={state !== 'loading' && <small>{messages.checked(chart, own)}</small>}>
-      <div className={styles['page']}>
-        <div className={styles['head']}>
-          <h1 ref={heading} tabIndex={-1}>
-            {messages.title()}
-          </h1>
-          <FixSeveral />
-        </div>
-        {!isHeading && (
-          <p className={styles['state']}>
-            <VerdictLine tone={tone}>{title}</VerdictLine>
-          </p>
-        )}
-        {errors}
-        <OpenValues />
-        {warnings}
-        {notes}
-        <AcceptedFindings />
-        {view.answers.length > 0 && (
-          <p className={styles['host']}>
-            <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
-              {messages.host()}
-            </Button>
-          </p>
-        )}
+    <div className={styles['page']}>
+      <div className={styles['head']}>
+        <h1 ref={heading} tabIndex={-1}>
+          {messages.title()}
+        </h1>
+        <FixSeveral />
       </div>
-    </Page>
+      {!isHeading && (
+        <p className={styles['state']}>
+          <VerdictLine tone={tone}>{title}</VerdictLine>
+        </p>
+      )}
+      {errors}
+      <ValuesToCorrect />
+      <OpenValues />
+      {warnings}
+      {notes}
+      <AcceptedFindings />
+      <p className={styles['checked']}>
+        {state !== 'loading' && messages.checked(chart, own)}{' '}
+        {view.answers.length > 0 && (
+          <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
+            {messages.host()}
+          </Button>
+        )}
+      </p>
+    </div>
   )
 }
 

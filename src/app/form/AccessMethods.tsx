@@ -138,7 +138,7 @@ function AskedField({ entry, title, help, below }: AskedFieldProps): React.JSX.E
     name: `asked ${path}`,
     value,
     ...binding,
-    field: { title, select },
+    field: { title, select, applies: ({ config, view }) => entry.when?.(config, view) !== false },
   })
   if (isShown === false) return null
   const tag = `${id}-open`

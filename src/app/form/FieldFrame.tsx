@@ -53,7 +53,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   const tier = useWizard(({ catalog }) => proFeatureAbove(path, catalog.minor)?.tier)
   const isTagged = use(HasLicenceTag)
   const licence = tier && (
-    <span id={ids.licence} hidden={isTagged} title={tierText(tier)}>
+    <span id={ids.licence} hidden={isTagged}>
       <LicenceTag isFree={tier === 'free'} />
     </span>
   )

@@ -94,3 +94,14 @@ test('shows the default of a choice and supports booleans', () => {
   expect(codec.read('true')).toEqual({ ok: true, value: true })
   expect(codec.read('auto')).toEqual({ ok: true, value: 'auto' })
 })
+
+test.each([
+  ['cpu', '2 cores', 'Enter cores or millicores, such as 2 or 500m.'],
+  ['memory', '512mb', 'Enter a size, such as 512Mi. Did you mean 512Mi?'],
+  ['size', 'large', 'Enter a size, such as 10Gi.'],
+])('the hint for a quantity fits %s', (key, text, message) =>
+  expect(textCodec({ type: 'string', path: ['a', key] }, 'quantity').read(text)).toEqual({
+    ok: false,
+    message,
+  }),
+)

@@ -57,6 +57,9 @@ export const switchCodec = (fallback: Json | undefined): ControlCodec<boolean> =
 })
 
 interface Constraints extends Pick<Field, 'type' | 'pattern' | 'minLength'> {
+  /** The setting, or the name of its part. */
+  readonly path?: Field['path']
+  readonly name?: string
   /** Custom validation for a lens without a format. Returns the error message, or null. */
   readonly rejection?: (text: string) => string | null
 }
@@ -77,7 +80,7 @@ function schemaOf(constraints: Constraints, format: FormatName | undefined): z.Z
 function rejection(text: string, constraints: Constraints, format: FormatName | undefined): string | null {
   if (format) {
     const parsed = formats[format](text)
-    if (!parsed.ok) return parsed.reason
+    if (!parsed.ok) return format === 'quantity' ? quantityHint(text, constraints) : parsed.reason
   }
   if (constraints.type === 'integer' && !Number.isSafeInteger(Number(text)))
     return t`This must be a whole number.`
@@ -87,6 +90,15 @@ function rejection(text: string, constraints: Constraints, format: FormatName | 
   if (constraints.pattern !== undefined && !fitsPattern(constraints.pattern, text))
     return t`This must match ${constraints.pattern}.`
   return constraints.rejection?.(text) ?? null
+}
+
+/** An example that fits the field: cores, memory or a disk. */
+function quantityHint(text: string, { name, path }: Constraints): string {
+  const key = String(name ?? path?.at(-1))
+  if (key.endsWith('cpu')) return t`Enter cores or millicores, such as 2 or 500m.`
+  const hint = t`Enter a size, such as ${key.endsWith('memory') ? '512Mi' : '10Gi'}.`
+  const [, amount, unit] = /^(\d+(?:\.\d+)?) *([KMGT])i?B?$/i.exec(text) ?? []
+  return unit ? `${hint} ${t`Did you mean ${`${amount}${unit.toUpperCase()}i`}?`}` : hint
 }
 
 /** If the schema allows any type and no format is checked, whole numbers become numbers, as in YAML (`maxUnavailable: 1`). */

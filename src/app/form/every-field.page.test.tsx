@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, waitFor } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
 import { type Config, defaultConfig, get, type JsonObject } from '../../core/index.ts'
 import { mergeValues } from '../../core/text/values/coalesce.ts'
@@ -140,10 +140,10 @@ describe('every field of every step', () => {
     async (_, config) => {
       await openPage({ config })
       let rejected = 0
-      for (const [index, { id }] of steps.slice(0, -1).entries()) {
+      for (const { id } of steps.filter((step) => step.id !== 'install')) {
         await visit(id)
         for (let tab = 0; await reveal(tab); tab++)
-          rejected += await check(id, steps[index + 1]?.id ?? '', tab)
+          rejected += await check(id, id === 'distro' ? 'start' : 'distro', tab)
       }
       expect(rejected).toBeGreaterThan(0)
     },
@@ -151,8 +151,7 @@ describe('every field of every step', () => {
   )
 })
 
-const notice = (): boolean =>
-  document.body.textContent.includes('your input is not in the file. The key is missing.')
+const isCounted = (): boolean => document.body.textContent.includes('1 value to correct')
 const selector = ['controlPlane', 'statefulSet', 'scheduling', 'nodeSelector']
 
 test('takes a label and a taint as kubectl writes them, key by key', async () => {
@@ -180,13 +179,13 @@ test('says that input is not in the file when its step is left, until the value 
   await user.click(screen.getByText('Add label'))
   await user.keyboard('=infra')
   await visit('persistence')
-  expect(notice()).toBe(true)
-  await user.click(screen.getByText('Go to the field'))
+  expect(isCounted()).toBe(true)
+  await user.click(within(screen.getByRole('main')).getByRole('button', { name: '1 value to correct' }))
   await screen.findByText('The key is missing.')
-  expect(notice()).toBe(false)
+  expect(isCounted()).toBe(true)
   await visit('persistence')
   act(() => dispatchEdit({ edits: [{ op: 'set', path: selector, value: { a: 'b' } }] }))
-  expect(notice()).toBe(false)
+  expect(isCounted()).toBe(false)
   await visit('scheduling')
   expect(all<Input>('main li input').map(({ value }) => value)).toEqual(['a', 'b'])
 })

@@ -1,6 +1,7 @@
 import { aboutNodes, type Finding, type Path } from '../../core/index.ts'
 import { namespacesPart } from '../../wizard/steps/isolation/network.ts'
 import { type FieldPlace, fieldPlacesOf, partFields } from '../../wizard/steps/pages.ts'
+import { stepOfSection } from '../base/routing/step-of-finding.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { isEntryShown } from './shown.ts'
@@ -48,7 +49,7 @@ export function placeFindings(
     const wanted = before.find((one) => ruleAndPath(one.finding) === ruleAndPath(finding))?.anchor ?? inUse
     const anchor = anchors.find((one) => one === wanted) ?? anchors[0]
     if (anchor !== undefined) return { finding, anchor }
-    return places[0]?.step === step ? { finding, anchor: topOfStep } : []
+    return (places[0]?.step ?? stepOfSection(finding)) === step ? { finding, anchor: topOfStep } : []
   })
 }
 

@@ -4,7 +4,7 @@ import { equals, type Field, type Json, type Path } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { readField, writeField } from '../../wizard/form/field-value.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
-import { openField } from '../base/routing/open-field.ts'
+import { fieldPlaceOf, isFieldHidden } from '../../wizard/steps/pages.ts'
 import { current, subscribe, type WizardState } from '../base/state/store.ts'
 import { unfinishedInput, useUnfinished } from '../base/state/unfinished.ts'
 import { whenReleased } from '../base/loading/when-released.ts'
@@ -46,6 +46,9 @@ function keptInput<Content>(
   const kept = unfinishedInput(name, select)
   return typeof kept === typeof codec.write(undefined) ? (kept as Content) : undefined
 }
+
+const isAsked = (path: Path, { config, view }: WizardState): boolean =>
+  !isFieldHidden(path.join('.'), config, view)
 
 /**
  * Registers a field with react-hook-form and connects it to the config. Valid input is written to the config; invalid input stays in the
@@ -91,13 +94,17 @@ function useBoundField<Content>(
     },
     [name, setValue],
   )
-  useUnfinished(name, () => {
+  const error = fieldState.error?.message ?? null
+  // "All settings" also has the fields that their step hides.
+  const [isOnStep] = useState(() => isAsked(path, current()))
+  useUnfinished(name, error !== null, () => {
     const content = latest.current
     const reading = codec.read(content)
     // An invalid value that came from the file is still in the file.
-    return reading.ok || equals(content as Json, codec.write(select(current())) as Json)
-      ? null
-      : { content, select, reminder: { title, message: reading.message, open: () => openField(path) } }
+    if (reading.ok || equals(content as Json, codec.write(select(current())) as Json)) return null
+    const step = fieldPlaceOf(path)?.step ?? 'settings'
+    const applies = (state: WizardState): boolean => !isOnStep || isAsked(path, state)
+    return { content, select, applies, reminder: { name, title, message: reading.message, step, path } }
   })
 
   useEffect(() => {
@@ -131,7 +138,7 @@ function useBoundField<Content>(
   }
   return {
     content: shown,
-    error: fieldState.error?.message ?? null,
+    error,
     change,
     onFocus: () => {
       before.current = select(current())
@@ -153,6 +160,8 @@ export function useValueField<Content>(
 ): BoundField<Content> {
   const { path } = facts
   const name = fieldName(lens ? [...path, lens.name] : path)
+  // Flags have a place of their own.
+  const place = lens?.name.startsWith('--') ? [...path, lens.name] : path
   const binding = useMemo((): Binding => {
     const part = { ...(lens && { lens }), ...(mirrors && { mirrors }) }
     return {
@@ -164,5 +173,5 @@ export function useValueField<Content>(
         ),
     }
   }, [facts, lens, mirrors, name])
-  return useBoundField(name, codec, binding, { path, title })
+  return useBoundField(name, codec, binding, { path: place, title })
 }

@@ -9,6 +9,7 @@ import { RichText } from '../../ui/Text.tsx'
 import { busy, lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { openField } from '../base/routing/open-field.ts'
 import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
+import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { listedFindings, useReadiness } from '../base/state/readiness.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
@@ -21,11 +22,12 @@ import styles from './Install.module.css'
 import { InstallSteps } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
 import { MissingPrograms } from './MissingPrograms.tsx'
+import { OptionalSteps } from './OptionalSteps.tsx'
 import { useGuide } from './use-guide.ts'
 
 const UpgradePane = lazyWithPreload(() => import('../changes/UpgradePane.tsx'))
 
-/** Last step: the steps to a running virtual cluster, or those that change one. */
+/** The last numbered step: the commands that lead to a running virtual cluster, or those that change one. */
 export default function Install(): React.JSX.Element {
   const isRunning = useWizard((state) => state.config.cluster.previous !== null)
   const isReady = useWizard((state) => state.ready)
@@ -41,6 +43,10 @@ export default function Install(): React.JSX.Element {
       <h1 ref={heading} tabIndex={-1}>
         {title}
       </h1>
+      <OptionalSteps />
+      <ValuesToCorrect />
+      {!isRunning && isReady && <Faults />}
+      <OpenValues />
       <p className={styles['lead']}>
         {messages.youRun()}{' '}
         <span>
@@ -56,7 +62,6 @@ export default function Install(): React.JSX.Element {
         </span>
       </p>
       {hasTools && showsTools && <MissingPrograms target={target} isLocal={isLocal} />}
-      {isRunning && <OpenValues />}
       {/* Without the chart's templates, the steps would be wrong. */}
       {isRunning ? <UpgradePane /> : isReady ? <Guide target={target} /> : busy}
     </div>
@@ -111,8 +116,6 @@ function Guide({ target }: { readonly target: string }): React.JSX.Element {
   const guide = useGuide(secrets)
   return (
     <>
-      <Faults />
-      <OpenValues />
       {!isDeploymentMode(target) && <ToolChoice chosen={target} />}
       {!fromValues.includes(target) && secrets.found.length > 0 && (
         <SecretsChoice

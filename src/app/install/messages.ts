@@ -4,6 +4,7 @@ import { t } from '../../i18n/index.ts'
 export const messages = {
   install: () => t`Install`,
   apply: () => t`Apply`,
+  optionalSteps: () => t`Optional steps`,
   youRun: () => t`You run these steps yourself.`,
   getTools: () => t`Get the tools`,
   runbook: () => t`Runbook`,
@@ -27,9 +28,7 @@ export const messages = {
   secretFile: () =>
     t`The values contain a password, which would stay in the history of your shell. Save them first:`,
   valuesFile: () => t`A terminal would change these values when you paste them. Save them first:`,
-  commandCopied: () => t`Command copied`,
   copyCommand: () => t`Copy install command`,
-  fileCopied: () => t`File copied`,
   download: (name: string) => t`Download ${name}`,
   downloadFiles: () => t`Download the files`,
   moreFiles: (count: number) =>

@@ -194,7 +194,7 @@ function Configure({ asked, step }: ConfigureProps): React.JSX.Element {
         <StepList view={view} />
         <main className={styles['form']} id={alone ? undefined : 'main'} tabIndex={-1}>
           <LazyPart key={view} fallback={view === 'settings' && busy}>
-            <View view={isAsked ? step : view} />
+            <View view={isAsked ? step : view} step={step} />
           </LazyPart>
         </main>
         <section
@@ -223,11 +223,10 @@ function Configure({ asked, step }: ConfigureProps): React.JSX.Element {
   )
 }
 
-function View({ view }: { readonly view: string }): React.JSX.Element {
-  if (view === 'findings') return <Findings />
+function View({ view, step }: { readonly view: string; readonly step: string }): React.JSX.Element {
   if (view === 'settings') return <SettingsView />
   return (
-    <Page foot={view !== 'what-if' && <StepFoot view={view} />}>
+    <Page foot={view !== 'what-if' && <StepFoot view={view} step={step} />}>
       <Content view={view} />
     </Page>
   )
@@ -236,6 +235,7 @@ function View({ view }: { readonly view: string }): React.JSX.Element {
 function Content({ view }: { readonly view: string }): React.JSX.Element {
   const hasRunning = useWizard((state) => state.config.cluster.previous !== null)
   if (view === 'what-if') return <WhatIf />
+  if (view === 'findings') return <Findings />
   if (view === 'runbook') return <RunbookPage />
   if (view === 'shared') return <SharedSummary />
   if (view === 'install') return <Install />

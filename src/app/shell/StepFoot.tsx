@@ -1,21 +1,23 @@
-import { translate } from '../../i18n/index.ts'
 import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { openField } from '../base/routing/open-field.ts'
+import { openField, openInput } from '../base/routing/open-field.ts'
 import { useReadiness } from '../base/state/readiness.ts'
-import { current, useWizard } from '../base/state/store.ts'
-import { useSteps } from '../base/state/deployment-mode.ts'
+import { current } from '../base/state/store.ts'
+import { valuesToCorrect } from '../base/state/unfinished.ts'
 import { messages } from './messages.ts'
 import styles from './StepFoot.module.css'
+import { useTitledSteps } from './Steps.tsx'
 
 const InstallFoot = lazyWithPreload(() => import('../install/InstallFoot.tsx'), null)
 
 function resolve(): void {
+  const [input] = valuesToCorrect()
   const [open] = current().view.openValues
-  if (open) openField(open.path)
+  if (input) openInput(input)
+  else if (open) openField(open.path)
   else openDialog({ name: 'host' })
 }
 
@@ -39,35 +41,32 @@ function Status(): React.JSX.Element {
 }
 
 interface Neighbour {
-  readonly href: string
+  readonly id: string
   readonly title: string
 }
 
-/** The steps before and after a view. A view that is no step leads to the last one. */
-function useNeighbours(view: string): {
-  readonly back?: Neighbour
-  readonly next?: Neighbour
-  readonly last: Neighbour
-} {
-  const steps = useSteps(view)
-  const isRunning = useWizard((state) => state.config.cluster.previous !== null)
-  const last = {
-    href: '#install',
-    title: isRunning ? messages.apply() : translate(steps.at(-1)?.title ?? ''),
-  }
-  const all = [
-    ...steps.slice(0, -1).map(({ id, title }) => ({ href: `#${id}`, title: translate(title) })),
-    last,
-  ]
-  const index = steps.findIndex(({ id }) => id === view)
-  const [back, next] = index < 0 ? [undefined, last] : [all[index - 1], all[index + 1]]
-  return { ...(back && { back }), ...(next && { next }), last }
+interface FootProps {
+  readonly view: string
+  /** The step that was visible last. */
+  readonly step: string
 }
 
-/** The blue button. The last step has an action of its own. */
+/** The steps before and after a view. Every way ends at Install: that of the last optional step, and of a view that is no step. */
+function useNeighbours({
+  view,
+  step,
+}: FootProps): Readonly<Record<'back' | 'next' | 'last', Neighbour | undefined>> {
+  const steps = useTitledSteps(view)
+  const last = steps.find(({ id }) => id === 'install')
+  const index = steps.findIndex(({ id }) => id === view)
+  if (index < 0) return { back: steps.find(({ id }) => view === 'findings' && id === step), next: last, last }
+  return { back: steps[index - 1], next: view === 'install' ? undefined : (steps[index + 1] ?? last), last }
+}
+
+/** The blue button. Install has an action of its own. */
 const Onward = ({ next }: { readonly next: Neighbour | undefined }): React.JSX.Element =>
   next ? (
-    <ButtonLink href={next.href} variant="primary">
+    <ButtonLink href={`#${next.id}`} variant="primary">
       {messages.next(next.title)}
     </ButtonLink>
   ) : (
@@ -75,28 +74,22 @@ const Onward = ({ next }: { readonly next: Neighbour | undefined }): React.JSX.E
   )
 
 /** Bottom bar of a step: the status, the way back and the way on. */
-export function StepFoot({ view }: { readonly view: string }): React.JSX.Element {
-  const { back, next, last } = useNeighbours(view)
+export function StepFoot({ view, step }: FootProps): React.JSX.Element {
+  const { back, next, last } = useNeighbours({ view, step })
   return (
     <>
       <Status />
-      {view === 'start' && <ButtonLink href={last.href}>{messages.skipTo(last.title)}</ButtonLink>}
-      {back && <ButtonLink href={back.href}>{messages.back()}</ButtonLink>}
+      {view === 'start' && last && <ButtonLink href="#install">{messages.skipTo(last.title)}</ButtonLink>}
+      {back && <ButtonLink href={`#${back.id}`}>{messages.back()}</ButtonLink>}
       <Onward next={next} />
     </>
   )
 }
 
-interface PhoneBarProps {
-  readonly view: string
-  /** The step that was visible last. */
-  readonly step: string
-}
-
 /** Bottom bar on phones: the output with the status, or a button to leave it, and the neighbouring steps. */
-export function PhoneBar({ view, step }: PhoneBarProps): React.JSX.Element {
+export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
   const { short, tone, errors, warnings } = useReadiness()
-  const { back, next } = useNeighbours(view)
+  const { back, next } = useNeighbours({ view, step })
   return (
     <nav aria-label={messages.views()} className={styles['bar']}>
       {view === 'output' ? (
@@ -112,7 +105,7 @@ export function PhoneBar({ view, step }: PhoneBarProps): React.JSX.Element {
         </ButtonLink>
       )}
       {back && next && (
-        <ButtonLink href={back.href} aria-label={messages.back()}>
+        <ButtonLink href={`#${back.id}`} aria-label={messages.back()}>
           <Icon name="arrow-left" />
         </ButtonLink>
       )}

@@ -53,7 +53,7 @@ test('on a phone, the main button leads to the next step, and the output leads b
   const { user } = await openPage({ at: 'scheduling', width: 390 })
   const foot = within(screen.getByRole('navigation', { name: 'Views' }))
   await user.click(foot.getByRole('link', { name: 'Next: Persistence' }))
-  await screen.findByRole('button', { name: 'Persistence, step 6 of 11' })
+  await screen.findByRole('button', { name: 'Persistence, step 6 of 7' })
   await user.click(foot.getByRole('link', { name: /^Result/ }))
   expect((await foot.findByRole('link', { name: 'Settings' })).getAttribute('href')).toBe('#persistence')
 })

@@ -1,4 +1,4 @@
-import { plural, t } from '../../i18n/index.ts'
+import { t } from '../../i18n/index.ts'
 
 /** Messages around the form and output. */
 export const messages = {
@@ -9,8 +9,6 @@ export const messages = {
   troubleshoot: () => t`Troubleshoot`,
   changes: () => t`Changes`,
   apply: () => t`Apply`,
-  fromTo: (name: string, from: string, to: string) =>
-    from === to ? t`${name}, ${from}` : t`${name}, ${from} to ${to}`,
   next: (step: string) => t`Next: ${step}`,
   back: () => t`Back`,
   skipTo: (step: string) => t`Skip to ${step}`,
@@ -26,11 +24,11 @@ export const messages = {
 
   steps: () => t`Steps`,
   stepOf: (title: string, number: number, count: number) => t`${title}, step ${number} of ${count}`,
+  optional: () => t`Optional`,
+  optionalStep: (title: string) => t`${title}, optional`,
   allSettings: () => t`All settings`,
   host: () => t`Host cluster`,
   notChecked: () => t`not checked`,
-  errors: (count: number) => t`${count} error${plural(count)}`,
-  warnings: (count: number) => t`${count} warning${plural(count)}`,
 
   views: () => t`Views`,
   result: () => t`Result`,
@@ -55,7 +53,7 @@ export const moreMessages = {
     t`Your browser does not let the page save a language, so the page uses the browser’s language.`,
   startOver: () => t`Start over`,
   themes: { system: () => t`System theme`, light: () => t`Light`, dark: () => t`Dark` },
-  team: () => t`Rules of your team`,
+  team: () => t`Team rules`,
   shortcuts: () => t`Keyboard shortcuts`,
   about: () => t`About`,
 }

@@ -1,4 +1,5 @@
 import { rowsOf } from '../../core/cluster/changes/index.ts'
+import { type Finding, installerOf, toolNames } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { fieldPlaceOf } from '../../wizard/steps/pages.ts'
@@ -9,33 +10,50 @@ import { changedText } from '../base/state/running-values.ts'
 import { stepOfFinding } from '../base/routing/step-of-finding.ts'
 import type { WizardState } from '../base/state/store.ts'
 
-/** What the step list shows next to the title of a step. */
-export interface StepStatus {
-  readonly summary: string
-  readonly errors: number
-  readonly warnings: number
+interface StepStatuses extends Readonly<
+  Record<'errors' | 'toFill' | 'warnings' | 'unlicensed', readonly string[]>
+> {
+  readonly summaries: Readonly<Record<string, string>>
 }
 
-/** Status of each step by its id. For a running cluster, the summary is what the step changes. */
-export function stepStatusesIn({ view, config, catalog }: WizardState): Readonly<Record<string, StepStatus>> {
-  const homes = listedFindings(view).map((finding) => `${stepOfFinding(finding)} ${finding.severity}`)
-  const count = (home: string): number => homes.filter((one) => one === home).length
+/** The summary of each step. For a running cluster, it is what the step changes. */
+function summariesIn({ view, config, catalog }: WizardState): Readonly<Record<string, string>> {
   const { changes } = view
+  const { release, chart, cluster } = config
   const rows = changes ? rowsOf(changes.from, changes.to, changes.effects) : []
-  return Object.fromEntries(
-    steps.map(({ id }): [string, StepStatus] => {
-      const changed = rows.filter(({ path }) => path && fieldPlaceOf(path)?.step === id)
-      const summary =
-        changes && changed.length > 0 ? changedText(changes, changed) : summaryOf(id, view, config)
-      const isMarked = id === 'start' && config.start.presetId !== null && isEdited(config, catalog)
-      return [
-        id,
-        {
-          summary: isMarked ? t`Edited: ${summary}` : summary,
-          errors: count(`${id} error`),
-          warnings: count(`${id} warning`),
-        },
-      ]
-    }),
-  )
+  const summary = (id: string): string => {
+    if (id === 'install') return toolNames[installerOf(config).tool]
+    if (id === 'start' && cluster.previous) {
+      const from = cluster.previous.chart
+      return from === chart ? t`${release.name}, ${from}` : t`${release.name}, ${from} to ${chart}`
+    }
+    const changed = rows.filter(({ path }) => path && fieldPlaceOf(path)?.step === id)
+    const text = changes && changed.length > 0 ? changedText(changes, changed) : summaryOf(id, view, config)
+    const isMarked = id === 'start' && config.start.presetId !== null && isEdited(config, catalog)
+    return isMarked ? t`Edited: ${text}` : text
+  }
+  return Object.fromEntries(steps.map(({ id }) => [id, summary(id)]))
+}
+
+/** The summaries by step, and the step of each finding and of each value to fill in. */
+export function stepStatusesIn(state: WizardState): StepStatuses {
+  const { openValues, unlicensed } = state.view
+  const stepsOf = (severity: Finding['severity']): readonly string[] =>
+    listedFindings(state.view)
+      .filter((finding) => finding.severity === severity)
+      .map(stepOfFinding)
+  return {
+    summaries: summariesIn(state),
+    errors: stepsOf('error'),
+    toFill: openValues.map(({ path }) => fieldPlaceOf(path)?.step ?? 'install'),
+    warnings: stepsOf('warning'),
+    unlicensed: unlicensed.map(stepOfFinding),
+  }
+}
+
+/** The programs that apply the files of targets without a tool. */
+export const appliedWith: Readonly<Record<string, string>> = {
+  manifests: 'kubectl',
+  'manifest-files': 'kubectl',
+  kustomize: 'Kustomize',
 }

@@ -1,7 +1,6 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
-import { steps } from '../../wizard/steps/index.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { notify } from '../base/state/notices.ts'
 import { openPage } from '../page.fixture.tsx'
@@ -10,17 +9,48 @@ const heading = (): HTMLElement | null => document.querySelector('main h1')
 const announcements = (): (string | null)[] =>
   [...document.querySelectorAll('output')].map(({ textContent }) => textContent)
 
-test('links each step to the next, updates the title and focuses the heading', async () => {
-  const { user } = await openPage()
-  expect(document.title).toBe('Start - vCluster Wizard')
-  for (const { title } of steps.slice(1)) {
-    const main = document.querySelector<HTMLElement>('main') as HTMLElement
-    const name = `Next: ${title}`
-    await user.click(within(main).getByRole('link', { name }))
-    await waitFor(() => expect(heading()?.textContent).toBe(title))
-    expect(document.activeElement).toBe(heading())
-    expect(document.title).toBe(`${title} - vCluster Wizard`)
-  }
+const numbered = ['Distro', 'Backing store', 'High availability', 'Scheduling', 'Persistence', 'Install']
+const standalone = { ...defaultConfig, overrides: { controlPlane: { standalone: { enabled: true } } } }
+
+test.each([
+  ['the numbered steps', {}, numbered],
+  ['the optional steps', { at: 'access' }, ['Workloads', 'Isolation', 'Pods and images', 'Install']],
+  ['Standalone', { config: standalone }, ['Distro', 'Backing store', 'Install']],
+  ['the optional steps of Standalone', { at: 'workloads', config: standalone }, ['Isolation', 'Install']],
+])(
+  'Next leads through %s to Install, updates the title and focuses the heading',
+  async (_, opening, titles) => {
+    const { user } = await openPage(opening)
+    const main = within(screen.getByRole('main'))
+    for (const title of titles) {
+      await user.click(main.getByRole('link', { name: `Next: ${title}` }))
+      await waitFor(() => expect(heading()?.textContent).toBe(title))
+      expect(document.activeElement).toBe(heading())
+      expect(document.title).toBe(`${title} - vCluster Wizard`)
+    }
+    expect(main.queryByRole('link', { name: /^Next/ })).toBeNull()
+  },
+)
+
+test('Install links to the optional steps with their answers, and the first of them leads back', async () => {
+  const { user } = await openPage({ at: 'install' })
+  const links = within(await screen.findByRole('list', { name: 'Optional steps' }))
+  expect(links.getAllByRole('link')).toHaveLength(4)
+  await user.click(links.getByRole('link', { name: 'Access: Internal only' }))
+  await waitFor(() => expect(heading()?.textContent).toBe('Access'))
+  expect(within(screen.getByRole('main')).getByRole('link', { name: 'Back' }).getAttribute('href')).toBe(
+    '#install',
+  )
+})
+
+test('Findings leads back to the last step, and on to Install', async () => {
+  const { step } = await openPage({ at: 'scheduling' })
+  await step(/^Findings/)
+  await waitFor(() => expect(heading()?.textContent).toBe('Findings'))
+  const links = ['Back', 'Next: Install'].map((name) =>
+    within(screen.getByRole('main')).getByRole('link', { name }),
+  )
+  expect(links.map((link) => link.getAttribute('href'))).toEqual(['#scheduling', '#install'])
 })
 
 test('leads back, and from Start straight to Install', async () => {

@@ -2,7 +2,7 @@ import { t } from '../../i18n/index.ts'
 
 /** The dialog with the rules of a team. */
 export const messages = {
-  title: () => t`Rules of your team`,
+  title: () => t`Team rules`,
   lead: () =>
     t`A file with your own rules, defaults and accepted findings: vcluster-wizard.yaml. It applies until you close this page.`,
   example: () => t`Example`,

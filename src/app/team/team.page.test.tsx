@@ -78,8 +78,8 @@ test.each([
 test('any copy opens a file for this visit, and says what is wrong in it', async () => {
   const { user } = await openPage({ at: 'findings', config: defaultConfig })
   await user.click(screen.getByRole('button', { name: 'More' }))
-  await user.click(await screen.findByRole('menuitem', { name: 'Rules of your team' }))
-  const dialog = within(await screen.findByRole('dialog', { name: 'Rules of your team' }))
+  await user.click(await screen.findByRole('menuitem', { name: 'Team rules' }))
+  const dialog = within(await screen.findByRole('dialog', { name: 'Team rules' }))
   const choose = async (text: string) =>
     user.upload(dialog.getByLabelText('Open a file', { selector: 'input' }), new File([text], 'rules.yaml'))
   await choose('title: A\nrulez: []\n')
@@ -112,7 +112,7 @@ test('a dropped file with rules is not read as values, and its purpose applies',
 test('the example is a valid file', async () => {
   const { user } = await openPage()
   await user.click(within(screen.getByRole('banner')).getByRole('button', { name: 'More' }))
-  await user.click(screen.getByRole('menuitem', { name: 'Rules of your team' }))
+  await user.click(screen.getByRole('menuitem', { name: 'Team rules' }))
   const { textContent } = await screen.findByRole('region', { name: 'Example' })
   await user.upload(
     screen.getByLabelText('Open a file', { selector: 'input' }),

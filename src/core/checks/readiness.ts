@@ -8,7 +8,7 @@ import type { Finding } from './rules/rule.ts'
 /** The single status of a configuration, with the same wording everywhere. */
 export interface Readiness {
   /**
-   * `unplaced`: some pods cannot run. `unfilled`: values that only the user knows, or that an address left out, are missing. `unchecked`: the host cluster is not known to
+   * `unplaced`: some pods cannot run. `unfilled`: values that only the user knows, or that an address left out, are missing, or a field has text that is not in the file. `unchecked`: the host cluster is not known to
    * have all that is needed.
    */
   readonly state:
@@ -64,13 +64,21 @@ export const isBackgroundNote = ({ rule, severity }: Finding, checks: View['chec
 export const listedFindings = ({ findings, checks }: Pick<View, 'findings' | 'checks'>): readonly Finding[] =>
   findings.filter((finding) => finding.isOpen !== true && !isBackgroundNote(finding, checks))
 
-/** The first status that holds: rejected, broken, unknown effect, pods that cannot run, values to fill in, warnings, licence, host not checked, ready. */
-export function readiness(view: View, config: Config): Readiness {
+/**
+ * The first status that holds: rejected, broken, unknown effect, pods that cannot run, values to fill in or correct, warnings, licence, host not checked, ready.
+ * @param toCorrect the number of fields whose text is invalid, and therefore not in the file
+ */
+export function readiness(view: View, config: Config, toCorrect = 0): Readiness {
   const listed = listedFindings(view)
   const errors = listed.filter(({ severity }) => severity === 'error')
   const warnings = listed.filter(({ severity }) => severity === 'warning').length
   const blocked = failure(view, config, errors) ?? obstacle(view)
-  const status = blocked ?? advice(view, warnings) ?? licenceStatus(view) ?? hostStatus(view, config)
+  const status =
+    blocked ??
+    unfilled(view.openValues.length, toCorrect) ??
+    advice(view, warnings) ??
+    licenceStatus(view) ??
+    hostStatus(view, config)
   const counts = { errors: errors.length, warnings }
   return {
     short: status.title,
@@ -100,7 +108,7 @@ function failure({ rejections, changes }: View, config: Config, errors: readonly
   const headline = changes?.effects.some(({ severity }) => severity === 'error') ? changes.headline() : null
   if (headline) return { ...broken, ...headline }
   return errors.every(({ team }) => team !== undefined)
-    ? { ...broken, title: t`Breaks a rule of your team`, short: t`Breaks a team rule` }
+    ? { ...broken, title: t`Breaks a team rule` }
     : { ...broken, title: t`It will not start`, short: t`Will not start` }
 }
 
@@ -117,12 +125,16 @@ function obstacle({ manifests, shortage, changes }: View): Status | null {
   }
 }
 
-function advice({ openValues, shortage }: View, warnings: number): Status | null {
-  const unfilled = openValues.length
-  if (unfilled > 0) {
-    const title = unfilled === 1 ? t`1 value to fill in` : t`${unfilled} values to fill in`
-    return { state: 'unfilled', tone: 'warning', title }
-  }
+function unfilled(toFill: number, toCorrect: number): Status | null {
+  const parts = [
+    toFill > 0 && (toFill === 1 ? t`1 value to fill in` : t`${toFill} values to fill in`),
+    toCorrect > 0 && (toCorrect === 1 ? t`1 value to correct` : t`${toCorrect} values to correct`),
+  ].filter((part) => part !== false)
+  const short = parts.at(-1)
+  return short === undefined ? null : { state: 'unfilled', tone: 'warning', title: parts.join(' · '), short }
+}
+
+function advice({ shortage }: View, warnings: number): Status | null {
   const waiting = shortage?.pods.length ?? 0
   const parts = [
     warnings > 0 && (warnings === 1 ? t`1 warning` : t`${warnings} warnings`),

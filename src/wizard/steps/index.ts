@@ -3,8 +3,8 @@ interface StepName {
   /** Also used in the URL fragment: `backing-store`. */
   readonly id: string
   readonly title: string
-  /** Heading above it and its neighbours in the step list. */
-  readonly group?: 'Control plane' | 'Usage'
+  /** It has no number, and the way from Start to Install leaves it out. */
+  readonly isOptional?: true
   /** It is only about pods, so Standalone and Docker skip it. */
   readonly needsHost?: true
 }
@@ -12,14 +12,14 @@ interface StepName {
 /** The steps of the wizard in display order. */
 export const steps: readonly StepName[] = [
   { id: 'start', title: 'Start' },
-  { id: 'distro', title: 'Distro', group: 'Control plane' },
-  { id: 'backing-store', title: 'Backing store', group: 'Control plane' },
-  { id: 'high-availability', title: 'High availability', group: 'Control plane', needsHost: true },
-  { id: 'scheduling', title: 'Scheduling', group: 'Control plane', needsHost: true },
-  { id: 'persistence', title: 'Persistence', group: 'Control plane', needsHost: true },
-  { id: 'pods-and-image', title: 'Pods and images', group: 'Control plane', needsHost: true },
-  { id: 'access', title: 'Access', group: 'Usage', needsHost: true },
-  { id: 'workloads', title: 'Workloads', group: 'Usage' },
-  { id: 'isolation', title: 'Isolation', group: 'Usage' },
+  { id: 'distro', title: 'Distro' },
+  { id: 'backing-store', title: 'Backing store' },
+  { id: 'high-availability', title: 'High availability', needsHost: true },
+  { id: 'scheduling', title: 'Scheduling', needsHost: true },
+  { id: 'persistence', title: 'Persistence', needsHost: true },
   { id: 'install', title: 'Install' },
+  { id: 'access', title: 'Access', isOptional: true, needsHost: true },
+  { id: 'workloads', title: 'Workloads', isOptional: true },
+  { id: 'isolation', title: 'Isolation', isOptional: true },
+  { id: 'pods-and-image', title: 'Pods and images', isOptional: true, needsHost: true },
 ]

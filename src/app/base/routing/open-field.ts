@@ -2,6 +2,7 @@ import { create } from 'zustand'
 import type { Path } from '../../../core/index.ts'
 import type { FieldPlace } from '../../../wizard/steps/pages.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
+import type { ValueToCorrect } from '../state/unfinished.ts'
 import { go } from './route.ts'
 import { openSetting } from './setting-address.ts'
 
@@ -30,6 +31,9 @@ export const openField = (path: Path): void =>
     ({ fieldPlaceOf }) => openPlace(path, fieldPlaceOf(path)),
     reportLoadFailure,
   )
+
+/** Opens the field that has an invalid text. */
+export const openInput = ({ path, step }: ValueToCorrect): void => (path ? openField(path) : go(step))
 
 /** The ID of the fold on Start. */
 export const restrictionsFold = 'start/restrictions'

@@ -1,14 +1,26 @@
 import type { Finding } from '../../../core/index.ts'
-import { fieldPlaceOf } from '../../../wizard/steps/pages.ts'
+import { fieldPlaceOf, fieldsOf, pages } from '../../../wizard/steps/pages.ts'
 
 /**
  * The step where a finding can be fixed: that of its field, the first step for release and cluster, or the installation if no step has the field.
  */
-export function stepOfFinding({ paths, field }: Finding): string {
+export function stepOfFinding(finding: Finding): string {
+  const { paths, field } = finding
   if (paths.length === 0) return field === 'chart' ? 'distro' : 'start'
   for (const path of paths) {
     const place = fieldPlaceOf(path)
     if (place) return place.step
   }
-  return 'install'
+  return stepOfSection(finding) ?? 'install'
+}
+
+/** For an error at a key without a field, such as a typo: the step that has the fields around it; null if several steps have them. */
+export function stepOfSection({ severity, paths: [path = []] }: Finding): string | null {
+  if (severity !== 'error') return null
+  for (let length = path.length - 1; length > 0; length--) {
+    const section = `${path.slice(0, length).join('.')}.`
+    const [first, other] = pages.filter((page) => fieldsOf(page).some((one) => one.path.startsWith(section)))
+    if (first) return other ? null : first.id
+  }
+  return null
 }

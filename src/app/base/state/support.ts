@@ -53,7 +53,8 @@ const askerOf = ({ cluster: { licence }, overrides }: Config) => ({
 function describe({ state, until }: Support): string {
   const date = dateText(until)
   if (state === 'ended') return t`no fixes since ${date}`
-  return state === 'security' ? t`only critical fixes, until ${date}` : t`supported until ${date}`
+  // The end of life of an older version can be later than the end of support of a newer one, so only one of the two has a date.
+  return state === 'security' ? t`critical fixes only` : t`supported until ${date}`
 }
 
 /** The support of a chart minor version in a few words; null for a chart without known dates. */

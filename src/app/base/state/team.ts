@@ -18,5 +18,5 @@ export const showTeamFile = (file: SiteTeamFile | null): void => store.setState(
 /** `Platform team rules`, or why they are not used. */
 export function teamTitle({ read }: SiteTeamFile): string {
   if (!read.ok) return t`Rules not loaded, line ${read.problems[0]?.line ?? 1}`
-  return read.team.title === undefined ? t`Rules of your team` : t`${read.team.title} rules`
+  return read.team.title === undefined ? t`Team rules` : t`${read.team.title} rules`
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Json, Parsed } from '../../../core/index.ts'
 import type { TextEntry } from '../../../wizard/form/step.ts'
-import { currentAddress, go } from '../routing/route.ts'
+import { currentAddress } from '../routing/route.ts'
 import { current as currentState, type WizardState } from './store.ts'
 import { unfinishedInput, useUnfinished } from './unfinished.ts'
 import { whenReleased } from '../loading/when-released.ts'
@@ -27,6 +27,8 @@ interface DraftOptions<Value extends Plain> {
   readonly field?: {
     readonly title: string
     readonly select: (state: WizardState) => Json | undefined
+    /** Whether its step still has the field. */
+    readonly applies?: (state: WizardState) => boolean
   }
 }
 
@@ -67,12 +69,14 @@ export function useDraft<Value extends Plain>({
   const current = isWaiting || draft?.over === shown(value) ? draft : null
   const parsed = current && parse(current.text)
   const reason = parsed && !parsed.ok ? parsed.reason : null
-  useUnfinished(name, () =>
+  const error = current?.wasLeft ? reason : null
+  useUnfinished(name, error !== null, () =>
     reason !== null
       ? {
           content: { ...current, wasLeft: true },
           select,
-          reminder: field && { title: field.title, message: reason, open: () => go(current?.address ?? '') },
+          applies: field?.applies,
+          reminder: field && { name, title: field.title, message: reason, step: current?.address || 'start' },
         }
       : null,
   )
@@ -88,7 +92,6 @@ export function useDraft<Value extends Plain>({
   }
   const onBlur = (): void =>
     whenReleased(() => setDraft(current && reason !== null ? { ...current, wasLeft: true } : null))
-  const error = current?.wasLeft ? reason : null
   return { text: current?.text ?? shown(value), error, onChange, onBlur }
 }
 

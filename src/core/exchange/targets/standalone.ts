@@ -84,8 +84,8 @@ const check = (machines: Machines): HostlessStep => ({
     command('swapon', ['--show']),
     command('sysctl', 'fs.inotify.max_user_watches'),
   ),
-  result: t`inactive twice, no such folder, no swap, 524288 or more`,
-  note: `${t`If a service is active or the folder exists, stop: the machine is in use.`} ${t`It needs systemd, iptables, a unique host name, and access to GitHub and ghcr.io.`} ${portsOf(machines)}`,
+  result: t`an unused machine without swap`,
+  note: `${t`If a service is active or the folder exists, stop: the machine is in use.`} ${t`The swapon command must print nothing, and the inotify limit must be at least 524288.`} ${t`The machine needs systemd, iptables, a unique host name, and access to GitHub and ghcr.io.`} ${portsOf(machines)}`,
 })
 
 export const joinWorker = (): Command => command('vcluster token create', ['--expires', '1h'])
@@ -94,7 +94,7 @@ export const joinControlPlane = (): Command =>
   command(`${dataFolder}/bin/vcluster-cli token create`, ['--control-plane'], ['--expires', '1h'])
 
 function joinSteps({ controlPlanes, workers }: Machines): readonly HostlessStep[] {
-  const result = t`prints a line that begins with curl`
+  const result = t`prints the curl command for joining`
   const others: HostlessStep = {
     id: 'join',
     title: t`Add the other ${controlPlanes - 1} control-plane machines`,

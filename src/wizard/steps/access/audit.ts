@@ -52,7 +52,7 @@ const question: ChoiceEntry = {
   answers: () => [
     { value: 'off', title: t`Off` },
     { value: 'metadata', title: t`Metadata only` },
-    { value: 'own', title: t`Own policy` },
+    { value: 'own', title: t`Custom policy` },
   ],
   read: ({ view }) => answerIn(view.effective),
   write: (input, answer) => editsTo(input, withAnswer(input.config.overrides, answer)),

@@ -57,7 +57,7 @@ const ownCa = switchEntry(
   {
     choice: 'oidc-ca',
     paths: [`${apiServerArgs}.${ca.flag}`],
-    title: 'Own CA of the issuer',
+    title: 'Issuer uses a private CA',
     help: 'Save its certificate as oidc-ca.crt for Install.',
     when: signsIn,
   },

@@ -1,0 +1,57 @@
+import { plural, t } from '../../i18n/index.ts'
+import { Icon } from '../../ui/Icon.tsx'
+import { VisuallyHidden } from '../../ui/Text.tsx'
+import { useReadiness } from '../base/state/readiness.ts'
+import { memoSelector, useDeferredSelector } from '../base/state/store.ts'
+import { useValuesToCorrect } from '../base/state/unfinished.ts'
+import { useChoices } from '../export/choices.ts'
+import { appliedWith, stepStatusesIn } from './step-status.ts'
+import styles from './Steps.module.css'
+
+const statusIn = memoSelector(stepStatusesIn)
+
+/** What the step list shows after a title: the step's part in the status, most severe first, and its summary. */
+export default function StepStatus({ id }: { readonly id: string }): React.JSX.Element {
+  const status = useDeferredSelector(statusIn)
+  const isUnlicensed = useReadiness().state === 'unlicensed'
+  const inputs = useValuesToCorrect().map(({ step }) => step)
+  const { target } = useChoices()
+  const own = (all: readonly string[]): number => all.filter((step) => step === id).length
+  const listed = (all: readonly string[]): number => (id === 'findings' ? all.length : own(all))
+  const [errors, warnings] = [listed(status.errors), listed(status.warnings)]
+  const [toFill, toCorrect] = [own(status.toFill), own(inputs)]
+  const summary = (id === 'install' ? appliedWith[target] : undefined) ?? status.summaries[id]
+  return (
+    <>
+      <Badge icon="error" count={errors} text={t`${errors} error${plural(errors)}`} />
+      <Badge
+        icon="to-fill-in"
+        count={toCorrect}
+        text={toCorrect === 1 ? t`1 value to correct` : t`${toCorrect} values to correct`}
+      />
+      <Badge
+        icon="to-fill-in"
+        count={toFill}
+        text={toFill === 1 ? t`1 value to fill in` : t`${toFill} values to fill in`}
+      />
+      <Badge icon="warning" count={warnings} text={t`${warnings} warning${plural(warnings)}`} />
+      <Badge icon="info" count={isUnlicensed ? own(status.unlicensed) : 0} text={t`Needs a licence`} />
+      {summary !== undefined && <small className={styles['summary']}>{summary}</small>}
+    </>
+  )
+}
+
+interface BadgeProps {
+  readonly icon: 'error' | 'to-fill-in' | 'warning' | 'info'
+  readonly count: number
+  readonly text: string
+}
+
+const Badge = ({ icon, count, text }: BadgeProps): React.ReactNode =>
+  count > 0 && (
+    <span className={styles['badge']} data-tone={icon} title={text}>
+      <Icon name={icon} size={12} />
+      <span aria-hidden="true">{count}</span>
+      <VisuallyHidden>{text}</VisuallyHidden>
+    </span>
+  )

@@ -1,0 +1,89 @@
+import { act, screen, waitFor, within } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { type Config, defaultConfig, type JsonObject } from '../../core/index.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { saveTabState } from '../base/state/tab-state.ts'
+import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
+
+const main = (): ReturnType<typeof within> => within(screen.getByRole('main'))
+const listed = (name: RegExp): Promise<HTMLElement> =>
+  within(screen.getByRole('navigation', { name: 'Steps' })).findByRole('link', { name })
+const isCounted = (): boolean => document.body.textContent.includes('to correct')
+const withValues = (overrides: JsonObject): Config => ({ ...defaultConfig, overrides })
+
+async function typeSize({ user }: TestPage, text: string): Promise<void> {
+  const size = await main().findByRole('textbox', { name: /Size$/ })
+  await user.clear(size)
+  await user.type(size, text)
+}
+
+test('a field that is left with invalid text counts in the status, at its step and in Install', async () => {
+  const page = await openPage({ at: 'persistence' })
+  await typeSize(page, '50 GB')
+  expect(isCounted()).toBe(false)
+  await page.user.tab()
+  await main().findByRole('button', { name: '1 value to correct' })
+  await listed(/^Persistence 1 value to correct/)
+
+  await page.step(/^Install/)
+  await main().findByText(/not in the file\. Enter a size, such as 10Gi\. Did you mean 50Gi\?/)
+  await page.user.click(main().getByRole('button', { name: 'Go to the field' }))
+  await waitFor(() => expect(document.activeElement).toHaveProperty('value', '50 GB'))
+  await typeSize(page, '50Gi')
+  await waitFor(() => expect(isCounted()).toBe(false))
+})
+
+test('invalid text still counts after a reload, until it is discarded', async () => {
+  const page = await visitPage('persistence')
+  await typeSize(page, 'big')
+  await page.step(/^Install/)
+  await main().findByRole('heading', { name: '1 value to correct' })
+  saveTabState()
+  const { user } = await visitPage('install')
+  await user.click(await main().findByRole('button', { name: 'Discard the input' }))
+  await waitFor(() => expect(isCounted()).toBe(false))
+})
+
+test('invalid text no longer counts when its field is gone', async () => {
+  const page = await openPage({ at: 'persistence' })
+  await typeSize(page, 'big')
+  await page.step(/^Distro/)
+  await listed(/^Persistence 1 value to correct/)
+  const path = 'controlPlane.statefulSet.persistence.volumeClaim.enabled'.split('.')
+  act(() => dispatchEdit({ edits: [{ op: 'set', path, value: false }] }))
+  await waitFor(() => expect(isCounted()).toBe(false))
+})
+
+test('an invalid name marks Start, and "Start over" forgets the text of other steps', async () => {
+  const page = await openPage()
+  await page.user.type(main().getByRole('textbox', { name: 'Name' }), '_{Tab}')
+  await listed(/^Start 1 value to correct/)
+  await page.user.keyboard('{Shift>}{Tab}{/Shift}')
+  await page.user.type(main().getByRole('textbox', { name: 'Name' }), '{Backspace}')
+  await page.step(/^Persistence/)
+  await typeSize(page, 'big')
+  await page.user.click(within(screen.getByRole('banner')).getByRole('button', { name: 'More' }))
+  await listed(/^Persistence 1 value to correct/)
+  await page.user.click(screen.getByRole('menuitem', { name: 'Start over' }))
+  await waitFor(() => expect(isCounted()).toBe(false))
+})
+
+test.each([
+  [/^Access 1 value to fill in/, { ingress: { enabled: true } }],
+  [/^Backing store Needs a licence/, { backingStore: { etcd: { embedded: { enabled: true } } } }],
+  [/^Persistence 1 error/, { statefulSet: { persistence: { volumeClaim: { sise: '8Gi' } } } }],
+  [/^High availability 1 error/, { statefulSet: { resources: { limits: { memroy: '8Gi' } } } }],
+  [/^Install 1 error/, { noSuchSetting: true }],
+])('marks the step that has a part in the status: %s', async (name, controlPlane) => {
+  await openPage({ config: withValues({ controlPlane }) })
+  expect(await listed(name)).toBeDefined()
+})
+
+test('names the program that Install shows', async () => {
+  const { user } = await openPage({ at: 'install' })
+  await listed(/^Install Helm/)
+  await user.click(await main().findByRole('radio', { name: 'More' }))
+  await listed(/^Install kubectl/)
+  await user.selectOptions(main().getByRole('combobox', { name: 'More tools' }), 'Kustomize')
+  expect(await listed(/^Install Kustomize/)).toBeDefined()
+})
