@@ -36,7 +36,8 @@ export function useTip(): Tip {
     box,
     props: {
       ref: tag,
-      onMouseEnter: ({ currentTarget }) => setBox(currentTarget.getBoundingClientRect()),
+      // A tag that appears under the pointer is never entered.
+      onMouseMove: ({ currentTarget }) => setBox(box ?? currentTarget.getBoundingClientRect()),
       onMouseLeave: () => setBox(null),
     },
   }
