@@ -140,7 +140,7 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     expect(status.tone).toBe('error')
     const { tone, title } = installation ? headlineOf(status, worstCaseOf(installation)) : status
     expect([tone, title === status.title || title.includes(' is down: ')]).toEqual(['error', true])
-    expect(steps.map(({ summary }) => summary).join()).not.toMatch(/survives/i)
+    expect(Object.values(steps.summaries).join()).not.toMatch(/survives/i)
   })
   fc.assert(agree, { numRuns: 8 })
 })
