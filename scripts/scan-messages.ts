@@ -88,7 +88,7 @@ function childrenOf(node: Node, isMessage: boolean): readonly Node[] {
     return []
   if (node.type === 'JSXAttribute' && technical.test(String((node['name'] as Node)['name']))) return []
   // A class from a style sheet, a flag of a test and the words of an exception are for nobody's eyes.
-  if (node.type === 'MemberExpression' && node['computed'] === true) return []
+  if (node.type === 'MemberExpression' && node['computed'] === true) return [node['object']].filter(isNode)
   if (node.type === 'NewExpression' && String((node['callee'] as Node)['name']).endsWith('Error')) return []
   const parts = isMessage ? [(node['quasi'] as Node)['expressions']] : Object.values(node)
   return parts.flat().filter(isNode)

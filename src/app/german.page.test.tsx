@@ -105,7 +105,7 @@ test('shows findings, fixes and reasons in German', async () => {
   expect(finding()?.textContent).toContain('3 Replikate können sich keine SQLite-Datei teilen')
   row.getByText('SQLite erlaubt nur ein Replikat')
   expect(finding()?.textContent).toContain('eine Datei in einem Pod')
-  await user.click(row.getByRole('button', { name: 'Bereitgestelltes etcd mit 3 Mitgliedern verwenden' }))
+  await user.click(row.getByRole('button', { name: 'Hochverfügbar machen' }))
   await waitFor(() => expect(finding()).toBeNull())
   expect(values()).toContain('deploy:')
 })

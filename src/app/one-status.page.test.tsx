@@ -208,8 +208,8 @@ test('an amber diagram has a warning with a fix, and crowded pods have one about
   expect([...tones].toSorted()).toEqual(['ok', 'plain', 'warning'])
 })
 
-test.each<[string, Config]>([
-  ['It will not start', edited(sqlite)],
+test.each<[string | RegExp, Config]>([
+  [/cannot share one SQLite|SQLite allows one replica/, edited(sqlite)],
   ['2 pods cannot run', startingPoint('ha', { nodes: 2 })],
   ['1 value to fill in', startingPoint('own-database')],
 ])('with "%s", neither the diagram nor What if promises anything', async (title, config) => {

@@ -10,7 +10,7 @@ import { useWizard } from '../base/state/store.ts'
 import { Consequences, type InUse } from './Consequences.tsx'
 import { FindingCards, StepContext, useFindingsAt } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
-import { holdingPlace } from './hold-place.ts'
+import { holdingPlace } from '../base/components/hold-place.ts'
 import { HasLicenceTag, LicenceTag, tierText } from './LicenceTag.tsx'
 import { FormFrame } from './shown.ts'
 

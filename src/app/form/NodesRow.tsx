@@ -55,7 +55,7 @@ function Missing({ shortage }: { readonly shortage: Shortage }): React.JSX.Eleme
     <div className={styles['below']}>
       <Icon name="warning" />
       <output>
-        {messages.missing(shortage)} <small>{messages.firstStep(count - nodes)}</small>
+        {messages.missing(shortage)} <small>{messages.addingStep(count - nodes)}</small>
       </output>
       <span className={styles['ways']}>
         <Button size="small" onClick={() => dispatchEdit((config) => addNodes(config, nodes, count))}>

@@ -78,7 +78,8 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
     >
       <Panel>
         {!tab && !isAlike && <PanelRow>{messages.differ()}</PanelRow>}
-        <Entries key={chosen} entries={tab?.entries ?? all} />
+        {/* "All" has the fields of the first component, with their unfinished input. */}
+        <Entries key={(tab ?? tabs[0])?.title} entries={tab?.entries ?? all} />
         {elsewhere.length > 0 && (
           <PanelRow>
             <FindingCards findings={elsewhere} />

@@ -27,10 +27,13 @@ const messages = {
     etcdctl: () => 'etcdctl',
     own: () => t`your own`,
   },
-  ifRedundant: () => t`only with 3 pods`,
+  ifRedundant: (hasHost: boolean) => (hasHost ? t`only with 3 pods` : t`only with 3 control planes`),
   pods: (count: number) => (count === 1 ? t`1 more pod` : t`${count} more pods`),
   from: (minor: string) => t`vCluster ${minor}`,
-  immutable: () => t`The store cannot be changed later, except from deployed to embedded etcd.`,
+  immutable: (hasHost: boolean) =>
+    hasHost
+      ? t`The store cannot be changed later, except from deployed to embedded etcd.`
+      : t`Cannot be changed later.`,
 }
 
 /** Anchor of the table, used by links and findings about the store switches. */
@@ -80,7 +83,7 @@ export function StoreTable(): React.JSX.Element {
       <div className={styles['below']}>
         <FieldFindings anchors={anchors} />
         <p id={name}>
-          {translate(help)} {tier && tierText(tier)} {messages.immutable()}
+          {translate(help)} {tier && tierText(tier)} {messages.immutable(hasHost)}
         </p>
       </div>
     </div>
@@ -99,7 +102,7 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
   const { replicas = 1, members = 1 } =
     useDeepSelector((state) => sizesOf(state)[stores.indexOf(store)]) ?? {}
   const hasHost = useDeploymentMode() === null
-  const isTooSmall = hasHost && (replicas < 2 || (mayFail === 'yes' && members < 3))
+  const isTooSmall = !hasHost || replicas < 2 || (mayFail === 'yes' && members < 3)
   const hasNote = useLastChoice('store') !== null && isChosen
   const path = enabled.split('.')
   const isMissing = useWizard(({ catalog }) => describe(catalog, path) === null)
@@ -132,7 +135,7 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
         </label>
       }
       cells={{
-        mayFail: isTooSmall && mayFail !== 'no' ? messages.ifRedundant() : translate(mayFail),
+        mayFail: isTooSmall && mayFail !== 'no' ? messages.ifRedundant(hasHost) : translate(mayFail),
         backup: messages.backup[backup](),
         needs:
           isMissing && from ? (

@@ -85,10 +85,10 @@ test('a store says what it changes on other steps, and its row what it would giv
   })
   await user.click(radio(/^SQLite/))
   await form().findByText(
-    /^SQLite supports only one replica, so the others are gone\. The control plane now claims 5 Gi, default class\./,
+    /^SQLite supports only one replica, so the others are gone\. Volumes of the control plane: now 5 Gi, default class\./,
   )
   expect(values()).not.toContain('replicas: 3')
   form().getByRole('row', { name: /^Deployed etcd.*only with 3 pods.*1 more pod$/ })
   await user.click(radio(/^Embedded etcd/))
-  await form().findByText(/^The control plane has 3 replicas again\./)
+  await form().findByText(/^The control plane now has 3 replicas\./)
 })

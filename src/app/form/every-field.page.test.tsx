@@ -49,6 +49,8 @@ async function reveal(tab: number): Promise<boolean> {
   for (const fold of all(closed)) fireEvent.click(fold)
   const tabs = all('main [role=radiogroup][aria-label=Component] input')
   if (tabs[tab]) fireEvent.click(tabs[tab])
+  // There, a key would make the components alike.
+  if (tabs[1] && screen.queryByText(/^The components differ/)) fireEvent.click(tabs[1])
   await loaded()
   return tab === 0 || tab < tabs.length
 }

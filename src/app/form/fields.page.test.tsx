@@ -28,7 +28,7 @@ test('one click lets two nodes fail, and each card has its figures', async () =>
   screen.getByRole('radio', { name: /^None.*1 node · 2 pods$/, checked: true })
   await user.click(await screen.findByRole('radio', { name: /^Two.*5 nodes · 11 pods$/ }))
   expect(values()).toContain('replicas: 5')
-  await screen.findByText(/^Backing store: now Deployed etcd\. etcd now claims 5 × /)
+  await screen.findByText(/^Backing store: now Deployed etcd\. Volumes of etcd: now 5 × /)
   await user.click(screen.getByRole('button', { name: 'Fewer CoreDNS replicas' }))
   await screen.findByRole('radio', { name: /^One/, checked: true })
 })
@@ -311,7 +311,7 @@ test('counts a node that the user will add', async () => {
   const { user, config } = await openPage({ at: 'high-availability', config: onTwoNodes })
   await user.click(await screen.findByRole('button', { name: 'I will add it' }))
   expect(config().cluster.nodes).toBe(3)
-  await screen.findByText('The first install step adds the missing node.')
+  await screen.findByText('A step of Install adds the missing node.')
 })
 
 test('shows all warnings of a step', async () => {

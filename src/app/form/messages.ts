@@ -51,17 +51,15 @@ export const nodeMessages = {
   title: () => t`Available nodes`,
   change: () => t`Host cluster…`,
   missing: nodesMissing,
-  firstStep: (count: number) =>
-    count === 1
-      ? t`Adding it becomes the first install step.`
-      : t`Adding them becomes the first install step.`,
+  addingStep: (count: number) =>
+    count === 1 ? t`Install then has a step that adds it.` : t`Install then has a step that adds them.`,
   willAdd: (count: number) => (count === 1 ? t`I will add it` : t`I will add them`),
   startWith: (nodes: number) => t`Start with ${nodes}`,
   accepted: (shortage: Shortage) =>
     t`Accepted: ${podsWaiting(shortage.pods.length)}. ${acceptedRisk(shortage)}`,
   joining: ({ from, to }: { readonly from: number; readonly to: number }) =>
     to - from === 1
-      ? t`The first install step adds the missing node.`
-      : t`The first install step adds the ${to - from} missing nodes.`,
+      ? t`A step of Install adds the missing node.`
+      : t`A step of Install adds the ${to - from} missing nodes.`,
   takeBack: () => t`Take back`,
 }

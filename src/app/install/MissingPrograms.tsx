@@ -7,6 +7,7 @@ import {
   scriptOf,
   type System,
 } from '../../core/exchange/targets/targets.ts'
+import { topologyOf } from '../../core/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { systemOf } from '../export/choices.ts'
@@ -25,6 +26,10 @@ interface MissingProgramsProps {
 /** How to get the programs that the steps use, and a cluster on the visitor's computer. */
 export function MissingPrograms({ target, isLocal }: MissingProgramsProps): React.JSX.Element {
   const version = useWizard(({ catalog }) => catalog.chartVersion)
+  const nodes = useWizard(({ config, view }) => {
+    const { replicas, etcd, etcdReplicas } = topologyOf(view.effective, config.chart)
+    return Math.max(replicas, etcd ? etcdReplicas : 1)
+  })
   const [system, setSystem] = useState(systemOf)
   const needsKind = isLocal && target !== 'docker'
   const programs = programsFor(target, needsKind)
@@ -44,7 +49,7 @@ export function MissingPrograms({ target, isLocal }: MissingProgramsProps): Reac
       {needsKind && (
         <>
           <h2>{messages.localCluster()}</h2>
-          <Commands script={scriptOf(createLocalCluster(), 'posix')} />
+          <Commands script={createLocalCluster(nodes, system)} />
         </>
       )}
     </section>

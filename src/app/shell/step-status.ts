@@ -4,6 +4,7 @@ import { t } from '../../i18n/index.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { fieldPlaceOf } from '../../wizard/steps/pages.ts'
 import { isEdited } from '../../wizard/steps/start/follow.ts'
+import { startAnswer } from '../../wizard/steps/start/promises.ts'
 import { summaryOf } from '../../wizard/steps/summaries.ts'
 import { listedFindings } from '../base/state/readiness.ts'
 import { changedText } from '../base/state/running-values.ts'
@@ -29,7 +30,8 @@ function summariesIn({ view, config, catalog }: WizardState): Readonly<Record<st
     }
     const changed = rows.filter(({ path }) => path && fieldPlaceOf(path)?.step === id)
     const text = changes && changed.length > 0 ? changedText(changes, changed) : summaryOf(id, view, config)
-    const isMarked = id === 'start' && config.start.presetId !== null && isEdited(config, catalog)
+    const isMarked =
+      id === 'start' && startAnswer({ config, view }) === config.start.presetId && isEdited(config, catalog)
     return isMarked ? t`Edited: ${text}` : text
   }
   return Object.fromEntries(steps.map(({ id }) => [id, summary(id)]))

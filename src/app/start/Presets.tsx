@@ -5,7 +5,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
 import { actionCode, useComingAnswer } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 
@@ -63,9 +63,16 @@ function Drawing({ of }: { readonly of: Point }): React.JSX.Element | null {
 }
 
 /** Resources that a starting point needs from the host cluster. */
-export const Needs = ({ of: { disk, nodes } }: { readonly of: Point['needs'] }): React.JSX.Element => (
-  <span className={styles['needs']}>{`${messages.nodes(nodes)} · ${messages.disk(disk)}`}</span>
-)
+export function Needs({ of: { disk, nodes } }: { readonly of: Point['needs'] }): React.JSX.Element {
+  const size = useWizard(({ ready, config }) =>
+    ready && disk > 0 ? actionCode?.ownVolumeSize(config) : null,
+  )
+  return (
+    <span
+      className={styles['needs']}
+    >{`${messages.nodes(nodes)} · ${messages.disk(size ? size * nodes : disk)}`}</span>
+  )
+}
 
 /** In place of the figures, which may no longer be true. */
 export const Edited = (): React.JSX.Element => <span className={styles['needs']}>{messages.edited()}</span>

@@ -6,6 +6,7 @@ import { Panel } from '../../ui/Panel.tsx'
 import { presetOptions, others } from '../../wizard/steps/start/presets.ts'
 import { lazyAfterPaint, lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { holdingPlace } from '../base/components/hold-place.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { NameField } from '../base/components/NameField.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
@@ -110,7 +111,7 @@ export function StartStep(): React.JSX.Element {
   const isPhone = useNarrow(true)
   const heading = useStepTitle('start')
   return (
-    <div className={styles['start']}>
+    <div {...holdingPlace} className={styles['start']}>
       <h1 ref={heading} tabIndex={-1}>
         {messages.title()}
       </h1>

@@ -121,14 +121,15 @@ test('a required rule asks for the number of nodes, and the answer "not sure" ad
   expect(derive(apply(config, { cluster: { nodes: 3 } }), version).questions).toEqual([])
 })
 
+const withTwoToCorrect = (overrides: Config['overrides']) => {
+  const config = { ...defaultConfig, overrides }
+  return readiness(derive(config, version), config, 2).title
+}
+
 test('text that is not in the file counts in the status, unless there is an error', () => {
-  const statusOf = (overrides: Config['overrides']) => {
-    const config = { ...defaultConfig, overrides }
-    return readiness(derive(config, version), config, 2).title
-  }
-  expect(statusOf({})).toBe('2 values to correct')
-  expect(statusOf({ controlPlane: { ingress: { enabled: true } } })).toBe(
+  expect(withTwoToCorrect({})).toBe('2 values to correct')
+  expect(withTwoToCorrect({ controlPlane: { ingress: { enabled: true } } })).toBe(
     '1 value to fill in · 2 values to correct',
   )
-  expect(statusOf({ noSuchSetting: true })).toBe('Helm rejects this file')
+  expect(withTwoToCorrect({ noSuchSetting: true })).toBe('Helm rejects this file')
 })

@@ -11,9 +11,9 @@ import { summaryOf } from '../steps/summaries.ts'
 function volumeSentence({ config, view }: ChoiceInput): string {
   const { etcd, data } = topologyOf(view.effective, config.chart)
   const volumes = summaryOf('persistence', view, config)
-  if (etcd) return t`etcd now claims ${volumes}.`
+  if (etcd) return t`Volumes of etcd: now ${volumes}.`
   return data === 'claim'
-    ? t`The control plane now claims ${volumes}.`
+    ? t`Volumes of the control plane: now ${volumes}.`
     : t`The cluster now claims no volumes.`
 }
 
@@ -30,7 +30,7 @@ function storeSentences(
   const replicas =
     is.replicas === 1
       ? t`SQLite supports only one replica, so the others are gone.`
-      : t`The control plane has ${is.replicas} replicas again.`
+      : t`The control plane now has ${is.replicas} replicas.`
   const [volumes, earlier] = [after, before].map(({ config, view }) => summaryOf('persistence', view, config))
   return [
     ...(control === 'failures' && was.store !== is.store ? [t`Backing store: now ${translate(title)}.`] : []),

@@ -108,7 +108,11 @@ function followsStore(visited: Config, clicks: readonly Move[]): Trial {
   const next = route.reduce(store.click, config)
   const after = topologyAt(next)
   const volumes = [config, next].map(dataVolumeOf).filter((one) => one !== null)
-  const isRedundant = before.replicas > 1 && before.store !== after.store && before.store !== 'sqlite'
+  const isTwo = controlNamed(config, 'failures')?.chosen === 'two'
+  if (isTwo && !route.includes('sqlite'))
+    return [route.join(', '), controlNamed(next, 'failures')?.chosen, 'two']
+  const isRedundant =
+    !isTwo && before.replicas > 1 && before.store !== after.store && before.store !== 'sqlite'
   return [
     route.join(', '),
     [volumes.at(-1), isRedundant && [after.replicas, after.etcd ? after.etcdReplicas : 3]],

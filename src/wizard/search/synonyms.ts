@@ -44,7 +44,7 @@ export const synonyms: Readonly<Record<string, string>> = {
   'controlPlane.statefulSet.highAvailability': 'leader election ha failover standby',
   'controlPlane.statefulSet.highAvailability.leaseDuration': 'lease leader election failover time',
   'controlPlane.statefulSet.highAvailability.renewDeadline': 'leader election failover time',
-  'controlPlane.statefulSet.highAvailability.replicas': 'ha high availability scale',
+  'controlPlane.statefulSet.highAvailability.replicas': 'ha high availability scale replicas',
   'controlPlane.statefulSet.highAvailability.retryPeriod': 'leader election failover time',
   'controlPlane.statefulSet.image.repository': 'oss open source build',
   'controlPlane.statefulSet.persistence.addVolumes':

@@ -51,7 +51,7 @@ const appIn = (objects: readonly unknown[], app: string): unknown =>
 function configIn(objects: readonly unknown[]): unknown {
   const secret = objects.find((object) => String(at(object, 'metadata.name')).startsWith('vc-config-'))
   const data = at(secret, 'data') as Record<string, string>
-  return at(load(Buffer.from(data['config.yaml'] ?? '', 'base64').toString()), 'controlPlane')
+  return at(load(atob(data['config.yaml'] ?? '')), 'controlPlane')
 }
 
 /** Null if the number of nodes is not known: each replica then has a node and a zone of its own. */

@@ -85,7 +85,7 @@ test('says "One replica per node" only if that holds for CoreDNS, too', () => {
   })
   expect(withDns({ replicas: 2, topologySpreadConstraints: [] })).toMatchObject({
     'high-availability': 'No node may fail',
-    scheduling: 'CoreDNS may share a node',
+    scheduling: 'DNS may share a node',
   })
   expect(withDns({ replicas: 0 })).toMatchObject({ 'high-availability': 'DNS is down' })
 })

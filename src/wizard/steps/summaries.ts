@@ -83,7 +83,7 @@ function placement(view: View, config: Config): string {
       ', ',
     )
   if (other) return t`Varies by component`
-  if (isDnsBehind) return t`CoreDNS may share a node`
+  if (isDnsBehind) return t`DNS may share a node`
   return spread === t`one per node`
     ? t`One replica per node`
     : spread.charAt(0).toUpperCase() + spread.slice(1)

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
+import { scriptText } from '../../text/shell/script.ts'
 import { createLocalCluster, getPrograms, programsFor, programTitles } from './get-programs.ts'
 
 test('names the programs that the steps use', () => {
@@ -15,6 +16,20 @@ test('one command for macOS, one for each program on Windows', () => {
 })
 
 test.each(['macos', 'linux', 'windows'] as const)('every command is right: %s', (system) => {
-  const commands = [getPrograms(system, programsFor('helm', true), '0.38.0'), createLocalCluster()]
+  const commands = [
+    getPrograms(system, programsFor('helm', true), '0.38.0'),
+    scriptText(createLocalCluster(1, system)),
+  ]
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
+})
+
+test('the local cluster has a worker for each replica', () => {
+  const { before, input } = createLocalCluster(3, 'linux')
+  expect(before).toMatch(/^kind create cluster --config=- <</)
+  expect(input.match(/role: \S+/g)).toEqual([
+    'role: control-plane',
+    'role: worker',
+    'role: worker',
+    'role: worker',
+  ])
 })

@@ -1,4 +1,5 @@
 import { commandText, inlineCommand, into } from '../../text/shell/command.ts'
+import { readingInput, type Script, scriptOf } from '../../text/shell/script.ts'
 
 /** The operating system of the person who installs. */
 export type System = 'macos' | 'linux' | 'windows'
@@ -84,5 +85,18 @@ export function getPrograms(system: System, ids: readonly ProgramId[], chartVers
   ].join('\n')
 }
 
-/** Creates a cluster with kind, and points kubectl to it. */
-export const createLocalCluster = (): string => commandText('kind create cluster')
+/** More replicas are a typo on one computer. */
+const mostNodes = 9
+
+/** Creates a cluster with kind, and points kubectl to it. As soon as there are workers, kind keeps pods off its control-plane node. */
+export function createLocalCluster(nodes: number, system: System): Script {
+  if (nodes < 2) return scriptOf(commandText('kind create cluster'), 'posix')
+  const workers = '  - role: worker\n'.repeat(Math.min(nodes, mostNodes))
+  const config = `kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n${workers}`
+  return readingInput(
+    commandText('kind create cluster', ['--config', '-']),
+    '',
+    config,
+    system === 'windows' ? 'powershell' : 'posix',
+  )
+}

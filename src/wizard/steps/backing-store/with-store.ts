@@ -19,7 +19,7 @@ const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const replicas = `${controlPlane}.highAvailability.replicas`
 
 /** The claim of the volume with the data. An external store has none. */
-const dataClaims: Readonly<Partial<Record<Store, string>>> = {
+export const dataClaims: Readonly<Partial<Record<Store, string>>> = {
   sqlite: `${controlPlane}.persistence.volumeClaim`,
   'embedded-etcd': `${controlPlane}.persistence.volumeClaim`,
   'deployed-etcd': `${etcd}.persistence.volumeClaim`,

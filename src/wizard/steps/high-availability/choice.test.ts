@@ -30,6 +30,11 @@ test.each([
   [['preset: try-out', 'failures: two', 'failures: none'], 'sqlite 1 1'],
   [['store: embedded-etcd', 'failures: two'], 'embedded-etcd 5 3'],
   [['preset: try-out', 'failures: one', 'store: embedded-etcd', 'failures: none'], 'embedded-etcd 1 1'],
+  [['failures: two', 'store: embedded-etcd'], 'embedded-etcd 5 3'],
+  [
+    ['store: embedded-etcd', 'failures: two', 'store: external-etcd', 'store: deployed-etcd'],
+    'deployed-etcd 3 5 3',
+  ],
   [['store: external-database', 'failures: two'], 'external-database 3 3'],
 ])('%j gives %s', (clicks, shape) => expect(shapeOf(clicked(firstVisit(), ...clicks))).toBe(shape))
 
@@ -56,6 +61,11 @@ test('the answer is read from what the pods may do', () => {
     typed(clicked(firstVisit(), 'failures: two'), replicas, 2),
   ].map((config) => failureAnswer(inputOf(config)))
   expect(answers).toEqual(['none', null, null, 'one'])
+})
+
+test('a replica that was added by hand does not cost the spread over zones', () => {
+  const added = typed(clicked(firstVisit(), 'failures: none'), replicas, 2)
+  expect(resultOf(clicked(added, 'failures: one'))).toEqual(resultOf(firstVisit()))
 })
 
 test('the size of the volume follows the data there and back', () => {

@@ -1,7 +1,7 @@
 import { apply, type Config, equals, type JsonObject, mergeAll, topologyOf } from '../../../core/index.ts'
 import { type Charts, type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
-import { homes, nodeRules, type PartId, replicasPath } from '../../form/components.ts'
+import { homes, nodeRules, type PartId, replicasOf, replicasPath } from '../../form/components.ts'
 import { editAt, hasEtcdPods, isOn, valueAt, withValue } from '../../form/conditions.ts'
 import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
 import { backingStoreChoice } from '../backing-store/choice.ts'
@@ -69,9 +69,10 @@ function answered(config: Config, entry: ChoiceEntry, answer: string, charts: Ch
 function withPods(config: Config, [part, count]: readonly [PartId, number], charts: Charts): Config {
   const { overrides } = config
   const usual = usualSettings(part, config)
-  const wasSingle = Number(valueAt(overrides, replicasPath(part)) ?? 1) < 2
+  const input = inputOf(config, charts)
+  const isSetUp = replicasOf(input.view.effective, part) > 1 && nodeRules[part].read(input) === 'always'
   // The user's values win, and their keys keep their order.
-  const filled = wasSingle ? mergeAll([overrides, usual, overrides]) : overrides
+  const filled = isSetUp ? overrides : mergeAll([overrides, usual, overrides])
   const next = apply(config, { overrides: count > 1 ? filled : withOnePod(overrides, part, usual) })
   const counted = withEdits(inputOf(next, charts), [editAt(replicasPath(part), count)])
   return count > 1 ? answered(counted, nodeRules[part], 'always', charts) : counted
@@ -104,6 +105,16 @@ export const failureChoice: FormChoice = {
     if (failures === 0) return apply(next, { overrides: withoutBudgets(next.overrides) })
     const input = inputOf(apply(next, { overrides: withOwnVolumes(next.overrides) }), charts)
     return withEdits(input, budgetSwitch.write(input, 'on'))
+  },
+}
+
+/** The backing store. If two nodes may fail, the new store gets the pods for that; `withStore` alone provides for one. */
+export const storeChoice: FormChoice = {
+  ...backingStoreChoice,
+  write: (input, store, charts) => {
+    const next = backingStoreChoice.write(input, store, charts)
+    if (store === single || failureAnswer(input) !== 'two') return next
+    return countsFor(inputOf(next, charts), 2).reduce((at, pods) => withPods(at, pods, charts), next)
   },
 }
 

@@ -17,37 +17,44 @@ const budget = 'controlPlane.advanced.podDisruptionBudget'
 /** Holds if CoreDNS runs in its own pods. */
 export const runsDnsPods: ConfigTest = allOf(isOn(`${coredns}.enabled`), not(isOn(`${coredns}.embedded`)))
 
-const counter = (field: Omit<FieldEntry, 'help'>, note: NonNullable<Decision['note']>): Decision => ({
+const counter = (field: FieldEntry, note?: Decision['note']): Decision => ({
   title: field.title,
-  entries: [{ format: 'natural', help: '', hasStepper: true, ...field }],
-  note,
+  entries: [{ format: 'natural', hasStepper: true, ...field }],
+  ...(note && { note }),
 })
 
-const quorumText = (members: number): string =>
-  members > 1 ? t`${quorum(members)} of ${members} members must run.` : t`A majority of the members must run.`
+const quorumText = (members: number): string | null =>
+  members > 1 ? t`${quorum(members)} of ${members} members must run.` : null
 
 const replicas: readonly Decision[] = [
   counter(
-    { path: `${statefulSet}.highAvailability.replicas`, title: 'Control-plane replicas' },
+    {
+      path: `${statefulSet}.highAvailability.replicas`,
+      title: 'Control-plane replicas',
+      help: 'All replicas serve the API.',
+    },
     ({ chart }, { effective }) => {
       const { store, replicas: count } = topologyOf(effective, chart)
       if (store === 'embedded-etcd') return quorumText(count)
-      return store === 'sqlite' ? t`SQLite supports only one.` : t`One is enough to serve the API.`
+      return store === 'sqlite' ? t`SQLite supports only one.` : t`One is enough to keep it up.`
     },
   ),
   counter(
     {
       path: `${etcd}.highAvailability.replicas`,
       title: 'etcd members',
+      help: 'Cannot be changed later.',
       format: 'positive',
       when: hasEtcdPods,
     },
-    (_, { effective }) => `${quorumText(replicasOf(effective, 'etcd'))} ${t`Cannot be changed later.`}`,
+    (_, { effective }) => quorumText(replicasOf(effective, 'etcd')),
   ),
-  counter(
-    { path: `${coredns}.deployment.replicas`, title: 'CoreDNS replicas', when: runsDnsPods },
-    () => t`One is enough to resolve names.`,
-  ),
+  counter({
+    path: `${coredns}.deployment.replicas`,
+    title: 'CoreDNS replicas',
+    help: 'One is enough to resolve names.',
+    when: runsDnsPods,
+  }),
 ]
 
 const resourceRow = (id: string, title: string, path: string, when: ConfigTest): ComponentRow => ({

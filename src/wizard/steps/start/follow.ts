@@ -13,16 +13,18 @@ import {
   minimise,
   moveTodoComments,
   noStart,
+  quantityOf,
   type Patch,
   type Path,
   type PathChange,
   toEdit,
 } from '../../../core/index.ts'
+import { valueAt } from '../../form/conditions.ts'
 import { isSharedList, mergeChanges } from '../../set-ups/merge.ts'
 import { accessMethodIn, changeAccessMethod } from '../access/methods.ts'
 import { storeIn } from '../backing-store/stores.ts'
 import { presetOptions } from './presets.ts'
-import { isClaimSetting, withStore } from '../backing-store/with-store.ts'
+import { dataClaims, isClaimSetting, withStore } from '../backing-store/with-store.ts'
 import { valuesIn } from './origin.ts'
 import { presetInputOf, type StartChoice, startingValues, writeStartingPoint } from './write.ts'
 
@@ -45,6 +47,14 @@ const ownValues = (config: Config, base = baseOf(config)): JsonObject =>
 export function isEdited(config: Config, { defaults }: Catalog): boolean {
   const values = startingValues(config.start, config)
   return !equals(minimise(defaults, values), minimise(defaults, config.overrides))
+}
+
+/** The size in Gi that the user gave the volume with the data, which any starting point keeps; null if there is none. */
+export function ownVolumeSize(config: Config): number | null {
+  const path = `${dataClaims[storeIn(config.overrides)]}.size`
+  const size = valueAt(config.overrides, path)
+  const bytes = size === valueAt(baseOf(config), path) ? null : quantityOf(size)
+  return bytes && Math.round(bytes / 2 ** 30)
 }
 
 /** The comment lines at the top. */

@@ -1,4 +1,4 @@
-import { whenReleased } from '../base/loading/when-released.ts'
+import { whenReleased } from '../loading/when-released.ts'
 
 function scrollerOf(element: Element): HTMLElement | null {
   let parent = element.parentElement
@@ -69,8 +69,8 @@ const holdIf =
     if (control) holdPlace(control)
   }
 
-/** Props for an element whose controls keep their place, whether they are typed into or clicked. */
+/** Props for an element whose controls keep their place. A radio button changes the page at its click, before its input event. */
 export const holdingPlace = {
   onInputCapture: holdIf('input, select, textarea'),
-  onClickCapture: holdIf('[data-path] button'),
+  onClickCapture: holdIf('input, [data-path] button'),
 }
