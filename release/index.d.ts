@@ -255,7 +255,12 @@ export interface Cause {
   /** What must not be done, because it loses data or access. */
   readonly never: readonly string[]
   /** They end where the text does not prove that a command may change something. */
-  readonly steps: readonly { readonly text: string; readonly commands: readonly string[] }[]
+  readonly steps: readonly {
+    readonly text: string
+    readonly commands: readonly string[]
+    /** A command changes the cluster: run it only after `check` has confirmed the cause. */
+    readonly changes: boolean
+  }[]
   readonly notes: readonly string[]
 }
 

@@ -1,1 +1,0 @@
-"use strict";var e=(e,t)=>e.find(({source:e,object:n})=>n&&e===`templates/${t}`)?.object??null;Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return e}});
