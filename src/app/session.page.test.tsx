@@ -3,6 +3,10 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import { apply, defaultConfig, encodeLink, get, toStoredConfig } from '../core/index.ts'
 import { reloadPage } from './base/loading/load-failure.ts'
 import { dispatchEdit, undo } from './base/state/dispatch.ts'
+import { currentEntry } from './base/routing/route.ts'
+import { startOver } from './base/state/starting-point.ts'
+import { current } from './base/state/store.ts'
+import { readTabState } from './base/state/tab-state.ts'
 import { newConfig } from './base/state/support.ts'
 import { draftPrefix, readStored, removeStored, store, storedKeys, storeInTab } from './base/state/storage.ts'
 import { visitPage, type TestPage } from './page.fixture.tsx'
@@ -50,6 +54,21 @@ test('tells a visitor who returns which work this is, and starts over', async ()
   expect(screen.getByText(/^You are continuing/).textContent).toBe('You are continuing team-a.')
   await user.click(screen.getByRole('button', { name: 'Start over' }))
   expect([config().release.name, screen.queryByText(/^You are continuing/)]).toEqual(['my-vcluster', null])
+})
+
+test('Start over leaves no earlier step in the storage of the tab', async () => {
+  await visitPage()
+  setSecret()
+  act(startOver)
+  await reopen('this tab')
+  expect(current().past).toEqual([])
+})
+
+test('the page opens although the storage of the tab is damaged', async () => {
+  await visitPage()
+  for (const key of ['vcluster-wizard.address', 'vcluster-wizard.work']) sessionStorage.setItem(key, '{"')
+  history.replaceState(null, '')
+  expect([currentEntry(), readTabState()]).toEqual([null, null])
 })
 
 test('Undo still works after a reload', async () => {

@@ -27,11 +27,18 @@ export interface HistoryEntry {
   readonly tab: string
 }
 
+function savedEntry(): unknown {
+  try {
+    return JSON.parse(readInTab(addressKey) ?? 'null')
+  } catch {
+    // Damaged storage is treated like empty storage.
+    return null
+  }
+}
+
 /** The entry of an address that this page wrote; null for a link from elsewhere. Entering the same address again loses the one in the history. */
 export function currentEntry(): HistoryEntry | null {
-  const state = (history.state ?? JSON.parse(readInTab(addressKey) ?? '{}')) as Readonly<
-    Record<string, unknown>
-  >
+  const state = (history.state ?? savedEntry() ?? {}) as Readonly<Record<string, unknown>>
   const { fragment, view, tab } = state
   const isOurs = fragment === location.hash.slice(1)
   return isOurs && typeof view === 'string' && typeof tab === 'string' ? { view, tab } : null

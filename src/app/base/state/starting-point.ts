@@ -9,6 +9,7 @@ import { notify } from './notices.ts'
 import { setResumed } from './resumed.ts'
 import { current } from './store.ts'
 import { newConfig } from './support.ts'
+import { forgetHistory } from './tab-state.ts'
 import { restoreInputs } from './unfinished.ts'
 
 const titleOf = (
@@ -59,12 +60,15 @@ export function startOver(): void {
   setResumed(null)
   // By then, the fields of the step that is being left have handed in their input.
   afterFrame(() => restoreInputs({}))
-  dispatch({
-    type: 'verbatim',
-    patch: ({ release, cluster }) => ({
-      ...newConfig,
-      release: { ...cleared(release), ...newConfig.release },
-      cluster: { ...cleared(cluster), ...newConfig.cluster },
-    }),
-  })
+  dispatch(
+    {
+      type: 'verbatim',
+      patch: ({ release, cluster }) => ({
+        ...newConfig,
+        release: { ...cleared(release), ...newConfig.release },
+        cluster: { ...cleared(cluster), ...newConfig.cluster },
+      }),
+    },
+    { onDone: forgetHistory },
+  )
 }

@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, toStoredConfig } from '../../../core/index.ts'
+import { type Config, isObject, type Json, type JsonObject, toStoredConfig } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
 import { untouchedLink } from '../routing/received-link.ts'
@@ -42,6 +42,14 @@ export function readTabState(): TabState | null {
   }
 }
 
+const forgotten = new WeakSet<Config>()
+
+/** Keeps the history so far, with its secrets, out of the storage. Undo still has it until a reload. */
+export function forgetHistory(): void {
+  for (const config of current().past) forgotten.add(config)
+  saveTabState()
+}
+
 /** Saves the state of this tab. False if the user has work that could not be saved. */
 export function saveTabState(): boolean {
   const { config: shown, past } = current()
@@ -50,8 +58,8 @@ export function saveTabState(): boolean {
   const config = own && !isSameConfig(own, newConfig) ? toStoredConfig(own) : undefined
   const typed = unfinishedInputs()
   const inputs = typed.size > 0 ? Object.fromEntries(typed) : undefined
-  const recent =
-    link === undefined && past.length > 0 ? past.slice(-savedSteps).map(toStoredConfig) : undefined
+  const kept = past.filter((one) => !forgotten.has(one)).slice(-savedSteps)
+  const recent = link === undefined && kept.length > 0 ? kept.map(toStoredConfig) : undefined
   // The work matters more than its history.
   if (
     [recent, undefined].some((steps) =>

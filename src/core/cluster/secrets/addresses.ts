@@ -116,13 +116,35 @@ function inUrl(scheme: string, rest: string, next: string): SecretSpan[] {
     : []
 }
 
+/**
+ * A password with a quote or a space, which would otherwise end the URL. If the URL is the whole text, everything up to its last `@` counts.
+ * In a longer text, the first `@` ends it, and a port is no password.
+ */
+function inBrokenWord(line: string, word: string, isWhole: boolean): SecretSpan | null {
+  const [, user, password] =
+    (isWhole ? /^([^:/]*:)(.*)@[\w.[\]:-]+(?:\/\S*)?$/ : /^([^\s"`:/@]*:)([^@]*(?:@\S*)?)@[\w.-]+/).exec(
+      line,
+    ) ?? []
+  if (user === undefined || password === undefined || user.length + password.length < word.length) return null
+  const hasPort = port.test(withoutVariables(word).slice(user.length))
+  const isOther = password.includes('://') || (!isWhole && (hasPort || word.includes('@')))
+  return isOther || !isSecretValue(password) ? null : span(user.length, user.length + password.length)
+}
+
 /** The passwords and tokens of URLs in free text. */
 export function secretsOfUrls(text: string): readonly SecretSpan[] {
   const urls =
     /(?<![a-z\d+])([a-z][a-z\d+]{0,30}):\/\/((?:(?![,;=|(][a-z]{2,12}:\/\/|\\["n])[^\s"`]){1,2000})/gi
   return [...text.matchAll(urls)].flatMap(({ 0: all, 1: scheme = '', 2: rest = '', index }) => {
     const end = index + all.length
+    const start = end - rest.length
+    const [line = ''] = text.slice(start, end + 200).split('\n', 1)
+    const isWhole = index === 0 && start + line.length === text.length
+    // The quote that opened the URL also closes it.
+    const broken =
+      text[index - 1] === text[end] && /["`]/.test(text[end] ?? '') ? null : inBrokenWord(line, rest, isWhole)
+    if (broken) return shiftSpans([broken], start)
     const word = text[index - 1] === "'" && rest.includes("'") ? rest.slice(0, rest.lastIndexOf("'")) : rest
-    return shiftSpans(inUrl(scheme, word, word === rest ? text.slice(end, end + 100) : ''), end - rest.length)
+    return shiftSpans(inUrl(scheme, word, word === rest ? text.slice(end, end + 100) : ''), start)
   })
 }
