@@ -79,8 +79,8 @@ function hasNewWarning(
     fixed.flatMap(({ severity, paths }) => (severity === 'error' ? [] : paths.slice(0, 1))),
   )
   return after.some(
-    ({ rule, severity, paths: [path] }) =>
-      severity === 'warning' && !known.has(rule) && path && places.covers(path),
+    ({ rule, severity, paths }) =>
+      severity === 'warning' && !known.has(rule) && paths.some((path) => places.covers(path)),
   )
 }
 

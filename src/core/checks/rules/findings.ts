@@ -88,9 +88,11 @@ function withoutLater(input: RuleInput): RuleInput {
   }
 }
 
-/** Whether the finding depends only on values that are already known. */
+/** Whether the finding depends only on values that are already known. A key is unknown to the chart whatever its value becomes. */
 const isKnown = ({ rule, paths }: Finding, later: PathSet): boolean =>
-  rule === 'value-filled-later' || !paths.some((path) => later.overlaps(path))
+  rule === 'value-filled-later' ||
+  (rule === 'value-key-unknown' && !/[$%{]/.test(paths[0]?.join('') ?? '')) ||
+  !paths.some((path) => later.overlaps(path))
 
 function deployedOf({ cluster, catalog }: RuleInput): Deployed | null {
   if (!cluster.previous) return null

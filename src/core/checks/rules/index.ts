@@ -59,8 +59,9 @@ import {
   privateNodeRules,
 } from './private-nodes.ts'
 import { noProxyIncomplete } from './proxy.ts'
+import { variableRules } from './variables.ts'
 import { quotaKeyRules } from './quota-keys.ts'
-import { quotaTooSmall } from './quota-use.ts'
+import { quotaTooSmall, quotaWithoutRoom } from './quota-use.ts'
 import { tenantQuota } from './quota.ts'
 import { rejectedObjects } from './rejected-objects.ts'
 import { replicatedServiceRules } from './replicated-services.ts'
@@ -165,6 +166,7 @@ export const rules: readonly Rule[] = [
   ...networkIsolationRules,
   ...networkPolicyRules,
   noProxyIncomplete,
+  ...variableRules,
   ...noReplicas,
   optionsWithoutSwitch,
   otherDistroOptions,
@@ -180,6 +182,7 @@ export const rules: readonly Rule[] = [
   ...hostlessRules,
   ...quotaKeyRules,
   quotaTooSmall,
+  quotaWithoutRoom,
   ...rejectedObjects,
   ...releaseName,
   ...replicatedServiceRules,

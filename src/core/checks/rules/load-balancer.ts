@@ -109,7 +109,9 @@ function bypassesNodePorts(values: JsonObject, platform: 'eks' | 'aks'): boolean
   if (platform === 'aks')
     return (
       read.text(values, [...spec, 'externalTrafficPolicy']) === 'Local' ||
-      all.some(([key]) => /_(?:no_probe_rule|health-probe_port)$/.test(key))
+      all.some(([key, text]) => key.endsWith('_no_probe_rule') && text.toLowerCase() === 'true') ||
+      // A port of the Service stands for its node port (cloud-provider-azure, azure_loadbalancer_healthprobe.go).
+      all.some(([key, text]) => key.endsWith('_health-probe_port') && /^(?!443$|10250$)\d+$/.test(text))
     )
   const target = read.text(values, [...annotations, targetType])
   const defaultsToIp =
@@ -224,8 +226,11 @@ export const loadBalancerRules: readonly Rule[] = [
           },
           cluster: { platform: 'aks' },
         },
+        balanced('aks', noPorts, { 'service.beta.kubernetes.io/port_443_health-probe_port': '443' }),
+        balanced('aks', noPorts, { 'service.beta.kubernetes.io/port_443_no_probe_rule': 'false' }),
       ],
       good: [
+        balanced('aks', noPorts, { 'service.beta.kubernetes.io/port_443_no_probe_rule': 'true' }),
         balanced('eks'),
         balanced('gke', noPorts),
         balanced('eks', noPorts, { [targetType]: 'ip' }),

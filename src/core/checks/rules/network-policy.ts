@@ -1,13 +1,14 @@
 import { t } from '../../../i18n/index.ts'
+import { blockedDestinations, type Destination } from '../../cluster/topology/destinations.ts'
 import { dnsEgress } from '../../chart/facts/cloud-networks.ts'
 import { defects, hasDefect } from '../../chart/facts/defects.ts'
 import { dataSourceOf } from '../../cluster/topology/data-source.ts'
 import { hostDocuments } from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { blockedProxyPorts, controlPlaneEnv } from '../../cluster/topology/proxy.ts'
+import { controlPlaneEnv } from '../../cluster/topology/proxy.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { addHostManifest, editList, fix } from './fixes.ts'
 import { withFixedIn } from './wording.ts'
 
@@ -133,6 +134,41 @@ const database = (networkPolicy: JsonObject, rest: JsonObject = {}): Example => 
     },
     policies: { networkPolicy: { enabled: true, ...networkPolicy } },
     ...rest,
+  },
+})
+function blocked(
+  context: RuleContext,
+  kind: Destination['kind'],
+  path: Path,
+  message: (port: number) => string,
+): readonly Problem[] {
+  const { values, minor } = context
+  if (!isOn(context) || hasOwnNetworkPolicy(values)) return []
+  const egress = egressRulesPath(minor, 'controlPlane')
+  const rules = egress ? read.list(values, egress).filter((rule) => !isOnlyDns(rule)) : []
+  const { port } =
+    blockedDestinations(values).find(
+      (one) => one.kind === kind && !rules.some((rule) => admitsPort(rule, one.port)),
+    ) ?? {}
+  if (port === undefined) return []
+  const open = egress && editList.append(context, egress, { ports: [{ port, protocol: 'TCP' }] })
+  return [
+    {
+      paths: [enabled, path],
+      message: message(port),
+      ...(open && { fix: fix.confirm(t`Allow egress to port ${port}`, open) }),
+    },
+  ]
+}
+
+const apiFlags = 'controlPlane.distro.k8s.apiServer.extraArgs'.split('.')
+const signingInAt = (issuer: string): Example => ({
+  chart: '0.36',
+  overrides: {
+    controlPlane: {
+      distro: { k8s: { apiServer: { extraArgs: [`--oidc-issuer-url=${issuer}`, '--oidc-client-id=shop'] } } },
+    },
+    policies: { networkPolicy: { enabled: true } },
   },
 })
 const proxied = (value: string, networkPolicy: JsonObject = {}): Example => ({
@@ -304,27 +340,36 @@ export const networkPolicyRules: readonly Rule[] = [
     },
   },
   {
+    id: 'netpol-issuer-blocked',
+    severity: 'warning',
+    title: 'Network policy blocks the OIDC issuer',
+    why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. Without the keys of the issuer, the API server rejects all of its tokens.',
+    docs: [template],
+    check: (context) =>
+      blocked(
+        context,
+        'issuer',
+        apiFlags,
+        (port) => t`The network policy blocks port ${port} of the OIDC issuer, so users cannot sign in.`,
+      ),
+    examples: {
+      bad: [signingInAt('https://dex.example.com:5556/dex')],
+      good: [signingInAt('https://dex.example.com/dex'), signingInAt('https://dex.example.com:8443')],
+    },
+  },
+  {
     id: 'netpol-proxy-blocked',
     severity: 'warning',
     title: 'Network policy blocks the HTTP proxy',
     why: 'By default, the control plane may connect only to ports 443, 6443 and 8443. Without its proxy, it reaches nothing outside the host cluster.',
     docs: [template],
-    check(context) {
-      const { values, minor } = context
-      const egress = egressRulesPath(minor, 'controlPlane')
-      if (!isOn(context) || hasOwnNetworkPolicy(values)) return []
-      const rules = egress ? read.list(values, egress).filter((rule) => !isOnlyDns(rule)) : []
-      const port = blockedProxyPorts(values).find((one) => !rules.some((rule) => admitsPort(rule, one)))
-      if (port === undefined) return []
-      const open = egress && editList.append(context, egress, { ports: [{ port, protocol: 'TCP' }] })
-      return [
-        {
-          paths: [enabled, controlPlaneEnv],
-          message: t`The network policy blocks port ${port}, so the control plane cannot reach its proxy.`,
-          ...(open && { fix: fix.confirm(t`Allow egress to port ${port}`, open) }),
-        },
-      ]
-    },
+    check: (context) =>
+      blocked(
+        context,
+        'proxy',
+        controlPlaneEnv,
+        (port) => t`The network policy blocks port ${port}, so the control plane cannot reach its proxy.`,
+      ),
     examples: {
       bad: [proxied('http://proxy.example.com:3128'), proxied('http://proxy.example.com')],
       good: [

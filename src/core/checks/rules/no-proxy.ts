@@ -37,11 +37,15 @@ function matches(entry: string, host: string, port: string): boolean {
 export const isExempt = (entries: readonly string[], host: string, port: string): boolean =>
   isLoopback(host) || entries.some((entry) => entry === '*' || matches(entry, host, port))
 
+/** New GKE clusters take their Service addresses from 34.118.224.0/20 (terraform-google-kubernetes-engine, issue 1949). */
+const gkeApi = '34.118.224.1'
+
 /** Whether an entry may exempt the API server of the host cluster, whose IP address is not in the values. */
-export function mayExemptHostApi(entry: string): boolean {
+export function mayExemptHostApi(entry: string, platform: string | null = null): boolean {
   const [pattern, port] = split(entry)
   const [first = ''] = pattern.split('/')
   if (/^\d+$/.test(port) && port !== '443') return false
   if (['*', hostApiEntry, '$(KUBERNETES_PORT_443_TCP_ADDR)'].includes(pattern)) return true
+  if (platform === 'gke') return contains(pattern, gkeApi)
   return rangeOf(pattern) !== null && !isLoopback(first) && !contains('169.254.0.0/16', first)
 }

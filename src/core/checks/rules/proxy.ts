@@ -63,7 +63,7 @@ function check(context: RuleContext): readonly Problem[] {
   if (!proxy || noProxy?.value === null || context.later.some((path) => path.includes('env'))) return []
   const entries = noProxyEntries(noProxy?.value ?? '')
   const etcd = proxiedEtcd(context, entries)
-  const hidesApi = !entries.some(mayExemptHostApi)
+  const hidesApi = !entries.some((entry) => mayExemptHostApi(entry, context.cluster.platform))
   const missing = [...etcd.map(({ entry }) => entry), ...(hidesApi ? [hostApiEntry] : [])]
   if (missing.length === 0) return []
   const list = missing.join(', ')
@@ -128,12 +128,14 @@ export const noProxyIncomplete: Rule = {
       withEnv([https, exempt('localhost,127.0.0.1,.svc,kubernetes.default')]),
       withEnv([https], deployed),
       embeddedWith(2),
+      { ...withEnv([https, exempt('.svc,10.0.0.0/8')]), cluster: { platform: 'gke' } },
     ],
     good: [
       withEnv([https, exempt('shop-etcd,.svc,10.0.0.0/8')], deployed),
       withEnv([https, exempt('$(VCLUSTER_NAME)-etcd,$(KUBERNETES_SERVICE_HOST)')], deployed),
       withEnv([{ ...https, name: 'HTTP_PROXY' }], deployed),
       embeddedWith(1),
+      { ...withEnv([https, exempt('.svc,34.118.224.0/20')]), cluster: { platform: 'gke' } },
     ],
   },
 }

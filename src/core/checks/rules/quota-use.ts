@@ -11,6 +11,7 @@ import { dnsIn, workloadOf } from '../../cluster/topology/workloads.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
+import { editFix, fix } from './fixes.ts'
 import { renderedObjects } from './rendered-objects.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { shown } from './wording.ts'
@@ -147,6 +148,19 @@ export function quotaNeedOf(context: RuleContext, key: string): number | null {
   return counted === undefined ? null : (objectsOf(context).get(counted) ?? 0)
 }
 
+/** What a quota leaves for tenants after the control plane, etcd and CoreDNS, in pods of one container with the defaults of the LimitRange. */
+export function tenantPods(context: RuleContext, key: string): number | null {
+  const [, kind, resource = ''] = /^(requests|limits)\.(cpu|memory|ephemeral-storage)$/.exec(key) ?? []
+  const defaults = kind === 'limits' ? limitDefaults : requestDefaults
+  const isSized = kind !== undefined && isPolicyRendered(context, quotaSwitches.limits)
+  const isCount = key === 'count/pods' || key === 'count/services'
+  const share = isSized ? quantityOf(get(context.values, [...defaults, resource])) : isCount ? 1 : null
+  const allowed = quantityOf(get(context.values, [...quota, key]) ?? undefined)
+  if (allowed === null || !share) return null
+  // Decimal fractions of a CPU have no exact value.
+  return Math.floor((allowed - (quotaNeedOf(context, key) ?? 0)) / share + 1e-9)
+}
+
 /** Formats an amount: bytes in Mi or Gi, anything else with up to three decimals. */
 export function quotaAmountText(key: string, amount: number): string {
   if (!/memory|storage$/.test(key)) return String(Math.ceil(amount * 1000) / 1000)
@@ -220,5 +234,42 @@ export const quotaTooSmall: Rule = {
       limited({ 'count/leases.coordination.k8s.io': 1, 'count/replicasets.apps': 1 }, twoReplicas),
       { ...limited({ 'count/secrets': 3 }), cluster: { tool: 'argo-cd' } },
     ],
+  },
+}
+
+const withCpuLimit = (cpu: string): JsonObject => ({
+  controlPlane: { statefulSet: { resources: { limits: { cpu } } } },
+})
+
+export const quotaWithoutRoom: Rule = {
+  id: 'quota-no-room',
+  severity: 'warning',
+  needs: 'store',
+  title: 'Quota leaves no room for tenants',
+  why: 'The control plane, etcd and CoreDNS count against the quota. Kubernetes rejects a pod of a tenant that does not fit into the rest.',
+  docs: ['loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'],
+  check(context) {
+    if (
+      !isPolicyRendered(context, quotaSwitches.quota) ||
+      read.flag(context.values, pathOf('privateNodes.enabled'))
+    )
+      return []
+    return Object.entries(read.map(context.values, quota)).flatMap(([key, given]) => {
+      if (key === 'count/services' || tenantPods(context, key) !== 0) return []
+      const needed = quotaNeedOf(context, key) ?? 0
+      const larger = quotaAmountText(key, needed + (quantityOf(given ?? undefined) ?? 0))
+      return {
+        paths: [
+          [...quota, key],
+          ...(key.includes('.') ? [pathOf(`controlPlane.statefulSet.resources.${key}`)] : []),
+        ],
+        message: t`The virtual cluster itself takes ${quotaAmountText(key, needed)} of ${shown(given)} ${key}, so no pod of a tenant fits into the quota.`,
+        fix: fix.confirm(t`Set ${key} to ${larger}`, editFix.set([...quota, key], larger)),
+      }
+    })
+  },
+  examples: {
+    bad: [limited({ 'limits.cpu': 2 }, withCpuLimit('1')), limited({ 'count/pods': 2 })],
+    good: [limited({ 'limits.cpu': 3 }, withCpuLimit('1')), limited({ 'count/pods': 3 }), limited({})],
   },
 }

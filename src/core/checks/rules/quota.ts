@@ -12,7 +12,7 @@ import { pathOf, read, get } from '../../text/values/tree.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { balancerPlatform } from './load-balancer.ts'
-import { writtenQuota } from './quota-use.ts'
+import { tenantPods, writtenQuota } from './quota-use.ts'
 
 const quota = pathOf('policies.resourceQuota.quota')
 
@@ -29,22 +29,10 @@ const amountAt = ({ values }: RuleContext, key: string): number | null =>
 
 /** For each default of the quota, how many pods with one container and one Service it allows. */
 function podsByDefault(context: RuleContext): readonly { readonly key: string; readonly pods: number }[] {
-  const sized = isPolicyRendered(context, limitSwitch) ? ['ephemeral-storage', 'cpu', 'memory'] : []
-  const shareOf = (kind: string, resource: string): number | null =>
-    quantityOf(get(context.values, ['policies', 'limitRange', kind, resource]) ?? undefined)
-  const shares = [
-    ['count/pods', 1] as const,
-    ...sized.flatMap((resource) => [
-      [`requests.${resource}`, shareOf('defaultRequest', resource)] as const,
-      [`limits.${resource}`, shareOf('default', resource)] as const,
-    ]),
-    ['count/services', 1] as const,
-  ]
-  return shares.flatMap(([key, share]) => {
-    const allowed = amountAt(context, key)
-    return allowed === null || !share || key in writtenQuota(context)
-      ? []
-      : [{ key, pods: Math.round(allowed / share) }]
+  const sized = ['ephemeral-storage', 'cpu', 'memory'].flatMap((one) => [`requests.${one}`, `limits.${one}`])
+  return ['count/pods', ...sized, 'count/services'].flatMap((key) => {
+    const pods = key in writtenQuota(context) ? null : tenantPods(context, key)
+    return pods === null ? [] : { key, pods }
   })
 }
 
@@ -95,22 +83,21 @@ export const tenantQuota: readonly Rule[] = [
   {
     id: 'quota-default-size',
     severity: 'info',
-    title: 'Default quota allows about 20 pods',
-    why: 'The defaults for pods, ephemeral storage, CPU limits and Services all run out at that number, so raising only one has no effect. The control plane and CoreDNS count too.',
+    title: 'The default quota allows few pods',
+    why: 'The defaults for pods, ephemeral storage, CPU limits and Services each allow about 20, including the control plane, etcd and CoreDNS. Raising only one has little effect.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check(context) {
       if (!isPolicyRendered(context, quotaSwitch)) return []
       const wanted =
-        'count/pods' in writtenQuota(context) ? (amountAt(context, 'count/pods') ?? Infinity) : Infinity
+        'count/pods' in writtenQuota(context) ? (tenantPods(context, 'count/pods') ?? Infinity) : Infinity
       const short = podsByDefault(context).filter(({ pods }) => pods < wanted)
-      if (short.length === 0) return []
+      if (short.length === 0 || short.some(({ pods }) => pods <= 0)) return []
       const least = Math.min(...short.map(({ pods }) => pods))
       const kept = short.filter(({ pods }) => pods === least).map(({ key }) => key)
       return [
         {
           paths: kept.map((key) => [...quota, key]),
-          ...(least !== 20 && { title: t`A default quota runs out first` }),
-          message: t`About ${least} pods fit into the default quota (${kept.join(', ')}).`,
+          message: t`About ${least} pods of tenants fit into the default quota (${kept.join(', ')}).`,
         },
       ]
     },
@@ -122,7 +109,14 @@ export const tenantQuota: readonly Rule[] = [
       ],
       good: [
         {},
-        withQuota({ ...raised, 'limits.ephemeral-storage': '800Gi', 'limits.memory': '50Gi' }),
+        withQuota({
+          ...raised,
+          'limits.cpu': 110,
+          'count/services': 110,
+          'requests.cpu': 11,
+          'limits.ephemeral-storage': '900Gi',
+          'limits.memory': '60Gi',
+        }),
         withQuota({ 'count/pods': 10 }),
       ],
     },

@@ -167,7 +167,7 @@ export const serviceRules: readonly Rule[] = [
         ? [
             {
               paths: [enabled],
-              message: t`The Service of the control plane is disabled, so the control plane will not start.`,
+              message: t`The Service of the control plane is disabled, so it will not start unless you create a Service with the name of the release.`,
               fix: fix.safe(t`Enable the Service`, editFix.unset(enabled)),
             },
           ]

@@ -45,11 +45,18 @@ function unsupported({ topology: { store }, values, minor }: RuleContext): Probl
   }
 }
 
+/** JavaScript also accepts offsets and Java's abbreviations, such as PST. These are the short names of the IANA database. */
+const ianaAbbreviations = /^(?:CET|EET|EST|GMT|HST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)$/
+
+/** Go's `time.LoadLocation` opens a file of that name, so the case counts. */
 function isTimeZone(timeZone: string): boolean {
   // The Platform also accepts an offset after #.
   if (timeZone === '' || timeZone === 'Local' || timeZone.includes('#')) return true
+  if (/^[A-Z]{3}$/.test(timeZone)) return ianaAbbreviations.test(timeZone)
   try {
-    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== ''
+    const usual = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone
+    const isAlias = usual.toLowerCase() !== timeZone.toLowerCase()
+    return timeZone.split('/').every((part) => /^[A-Z]/.test(part)) && (isAlias || usual === timeZone)
   } catch {
     return false
   }
@@ -150,11 +157,13 @@ export const snapshotRules: readonly Rule[] = [
         legacy(complete),
         legacy(complete, '0.31'),
         { ...auto({ schedule: 'daily' }), chart: '0.32' },
+        ...['europe/berlin', 'Europe/BERLIN', 'PST'].map((timezone) => auto({ timezone })),
       ],
       good: [
         auto({ schedule: '@daily', timezone: 'America/New_York' }),
         legacy({ ...complete, enabled: false }),
         legacy(complete, '0.32'),
+        ...['UTC', 'Asia/Kolkata', 'Etc/GMT+2', 'US/Pacific'].map((timezone) => auto({ timezone })),
       ],
     },
   },

@@ -108,6 +108,7 @@ const behaviour = [
 ]
 
 const distros = (distro: JsonObject): Example => ({ overrides: { controlPlane: { distro } } })
+const resources = { limits: { memory: '640Mi' } }
 const extraArgs = ['--service-cidr=10.48.0.0/16']
 
 export const otherDistroOptions: Rule = {
@@ -127,7 +128,8 @@ export const otherDistroOptions: Rule = {
       const section = `controlPlane.distro.${distro}`
       const isStated = get(allOverrides ?? overrides, pathOf(`${section}.enabled`)) !== undefined
       if (distro === running || isStated || get(catalog.defaults, pathOf(section)) === undefined) return []
-      const changed = behaviour
+      const hasResources = get(overrides, pathOf(`controlPlane.distro.${running}.resources`)) !== undefined
+      const changed = [...behaviour, ...(hasResources ? [] : ['resources'])]
         .map((key) => `${section}.${key}`)
         .find((option) => get(overrides, pathOf(option)) !== undefined && isChanged(context, option))
       if (changed === undefined) return []
@@ -145,10 +147,12 @@ export const otherDistroOptions: Rule = {
     bad: [
       distros({ k3s: { extraArgs } }),
       distros({ k3s: { enabled: true }, k8s: { apiServer: { extraArgs: ['--v=2'] } } }),
+      distros({ k3s: { resources } }),
     ],
     good: [
       distros({ k3s: { enabled: true, extraArgs } }),
       distros({ k3s: { enabled: false, extraArgs } }),
+      distros({ k3s: { resources }, k8s: { resources } }),
       distros({ k3s: { image: { registry: 'registry.example.com' } } }),
     ],
   },

@@ -20,15 +20,15 @@ export interface Machines {
   readonly all: readonly Machine[]
   readonly controlPlanes: number
   readonly workers: number
-  readonly store: 'sqlite' | 'embedded-etcd' | 'external'
+  readonly store: 'sqlite' | 'embedded-etcd' | 'external-database' | 'external-etcd'
   /** Nobody has stated the number of machines. */
   readonly isAssumed: boolean
 }
 
 function storeIn(overrides: JsonObject): Machines['store'] {
   if (read.flag(overrides, paths.embeddedEtcdEnabled)) return 'embedded-etcd'
-  const others = [paths.externalDatabaseEnabled, paths.externalEtcdEnabled]
-  return others.some((path) => read.flag(overrides, path)) ? 'external' : 'sqlite'
+  if (read.flag(overrides, paths.externalDatabaseEnabled)) return 'external-database'
+  return read.flag(overrides, paths.externalEtcdEnabled) ? 'external-etcd' : 'sqlite'
 }
 
 /** The workers of a Docker cluster, as they are in the file. */

@@ -56,7 +56,7 @@ function ebsDriver(driver: string | null): HostCheck {
     help: {
       label: driver === null ? t`Without Auto Mode` : t`How to install it`,
       kind: 'commands',
-      text: `${commandText(
+      text: `${commandText('eksctl utils associate-iam-oidc-provider', ['--cluster', 'CLUSTER'], ['--approve'])}\n${commandText(
         'eksctl create iamserviceaccount',
         ['--cluster', 'CLUSTER'],
         ['--namespace', 'kube-system'],

@@ -38,21 +38,6 @@ export const proxyVariable = (
     .map((spelt) => variables.findLast((one) => one.name === spelt))
     .find((one) => one !== undefined && one.value !== '')
 
-/** The chart's network policy lets the control plane connect to these everywhere. */
-const openPorts: ReadonlySet<number> = new Set([443, 6443, 8443])
-
-/** The ports of the proxies that the chart's network policy blocks. Go's defaults apply to an address without one. */
-export function blockedProxyPorts(values: JsonObject): readonly number[] {
-  const variables = envVariables(values)
-  const ports = (['HTTPS_PROXY', 'HTTP_PROXY'] as const).flatMap((name) => {
-    const url = proxyVariable(variables, name)?.value
-    if (!url || url.replace(/.*@/, '').includes('$(')) return []
-    const usual = url.startsWith('https:') ? 443 : url.startsWith('socks') ? 1080 : 80
-    return [Number(/:(\d{1,5})\/?$/.exec(url)?.[1] ?? usual)]
-  })
-  return [...new Set(ports)].filter((port) => port > 0 && port < 65_536 && !openPorts.has(port))
-}
-
 /** The entries of a value of NO_PROXY. */
 export const noProxyEntries = (text: string): readonly string[] =>
   text

@@ -24,7 +24,7 @@ export const belongsToTool = (path: string): boolean =>
 
 /** Whether a file can contain values, or decide about them, by its name. */
 export const isReadKind = (path: string): boolean =>
-  /\.(?:ya?ml|tf|tfvars|hcl|json|jsonnet|libsonnet|cue|nix|env|properties|tpl|gotmpl|sh|bash|zsh|ps1|mk|just|ya?ml\.(?:j2|jinja2?|tmpl|example|sample))$|^(?:readme\.md|kustomization|(?:(?:gnu)?make|task|earth|jenkins|tilt)file|\.?justfile|(?:chart|requirements)\.lock)$/i.test(
+  /\.(?:ya?ml|tf|tfvars|hcl|json|jsonnet|libsonnet|cue|nix|env|properties|tpl|tftpl|gotmpl|sh|bash|zsh|ps1|mk|just|ya?ml\.(?:j2|jinja2?|tmpl|example|sample))$|^(?:readme\.md|kustomization|(?:(?:gnu)?make|task|earth|jenkins|tilt)file|\.?justfile|(?:chart|requirements)\.lock)$/i.test(
     baseName(path),
   )
 

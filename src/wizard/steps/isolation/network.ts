@@ -1,5 +1,5 @@
 import {
-  blockedProxyPorts,
+  blockedDestinations,
   dnsEgress,
   equals,
   formats,
@@ -156,7 +156,10 @@ export function networkNeeds(ground: NetworkGround, values: JsonObject): readonl
   // Before 0.31, the chart itself opens port 53 for workloads.
   const workloadDns = platform === 'openshift' || isAtLeast(chart, '0.31') ? dns : []
   const identity = hasGkeIdentity(values, 'serviceAccount') ? [gkeIdentityEgress] : []
-  const outside = [...(port === null ? [] : [port]), ...blockedProxyPorts(values)].map((one) => ({
+  const outside = [
+    ...(port === null ? [] : [port]),
+    ...blockedDestinations(values).map((one) => one.port),
+  ].map((one) => ({
     ports: [tcp(one)],
   }))
   return [

@@ -34,9 +34,7 @@ export const containerSymptoms: readonly Symptom[] = [
         settings: ['controlPlane.distro.k8s.resources.limits.memory'],
         check: 'kubectl describe pod/$POD --namespace=$NS',
         expected: 'Under "Init Containers", Reason is OOMKilled.',
-        steps: [
-          { text: 'Raise controlPlane.distro.k8s.resources.limits.memory to at least 256Mi.', edits: true },
-        ],
+        steps: [{ text: 'Double controlPlane.distro.k8s.resources.limits.memory.', edits: true }],
       },
       {
         title: 'CoreDNS has too little memory for the number of Services',

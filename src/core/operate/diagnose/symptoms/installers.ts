@@ -33,6 +33,17 @@ export const installerSymptoms: readonly Symptom[] = [
         ],
       },
       {
+        title: 'A network policy blocks the control plane',
+        also: [/i\/o timeout/],
+        when: [['policies.networkPolicy.enabled', 'is', true]],
+        rule: 'netpol-api-blocked',
+        check: 'kubectl get networkpolicy --namespace=$NS',
+        expected: 'A policy allows no traffic to port 8443.',
+        steps: [
+          { text: 'Allow the namespace of Argo CD to reach port 8443 of the control plane.', edits: true },
+        ],
+      },
+      {
         title: 'An Ingress ends the TLS connection',
         also: [/x509|provide credentials/],
         rule: 'ingress-passthrough',

@@ -77,7 +77,7 @@ export const webhookSymptoms: readonly Symptom[] = [
     means: 'The API server must ask a webhook about this object, and the webhook does not answer.',
     causes: [
       {
-        title: 'The webhook is not running',
+        title: 'The webhook has no ready pod',
         also: [/no endpoints available|connection refused|not found/],
         check: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
         expected:
@@ -85,7 +85,7 @@ export const webhookSymptoms: readonly Symptom[] = [
         never: 'Do not let a security policy ignore failures.',
         steps: [
           {
-            text: 'Find out why the pods of this service do not run. They belong to the tool in the message.',
+            text: 'Find out why the pods of this service are not ready. They belong to the tool in the message.',
           },
         ],
       },

@@ -1,0 +1,97 @@
+import { t } from '../../../i18n/index.ts'
+import { envVariables, proxyVariable } from '../../cluster/topology/proxy.ts'
+import type { JsonArray } from '../../text/json.ts'
+import { isPrefix, read } from '../../text/values/tree.ts'
+import { editFix, fix } from './fixes.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
+
+/** `$$` is a dollar sign, and `$(NAME)` a reference. */
+const expansion = /\$\$|\$\(([^()]*)\)/g
+
+function usedTooEarly({ values }: RuleContext): readonly Problem[] {
+  const variables = envVariables(values)
+  const firstAt = new Map(variables.map(({ name }, index) => [name, index] as const).toReversed())
+  for (const [index, { name, value, path }] of variables.entries())
+    for (const [, used = ''] of (value ?? '').matchAll(expansion)) {
+      const at = used === '' ? -1 : (firstAt.get(used) ?? -1)
+      const later = at > index ? variables[at] : undefined
+      if (!later) continue
+      const list = path.slice(0, -1)
+      const items = read.list(values, list)
+      const [to, from] = [Number(path.at(-1)), Number(later.path.at(-1))]
+      const moved = items.toSpliced(from, 1).toSpliced(to, 0, items[from] ?? null)
+      // Moving one variable may settle the others.
+      return [
+        {
+          paths: [path],
+          message: t`${name} refers to ${used}, which is defined after it, so Kubernetes leaves the reference as it is.`,
+          ...(isPrefix(list, later.path) && {
+            fix: fix.confirm(t`Define ${used} first`, editFix.set(list, moved)),
+          }),
+        },
+      ]
+    }
+  return []
+}
+
+/** What Go's `net/url` rejects between the scheme and the last `@`. References are matched, so that they stay as they are. */
+const notInLogin = /(\$\([^()]*\))|%(?![\da-f]{2})|[^\w.~!$&'()*+,;=:@%-]/giu
+
+/** Half a surrogate pair cannot be encoded. */
+const percentEncoded = (character: string): string =>
+  encodeURIComponent(character.replace(/\p{Cs}/u, '\ufffd'))
+
+function invalidLogins({ values }: RuleContext): readonly Problem[] {
+  const variables = envVariables(values)
+  return (['HTTPS_PROXY', 'HTTP_PROXY'] as const).flatMap((name) => {
+    const variable = proxyVariable(variables, name)
+    const [, scheme = '', login = '', host = ''] =
+      /^(\w+:\/\/)?(.*)(@[^@]*)$/s.exec(variable?.value ?? '') ?? []
+    const encoded = login.replaceAll(
+      notInLogin,
+      (found, reference?: string) => reference ?? percentEncoded(found),
+    )
+    if (!variable || encoded === login) return []
+    return {
+      paths: [variable.path],
+      message: t`The login in ${variable.name} has characters that a URL cannot contain, so the control plane will not use this proxy.`,
+      fix: fix.confirm(
+        t`Percent-encode the login`,
+        editFix.set([...variable.path, 'value'], scheme + encoded + host),
+      ),
+    }
+  })
+}
+
+const withEnv = (...env: JsonArray): Example => ({ overrides: { controlPlane: { statefulSet: { env } } } })
+const proxyAs = (login: string) => ({ name: 'HTTP_PROXY', value: `http://${login}@proxy.example.com:3128` })
+const login = { name: 'LOGIN', valueFrom: { secretKeyRef: { name: 'proxy', key: 'login' } } }
+
+export const variableRules: readonly Rule[] = [
+  {
+    id: 'variable-used-before-definition',
+    severity: 'warning',
+    title: 'A variable is used before it is defined',
+    why: 'Kubernetes expands a reference such as $(NAME) only if that variable comes earlier in the list.',
+    docs: [
+      'https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/',
+    ],
+    check: usedTooEarly,
+    examples: {
+      bad: [withEnv(proxyAs('$(LOGIN)'), login)],
+      good: [withEnv(login, proxyAs('$(LOGIN)')), withEnv(proxyAs('$$(LOGIN)'), login)],
+    },
+  },
+  {
+    id: 'proxy-login-invalid',
+    severity: 'warning',
+    title: 'The proxy address is not a valid URL',
+    why: 'Go rejects a user name or password with a backslash, a space, a quote or a bare percent sign.',
+    docs: ['https://pkg.go.dev/net/url#Parse', 'https://pkg.go.dev/golang.org/x/net/http/httpproxy'],
+    check: invalidLogins,
+    examples: {
+      bad: [withEnv(proxyAs('CORP\\bob')), withEnv(proxyAs('100%'))],
+      good: [withEnv(proxyAs('CORP%5Cbob')), withEnv(proxyAs('bob@corp'))],
+    },
+  },
+]
