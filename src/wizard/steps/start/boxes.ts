@@ -1,4 +1,10 @@
-import { fileComments, type JsonObject, mergeAll, nonRootUser, restrictedContexts } from '../../../core/index.ts'
+import {
+  fileComments,
+  type JsonObject,
+  mergeAll,
+  nonRootUser,
+  restrictedContexts,
+} from '../../../core/index.ts'
 import { distroIn, valueAt } from '../../form/conditions.ts'
 import { imageRegistry } from '../../form/images.ts'
 import { isolatedNetwork } from '../isolation/network.ts'
