@@ -30,11 +30,11 @@ test('steps are in order', () => {
     'high-availability',
     'scheduling',
     'persistence',
-    'pods-and-image',
+    'install',
     'access',
     'workloads',
     'isolation',
-    'install',
+    'pods-and-image',
   ])
 })
 

@@ -109,7 +109,7 @@ export const failureChoice: FormChoice = {
 }
 
 /** The backing store. If two nodes may fail, the new store gets the pods for that; `withStore` alone provides for one. */
-export const storeChoice: FormChoice = {
+export const sizedStoreChoice: FormChoice = {
   ...backingStoreChoice,
   write: (input, store, charts) => {
     const next = backingStoreChoice.write(input, store, charts)
