@@ -119,7 +119,7 @@ test('fixes the guide’s example in a few clicks and keeps its comments', async
   }
   expect(visitor.clicks - before).toBeLessThanOrEqual(6)
   await expect(page.getByRole('main').getByText(/\d+ (warning|error)s?$/)).toHaveCount(0)
-  await expect(page.getByRole('main').getByText('No warnings')).toBeVisible()
+  await expect(page.getByRole('main').getByText('No warnings').first()).toBeVisible()
   const file = await visitor.download()
   for (const comment of guide.match(/#.*/g) ?? []) expect(file).toContain(comment)
 })

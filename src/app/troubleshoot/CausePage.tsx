@@ -159,12 +159,11 @@ function FixButton({ rule, onApplied }: FixButtonProps): React.JSX.Element | nul
   if (!fix) return null
   const apply = (): void => {
     setAsking(null)
-    dispatch({ type: 'fix', patch: fix.patch })
-    notify({
-      tone: 'info',
-      text: messages.applied(fix.title),
-      action: { title: messages.undo(), onClick: undo },
-    })
+    const action = { title: messages.undo(), onClick: undo }
+    dispatch(
+      { type: 'fix', patch: fix.patch },
+      { onDone: () => notify({ tone: 'info', text: messages.applied(fix.title), action }) },
+    )
     requestAnimationFrame(onApplied)
   }
   return (

@@ -76,8 +76,9 @@ async function readChart(folder: FileSystemDirectoryEntry): Promise<PackageSourc
 export async function takePackage(chart: File | FileSystemDirectoryEntry): Promise<void> {
   try {
     const { catalog } = await openSource(await (chart instanceof File ? bytesOf(chart) : readChart(chart)))
-    dispatchEdit({ chart: catalog.minor })
-    notify({ tone: 'info', ...(await describe(catalog)) })
+    const news = await describe(catalog)
+    // A notice goes with the next change, and this one waits for its chart.
+    dispatchEdit({ chart: catalog.minor }, { onDone: () => notify({ tone: 'info', ...news }) })
   } catch (error) {
     notify({
       tone: 'error',
