@@ -68,7 +68,11 @@ const unknownTitles: Readonly<Record<UnknownReason, string>> = {
 
 function removalTitle({ isInstalled, identity }: ClusterDifference['state']): string {
   if (isInstalled === false) return 'Its file is removed. Nothing in the repository installed it'
-  return identity.tool ? 'Removed: its tool will uninstall it' : 'Removed from the repository'
+  if (identity.tool === 'terraform')
+    return 'Removed: Terraform will uninstall it, unless prevent_destroy is set'
+  // A script that no longer names a release leaves it running.
+  const isPruned = identity.tool !== undefined && !['helm', 'vcluster'].includes(identity.tool)
+  return isPruned ? 'Removed: its tool will uninstall it' : 'Removed from the repository'
 }
 
 async function checkValues(

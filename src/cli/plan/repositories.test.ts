@@ -111,3 +111,15 @@ test('a removed virtual cluster is distinguished from one of the same name on an
     unchanged: 1,
   })
 })
+
+const script = (name: string): string => `helm install ${name} loft/vcluster --version 0.36.1 -n ${name}\n`
+const resource = (name: string): string =>
+  `resource "helm_release" "${name}" {\n  name = "${name}"\n  chart = "vcluster"\n  version = "0.36.1"\n}\n`
+
+test.each([
+  ['install.sh', script, 'Removed from the repository'],
+  ['main.tf', resource, 'Removed: Terraform will uninstall it, unless prevent_destroy is set'],
+])('a release that leaves %s is only uninstalled if its tool does that', async (file, text, title) => {
+  const files = { [`old/${file}`]: text('blue') + text('green'), [`new/${file}`]: text('blue') }
+  expect((await tryRun(['plan', '--from', 'old', '--to', 'new'], files)).out).toContain(title)
+})
