@@ -17,6 +17,9 @@ test('several names give a folder for Argo CD, and a link carries them', async (
   expect(screen.getByText(/^Together: 4 pods/)).toBeTruthy()
   expect(screen.getByRole('main').textContent).toContain('--namespace=vcluster-search')
   expect(screen.getByRole('main').textContent).not.toContain('probe')
+  // Argo CD would take over a release of either name.
+  for (const name of ['payments', 'search'])
+    expect(screen.getByRole('main').textContent).toContain(`kubectl get namespace vcluster-${name}`)
 
   await user.paste(', Mobile')
   expect((await screen.findByText(/"Mobile" cannot be a name/)).role).toBe('alert')

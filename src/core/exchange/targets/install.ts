@@ -35,6 +35,8 @@ export interface WantedInstallation extends Omit<InstallPlace, 'values' | 'hasNa
   readonly delivery?: ValuesDelivery
   /** Whether the files contain passwords, so that they must not be committed. */
   readonly hasSecrets: boolean
+  /** Whether it is one of several that are installed together, by a tool that upgrades those that exist. */
+  readonly isOneOfSeveral?: boolean
 }
 
 /** Whether a tool would take over an existing release of the same name instead of rejecting it. */
@@ -94,14 +96,15 @@ export function installSteps(
     ...(first ? [stageStep('install', t`Install`, first, delivery?.input ?? '', shell)] : []),
     ...(join ? [stageStep('join', t`Add the other etcd members`, join, '', shell)] : []),
   ].map((step) => ({ ...step, readsFiles: delivery ? delivery.inFile !== null : files.length > 0 }))
+  // The second stage is an upgrade, which would change an existing release.
+  const mustBeFree = wanted.isOneOfSeveral === true || takesOver(target, config.release) || join !== undefined
   const laterSteps = (isInside: boolean): readonly InstallStep[] =>
     (wanted.setUps ?? [])
       .flatMap((setUp) => setUp.install?.(values, config) ?? [])
       .filter((step) => step.isInside === isInside)
       .map(({ id, title, note: text, commands }) => plainStep({ id, title, note: text }, commands, shell))
   return [
-    // The second stage is an upgrade, which would change an existing release.
-    checkStep(takesOver(target, config.release) || join !== undefined, { ...wanted, checks }, shell),
+    checkStep(mustBeFree, { ...wanted, checks }, shell),
     ...nodesStep(wanted, shell),
     ...prepareStep({ ...wanted, checks }, shell),
     ...licenceStep(platform, wanted, shell),
@@ -189,7 +192,9 @@ function freeName(wanted: WantedInstallation): InstallStage {
     : [commandText('kubectl get', 'namespace', namespace), 'not found']
   return {
     commands,
-    note: t`The last command should print “${answer}”. If it does not, choose another name: this tool would change the existing installation.`,
+    note: wanted.isOneOfSeveral
+      ? t`For each name, the last command should print “${answer}”. If it does not, this tool would change the existing installation.`
+      : t`The last command should print “${answer}”. If it does not, choose another name: this tool would change the existing installation.`,
   }
 }
 
