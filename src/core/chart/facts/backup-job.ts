@@ -31,6 +31,10 @@ export const backupApp = 'vcluster-etcd-backup'
 /** The claim is not part of the release: uninstalling must not delete it, and `helm --wait` would wait for it until the first backup. */
 export const backupClaim = (release: string): string => `${release}-backups`
 
+/** Kubernetes accepts 52 characters in the name of a CronJob. */
+const maxReleaseLength = 45
+export const backupCronJob = (release: string): string => `${release.slice(0, maxReleaseLength)}-backup`
+
 const variable = (name: string, value: string): string => `{name: ${name}, value: ${JSON.stringify(value)}}`
 
 /** The part of the manifest that has a setting. Each is within one line. */
@@ -168,7 +172,7 @@ export function backupJobManifest(job: BackupJob): string {
   return `apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: {{ .Release.Name | trunc 45 }}-backup
+  name: {{ .Release.Name | trunc ${maxReleaseLength} }}-backup
   namespace: {{ .Release.Namespace }}
 spec:
   {{- $etcd := .Values.controlPlane.backingStore.etcd.deploy.statefulSet }}

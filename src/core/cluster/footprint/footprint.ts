@@ -1,7 +1,8 @@
 import type { Manifest } from '../../chart/render/chart.ts'
 import { placementRules } from '../topology/placement.ts'
 import { type ContainerRole, containerRole, peakOf } from '../topology/pod-peak.ts'
-import { corednsIn, type Workload, workloadOf } from '../topology/workloads.ts'
+import { backupClaims } from '../topology/host-manifests.ts'
+import { controlPlaneIn, corednsIn, type Workload, workloadOf } from '../topology/workloads.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
@@ -225,7 +226,7 @@ export interface Footprint extends Amounts, NodeCounts {
   /** Total size of all claims, in bytes. */
   readonly storage: number
   readonly workloads: readonly WorkloadFootprint[]
-  /** Claims rendered as separate objects, such as the user's own manifests. */
+  /** Separate claims: those of the user's own manifests, and the one for backups. */
   readonly claims: readonly ClaimFootprint[]
   readonly uncounted: readonly Uncounted[]
 }
@@ -250,12 +251,16 @@ function limited(workloads: readonly WorkloadFootprint[], name: keyof Amounts): 
  */
 export function footprint(manifests: readonly Manifest[], effective: JsonObject = {}): Footprint {
   const objects = manifests.map(({ object }) => object).filter((object) => object !== null)
+  const controlPlane = controlPlaneIn(manifests)
   const coredns = objects.length > 0 ? corednsIn(effective) : null
   const workloads = [
     ...objects.filter(({ kind }) => kinds.has(kind)).map((one) => footprintOf(workloadOf(one), 'chart')),
     ...(coredns ? [footprintOf(coredns, 'tenant')] : []),
   ]
-  const claims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim').map(claimOf)
+  const claims = [
+    ...objects.filter(({ kind }) => kind === 'PersistentVolumeClaim'),
+    ...(controlPlane ? backupClaims(effective, controlPlane.name) : []),
+  ].map(claimOf)
   const perReplica = workloads.map((one) => one.replicas * sum(one.claims.map(({ size }) => size)))
   return {
     pods: sum(workloads.map(({ replicas }) => replicas)),

@@ -114,3 +114,28 @@ export function namespacedObject(
     ]),
   }
 }
+
+/** Commands that create what the installation needs. */
+export const preparation = (text: string): NonNullable<HostCheck['help']> => ({
+  label: t`How to create it`,
+  kind: 'preparation',
+  text,
+})
+
+/** Asks for a Secret with these keys, and shows how to create it with their placeholders. */
+export function secretToCreate(
+  name: string,
+  namespace: string,
+  placeholders: Readonly<Record<string, string>>,
+): HostCheck {
+  const literals = Object.entries(placeholders).map(([key, text]): Option => [
+    '--from-literal',
+    `${key}=${text}`,
+  ])
+  return {
+    ...namespacedObject('Secret', name, namespace, Object.keys(placeholders)),
+    help: preparation(
+      commandText('kubectl create secret generic', name, ...literals, ['--namespace', namespace]),
+    ),
+  }
+}

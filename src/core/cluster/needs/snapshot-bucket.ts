@@ -8,16 +8,27 @@ import { controlPlaneAccount } from '../topology/cloud-use.ts'
 import { paths } from '../topology/paths.ts'
 import { type HostCheck, softwareCheck } from './check.ts'
 
+/** The keys of a Secret for S3, with placeholders. */
+export const awsKeys = { AWS_ACCESS_KEY_ID: 'YOUR_KEY_ID', AWS_SECRET_ACCESS_KEY: 'YOUR_KEY' } as const
+
+interface CloudStorage {
+  readonly url: string
+  /** Whether an S3 server other than Amazon's has the bucket. */
+  readonly hasOwnServer: boolean
+  /** The name of the Secret with the keys; empty without one. */
+  readonly secret: string
+}
+
 /** A place in Amazon S3. The folder is empty, or begins with a slash. */
 interface Bucket {
   readonly name: string
   readonly folder: string
 }
 
-/** Null for another provider, which the option `url` names, and for text that is not a plain address. */
+/** Null for text that is not a plain address. */
 function bucketOf(url: string): Bucket | null {
   const [, name, folder = ''] = /^s3:\/\/([a-z0-9][-.a-z0-9]+)(\/[-\w./]*)?(?:\?|$)/.exec(url) ?? []
-  return name === undefined || /[?&]url=|@/.test(url) ? null : { name, folder: folder.replace(/\/$/, '') }
+  return name === undefined || url.includes('@') ? null : { name, folder: folder.replace(/\/$/, '') }
 }
 
 const bucketCheck = ({ name }: Bucket): HostCheck => ({
@@ -101,14 +112,12 @@ const hasKey = (values: JsonObject, url: string): boolean =>
 /** The bucket of scheduled snapshots, and the identity with which the control plane writes there if it has no key. */
 export function cloudStorageChecks(
   values: JsonObject,
-  storage: JsonObject,
+  { url, hasOwnServer, secret }: CloudStorage,
   { cluster, release }: Pick<Config, 'cluster' | 'release'>,
 ): readonly HostCheck[] {
-  const url = read.text(storage, ['url']) || read.text(storage, ['blobUrl'])
-  const bucket = bucketOf(url)
+  const bucket = hasOwnServer ? null : bucketOf(url)
   const checks = bucket ? [bucketCheck(bucket)] : []
-  if (url === '' || read.text(storage, ['credential', 'secretName']) !== '' || hasKey(values, url))
-    return checks
+  if (url === '' || secret !== '' || hasKey(values, url)) return checks
   const account = controlPlaneAccount(values, release.name)
   const annotations = read.map(values, pathOf('controlPlane.advanced.serviceAccount.annotations'))
   const usesPodIdentity = cluster.platform === 'eks' && !('eks.amazonaws.com/role-arn' in annotations)

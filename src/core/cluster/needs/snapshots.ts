@@ -1,21 +1,19 @@
-import { t } from '../../../i18n/index.ts'
 import type { Release } from '../../config.ts'
 import { parseDnsLabel, parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { paths } from '../topology/paths.ts'
 import { snapshotSectionOf } from '../topology/snapshots.ts'
-import { type HostCheck, namespacedObject } from './check.ts'
+import { type HostCheck, namespacedObject, secretToCreate } from './check.ts'
 import type { ForFeature } from './prerequisites.ts'
-import { cloudStorageChecks } from './snapshot-bucket.ts'
+import { awsKeys, cloudStorageChecks } from './snapshot-bucket.ts'
 
 /**
  * The keys of the Secret for a storage type, with placeholders. S3 needs the token even if it is empty. Azure accepts two sets of keys.
  * Source: vcluster-docs configure/vcluster-yaml/snapshots.mdx.
  */
 const secretKeys = new Map<string, Readonly<Record<string, string>>>([
-  ['s3', { AWS_ACCESS_KEY_ID: 'YOUR_KEY_ID', AWS_SECRET_ACCESS_KEY: 'YOUR_KEY', AWS_SESSION_TOKEN: '' }],
+  ['s3', { ...awsKeys, AWS_SESSION_TOKEN: '' }],
   ['oci', { username: 'USER', password: 'PASSWORD' }],
 ])
 
@@ -27,19 +25,22 @@ export const snapshotChecks: ForFeature<HostCheck> = (values, config) => {
   const type = read.text(values, [...section, 'storage', 'type'])
   const storage = read.map(values, [...section, 'storage', type])
   if (type === 'container') return claimChecks(values, read.text(storage, ['volume', 'name']), release)
-  return [...secretChecks(type, storage, release), ...cloudStorageChecks(values, storage, config)]
+  const url = read.text(storage, ['url']) || read.text(storage, ['blobUrl'])
+  const secret = read.text(storage, ['credential', 'secretName'])
+  return [
+    ...secretChecks(type, storage, release),
+    ...cloudStorageChecks(values, { url, hasOwnServer: /[?&]url=/.test(url), secret }, config),
+  ]
 }
 
 function secretChecks(type: string, storage: JsonObject, release: Release): readonly HostCheck[] {
   const name = read.text(storage, ['credential', 'secretName'])
   const namespace = read.text(storage, ['credential', 'secretNamespace']) || release.namespace
   if (!parseDnsSubdomain(name).ok || !parseDnsLabel(namespace).ok) return []
-  const keys = secretKeys.get(type) ?? {}
-  const check = namespacedObject('Secret', name, namespace, Object.keys(keys))
-  const literals = Object.entries(keys).map(([key, value]) => ['--from-literal', `${key}=${value}`] as const)
-  if (literals.length === 0 || release.isUpgrade) return [check]
-  const text = commandText('kubectl create secret generic', name, ...literals, ['--namespace', namespace])
-  return [{ ...check, help: { label: t`How to create it`, kind: 'preparation', text } }]
+  const keys = secretKeys.get(type)
+  return keys && !release.isUpgrade
+    ? [secretToCreate(name, namespace, keys)]
+    : [namespacedObject('Secret', name, namespace, Object.keys(keys ?? {}))]
 }
 
 /** Volumes of the control plane have checks of their own. */

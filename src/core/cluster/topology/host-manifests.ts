@@ -1,4 +1,4 @@
-import { type BackupJob, isBackupJob, readBackupJob } from '../../chart/facts/backup-job.ts'
+import { backupClaim, type BackupJob, isBackupJob, readBackupJob } from '../../chart/facts/backup-job.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
@@ -22,6 +22,18 @@ export function hasHostBudget(values: JsonObject, app: 'vcluster' | 'vcluster-et
 export function backupJobOf(values: JsonObject): BackupJob | null {
   const manifest = hostDocuments(values).find(isBackupJob)
   return manifest === undefined ? null : readBackupJob(manifest)
+}
+
+/** The claim of the backup job, if it has one. The chart does not render it. It gets the class of etcd, which is known to exist. */
+export function backupClaims(values: JsonObject, release: string): readonly JsonObject[] {
+  if (backupJobOf(values)?.storage !== 'volume') return []
+  const storageClassName = read.text(values, [...paths.etcdClaim, 'storageClass'])
+  const spec = {
+    accessModes: ['ReadWriteOnce'],
+    resources: { requests: { storage: '10Gi' } },
+    ...(storageClassName !== '' && { storageClassName }),
+  }
+  return [{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: backupClaim(release) }, spec }]
 }
 
 /** The bucket has no key of its own, so its path ends with the name of its variable. */

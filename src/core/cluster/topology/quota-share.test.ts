@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { backupJobManifest, usualBackupJob } from '../../chart/facts/backup-job.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { quotaShare } from './quota-share.ts'
 
@@ -34,6 +35,11 @@ describe('quotaShare', () => {
   ])('counts %s', (_, object, ...expected) => {
     const share = quotaShare([object], values, 'a')
     expect(['count/pods', 'requests.cpu', 'limits.cpu'].map((key) => share.get(key) ?? 0)).toEqual(expected)
+  })
+
+  it('counts the claim for backups, which the chart does not render', () => {
+    const experimental = { deploy: { host: { manifestsTemplate: backupJobManifest(usualBackupJob) } } }
+    expect(quotaShare([], { experimental }, 'a').get('requests.storage')).toBe(10 * 2 ** 30)
   })
 
   it('counts the claims of each replica and separate claims, also by storage class', () => {

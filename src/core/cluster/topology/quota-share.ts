@@ -2,22 +2,18 @@ import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
 import { isPolicyRendered, quotaSwitches, resourceNames } from './resources.ts'
-import { corednsIn, type Workload, workloadOf } from './workloads.ts'
+import { corednsIn, workloadOf } from './workloads.ts'
+import { backupClaims } from './host-manifests.ts'
 import { podPeak } from './pod-peak.ts'
 
-const jobOf = (job: JsonObject): Workload => ({
-  ...workloadOf(job),
-  replicas: read.number(job, ['spec', 'parallelism']) ?? 1,
-})
-
-/** How to read the pods of each kind. Jobs count as running, because Kubernetes rejects their pods if the quota has no room for them. */
-const podsByKind: ReadonlyMap<unknown, (object: JsonObject) => Workload> = new Map([
-  ['StatefulSet', workloadOf],
-  ['Deployment', workloadOf],
-  ['ReplicaSet', workloadOf],
-  ['Pod', workloadOf],
-  ['Job', jobOf],
-  ['CronJob', (object) => jobOf(read.map(object, ['spec', 'jobTemplate']))],
+/** Jobs count as running, because Kubernetes rejects their pods if the quota has no room for them. */
+const kindsWithPods: ReadonlySet<unknown> = new Set([
+  'StatefulSet',
+  'Deployment',
+  'ReplicaSet',
+  'Pod',
+  'Job',
+  'CronJob',
 ])
 
 type Bound = 'requests' | 'limits'
@@ -48,7 +44,7 @@ export const isCreatedIn = (object: JsonObject, namespace: string): boolean =>
 
 /**
  * What the pods and volume claims of the virtual cluster itself take of the quota of its namespace, by the key of the quota: all rendered
- * workloads, including the user's own manifests, and CoreDNS.
+ * workloads, including the user's own manifests, CoreDNS, and the claim for backups.
  */
 export function quotaShare(
   rendered: readonly JsonObject[],
@@ -64,7 +60,7 @@ export function quotaShare(
     for (const prefix of ['count/', ofClass]) add(`${prefix}persistentvolumeclaims`, count)
   }
   const objects = rendered.filter((object) => isCreatedIn(object, namespace))
-  const workloads = objects.flatMap((object) => podsByKind.get(object['kind'])?.(object) ?? [])
+  const workloads = objects.filter(({ kind }) => kindsWithPods.has(kind)).map(workloadOf)
   for (const workload of workloads.concat(corednsIn(values) ?? [])) {
     add('count/pods', workload.replicas)
     for (const claim of workload.claimTemplates) addClaims(claim, workload.replicas)
@@ -74,6 +70,7 @@ export function quotaShare(
         add(`${bound}.${resource}`, workload.replicas * pod)
       }
   }
-  for (const object of objects) if (object['kind'] === 'PersistentVolumeClaim') addClaims(object, 1)
+  const claims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
+  for (const claim of [...claims, ...backupClaims(values, '')]) addClaims(claim, 1)
   return share
 }

@@ -38,11 +38,12 @@ function readWorkload(object: JsonObject): Workload {
   const owner = object['kind'] === 'CronJob' ? read.map(object, ['spec', 'jobTemplate']) : object
   const template = isPod ? object : read.map(owner, ['spec', 'template'])
   const pod = read.map(template, ['spec'])
+  const count = object['kind'] === 'Job' || object['kind'] === 'CronJob' ? 'parallelism' : 'replicas'
   return {
     kind: read.text(object, ['kind']),
     name: read.scalar(object, ['metadata', 'name']),
     // The default of Kubernetes is 1.
-    replicas: isPod ? 1 : (read.number(object, ['spec', 'replicas']) ?? 1),
+    replicas: isPod ? 1 : (read.number(owner, ['spec', count]) ?? 1),
     object,
     matchLabels: read.map(object, ['spec', 'selector', 'matchLabels']),
     labels: labelsIn(read.map(template, ['metadata', 'labels'])),
