@@ -58,7 +58,7 @@ export const needPhrases: Readonly<Record<string, string>> = {
     night|weekend|nachts off|down|stop|pause, save cost|money`,
   'controlPlane.distro.k8s.scheduler.enabled controlPlane.advanced.virtualScheduler':
     'scheduler own|virtual|inside',
-  'sync.toHost.pods.hybridScheduling': 'schedulername, scheduler custom|host|volcano|kai',
+  'sync.toHost.pods.hybridScheduling': 'schedulername|kai|volcano, scheduler custom|host|volcano|kai',
   'sync.toHost.namespaces experimental.multiNamespaceMode': `namespace ${sync}|tohost|multi|multiple, name original|rewritten|translated`,
   'networking.advanced.fallbackHostCluster': `dns|nameserver|resolve ${host}`,
   'controlPlane.hostPathMapper': 'log|logging collect|collector|loki|promtail|fluentd|fluentbit|filebeat',
@@ -73,7 +73,7 @@ export const needPhrases: Readonly<Record<string, string>> = {
   'networking.advanced.proxyKubelets': 'node|kubelet proxy',
   'policies.limitRange':
     'limitrange, default limit|request, default limit|request container|pod|resource|cpu|memory',
-  'policies.podSecurityStandard': `podsecuritystandard, podsecurityadmission, harden|hardening|härten,
+  'policies.podSecurityStandard': `podsecuritystandard, podsecurityadmission, harden|hardening|härten|cis,
     privileged|privilegierte|hostpath|hostnetwork|root block|forbid|prevent|deny|disallow|restrict|stop|verbieten|${tenant}, privileged pod`,
   'policies.networkPolicy': `networkpolicy, isolate|isolation|isolieren, isolate|isolation|isolieren network|netzwerk|${tenant},
     netzwerkisolation, block|deny|restrict traffic|internet|egress`,

@@ -53,6 +53,8 @@ test.each([
   ['connect through an ingress', 'controlPlane.ingress'],
   ['kubectl reports a TLS problem', 'controlPlane.proxy.extraSANs'],
   ['how do we harden it', 'policies.podSecurityStandard'],
+  ['CIS', 'policies.podSecurityStandard'],
+  ['KAI', 'sync.toHost.pods.hybridScheduling'],
   ['we have an existing etcd', 'controlPlane.backingStore.etcd.external'],
   // A setting with all words in its name is more exact than a need that has some of them.
   ['ingress annotations', 'controlPlane.ingress.annotations'],

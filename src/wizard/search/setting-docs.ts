@@ -60,10 +60,10 @@ const guideDoc = (guide: Guide): SettingDoc => ({
   guide,
 })
 
-/** The fields for single flags and other parts of a value. */
-const partDocs = (catalog: Catalog): readonly SettingDoc[] =>
+/** The fields for single flags and other parts of a value, unless a guide of the same title leads there. */
+const partDocs = (catalog: Catalog, guides: readonly Guide[]): readonly SettingDoc[] =>
   [...partFields].flatMap(([anchor, { titles, entry }]) =>
-    describe(catalog, entry.path.split('.'))
+    describe(catalog, entry.path.split('.')) && !guides.some(({ title }) => title === translate(entry.title))
       ? [
           {
             ...noSetting,
@@ -144,7 +144,7 @@ export function catalogDocs(
     const path = texts.has(text) ? null : readPath(text)
     return path ? [docOf(catalog, path, lifetime)] : []
   })
-  return [...own, ...free, ...others, ...partDocs(catalog), ...guides.map(guideDoc)]
+  return [...own, ...free, ...others, ...partDocs(catalog, guides), ...guides.map(guideDoc)]
 }
 
 /** The paths that only the user's values have: custom keys and list items. */

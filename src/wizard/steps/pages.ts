@@ -162,9 +162,11 @@ const choices: readonly ChoiceEntry[] = allQuestions
   .flatMap(({ entries }) => entries)
   .filter((entry) => 'choice' in entry)
 
-/** The choice whose answers describe the value at a dotted path. A choice that adds a manifest does not describe the others. */
+/** The choice whose answers describe the value at a dotted path. A choice of one manifest or image does not describe all others. */
 export const choiceFor = (path: string): ChoiceEntry | undefined =>
-  path.endsWith('.manifestsTemplate') ? undefined : choices.find(({ paths }) => paths[0] === path)
+  /\.(?:manifestsTemplate|repository)$/.test(path)
+    ? undefined
+    : choices.find(({ paths }) => paths[0] === path)
 
 /** The cell of a switch in the table of synced kinds. Its rows depend on the chart, so only the form of the path decides. */
 function syncedPlacesOf(path: Path): readonly FieldPlace[] {
