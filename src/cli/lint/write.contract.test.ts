@@ -145,6 +145,11 @@ describe.each(Object.entries(wrappings))('%s', (name, wrapping) => {
   })
 })
 
+test.each(samples)('a second run finds nothing to fix, and reports nothing as fixed: %#', async (values) => {
+  const { text } = await fixed(values, '--intent', 'production')
+  expect((await fixed(text, '--intent', 'production')).err).not.toMatch(/^fixed|with a safe fix/m)
+})
+
 const bad = 'telemetri:\n  enabled: true\n'
 const release = (chart: string, version: string, values: string): string =>
   `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: x}\nspec:\n  chart: {spec: {chart: ${chart}, version: ${version}}}\n  values: ${values}\n`

@@ -202,3 +202,11 @@ test('a fix that causes a warning at its own setting is left to the user', () =>
     })).applied.length
   expect([path, ['sync']].map(appliedWith)).toEqual([0, 1])
 })
+
+test('a fix that its consequences undo does not count as applied', async () => {
+  const version = (await loadVersion(defaultConfig.chart)) as LoadedChart
+  const config = { ...defaultConfig, overrides: { telemetri: { enabled: false } } }
+  const view = (next: Config) => derive(next, version)
+  expect(fixAll(config, view).applied).toHaveLength(1)
+  expect(fixAll(config, view, undefined, (same) => ({ ...same })).applied).toEqual([])
+})

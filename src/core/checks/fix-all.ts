@@ -3,6 +3,7 @@ import type { Config, Patch } from '../config.ts'
 import type { View } from '../derive-values.ts'
 import type { Finding } from './rules/rule.ts'
 import { PathSet } from '../text/values/path-set.ts'
+import { equals } from '../text/values/tree.ts'
 
 /** Far more fixes than any file needs; also stops two fixes that undo each other. */
 const maxRounds = 50
@@ -17,7 +18,7 @@ interface Fixed {
 
 /**
  * Applies safe fixes one by one, because each may settle other findings or cause new ones; a fix that causes a new error, or a warning
- * at its own setting, is left to the user.
+ * at its own setting, or that has no effect, is left to the user.
  * The rules decide which fixes are safe. `view`: derives a config with the current version; muted findings are not fixed.
  * `isWanted` limits the findings that are fixed; the others still count as consequences of a fix.
  * `applyFix` also writes what follows from a patch.
@@ -40,7 +41,9 @@ export function fixAll(
     const next = applyFix(config, step.patch)
     const after = view(next).findings
     repeated = null
-    if (hasNewError(findings, after) || hasNewWarning(step.findings, findings, after)) {
+    const isUndone =
+      Object.keys(step.patch).every((key) => key === 'edits') && equals(next.overrides, config.overrides)
+    if (isUndone || hasNewError(findings, after) || hasNewWarning(step.findings, findings, after)) {
       // One of several fixes is to blame, so the next step has only the first.
       if (others.length === 0) rejected.add(nameOf(first))
       continue

@@ -138,6 +138,16 @@ describe('switches', () => {
     expect(clicked(on, `${which}: off`).overrides).toEqual(plain.overrides)
   })
 
+  test('keep a typed limit that equals the one they would write', () => {
+    const overrides = {
+      controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } },
+      policies: { limitRange: { enabled: true } },
+    }
+    const limit = 'controlPlane.backingStore.etcd.deploy.statefulSet.resources.limits.memory'
+    const after = need({ ...defaultConfig, overrides }, put(limit, '2Gi'))
+    expect(after.overrides).toHaveProperty(limit, '2Gi')
+  })
+
   test('default limits do not bring a quota', () => {
     const after = clicked(before, 'default-limits: on')
     expect(hasQuota(after, viewOf(after))).toBe(false)
