@@ -34,6 +34,11 @@ const helmProcess = 47
 /** Slower templates are listed. */
 const slow = 5
 
+let releases = 0
+
+/** A release that has not been rendered yet, so that no cache has its manifests. */
+const newRelease = (): Config['release'] => ({ ...defaultConfig.release, name: `team-${++releases}` })
+
 /** Median time of each template, slowest first. Each call gets its own context, because templates may change it. */
 function measureTemplates({
   chart,
@@ -85,9 +90,9 @@ export async function benchCore(packages: readonly string[]): Promise<void> {
     const view = derive(config, version)
     const medians = [
       measure(50, () => validateValues(version.catalog, values)),
-      measure(50, () => version.chart.render(input)),
+      measure(50, () => version.chart.render({ ...input, release: newRelease() })),
       measure(50, () => runRules(ruleInput)),
-      measure(50, () => derive(config, version)),
+      measure(50, () => derive({ ...config, release: newRelease() }, version)),
       measure(50, () => whatFails(config, view)),
     ].map((times) => percentile(times, 0.5))
     const figures = medians.map((time) => time.toFixed(2).padStart(9)).join('')
@@ -112,19 +117,19 @@ async function benchPackage(path: string): Promise<void> {
   const { catalog, chart } = await openChart(path)
   const minor = `0.${minorOf(catalog.minor)}`
   const own = await loadVersion(minor)
-  const { release } = defaultConfig
-  const medianOf = (one: Chart, overrides: JsonObject): string => {
-    const times = measure(100, () =>
-      one.render({ values: one.effective(overrides), release, kubeVersion: '1.35' }),
-    )
-    return percentile(times, 0.5).toFixed(2)
-  }
   const read = own && readValues(largestCase(minor).values)
   const overrides = read?.ok ? read.values : {}
   console.log(
     `chart ${chartTitle(catalog.minor)} from a package: ${medianOf(chart, overrides)} ms per render (target: below 20)`,
   )
   if (own) console.log(`built-in templates of ${minor}: ${medianOf(own.chart, overrides)} ms`)
+}
+
+function medianOf(chart: Chart, overrides: JsonObject): string {
+  const times = measure(100, () =>
+    chart.render({ values: chart.effective(overrides), release: newRelease(), kubeVersion: '1.35' }),
+  )
+  return percentile(times, 0.5).toFixed(2)
 }
 
 /** Computes every failure scenario shown for an installation, on 6 nodes in 3 zones. */

@@ -3,6 +3,7 @@ import { prepareValidation, validateValues } from './catalog/validate.ts'
 import type { Chart } from './render/chart.ts'
 import type { ChartTemplates, Template } from './render/context.ts'
 import { renderTemplates } from './render/render.ts'
+import { renderOnce } from './render/render-once.ts'
 import type { LoadedChart } from './render-config.ts'
 import { compareMinors } from '../text/formats/minor.ts'
 import { codec } from '../text/go/encodings.ts'
@@ -64,7 +65,7 @@ function ownChart(catalog: Catalog, chart: ChartTemplates): Chart {
   return {
     effective: (overrides) => coalesce(catalog.defaults, overrides),
     rejections: (values) => validateValues(catalog, values),
-    render: (input) => renderTemplates({ ...input, chart, chartVersion: input.chartVersion ?? chartVersion }),
+    render: (input) => renderOnce({ ...input, chart, chartVersion: input.chartVersion ?? chartVersion }),
     *warmUp(input) {
       prepareValidation(catalog)
       yield

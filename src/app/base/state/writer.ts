@@ -143,7 +143,7 @@ export function loadChartsOf(config: Config): Promise<() => Catalog> | null {
 /** Loads findings and outputs in small tasks that let input through. Call it once the form is visible. */
 export async function startEngine(): Promise<void> {
   const loaded = await loadEngine(current().config)
-  await runTimeSliced(loaded.warmUp(current().config, loaded.version))
+  if (!engine) await runTimeSliced(loaded.warmUp(current().config, loaded.version))
   // Another version was selected in the meantime and has loaded its own engine.
   if (current().config.chart !== loaded.version.catalog.minor) return
   engine = loaded

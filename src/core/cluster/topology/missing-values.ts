@@ -155,11 +155,16 @@ export const omittedSecret = 'REPLACE-ME'
 /** Paths of all strings that contain it. */
 export function omittedSecrets(values: JsonObject): readonly Path[] {
   const found: Path[] = []
-  const visit = (value: Json, path: Path): void => {
-    if (typeof value === 'string' && value.includes(omittedSecret)) found.push(path)
-    else if (Array.isArray(value)) value.forEach((item: Json, index) => visit(item, [...path, String(index)]))
-    else if (isObject(value)) for (const [key, child] of Object.entries(value)) visit(child, [...path, key])
+  const path: string[] = []
+  const visit = (value: Json): void => {
+    if (typeof value === 'string' && value.includes(omittedSecret)) found.push([...path])
+    if (typeof value !== 'object' || value === null) return
+    for (const [key, child] of Object.entries(value)) {
+      path.push(key)
+      visit(child)
+      path.pop()
+    }
   }
-  visit(values, [])
+  visit(values)
   return found
 }

@@ -115,11 +115,15 @@ export function bytesOf(text: string): Uint8Array {
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
-/** Two digits per 12 bits halve the number of lookups; the config is encoded on every keystroke. */
+/** Two digits per 12 bits halve the number of lookups. */
 const pairs = Array.from({ length: 4096 }, (_, bits) => digit(bits >> 6) + digit(bits))
 
-/** Encodes the UTF-8 bytes of a string as standard base64, with padding. */
-export const base64 = (text: string): string => base64Of(encodeUtf8(text))
+/** Browsers, workers and Node all have it. */
+declare function btoa(bytes: string): string
+
+/** Encodes the UTF-8 bytes of a string as standard base64, with padding. The config is encoded on every keystroke, and is usually ASCII. */
+export const base64 = (text: string): string =>
+  /[\u0080-\uffff]/.test(text) ? base64Of(encodeUtf8(text)) : btoa(text)
 
 /** Standard base64, with padding. */
 export function base64Of(bytes: Uint8Array): string {
