@@ -1,13 +1,17 @@
+import { resolve } from 'node:path'
 import { defineConfig } from 'vitest/config'
 
 const pages = 'src/**/*.page.test.tsx'
 const processes = '{src,scripts}/**/*.process.test.ts'
+const productionJsx = resolve('node_modules/react/cjs/react-jsx-runtime.production.js')
 
 export default defineConfig({
   test: {
     // Long timeouts that only catch hanging tests. The benchmarks measure speed.
     testTimeout: 60_000,
     hookTimeout: 120_000,
+    // The tests create many short-lived objects.
+    execArgv: ['--max-semi-space-size=64'],
     // Failures show whole values.
     chaiConfig: { truncateThreshold: 1000 },
     benchmark: { include: ['src/**/*.bench.ts'] },
@@ -36,7 +40,12 @@ export default defineConfig({
           include: [pages],
           environment: 'happy-dom',
           setupFiles: ['src/app/page.setup.ts'],
+          // The setup file resets what has state.
+          isolate: false,
+          // For development, React records a stack trace with every element.
+          alias: { 'react/jsx-runtime': productionJsx },
         },
+        oxc: { jsx: { runtime: 'automatic', development: false } },
       },
       {
         extends: true,

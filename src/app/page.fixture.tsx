@@ -1,7 +1,7 @@
 import { act, cleanup, render, screen, waitFor, within } from '@testing-library/react'
-import { userEvent, type UserEvent } from '@testing-library/user-event'
+import { PointerEventsCheckLevel, userEvent, type UserEvent } from '@testing-library/user-event'
 import type { Window as HappyWindow } from 'happy-dom'
-import { expect, vi } from 'vitest'
+import { afterAll, expect, vi } from 'vitest'
 import { defaultConfig, type Config } from '../core/index.ts'
 import { FormStep } from './form/form-engine.ts'
 import { dismiss } from './base/state/notices.ts'
@@ -51,6 +51,7 @@ export const visitPage = (fragment = ''): Promise<TestPage> => show(fragment, 14
 
 /** Ends the session of the previous page. */
 let endSession = (): void => {}
+afterAll(() => endSession())
 
 async function show(
   fragment: string,
@@ -75,7 +76,8 @@ async function show(
   // An async `act` also waits for lazily loaded parts.
   await act(async () => void render(<App />))
   await waitFor(() => screen.getByRole('heading', { level: 1 }), { timeout: 20_000 })
-  const user = userEvent.setup()
+  // No style sheet is loaded, so nothing could turn pointer events off.
+  const user = userEvent.setup({ pointerEventsCheck: PointerEventsCheckLevel.Never })
   return {
     user,
     config: () => current().config,

@@ -1,15 +1,34 @@
 import { cleanup, configure } from '@testing-library/react'
+import type { EvaluatedModules } from 'vite/module-runner'
 import { afterAll, vi } from 'vitest'
+import { languageId } from '../i18n/index.ts'
 
-// Only a guard against hanging: parts of the page are loaded on demand, even on slow machines.
-configure({ asyncUtilTimeout: 30_000 })
+configure({
+  // Only a guard against hanging: parts of the page are loaded on demand, even on slow machines.
+  asyncUtilTimeout: 30_000,
+  // By default, every unsuccessful look of a `findBy` prints the whole page.
+  getElementError: (message) => new Error(message ?? ''),
+})
 
-// Clear timers with the window, as a browser does, so that none fires after the test.
+/** Like `vi.resetModules`, but keeps the pure core, which takes seconds to load and to become fast. */
+function resetPageModules(): void {
+  const worker = Reflect.get(globalThis, '__vitest_worker__') as { evaluatedModules: EvaluatedModules }
+  for (const module of worker.evaluatedModules.idToModuleMap.values())
+    if (/\/src\/(?:app|editor|ui|wizard)\//.test(module.id)) worker.evaluatedModules.invalidateModule(module)
+}
+
+// Test files share one window. Leave it as a browser does when it closes a page.
 const timers = vi.spyOn(globalThis, 'setTimeout')
 afterAll(async () => {
   cleanup()
-  for (const { value } of timers.mock.results) clearTimeout(value)
   await vi.dynamicImportSettled()
+  for (const { value } of timers.mock.results) clearTimeout(value)
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+  localStorage.clear()
+  sessionStorage.clear()
+  if (languageId() === 'en') resetPageModules()
+  else vi.resetModules()
 })
 
 // Monaco needs a real browser. Without it, the page shows plain text, as on phones.
@@ -17,6 +36,7 @@ vi.mock('../editor/load-editor.ts', () => ({ loadEditor: () => new Promise<never
 
 // happy-dom has no Web Locks, which determine the owner of a draft.
 Object.defineProperty(navigator, 'locks', {
+  configurable: true,
   value: {
     request: (_name: string, _options: unknown, held: (lock: object) => unknown) => Promise.resolve(held({})),
   },
