@@ -1,7 +1,8 @@
-import { execFileSync, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
+import { affectedTests, changedFiles, readSources } from './affected-tests.ts'
 
 /**
  * Runs the checks of the project, with one step per CPU core at a time. The last line is `N passed, N failed`; a check without separate cases
@@ -70,20 +71,6 @@ const vitest = (name: string, ...more: readonly string[]): Step => ({
   count: () => vitestTally(name),
 })
 
-const git = (...args: readonly string[]): string => execFileSync('git', args, { encoding: 'utf8' })
-
-/** The features of the page with changes that are not committed, or in the last commit if there are none. */
-function changedFeatures(): readonly string[] {
-  if (!existsSync('.git')) return []
-  const changes = git('status', '--porcelain') || git('show', '--name-only', '--format=')
-  return [...new Set(changes.match(/src\/app\/[\w-]+\//g))]
-}
-
-function changedPageTests(): readonly Step[] {
-  const features = changedFeatures()
-  return features.length > 0 ? [vitest('page', '--project=page', '--passWithNoTests', ...features)] : []
-}
-
 const checks: readonly Step[] = [
   { name: 'types: core', command: [tsc, '-p', 'src/core'] },
   { name: 'types: service worker', command: [tsc, '-p', 'src/sw'] },
@@ -136,7 +123,7 @@ const browserTests: Step = {
 }
 
 function stepsToRun(): readonly Step[] {
-  if (options.quick) return [vitest('unit', '--project=core'), ...checks, ...changedPageTests()]
+  if (options.quick) return [vitest('unit', ...affectedTests(changedFiles(), readSources())), ...checks]
   return [...forPullRequests, ...(options.nightly ? forReleases : []), browserTests]
 }
 

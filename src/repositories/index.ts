@@ -1,3 +1,4 @@
+// Entry point for repositories, and for the upgrades of the virtual clusters in them; loaded on demand.
 export { type Blocker, type NextStep } from './upgrades/next-step.ts'
 export { type ValuesSource, valuesSourcesIn, filesOfSources } from './upgrades/values-sources.ts'
 export { identify, type NamedFile } from './upgrades/identify.ts'
@@ -41,5 +42,3 @@ export {
 } from './upgrades/cluster-change.ts'
 export { groupNote, incomplete, type PlannedChange, changeTitle } from './upgrades/describe-change.ts'
 export * from './evaluate/index.ts'
-
-/** Entry point for repositories, and for the upgrades of the virtual clusters in them; loaded on demand. */
