@@ -1,17 +1,7 @@
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { documentedRules } from './documented-rules.ts'
-import * as summaries from './summarise-rule.ts'
+import { describe, expect, test } from 'vitest'
 import { tryRun } from './try-run.fixture.ts'
 
 describe('explain for settings', { timeout: 120_000 }, () => {
-  // Like the build, runs the examples of all rules only once.
-  beforeAll(() => {
-    const { summariseRule } = summaries
-    const known = new Map(documentedRules.map((rule) => [rule, summariseRule(rule)]))
-    vi.spyOn(summaries, 'summariseRule').mockImplementation((rule) => known.get(rule) ?? summariseRule(rule))
-  })
-  afterAll(() => vi.restoreAllMocks())
-
   test.each([
     [
       ['controlPlane.statefulSet.highAvailability.replicas'],

@@ -33,8 +33,16 @@ export interface RuleSummary {
 
 const kinds = ['safe', 'confirm'] as const
 
-/** Summarises a rule. Severity and fixes may depend on the configuration, so they are taken from its bad examples. */
-export async function summariseRule(rule: DocumentedRule): Promise<RuleSummary> {
+const summaries = new Map<DocumentedRule, Promise<RuleSummary>>()
+
+/** Summarises a rule, once. Severity and fixes may depend on the configuration, so they are taken from its bad examples. */
+export function summariseRule(rule: DocumentedRule): Promise<RuleSummary> {
+  const known = summaries.get(rule) ?? runExamples(rule)
+  summaries.set(rule, known)
+  return known
+}
+
+async function runExamples(rule: DocumentedRule): Promise<RuleSummary> {
   const only = rules.filter(({ id }) => id === rule.id)
   // Without a date, so that every build has the same result.
   const { today: _, ...around } = nodeEnvironment()
