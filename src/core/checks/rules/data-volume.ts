@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { claimsToName } from '../../cluster/topology/missing-values.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { claimsOf } from '../../cluster/topology/volumes.ts'
+import type { Edit } from '../../config.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
@@ -17,7 +18,8 @@ const claimName = (volume: Json | undefined): string =>
   read.text(volume, ['persistentVolumeClaim', 'claimName'])
 const index = (number: number): readonly string[] => [...paths.dataVolume, String(number)]
 const useClaim = [editFix.unset(paths.dataVolume), editFix.set(paths.volumeClaimEnabled, 'auto')]
-const keepVolume = (): Fix => fix.confirm(t`Keep it, with 1 replica`, editFix.set(paths.replicas, 1))
+const keepVolume = (...more: readonly Edit[]): Fix =>
+  fix.confirm(t`Keep it, with 1 replica`, editFix.set(paths.replicas, 1), ...more)
 
 const existing: JsonArray = [{ name: 'data', persistentVolumeClaim: { claimName: 'my-existing-claim' } }]
 function mounted(dataVolume: JsonArray, enabled: Json = false, rest: JsonObject = {}, replicas = 1): Example {
@@ -198,16 +200,18 @@ export const dataVolume: readonly Rule[] = [
     title: 'etcd members cannot share a volume',
     why: 'Each pod is an etcd member with its own database, and needs its own volume.',
     docs: [statefulSet],
-    check({ topology }) {
+    check({ topology, values }) {
       const { data, replicas, store } = topology
       if (store !== 'embedded-etcd' || data !== 'volume' || replicas <= 1) return []
+      // No budget keeps the quorum of one member.
+      const hasBudget = read.flag(values, [...paths.podDisruptionBudget, 'enabled'])
       const message = t`${replicas} etcd members would write to one volume.`
       return [
         {
           paths: [paths.dataVolume, paths.replicas],
           message,
           fix: fix.confirm(t`Use one volume per member`, ...useClaim),
-          alternatives: [keepVolume()],
+          alternatives: [hasBudget ? keepVolume(editFix.unset(paths.podDisruptionBudget)) : keepVolume()],
         },
       ]
     },

@@ -7,7 +7,8 @@ import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
 import type { Example, Rule } from './rule.ts'
-import { editFix, fix, addHostManifest } from './fixes.ts'
+import { editFix, fix } from './fixes.ts'
+import { etcdBudgetEdits } from './keep-apart.ts'
 import { shown } from './wording.ts'
 
 const service = pathOf('controlPlane.backingStore.etcd.deploy.service.enabled')
@@ -288,14 +289,14 @@ export const etcdNoPdb: Rule = {
   title: 'Node drains can evict several etcd members at once',
   why: 'Without a quorum of members, the API is down. The chart has no disruption budget for etcd, and the one for the control plane does not cover it.',
   docs: ['loft-sh/vcluster chart/templates/pod-disruption-budget.yaml@v0.36.1'],
-  check({ topology, values }) {
+  check(context) {
+    const { topology, values } = context
     const members = topology.etcdReplicas
     if (topology.store !== 'deployed-etcd' || members < 3 || hasHostBudget(values, 'vcluster-etcd')) return []
     const message = t`The ${members} etcd members have no disruption budget, so etcd may lose its quorum during maintenance.`
-    const budget = addHostManifest(values, budgetManifest('vcluster-etcd'))
-    return [
-      { paths: [paths.etcdReplicas], message, fix: fix.safe(t`Add a disruption budget for etcd`, budget) },
-    ]
+    const [budget] = etcdBudgetEdits(context)
+    const repair = budget && { fix: fix.safe(t`Add a disruption budget for etcd`, budget) }
+    return [{ paths: [paths.etcdReplicas], message, ...repair }]
   },
   examples: {
     bad: [

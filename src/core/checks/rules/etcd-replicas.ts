@@ -1,9 +1,11 @@
 import { plural, t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
+import { workloadsOf } from '../../cluster/topology/scheduling.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import type { JsonObject } from '../../text/json.ts'
 import type { Example, Fix, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
+import { etcdBudgetEdits, scaleUpEdits } from './keep-apart.ts'
 
 const docs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/etcd/embedded.mdx',
@@ -139,6 +141,13 @@ const faq = 'etcd-io/website content/en/docs/v3.6/faq.md'
 const setTo = (replicas: number) =>
   fix.safe(t`Use ${replicas} etcd member${plural(replicas)}`, editFix.set(membersPath, replicas))
 
+/** Three members survive a failure only on different nodes, and a drain only with a disruption budget. */
+function threeMembers(context: RuleContext): Fix {
+  const etcd = workloadsOf(context).find(({ name }) => name === 'etcd')
+  const edits = etcd && scaleUpEdits(context, etcd, 3)
+  return edits ? fix.confirm(setTo(3).title, ...edits, ...etcdBudgetEdits(context)) : setTo(3)
+}
+
 function withMembers(replicas: number, controlPlane = 1): NonNullable<Example['overrides']> {
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas } } }
   return {
@@ -198,7 +207,8 @@ export const etcdReplicas: readonly Rule[] = [
     title: 'Single etcd member',
     why: 'All API servers depend on it, and its volume is the only copy of the data.',
     docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/high-availability.mdx'],
-    check({ topology, cluster, deployed: before }) {
+    check(context) {
+      const { topology, cluster, deployed: before } = context
       const { store, etcdReplicas: members, replicas } = topology
       if (store !== 'deployed-etcd' || members !== 1) return []
       if (replicas <= 1 && cluster.intent === 'development') return []
@@ -209,7 +219,7 @@ export const etcdReplicas: readonly Rule[] = [
             replicas > 1
               ? t`${replicas} control-plane replicas depend on one etcd member.`
               : t`Everything depends on one etcd member.`,
-          ...(before ? {} : { fix: setTo(3) }),
+          ...(before ? {} : { fix: threeMembers(context) }),
         },
       ]
     },

@@ -1,6 +1,8 @@
 import { t } from '../../../i18n/index.ts'
+import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import { affinityLists, nodeAntiAffinity } from '../../cluster/topology/anti-affinity.ts'
+import { hasHostBudget, hostDocuments } from '../../cluster/topology/host-manifests.ts'
 import type { PlacementRule } from '../../cluster/topology/placement.ts'
 import {
   affinityTermsOf,
@@ -11,7 +13,7 @@ import { selects } from '../../cluster/topology/selector.ts'
 import type { Labels } from '../../cluster/topology/workloads.ts'
 import type { Edit } from '../../config.ts'
 import { get, read } from '../../text/values/tree.ts'
-import { editFix, fix, isNameUnknown } from './fixes.ts'
+import { addHostManifest, editFix, fix, isNameUnknown } from './fixes.ts'
 import type { Fix, RuleContext } from './rule.ts'
 import { isHeldApart, ownPlacementRules, worstPlacement } from './worst-placement.ts'
 
@@ -60,8 +62,26 @@ export function scaleUpEdits(
   ]
 }
 
+/** Adds a disruption budget for etcd, unless there is one, or another with its name. */
+export function etcdBudgetEdits({ values }: RuleContext): readonly Edit[] {
+  const manifest = budgetManifest('vcluster-etcd')
+  const heading = manifest.slice(manifest.indexOf('kind:'), manifest.indexOf('spec:'))
+  const isTaken =
+    hasHostBudget(values, 'vcluster-etcd') || hostDocuments(values).some((one) => one.includes(heading))
+  return isTaken ? [] : [addHostManifest(values, manifest)]
+}
+
+/** A workload belongs to one context. Each of its terms may ask for the fix, which reads all of them. */
+const fixes = new WeakMap<WorkloadSettings, Fix>()
+
 /** The fix after which `isHeldApart` holds. A required term is safe only if there is a node for each replica. */
 export function keepApartFix(context: RuleContext, workload: WorkloadSettings): Fix {
+  const known = fixes.get(workload) ?? findFix(context, workload)
+  fixes.set(workload, known)
+  return known
+}
+
+function findFix(context: RuleContext, workload: WorkloadSettings): Fix {
   const { replicas } = workload
   const nodes = knownNodes(context)
   const edits = apartEdits(context, workload)
@@ -103,8 +123,10 @@ function spreadEvenly(context: RuleContext, workload: WorkloadSettings): Edit {
   const others = spreadConstraintsOf(context)
     .filter((one) => one.workload === workload)
     .filter(
-      ({ topologyKey, item }) =>
-        topologyKey !== hostname || !selects(get(item, ['labelSelector']), workload.labels),
+      ({ topologyKey, whenUnsatisfiable, item }) =>
+        topologyKey !== hostname ||
+        // Kubernetes accepts only one strict constraint for a key, whatever it selects.
+        (whenUnsatisfiable !== 'DoNotSchedule' && !selects(get(item, ['labelSelector']), workload.labels)),
     )
   return editFix.set(
     [...workload.scheduling, 'topologySpreadConstraints'],

@@ -242,10 +242,17 @@ export const resourceUnits: readonly Rule[] = [
           return meant === null ? [] : [editFix.set(other.path, meant)]
         })
         const meant = meantUnit(resource, shown(text))
+        const [request, limit] = (['requests', 'limits'] as const).map((bound) => {
+          const one = amountOf(context, container, bound, resource)
+          const isChanged = alike.some((other) => other.kind === bound)
+          return isChanged ? quantityOf(meantUnit(resource, shown(one.configured))) : one.amount
+        })
         return {
           paths: [path],
           message,
-          ...(meant === null ? {} : { fix: fix.safe(t`Use ${meant}`, ...edits) }),
+          ...(meant === null || (request ?? 0) > (limit ?? Infinity)
+            ? {}
+            : { fix: fix.safe(t`Use ${meant}`, ...edits) }),
         }
       })
     },

@@ -1,14 +1,12 @@
 import { plural, t } from '../../../i18n/index.ts'
-import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
-import { hasHostBudget } from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { type WorkloadSettings, workloadsOf } from '../../cluster/topology/scheduling.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { withCoredns } from './coredns.ts'
-import { addHostManifest, editFix, fix } from './fixes.ts'
-import { scaleUpEdits } from './keep-apart.ts'
+import { editFix, fix } from './fixes.ts'
+import { etcdBudgetEdits, scaleUpEdits } from './keep-apart.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 
 const stopped = (context: RuleContext, name: WorkloadSettings['name']): readonly WorkloadSettings[] =>
@@ -24,11 +22,7 @@ function restore(context: RuleContext, workload: WorkloadSettings, wanted: numbe
 
 /** Several etcd members need a disruption budget, and several control-plane replicas a second CoreDNS pod. */
 function companionEdits(context: RuleContext, { name }: WorkloadSettings): readonly Edit[] {
-  const { values } = context
-  if (name === 'etcd')
-    return hasHostBudget(values, 'vcluster-etcd')
-      ? []
-      : [addHostManifest(values, budgetManifest('vcluster-etcd'))]
+  if (name === 'etcd') return etcdBudgetEdits(context)
   const dns = workloadsOf(context).find((one) => one.name === 'CoreDNS' && one.replicas === 1)
   return (dns && scaleUpEdits(context, dns, 2)) ?? []
 }

@@ -171,7 +171,12 @@ export const securityContext: readonly Rule[] = [
       ]
       if (rest.length === 0) return []
       const copy = read.map(context.values, container)
-      const edits = rest.map(({ path }) => editFix.set(path, copy))
+      const user = read.number(copy, ['runAsUser']) ?? 0
+      const edits = rest.flatMap(({ path }) => [
+        editFix.set(path, copy),
+        // Otherwise etcd could no longer write to its volume.
+        ...(path === etcdContainer && user > 0 ? [editFix.set([...etcdPod, 'fsGroup'], user)] : []),
+      ])
       const names = listed(rest.map(({ name }) => name))
       return [
         {

@@ -229,6 +229,7 @@ export const spreadConstraints: readonly Rule[] = [
         spread({ whenUnsatisfiable: 'Never' }),
         spread({ topologyKey: '' }),
         spread({ whenUnsatisfiable: 'ScheduleAnyway', minDomains: 2 }),
+        spread({ whenUnsatisfiable: 'DoNotSched' }),
       ],
       good: [{}, spread({}), spread({ minDomains: 3 })],
     },
@@ -292,10 +293,11 @@ function rejectionProblems(context: RuleContext, constraint: SpreadConstraint): 
     ...(hasDomains ? [t`minDomains needs DoNotSchedule`] : []),
   ]
   if (wrong.length === 0) return []
+  const meant = /^do/i.test(whenUnsatisfiable) ? 'DoNotSchedule' : 'ScheduleAnyway'
   const sane = {
     ...(hasDomains ? unset(item, ['minDomains']) : item),
     maxSkew: maxSkew === null || maxSkew < 1 ? 1 : maxSkew,
-    whenUnsatisfiable: isKnown ? whenUnsatisfiable : 'ScheduleAnyway',
+    whenUnsatisfiable: isKnown ? whenUnsatisfiable : meant,
     topologyKey: topologyKey === '' ? 'kubernetes.io/hostname' : topologyKey,
   }
   // Both decide where pods may run.

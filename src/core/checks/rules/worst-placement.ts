@@ -56,10 +56,16 @@ export function sharingText(context: RuleContext, workload: WorkloadSettings): s
     : t`All ${replicas} ${pods} may run on one node, and fail together.`
 }
 
+/** Each constraint may ask for it, and the answer depends on all of them. */
+const outages = new WeakMap<RuleContext, boolean>()
+
 /** Pending pods are an error only if the API does not start without them: it needs one control-plane pod, and a quorum of etcd. */
-export const pendingSeverity = (context: RuleContext): Severity =>
-  workloadsOf(context).some(
-    (one) => one.name !== 'CoreDNS' && one.replicas > 0 && worstPlacement(context, one).isDown,
-  )
-    ? 'error'
-    : 'warning'
+export function pendingSeverity(context: RuleContext): Severity {
+  const isDown =
+    outages.get(context) ??
+    workloadsOf(context).some(
+      (one) => one.name !== 'CoreDNS' && one.replicas > 0 && worstPlacement(context, one).isDown,
+    )
+  outages.set(context, isDown)
+  return isDown ? 'error' : 'warning'
+}
