@@ -28,6 +28,12 @@ const previously = (values: JsonObject): Partial<Config> => ({
 
 test.each<[string, string, Partial<Config>, JsonObject]>([
   ['enables the store', 'deployed-etcd', {}, etcd({ deploy: { enabled: true } })],
+  [
+    'does not migrate a new virtual cluster',
+    'embedded-etcd',
+    { overrides: etcd({ deploy: { enabled: true }, embedded: { migrateFromDeployedEtcd: true } }) },
+    etcd({ embedded: { enabled: true } }),
+  ],
   ['removes the settings of the previous store', 'sqlite', { overrides: deployed }, {}],
   [
     'removes the settings of all other stores',
@@ -276,3 +282,11 @@ test.each(['preset: own-etcd', 'preset: large', 'store: external-etcd'])(
     expect(two).toEqual(one)
   },
 )
+
+test.each([
+  ['0.24', '0.38'],
+  ['0.38', '0.24'],
+])('disruption budgets that are off with chart %s stay off with %s', (from, to) => {
+  const config = clicked(firstVisit(), `chart: ${from}`, 'disruption-budgets: off', `chart: ${to}`)
+  expect(JSON.stringify(config.overrides)).not.toMatch(/PodDisruptionBudget/i)
+})

@@ -1,7 +1,9 @@
 import {
   describe,
   type Field,
+  get,
   type Json,
+  type Path,
   patchOfText,
   readConfig,
   readFragment,
@@ -101,7 +103,16 @@ export function clickOf(config: Config, { which, answer }: Move): readonly [Cont
 export interface Walk {
   readonly history: readonly [Config, ...Config[]]
   readonly said: readonly string[]
+  /** The single values that were typed. */
+  readonly typed: readonly Leaf[]
 }
+
+type Leaf = readonly [path: Path, value: Json]
+
+const leavesOf = (value: Json, path: Path = []): readonly Leaf[] =>
+  typeof value === 'object' && value !== null
+    ? Object.entries(value).flatMap(([key, inner]: [string, Json]) => leavesOf(inner, [...path, key]))
+    : [[path, value]]
 
 /** Every field that is shown can be typed into. Those that others depend on are chosen more often. */
 function typeInField(config: Config, { which, answer }: Move): readonly [Config, string] {
@@ -160,10 +171,17 @@ function take(config: Config, step: Move): readonly [Config, string] {
 }
 
 /** Takes one more step of a walk. */
-export function walkOn({ history, said }: Walk, step: Move): Walk {
+export function walkOn(walk: Walk, step: Move): Walk {
+  const { history, said, typed } = walk
   const [config, previous, ...earlier] = history
   if (step.kind === 'undo')
-    return previous ? { history: [previous, ...earlier], said: [...said, 'undo'] } : { history, said }
+    return previous ? { history: [previous, ...earlier], said: [...said, 'undo'], typed } : walk
   const [next, words] = take(config, step)
-  return next === config ? { history, said } : { history: [next, ...history], said: [...said, words] }
+  if (next === config) return walk
+  const written = step.kind.endsWith('type') ? leavesOf(next.overrides) : []
+  return {
+    history: [next, ...history],
+    said: [...said, words],
+    typed: [...typed, ...written.filter(([path, value]) => get(config.overrides, path) !== value)],
+  }
 }

@@ -1,7 +1,16 @@
 import fc from 'fast-check'
-import { expect, test, vi } from 'vitest'
+import { afterAll, expect, test, vi } from 'vitest'
 import { toSparse } from '../../core/exchange/share/index.ts'
-import { type Config, defaultConfig, diff, equals, get, type Json, topologyOf } from '../../core/index.ts'
+import {
+  type Config,
+  defaultConfig,
+  diff,
+  equals,
+  get,
+  isPrefix,
+  type Json,
+  topologyOf,
+} from '../../core/index.ts'
 import {
   anyMove,
   click,
@@ -30,10 +39,23 @@ vi.setConfig({ testTimeout: 60_000 + numRuns * 600 })
 /** What a law has tried, and two results that must be equal; null where it does not apply. */
 type Trial = readonly [tried: string, got: unknown, wanted: unknown] | null
 
+/** All laws get the same walks from the seed, so each is taken once. */
+const taken = new Map<string, readonly Walk[]>()
+
+/** The walk after each of its moves. */
+function stagesOf(moves: readonly Move[]): readonly Walk[] {
+  const key = JSON.stringify(moves)
+  let walk: Walk = { history: [firstVisit()], said: [], typed: [] }
+  const stages = taken.get(key) ?? moves.map((move) => (walk = walkOn(walk, move)))
+  taken.set(key, stages)
+  return stages
+}
+afterAll(() => taken.clear())
+
 /** Tries a law after each action of generated walks, with two further clicks for its own use. Returns how often it applied. */
 function wander(
   actions: fc.Arbitrary<Move>,
-  law: (config: Config, more: readonly [Move, Move]) => Trial,
+  law: (config: Config, more: readonly [Move, Move], walk: Walk) => Trial,
   walks = numRuns,
 ): number {
   const steps = fc.array(fc.tuple(actions, fc.tuple(click, click)), {
@@ -43,10 +65,10 @@ function wander(
   })
   let trials = 0
   const property = fc.property(steps, (all) => {
-    let walk: Walk = { history: [firstVisit()], said: [] }
-    for (const [step, more] of all) {
-      walk = walkOn(walk, step)
-      const [tried, got, wanted] = law(walk.history[0], more) ?? []
+    const stages = stagesOf(all.map(([step]) => step))
+    for (const [index, [, more]] of all.entries()) {
+      const walk = stages[index] as Walk
+      const [tried, got, wanted] = law(walk.history[0], more, walk) ?? []
       // The difference of a failure shows the way to it.
       const way = `${walk.said.join('; ')}; then ${tried}`
       expect({ [way]: got }).toEqual({ [way]: wanted })
@@ -181,20 +203,25 @@ function fitsOrHasFix(config: Config, [step]: readonly [Move, Move]): Trial {
 test('a choice causes no fault, or one with a fix', () =>
   expect(wander(click, fitsOrHasFix)).toBeGreaterThan(numRuns))
 
-/** Warnings that an error hides, so that its fix only reveals them. */
+/** Faults that an error hides, so that its fix only reveals them. */
 const hiddenBy: Record<string, readonly string[]> = {
-  'resources-request-over-limit': ['resources-suspicious'],
+  'resources-request-over-limit': ['resources-suspicious', 'kubernetes-no-pod'],
+  'spread-values': ['coredns-antiaffinity-missing'],
   'etcd-ordered-ready': ['etcd-affinity-drops-default'],
   'datavolume-replicas': ['datavolume-rollout', 'cp-antiaffinity-missing'],
 }
 
-function fixAddsNothing(config: Config, [step]: readonly [Move, Move]): Trial {
+function fixAddsNothing(config: Config, [step]: readonly [Move, Move], { typed }: Walk): Trial {
   const { finding, fix } = pick(fixesOf(config), step.which) ?? {}
   if (!finding || !fix || !isValid(config)) return null
   const known = [...faultsOf(config), ...asking, ...(hiddenBy[finding.rule] ?? [])]
-  const added = faultsOf(acted(config, { type: 'fix', patch: fix.patch })).filter(
-    (rule) => !known.includes(rule),
+  const next = acted(config, { type: 'fix', patch: fix.patch })
+  // A wrong value of the user that the fix leaves alone may only now take effect.
+  const left = typed.filter(([path, value]) => get(next.overrides, path) === value)
+  const revealed = viewOf(next).findings.flatMap(({ rule, paths: [place] }) =>
+    place && left.some(([path]) => isPrefix(place, path)) ? rule : [],
   )
+  const added = faultsOf(next).filter((rule) => ![...known, ...revealed].includes(rule))
   return [`fix ${finding.rule}: ${fix.title}`, added, []]
 }
 

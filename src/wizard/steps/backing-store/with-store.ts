@@ -16,6 +16,7 @@ import { externalEtcdParts } from '../start/with-your-own.ts'
 
 const controlPlane = 'controlPlane.statefulSet'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
+const migration = 'controlPlane.backingStore.etcd.embedded.migrateFromDeployedEtcd'
 const replicas = `${controlPlane}.highAvailability.replicas`
 
 /** The claim of the volume with the data. An external store has none. */
@@ -112,10 +113,12 @@ export function withStore(values: JsonObject, store: Store, ground: PresetInput)
   if (old === store) return values
   const isRedundant = Number(valueAt(values, replicas) ?? 1) > 1
   const [from, to] = [dataClaims[old], dataClaims[store]]
-  const claim = from ? valueAt(values, from) : usualClaim(isRedundant && store !== 'sqlite', ground)
-  const cleared = stores
-    .filter(({ id }) => id !== store)
-    .reduce((all, { path }) => withValue(all, path, undefined), withoutClaim(values, from, to))
+  const claim = from ? valueAt(values, from) : usualClaim(isRedundant, ground)
+  // With a leftover switch for the migration, embedded etcd would get an empty etcd to copy from.
+  const cleared = [migration, ...stores.filter(({ id }) => id !== store).map(({ path }) => path)].reduce(
+    (all, path) => withValue(all, path, undefined),
+    withoutClaim(values, from, to),
+  )
   const rest = withoutCertificates(
     old === 'deployed-etcd' ? withBudget(cleared, 'vcluster-etcd', false) : cleared,
     old,

@@ -13,6 +13,7 @@ import {
 import { accessMethodIn, changeAccessMethod } from '../access/methods.ts'
 import { distroIn, distros } from '../../form/conditions.ts'
 import { distribution } from './distribution.ts'
+import { hasBudgets, withoutBudgets } from '../high-availability/budgets.ts'
 import { follow } from '../start/follow.ts'
 import type { FormChoice } from '../../actions/choice.ts'
 import { rewriteAside } from '../../actions/consequences.ts'
@@ -59,7 +60,10 @@ export const versionChoice: FormChoice = {
     const next = follow(switched, { chart })
     if (chart === config.chart) return next
     const target = catalogOf(chart)
-    const overrides = moveToChart(next.overrides, catalog, target, config.cluster.previous?.values)
+    // The starting point writes its disruption budget differently for each chart, which must not bring back one that was removed.
+    const isBack = hasBudgets(next.overrides) && !hasBudgets(config.overrides)
+    const followed = isBack ? withoutBudgets(next.overrides) : next.overrides
+    const overrides = moveToChart(followed, catalog, target, config.cluster.previous?.values)
     const isOlder = config.cluster.previous === null && !isAtLeast(chart, config.chart)
     const moved = apply(next, { overrides: isOlder ? withoutNewer(overrides, catalog, target) : overrides })
     return rewriteAside(moved, (values) => moveToChart(values, catalog, target), versionChoice.id)

@@ -227,7 +227,9 @@ export function spreadOver({ choice, app, path, over, help }: Spread): ChoiceEnt
                 labelSelector: { matchLabels: labels },
               },
             ]
-      const next = index < 0 ? [...list, ...changed] : list.toSpliced(index, 1, ...changed)
+      // A second constraint for the same pods would overrule the answer.
+      const rest = list.filter((item) => !spreads(item, topologyKey, labels))
+      const next = rest.toSpliced(index < 0 ? rest.length : index, 0, ...changed)
       // For CoreDNS, an empty list removes the chart's default constraint.
       return [{ op: 'set', path: path.split('.'), value: next }]
     },
