@@ -72,5 +72,5 @@ const holdIf =
 /** Props for an element whose controls keep their place. A radio button changes the page at its click, before its input event. */
 export const holdingPlace = {
   onInputCapture: holdIf('input, select, textarea'),
-  onClickCapture: holdIf('input, [data-path] button'),
+  onClickCapture: holdIf('input, textarea, [data-path] button'),
 }
