@@ -103,16 +103,16 @@ export function clickOf(config: Config, { which, answer }: Move): readonly [Cont
 export interface Walk {
   readonly history: readonly [Config, ...Config[]]
   readonly said: readonly string[]
-  /** The single values that were typed. */
-  readonly typed: readonly Leaf[]
+  /** The single values that were typed or deleted. */
+  readonly typed: readonly Typed[]
 }
 
-type Leaf = readonly [path: Path, value: Json]
+type Typed = readonly [path: Path, value: Json | undefined]
 
-const leavesOf = (value: Json, path: Path = []): readonly Leaf[] =>
+const leavesOf = (value: Json, path: Path = []): readonly Path[] =>
   typeof value === 'object' && value !== null
     ? Object.entries(value).flatMap(([key, inner]: [string, Json]) => leavesOf(inner, [...path, key]))
-    : [[path, value]]
+    : [path]
 
 /** Every field that is shown can be typed into. Those that others depend on are chosen more often. */
 function typeInField(config: Config, { which, answer }: Move): readonly [Config, string] {
@@ -178,10 +178,9 @@ export function walkOn(walk: Walk, step: Move): Walk {
     return previous ? { history: [previous, ...earlier], said: [...said, 'undo'], typed } : walk
   const [next, words] = take(config, step)
   if (next === config) return walk
-  const written = step.kind.endsWith('type') ? leavesOf(next.overrides) : []
-  return {
-    history: [next, ...history],
-    said: [...said, words],
-    typed: [...typed, ...written.filter(([path, value]) => get(config.overrides, path) !== value)],
-  }
+  const changed = (step.kind.endsWith('type') ? [config, next] : [])
+    .flatMap(({ overrides }) => leavesOf(overrides))
+    .filter((path) => get(config.overrides, path) !== get(next.overrides, path))
+    .map((path): Typed => [path, get(next.overrides, path)])
+  return { history: [next, ...history], said: [...said, words], typed: [...typed, ...changed] }
 }

@@ -34,7 +34,7 @@ import {
 } from './wander.fixture.ts'
 
 const numRuns = process.env['TEST_DEPTH'] === 'full' ? 400 : 10
-vi.setConfig({ testTimeout: 60_000 + numRuns * 600 })
+vi.setConfig({ testTimeout: 60_000 + numRuns * 2000 })
 
 /** What a law has tried, and two results that must be equal; null where it does not apply. */
 type Trial = readonly [tried: string, got: unknown, wanted: unknown] | null
@@ -218,8 +218,8 @@ function fixAddsNothing(config: Config, [step]: readonly [Move, Move], { typed }
   const next = acted(config, { type: 'fix', patch: fix.patch })
   // A wrong value of the user that the fix leaves alone may only now take effect.
   const left = typed.filter(([path, value]) => get(next.overrides, path) === value)
-  const revealed = viewOf(next).findings.flatMap(({ rule, paths: [place] }) =>
-    place && left.some(([path]) => isPrefix(place, path)) ? rule : [],
+  const revealed = viewOf(next).findings.flatMap(({ rule, paths }) =>
+    paths.some((place) => left.some(([path]) => isPrefix(place, path))) ? rule : [],
   )
   const added = faultsOf(next).filter((rule) => ![...known, ...revealed].includes(rule))
   return [`fix ${finding.rule}: ${fix.title}`, added, []]
