@@ -21,11 +21,20 @@ function holdPlace(field: HTMLElement): void {
   if (!scroller || !(content instanceof HTMLElement)) return
   const top = (): number => outline.getBoundingClientRect().top
   let place = top()
+  let scrolled = scroller.scrollTop
   held?.end()
   const room = { above: 0, below: 0 }
 
   const restore = (): void => {
     if (!field.isConnected) return end()
+    // Scrolling is reported a frame later, and must not be taken back meanwhile. A page that gets shorter scrolls up by itself.
+    const moved = scroller.scrollTop - scrolled
+    const isAtEnd = scroller.scrollTop + scroller.clientHeight >= scroller.scrollHeight - 1
+    if (moved > 0 || !isAtEnd) place -= moved
+    scrollToPlace()
+    scrolled = scroller.scrollTop
+  }
+  const scrollToPlace = (): void => {
     if (Math.abs(top() - place) < 1) return
     // If the page cannot scroll far enough, blank room makes up for it.
     const wanted = scroller.scrollTop + top() - place
@@ -38,7 +47,10 @@ function holdPlace(field: HTMLElement): void {
     scroller.scrollTop += top() - place
   }
   const observer = new MutationObserver(restore)
-  const onScroll = (): void => void (place = top())
+  const onScroll = (): void => {
+    place = top()
+    scrolled = scroller.scrollTop
+  }
   const onLeave = (): void => {
     observer.disconnect()
     whenReleased(end)
