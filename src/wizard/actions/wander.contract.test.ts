@@ -67,7 +67,8 @@ function wander(
   const property = fc.property(steps, (all) => {
     const stages = stagesOf(all.map(([step]) => step))
     for (const [index, [, more]] of all.entries()) {
-      const walk = stages[index]
+      const walk = stages.at(index)
+      if (!walk) throw new Error(`The walk has no stage ${index}`)
       const [tried, got, wanted] = law(walk.history[0], more, walk) ?? []
       // The difference of a failure shows the way to it.
       const way = `${walk.said.join('; ')}; then ${tried}`
