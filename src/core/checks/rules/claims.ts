@@ -3,10 +3,9 @@ import { type Claim, claimsOf } from '../../cluster/topology/volumes.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { Json, JsonArray, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
-import { componentText } from './limits.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
-import { shown } from './wording.ts'
+import { componentText, shown } from './wording.ts'
 
 const docs = [
   'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1',

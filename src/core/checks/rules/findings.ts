@@ -16,7 +16,7 @@ import type { Finding, Fix, Deployed, Problem, Rule, RuleContext, RuleInput } fr
 import { fixesForRunning } from './running-fixes.ts'
 import { maxFixes, soundFix } from './fixes.ts'
 import { switchedOffTarget } from './switched-parts.ts'
-import { legacyValuesFormat } from './values-file.ts'
+import { legacyValuesFormat } from './legacy-format.ts'
 
 const certain = rules.filter(({ settles }) => settles)
 

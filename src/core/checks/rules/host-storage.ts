@@ -3,9 +3,9 @@ import type { ClaimClass } from '../../cluster/topology/volumes.ts'
 import { drivers, hyperdisk, isDiskType } from '../../chart/facts/disks.ts'
 import type { HostFacts, HostStorageClass } from '../../cluster/host/host-facts.ts'
 import { googleDiskOf, missingDriverOf, unfitMachines } from '../../cluster/needs/fitting-class.ts'
-import { componentText } from './limits.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { classAdvice, replaceClass, usedClassesOf } from './used-classes.ts'
+import { componentText } from './wording.ts'
 
 /** Another class of the host cluster. Without one, the user must create it. */
 const replaceIn = (context: RuleContext, used: ClaimClass, fault: string): Problem => ({

@@ -1,7 +1,9 @@
 import { admission } from './admission.ts'
-import { affinityShape, affinity } from './affinity.ts'
+import { affinityShape } from './affinity-shape.ts'
+import { affinity } from './affinity.ts'
 import { cpAntiaffinityMissing, etcdAffinity } from './antiaffinity.ts'
-import { budgetEffect, budgetValues } from './budget.ts'
+import { budgetValues } from './budget-values.ts'
+import { budgetEffect } from './budget.ts'
 import { certificate } from './certificate.ts'
 import { accessModeRules, claimSize } from './claims.ts'
 import { cloudDisks } from './cloud-disks.ts'
@@ -12,7 +14,7 @@ import { centralAdmissionRule, componentRules } from './components.ts'
 import { corednsOverwriteRules } from './coredns-overwrites.ts'
 import { corednsReplicas } from './coredns-replicas.ts'
 import { corednsRules } from './coredns.ts'
-import { dataVolume, retention } from './data-volume.ts'
+import { dataVolume } from './data-volume.ts'
 import { databaseSecurity, databaseTls } from './database.ts'
 import { etcdDeployment, etcdImage, etcdNoPdb } from './etcd-deployment.ts'
 import { embeddedEtcd, etcdReplicas } from './etcd-replicas.ts'
@@ -45,8 +47,9 @@ import { initObjectRejected } from './init-objects.ts'
 import { kubernetesValues } from './kubernetes-values.ts'
 import { kubernetesTagRules } from './kubernetes-tag.ts'
 import { kubernetesVersionRules } from './kubernetes-version.ts'
+import { legacyValuesFormat } from './legacy-format.ts'
 import { licence } from './licence.ts'
-import { limitRangeRules, resourceUnits, ownPods } from './limits.ts'
+import { limitRangeRules, ownPods } from './limits.ts'
 import { loadBalancerRules } from './load-balancer.ts'
 import { clusterRoleName, namespace, releaseName } from './names.ts'
 import { networkEnforcement } from './network-enforcement.ts'
@@ -71,7 +74,9 @@ import { quotaTooSmall, quotaWithoutRoom } from './quota-use.ts'
 import { tenantQuota } from './quota.ts'
 import { rejectedObjects } from './rejected-objects.ts'
 import { replicatedServiceRules } from './replicated-services.ts'
+import { resourceUnits } from './resource-units.ts'
 import { qosNote, resourceRules } from './resources.ts'
+import { retention } from './retention.ts'
 import type { Rule } from './rule.ts'
 import { runningCluster, migrateFlagAlone } from './running-cluster.ts'
 import { patchTooOld, support } from './support.ts'
@@ -80,7 +85,9 @@ import { securityContext } from './security-context.ts'
 import { serviceRules } from './service.ts'
 import { sharedHostRules } from './shared-host.ts'
 import { snapshotRules } from './snapshots.ts'
-import { spreadConstraints, spreadDuplicate, spreadZonalVolumes } from './spread.ts'
+import { spreadDuplicate, spreadValues } from './spread-shape.ts'
+import { spreadZonalVolumes } from './spread-volumes.ts'
+import { spreadConstraints } from './spread.ts'
 import { startChecks } from './startup-rejected.ts'
 import { storageClass } from './storage-class.ts'
 import { distroRules, storeChoice } from './store-choice.ts'
@@ -89,15 +96,8 @@ import { syncOptionRules } from './sync-options.ts'
 import { optionsWithoutSwitch, otherDistroOptions } from './unused-options.ts'
 import { sideEffectRules } from './sync-side-effects.ts'
 import { syncCustomResources, syncDirection } from './sync.ts'
-import {
-  filledLater,
-  legacyValuesFormat,
-  schema,
-  secretPlaceholderLeft,
-  unknownInVersion,
-  valueKeyRemoved,
-  valueToFillIn,
-} from './values-file.ts'
+import { filledLater, secretPlaceholderLeft, valueToFillIn } from './unfilled-values.ts'
+import { schema, unknownInVersion, valueKeyRemoved } from './values-file.ts'
 import { volumeMountRules } from './volume-mounts.ts'
 import { hostlessRules } from './without-host.ts'
 
@@ -213,6 +213,7 @@ export const rules: readonly Rule[] = [
   ...snapshotRules,
   ...spreadConstraints,
   spreadDuplicate,
+  spreadValues,
   spreadZonalVolumes,
   ...startChecks,
   ...storageClass,

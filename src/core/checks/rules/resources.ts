@@ -5,10 +5,10 @@ import { controlPlaneMemory } from '../../chart/facts/control-plane-memory.ts'
 import { gibibyte, mebibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
-import { componentText, starvesControlPlane, usualLimits } from './limits.ts'
+import { starvesControlPlane, usualLimits } from './limits.ts'
 import type { Example, Rule, Problem, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
-import { listed, shown } from './wording.ts'
+import { componentText, listed, shown } from './wording.ts'
 
 const equal: JsonObject = {
   requests: { cpu: '2', memory: '4Gi' },

@@ -1,15 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { type SpreadConstraint, spreadConstraintsOf } from '../../cluster/topology/scheduling.ts'
 import { selects } from '../../cluster/topology/selector.ts'
-import { type Claim, storageClassesOf } from '../../cluster/topology/volumes.ts'
-import { platformFacts } from '../../chart/facts/platform.ts'
-import { classifyStorageClass } from '../../chart/facts/storage-classes.ts'
-import type { HostStorageClass } from '../../cluster/host/host-facts.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
-import { repeatedIn } from '../../text/values/group-by.ts'
 import { read, set, unset } from '../../text/values/tree.ts'
 import { nodesFor, nodesIn, zonesFor } from './host-nodes.ts'
-import { findClass, isZoneRedundant } from '../../cluster/needs/fitting-class.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 import { selectorToWrite } from './keep-apart.ts'
@@ -57,7 +51,8 @@ const lackingNodes = (context: RuleContext) =>
   })
 
 const own = { matchLabels: { app: 'vcluster', release: 'my-vcluster' } }
-function spread(constraint: JsonObject, replicas = 3, etcd = 'deploy'): Example {
+/** An example with one constraint, by default a strict one for zones. */
+export function withSpread(constraint: JsonObject, replicas = 3, etcd = 'deploy'): Example {
   const full = {
     maxSkew: 1,
     topologyKey: zone,
@@ -109,16 +104,16 @@ export const spreadConstraints: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { ...spread({}), cluster: { zones: 2 } },
-        { ...spread({}), cluster: { zones: 3 } },
+        { ...withSpread({}), cluster: { zones: 2 } },
+        { ...withSpread({}), cluster: { zones: 3 } },
       ],
       good: [
-        { ...spread({}), cluster: { zones: 4 } },
-        { ...spread({ maxSkew: 2 }), cluster: { zones: 3 } },
-        { ...spread({ minDomains: 3 }), cluster: { zones: 3 } },
-        { ...spread({ nodeTaintsPolicy: 'Honor' }), cluster: { zones: 3 } },
-        spread({}),
-        { ...spread({}), cluster: { zones: 1 } },
+        { ...withSpread({}), cluster: { zones: 4 } },
+        { ...withSpread({ maxSkew: 2 }), cluster: { zones: 3 } },
+        { ...withSpread({ minDomains: 3 }), cluster: { zones: 3 } },
+        { ...withSpread({ nodeTaintsPolicy: 'Honor' }), cluster: { zones: 3 } },
+        withSpread({}),
+        { ...withSpread({}), cluster: { zones: 1 } },
       ],
     },
   },
@@ -146,25 +141,25 @@ export const spreadConstraints: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { ...spread({ minDomains: 3 }), cluster: { zones: 2 } },
-        { ...spread({ minDomains: 3 }), cluster: { zones: 1 } },
+        { ...withSpread({ minDomains: 3 }), cluster: { zones: 2 } },
+        { ...withSpread({ minDomains: 3 }), cluster: { zones: 1 } },
         {
-          ...spread({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }),
+          ...withSpread({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }),
           host: { nodes: nodesIn('a', 'b') },
         },
-        { ...spread({ minDomains: 3 }, 3, 'embedded'), cluster: { zones: 1 } },
+        { ...withSpread({ minDomains: 3 }, 3, 'embedded'), cluster: { zones: 1 } },
       ],
       good: [
-        { ...spread({ minDomains: 3 }), cluster: { zones: 3 } },
-        { ...spread({ minDomains: 3 }, 2), cluster: { zones: 2 } },
-        spread({ minDomains: 3 }),
-        { ...spread({ minDomains: 2 }), cluster: { zones: 2 } },
+        { ...withSpread({ minDomains: 3 }), cluster: { zones: 3 } },
+        { ...withSpread({ minDomains: 3 }, 2), cluster: { zones: 2 } },
+        withSpread({ minDomains: 3 }),
+        { ...withSpread({ minDomains: 2 }), cluster: { zones: 2 } },
         {
-          ...spread({ topologyKey: 'kubernetes.io/hostname', minDomains: 2 }),
+          ...withSpread({ topologyKey: 'kubernetes.io/hostname', minDomains: 2 }),
           host: { nodes: nodesIn('a', 'b') },
         },
         {
-          ...spread({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }, 2),
+          ...withSpread({ topologyKey: 'kubernetes.io/hostname', minDomains: 3 }, 2),
           host: { nodes: nodesIn('a', 'b') },
         },
       ],
@@ -190,8 +185,8 @@ export const spreadConstraints: readonly Rule[] = [
         })),
     examples: {
       bad: [
-        spread({ labelSelector: null }),
-        spread({ labelSelector: { matchLabels: { app: 'vcluster-etcd' } } }),
+        withSpread({ labelSelector: null }),
+        withSpread({ labelSelector: { matchLabels: { app: 'vcluster-etcd' } } }),
         {
           overrides: {
             controlPlane: {
@@ -210,28 +205,9 @@ export const spreadConstraints: readonly Rule[] = [
             },
           },
         },
-        spread({ labelSelector: null }, 2),
+        withSpread({ labelSelector: null }, 2),
       ],
-      good: [{}, spread({}), spread({ labelSelector: { matchLabels: { app: 'vcluster' } } })],
-    },
-  },
-  {
-    id: 'spread-values',
-    severity: 'error',
-    title: 'Invalid topology spread constraint',
-    why: 'It needs a topologyKey, maxSkew of 1 or more, and DoNotSchedule or ScheduleAnyway. minDomains works only with DoNotSchedule.',
-    docs,
-    check: (context) =>
-      spreadConstraintsOf(context).flatMap((constraint) => rejectionProblems(context, constraint)),
-    examples: {
-      bad: [
-        spread({ maxSkew: 0 }),
-        spread({ whenUnsatisfiable: 'Never' }),
-        spread({ topologyKey: '' }),
-        spread({ whenUnsatisfiable: 'ScheduleAnyway', minDomains: 2 }),
-        spread({ whenUnsatisfiable: 'DoNotSched' }),
-      ],
-      good: [{}, spread({}), spread({ minDomains: 3 })],
+      good: [{}, withSpread({}), withSpread({ labelSelector: { matchLabels: { app: 'vcluster' } } })],
     },
   },
   {
@@ -270,161 +246,12 @@ export const spreadConstraints: readonly Rule[] = [
         })
     },
     examples: {
-      bad: [spread({}), { ...spread({}), cluster: { zones: 0 } }],
+      bad: [withSpread({}), { ...withSpread({}), cluster: { zones: 0 } }],
       good: [
-        { ...spread({}), cluster: { zones: 3 } },
-        spread({ whenUnsatisfiable: 'ScheduleAnyway' }),
-        { ...spread({}), cluster: { zones: 1 } },
+        { ...withSpread({}), cluster: { zones: 3 } },
+        withSpread({ whenUnsatisfiable: 'ScheduleAnyway' }),
+        { ...withSpread({}), cluster: { zones: 1 } },
       ],
     },
   },
 ]
-
-function rejectionProblems(context: RuleContext, constraint: SpreadConstraint): readonly Problem[] {
-  const { item, path, topologyKey, whenUnsatisfiable } = constraint
-  if (!isObject(item)) return []
-  const maxSkew = read.number(item, ['maxSkew'])
-  const isKnown = whenUnsatisfiable === 'DoNotSchedule' || whenUnsatisfiable === 'ScheduleAnyway'
-  const hasDomains = Object.hasOwn(item, 'minDomains') && whenUnsatisfiable === 'ScheduleAnyway'
-  const wrong = [
-    ...(maxSkew === null || maxSkew < 1 ? [t`maxSkew must be 1 or more`] : []),
-    ...(isKnown ? [] : [t`whenUnsatisfiable must be DoNotSchedule or ScheduleAnyway`]),
-    ...(topologyKey === '' ? [t`topologyKey is empty`] : []),
-    ...(hasDomains ? [t`minDomains needs DoNotSchedule`] : []),
-  ]
-  if (wrong.length === 0) return []
-  const meant = /^do/i.test(whenUnsatisfiable) ? 'DoNotSchedule' : 'ScheduleAnyway'
-  const sane = {
-    ...(hasDomains ? unset(item, ['minDomains']) : item),
-    maxSkew: maxSkew === null || maxSkew < 1 ? 1 : maxSkew,
-    whenUnsatisfiable: isKnown ? whenUnsatisfiable : meant,
-    topologyKey: topologyKey === '' ? 'kubernetes.io/hostname' : topologyKey,
-  }
-  // Both decide where pods may run.
-  const kind = isKnown && topologyKey !== '' ? fix.safe : fix.confirm
-  return [
-    {
-      paths: [path],
-      message: t`Kubernetes rejects this constraint: ${wrong.join('; ')}.`,
-      fix: kind(t`Correct the constraint`, editList.replace(context, path, sane)),
-    },
-  ]
-}
-
-const perNode = (whenUnsatisfiable: string, maxSkew = 1): JsonObject => ({
-  maxSkew,
-  topologyKey: 'kubernetes.io/hostname',
-  whenUnsatisfiable,
-  labelSelector: { matchLabels: { app: 'vcluster' } },
-})
-const withConstraints = (...topologySpreadConstraints: readonly JsonObject[]): Example => ({
-  overrides: { controlPlane: { statefulSet: { scheduling: { topologySpreadConstraints } } } },
-})
-
-export const spreadDuplicate: Rule = {
-  id: 'spread-duplicate',
-  severity: 'error',
-  title: 'Duplicate topology spread constraint',
-  why: 'A pod can have only one constraint for each combination of topologyKey and whenUnsatisfiable.',
-  docs: ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/'],
-  check(context) {
-    const all = spreadConstraintsOf(context)
-    const repeated = repeatedIn(all, (one) =>
-      JSON.stringify([one.workload.name, one.topologyKey, one.whenUnsatisfiable]),
-    )
-    return all
-      .filter((_, index) => repeated.has(index))
-      .map(({ path, topologyKey, whenUnsatisfiable }) => ({
-        paths: [path],
-        message: t`A constraint for ${topologyKey || t`no key`} with ${whenUnsatisfiable || t`nothing`} already exists.`,
-        fix: {
-          ...fix.safe(t`Remove the second constraint`, editList.remove(context, path)),
-          kind: 'confirm' as const,
-        },
-      }))
-  },
-  examples: {
-    bad: [withConstraints(perNode('DoNotSchedule'), perNode('DoNotSchedule', 2))],
-    good: [withConstraints(perNode('DoNotSchedule'), perNode('ScheduleAnyway')), {}],
-  },
-}
-
-/** Storage types whose volumes cannot leave their zone. */
-const zonal: readonly string[] = ['ssd', 'ssd-burst', 'hdd']
-
-const withZonalVolumes = (claim: JsonObject, zoneKey = zone): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: { etcd: { embedded: { enabled: true } } },
-      statefulSet: {
-        highAvailability: { replicas: 3 },
-        persistence: { volumeClaim: claim },
-        scheduling: {
-          topologySpreadConstraints: [
-            {
-              topologyKey: zoneKey,
-              maxSkew: 1,
-              whenUnsatisfiable: 'ScheduleAnyway',
-              labelSelector: { matchLabels: { app: 'vcluster', release: 'my-vcluster' } },
-            },
-          ],
-        },
-      },
-    },
-  },
-})
-const gke = { platform: 'gke', zones: 3 } as const
-const aks = { platform: 'aks', zones: 3 } as const
-
-/** Whether the volumes follow the pods into their zones depends on the binding mode of the class. */
-function zonalText(workload: Claim['name'], found: HostStorageClass | null): string {
-  const isEtcd = workload === 'etcd'
-  if (found?.binding === 'WaitForFirstConsumer')
-    return isEtcd
-      ? t`Each etcd member stays in the zone where its volume is created.`
-      : t`Each control-plane pod stays in the zone where its volume is created.`
-  if (found?.binding === 'Immediate')
-    return t`${found.name} creates the volumes before the pods have a zone, so it decides their spread: use a storage class with WaitForFirstConsumer.`
-  return isEtcd
-    ? t`Each etcd volume ties its pod to one zone: use a storage class with WaitForFirstConsumer.`
-    : t`Each control-plane volume ties its pod to one zone: use a storage class with WaitForFirstConsumer.`
-}
-
-export const spreadZonalVolumes: Rule = {
-  id: 'spread-zonal-volumes',
-  severity: 'info',
-  needs: 'store',
-  title: 'Each volume stays in the zone where it was created',
-  why: 'Its pod can run only there. With WaitForFirstConsumer, the pods are spread before the volumes are created; later, they cannot move.',
-  docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode'],
-  check(context) {
-    const { platform } = context.cluster
-    if (!platformFacts(platform).isCloud) return []
-    return storageClassesOf(context).flatMap(({ claim, path, name }) => {
-      const constraint = spreadConstraintsOf(context).find(
-        ({ workload, topologyKey }) => workload.name === claim.name && topologyKey === zone,
-      )
-      const kind = name === '' ? 'ssd' : classifyStorageClass(name, platform)?.kind
-      if (!constraint || kind === undefined || !zonal.includes(kind) || isZoneRedundant(name, context))
-        return []
-      const message = zonalText(claim.name, findClass(name, context.host))
-      return [{ paths: [[...constraint.path, 'topologyKey'], path], message }]
-    })
-  },
-  examples: {
-    bad: [
-      { ...withZonalVolumes({ storageClass: 'premium-rwo' }), cluster: gke },
-      { ...withZonalVolumes({}), cluster: gke },
-      { ...withZonalVolumes({ storageClass: 'managed-csi-premium-v2' }), cluster: aks },
-    ],
-    good: [
-      {
-        ...withZonalVolumes({ storageClass: 'premium-rwo' }, 'kubernetes.io/hostname'),
-        cluster: gke,
-      },
-      { ...withZonalVolumes({ storageClass: 'premium-rwo' }) },
-      { ...withZonalVolumes({ storageClass: 'managed-csi-premium' }), cluster: aks },
-      {},
-    ],
-  },
-}

@@ -4,9 +4,9 @@ import type { Cluster } from '../../config.ts'
 import { platformFacts } from '../../chart/facts/platform.ts'
 import { ssdInsteadOf, type StorageKind } from '../../chart/facts/storage-classes.ts'
 import { betterText, replaceClass, usedClassesOf } from './used-classes.ts'
-import { componentText } from './limits.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
+import { componentText } from './wording.ts'
 
 const etcdDocs = [
   'etcd-io/website content/en/docs/v3.6/op-guide/hardware.md',

@@ -1,114 +1,19 @@
 import { t } from '../../../i18n/index.ts'
-import type { Catalog } from '../../chart/catalog/catalog.ts'
-import { describe, isCertainTypo, keysAt, knows, nearestKey } from '../../chart/catalog/fields.ts'
+import { describe, isCertainTypo, keysAt, nearestKey } from '../../chart/catalog/fields.ts'
 import { migrateValues } from '../../chart/catalog/migrate.ts'
 import { movedSettings } from '../../chart/catalog/moved-settings.ts'
 import { moveOf } from '../../chart/catalog/moves.ts'
 import type { OtherVersions } from '../../chart/catalog/other-versions.ts'
 import { removedInPatch } from '../../chart/facts/patch-settings.ts'
 import { minorOf, patchOf } from '../../text/formats/minor.ts'
-import { omittedSecret, omittedSecrets } from '../../cluster/topology/missing-values.ts'
 import { type Json, type Path, type JsonObject } from '../../text/json.ts'
-import { equals, formatPath, get, pathOf, read, set, unset } from '../../text/values/tree.ts'
-import type { Rule, Problem, RuleContext, SchemaRejection, Example, Fix } from './rule.ts'
+import { equals, formatPath, get, pathOf, set, unset } from '../../text/values/tree.ts'
+import type { Rule, Problem, RuleContext, SchemaRejection, Fix } from './rule.ts'
 import { editFix, fitting, fix } from './fixes.ts'
 import { switchedOffTarget } from './switched-parts.ts'
 import { otherVersionsAt, tooNew } from './versions/later-settings.ts'
 
 export { unknownInVersion } from './versions/later-settings.ts'
-
-/** Top-level keys that exist only in charts before 0.20. */
-const legacy = [
-  'vcluster',
-  'syncer',
-  'storage',
-  'etcd',
-  'api',
-  'controller',
-  'scheduler',
-  'ingress',
-  'service',
-  'isolation',
-  'multiNamespaceMode',
-  'proxy',
-  'coredns',
-  'mapServices',
-  'fallbackHostDns',
-  'enableHA',
-  'defaultImageRegistry',
-  'securityContext',
-  'monitoring',
-  'init',
-].map(pathOf)
-
-/**
- * Settings of these charts in sections that current charts have, too. They have another name or value today, or no equivalent, so that moving
- * them is not enough.
- */
-const legacyInSections = [
-  'rbac.clusterRole.create',
-  'rbac.role.create',
-  'rbac.role.excludedApiResources',
-  'rbac.role.extended',
-  'sync.fake-nodes',
-  'sync.fake-persistentvolumes',
-  'sync.generic',
-  'sync.hoststorageclasses',
-  'sync.legacy-storageclasses',
-  'sync.nodes.enableScheduler',
-  'sync.nodes.fakeKubeletIPs',
-  'sync.nodes.nodeSelector',
-  'sync.nodes.reservedResources',
-  'sync.nodes.syncAllNodes',
-  'sync.nodes.syncNodeChanges',
-  'sync.pods.ephemeralContainers',
-  'sync.pods.status',
-  'telemetry.disabled',
-].map(pathOf)
-
-/** Top-level keys of both formats. */
-const inBothFormats = new Set(['plugin', 'pro', 'rbac', 'serviceCIDR', 'sync', 'telemetry'])
-
-/** Whether nothing in the values is only for current charts. */
-const isLegacyFile = (overrides: JsonObject, catalog: Catalog): boolean =>
-  !Object.keys(overrides).some((key) => knows(catalog, [key]) && !inBothFormats.has(key)) &&
-  !['toHost', 'fromHost'].some((key) => get(overrides, ['sync', key]) !== undefined)
-
-export const legacyValuesFormat: Rule = {
-  id: 'legacy-values-format',
-  deploymentModes: ['standalone', 'docker'],
-  severity: 'error',
-  replaces: ['value-key-unknown'],
-  title: 'Outdated values format',
-  why: 'Charts since 0.20 cannot read this file. The vCluster CLI 0.30 converts it, with "vcluster convert config --distro=DISTRO".',
-  docs: ['loft-sh/vcluster config/legacyconfig@v0.24.2'],
-  check({ overrides, catalog, rejections }) {
-    const isWhole = isLegacyFile(overrides, catalog)
-    const found = [...legacy, ...(isWhole ? legacyInSections : [])]
-      .filter((path) => get(overrides, path) !== undefined)
-      .flatMap((path) => {
-        const unknown = path.findIndex((_, index) => !knows(catalog, path.slice(0, index + 1)))
-        return unknown < 0 ? [] : [path.slice(0, unknown + 1).join('.')]
-      })
-    if (found.length === 0) return []
-    const names = [...new Set(found)]
-    const message = isWhole
-      ? t`Settings in the format before 0.20: ${names.join(', ')}. Convert the whole file with "vcluster-wizard convert", or import it.`
-      : t`Settings in the format before 0.20: ${names.join(', ')}. Replace them with current ones.`
-    // Converting deals with all that the schema rejects. A single old key may be a slip in a current file.
-    const rejected =
-      isWhole && names.length > 1 ? rejections.flatMap(({ path }) => (path?.length ? [path] : [])) : []
-    return [{ paths: [...names.map(pathOf), ...rejected], message }]
-  },
-  examples: {
-    bad: [
-      { overrides: { syncer: { extraArgs: ['--tls-san=a.example.com'] } } },
-      { overrides: { enableHA: true } },
-      { overrides: { sync: { nodes: { enabled: true, syncAllNodes: true } } } },
-    ],
-    good: [{ overrides: { controlPlane: { proxy: { extraSANs: ['a.example.com'] } } } }],
-  },
-}
 
 function isUnknown(context: RuleContext, path: Path | undefined): path is Path {
   return path !== undefined && path.length > 0 && describe(context.catalog, path) === null
@@ -286,94 +191,6 @@ export const schema: readonly Rule[] = [
     },
   },
 ]
-
-export const filledLater: Rule = {
-  id: 'value-filled-later',
-  deploymentModes: ['standalone', 'docker'],
-  severity: 'info',
-  title: 'Some values are filled in later',
-  why: 'Flux, Argo CD or another tool replaces them before Helm reads the file. Until then, they are treated as unset.',
-  docs: ['https://fluxcd.io/flux/components/kustomize/kustomizations/#post-build-variable-substitution'],
-  check: ({ later, allOverrides }) => {
-    const [first] = later
-    if (!first) return []
-    // The chart evaluates some settings of Services and volumes, and other charts may evaluate theirs, or `global`.
-    const ofHelm = later.find(
-      (path) =>
-        !path.some((key) => /^(?:experimental|global|persistence|service)$/.test(key)) &&
-        /\{\{-? *\.Release\./.test(read.text(allOverrides, path)),
-    )
-    const message =
-      later.length === 1
-        ? t`${formatPath(first)} is not checked.`
-        : t`${formatPath(first)} and ${later.length - 1} more are not checked.`
-    const rest = { paths: later, message }
-    if (!ofHelm) return [rest]
-    const warning = t`The chart does not evaluate .Release in ${formatPath(ofHelm)}: unless Helmfile does, the braces stay.`
-    return [{ paths: [ofHelm], severity: 'warning', message: warning }, ...(later.length > 1 ? [rest] : [])]
-  },
-  examples: {
-    bad: [
-      { overrides: { controlPlane: { statefulSet: { image: { tag: '${TAG}' } } } } },
-      {
-        overrides: {
-          controlPlane: { statefulSet: { image: { registry: '${REGISTRY}', tag: '{{ .Release.Name }}' } } },
-        },
-      },
-      { overrides: { controlPlane: { statefulSet: { image: { tag: '{{ .Release.Name }}' } } } } },
-    ],
-    good: [{}, { overrides: { controlPlane: { statefulSet: { image: { tag: '0.36.0' } } } } }],
-  },
-}
-
-/** A missing value that only a comment asks for. Those that other settings need have rules of their own. */
-export const valueToFillIn: Rule = {
-  id: 'value-to-fill-in',
-  deploymentModes: ['standalone', 'docker'],
-  severity: 'warning',
-  title: 'A value must be filled in',
-  why: 'Only you know it, so the file has a comment in its place. Without the value, the chart default applies.',
-  docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
-  check: ({ marked = [] }) =>
-    marked.map(({ path, title }) => ({
-      paths: [path],
-      message: t`${title} is still to fill in (${formatPath(path)}).`,
-    })),
-  examples: {
-    bad: [
-      {
-        overrides: { telemetry: { enabled: false } },
-        text: '# controlPlane.advanced.defaultImageRegistry: TO FILL IN, your registry\ntelemetry:\n  enabled: false\n',
-      },
-    ],
-    good: [{}],
-  },
-}
-
-const database = (dataSource: string): Example => ({
-  overrides: { controlPlane: { backingStore: { database: { external: { enabled: true, dataSource } } } } },
-})
-const withVariable = (value: string): Example => ({
-  overrides: { controlPlane: { statefulSet: { env: [{ name: 'DB_PASSWORD', value }] } } },
-})
-
-export const secretPlaceholderLeft: Rule = {
-  id: 'secret-placeholder-left',
-  deploymentModes: ['standalone', 'docker'],
-  severity: 'error',
-  title: 'A password, token or key is missing',
-  why: 'Shared links and exported files omit it. Add it here, or in a separate values file that you pass last.',
-  docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
-  check: ({ overrides }) =>
-    omittedSecrets(overrides).map((path) => ({
-      paths: [path],
-      message: t`${formatPath(path)} contains the placeholder ${omittedSecret} instead of a secret.`,
-    })),
-  examples: {
-    bad: [database(`postgres://vc:${omittedSecret}@db.example.com:5432/team_a`), withVariable(omittedSecret)],
-    good: [database('postgres://vc:s3cret@db.example.com:5432/team_a'), withVariable('s3cret'), {}],
-  },
-}
 
 /** Removed settings, once each, with the first minor version without them. */
 const removed = [...new Map(movedSettings.map(({ from, gone }) => [from.join('.'), gone]))].map(

@@ -1,4 +1,6 @@
 import { t } from '../../../i18n/index.ts'
+import type { SizedContainer } from '../../cluster/topology/resources.ts'
+import type { Claim } from '../../cluster/topology/volumes.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 
 /** Joins names for a sentence: `a, b and c`. */
@@ -20,3 +22,9 @@ export function selectorText(labels: JsonObject): string {
 /** Adds the first releases without the fault to a message. */
 export const withFixedIn = (message: string, ...releases: readonly string[]): string =>
   `${message} ${t`Fixed in vCluster ${listed(releases)}.`}`
+
+/** The owner of a volume claim, request or limit, as messages name it: `the control plane`, `etcd`. */
+export function componentText({ name }: Claim | SizedContainer): string {
+  if (name === 'control plane') return t`the control plane`
+  return name === 'init container' ? t`the init container` : name
+}
