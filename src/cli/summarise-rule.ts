@@ -8,6 +8,7 @@ import {
   severities as allSeverities,
   type Severity,
   loadCatalog,
+  onceFor,
   valuesYaml,
 } from '../core/index.ts'
 import { loadVersion } from '../core/chart/load-version.ts'
@@ -33,14 +34,8 @@ export interface RuleSummary {
 
 const kinds = ['safe', 'confirm'] as const
 
-const summaries = new Map<DocumentedRule, Promise<RuleSummary>>()
-
 /** Summarises a rule, once. Severity and fixes may depend on the configuration, so they are taken from its bad examples. */
-export function summariseRule(rule: DocumentedRule): Promise<RuleSummary> {
-  const known = summaries.get(rule) ?? runExamples(rule)
-  summaries.set(rule, known)
-  return known
-}
+export const summariseRule = onceFor(runExamples)
 
 async function runExamples(rule: DocumentedRule): Promise<RuleSummary> {
   const only = rules.filter(({ id }) => id === rule.id)

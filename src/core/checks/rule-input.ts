@@ -12,6 +12,7 @@ import type { Rendering, RuleInput } from './rules/rule.ts'
 import { changesOf, stateOfConfig } from '../cluster/running-changes.ts'
 import { isNameAssumed, purposeOf, deploymentModeOf } from '../cluster/assumptions/assume.ts'
 import { type WrittenScalar, writtenIn } from '../text/values/written.ts'
+import { onceFor } from '../text/once-for.ts'
 
 /** Facts about the environment that the rules use, provided by the caller. */
 export interface RuleEnvironment {
@@ -118,13 +119,8 @@ function objectsOf(
   version: LoadedChart,
   codec?: FastEncodings,
 ): (overrides: JsonObject) => readonly JsonObject[] {
-  const known = new WeakMap<JsonObject, readonly JsonObject[]>()
-  return (overrides) => {
-    const before = known.get(overrides)
-    if (before) return before
+  return onceFor((overrides: JsonObject) => {
     const { result } = renderConfig({ ...config, overrides }, version, codec)
-    const objects = result?.ok ? objectsIn(result.manifests) : []
-    known.set(overrides, objects)
-    return objects
-  }
+    return result?.ok ? objectsIn(result.manifests) : []
+  })
 }

@@ -16,6 +16,7 @@ import { get, read } from '../../text/values/tree.ts'
 import { addHostManifest, editFix, fix, isNameUnknown } from './fixes.ts'
 import type { Fix, RuleContext } from './rule.ts'
 import { isHeldApart, ownPlacementRules, worstPlacement } from './worst-placement.ts'
+import { onceFor } from '../../text/once-for.ts'
 
 const hostname = 'kubernetes.io/hostname'
 
@@ -72,16 +73,13 @@ export function etcdBudgetEdits({ values }: RuleContext): readonly Edit[] {
 }
 
 /** A workload belongs to one context. Each of its terms may ask for the fix, which reads all of them. */
-const fixes = new WeakMap<WorkloadSettings, Fix>()
+const knownFix = onceFor(findFix)
 
 /** The fix after which `isHeldApart` holds. A required term is safe only if there is a node for each replica. */
-export function keepApartFix(context: RuleContext, workload: WorkloadSettings): Fix {
-  const known = fixes.get(workload) ?? findFix(context, workload)
-  fixes.set(workload, known)
-  return known
-}
+export const keepApartFix = (context: RuleContext, workload: WorkloadSettings): Fix =>
+  knownFix(workload, context)
 
-function findFix(context: RuleContext, workload: WorkloadSettings): Fix {
+function findFix(workload: WorkloadSettings, context: RuleContext): Fix {
   const { replicas } = workload
   const nodes = knownNodes(context)
   const edits = apartEdits(context, workload)

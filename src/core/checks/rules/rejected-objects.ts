@@ -9,6 +9,7 @@ import { formatPath, get, pathOf, unset } from '../../text/values/tree.ts'
 import { renderedObjects } from './rendered-objects.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { idOf, nodesOf, type TrialOutcome, settingOf } from './setting-of.ts'
+import { onceFor } from '../../text/once-for.ts'
 
 /** Limits for files with many faults. The remaining ones are reported when the first are fixed. */
 const maxCauses = 20
@@ -66,13 +67,7 @@ function causesOf(context: RuleContext): readonly Cause[] {
   return causes
 }
 
-const known = new WeakMap<RuleContext, readonly Cause[]>()
-
-function causesIn(context: RuleContext): readonly Cause[] {
-  const found = known.get(context) ?? causesOf(context)
-  known.set(context, found)
-  return found
-}
+const causesIn = onceFor(causesOf)
 
 function nameOf({ object }: Rejection): string {
   const { kind, metadata } = object

@@ -8,6 +8,7 @@ import type { Severity } from '../../cluster/topology/severity.ts'
 import { read } from '../../text/values/tree.ts'
 import { nodesFor, zoneOfNode } from './host-nodes.ts'
 import type { RuleContext } from './rule.ts'
+import { onceFor } from '../../text/once-for.ts'
 
 /** The anti-affinity terms and spread constraints in the values that are about a workload's own pods. */
 export const ownPlacementRules = (
@@ -56,16 +57,10 @@ export function sharingText(context: RuleContext, workload: WorkloadSettings): s
     : t`All ${replicas} ${pods} may run on one node, and fail together.`
 }
 
-/** Each constraint may ask for it, and the answer depends on all of them. */
-const outages = new WeakMap<RuleContext, boolean>()
-
 /** Pending pods are an error only if the API does not start without them: it needs one control-plane pod, and a quorum of etcd. */
-export function pendingSeverity(context: RuleContext): Severity {
-  const isDown =
-    outages.get(context) ??
-    workloadsOf(context).some(
-      (one) => one.name !== 'CoreDNS' && one.replicas > 0 && worstPlacement(context, one).isDown,
-    )
-  outages.set(context, isDown)
+export const pendingSeverity = onceFor((context: RuleContext): Severity => {
+  const isDown = workloadsOf(context).some(
+    (one) => one.name !== 'CoreDNS' && one.replicas > 0 && worstPlacement(context, one).isDown,
+  )
   return isDown ? 'error' : 'warning'
-}
+})

@@ -5,6 +5,7 @@ import { affinityLists } from './anti-affinity.ts'
 import { paths } from './paths.ts'
 import type { Settings } from './topology.ts'
 import { dnsLabels, hasDnsPods, type Labels, labelsIn } from './workloads.ts'
+import { onceFor } from '../../text/once-for.ts'
 
 /** A workload whose pods can be configured in the values. */
 export interface WorkloadSettings {
@@ -19,14 +20,8 @@ export interface WorkloadSettings {
   readonly replicasPath: Path
 }
 
-const cache = new WeakMap<Settings, readonly WorkloadSettings[]>()
-
 /** The control plane, etcd if the chart renders it, and CoreDNS if it runs in its own pods. */
-export function workloadsOf(context: Settings): readonly WorkloadSettings[] {
-  const known = cache.get(context) ?? find(context)
-  cache.set(context, known)
-  return known
-}
+export const workloadsOf = onceFor(find)
 
 function find(context: Settings): readonly WorkloadSettings[] {
   const { values, release, topology, minor } = context

@@ -2,6 +2,7 @@ import { type Manifest, renderedBy } from '../../chart/render/chart.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
+import { onceFor } from '../../text/once-for.ts'
 
 export type Labels = Readonly<Record<string, string>>
 
@@ -24,14 +25,8 @@ export interface Workload {
   readonly claimTemplates: readonly JsonObject[]
 }
 
-const known = new WeakMap<JsonObject, Workload>()
-
 /** Reads an object with a pod template, or a single Pod. Its pod spec is empty if it has none. */
-export function workloadOf(object: JsonObject): Workload {
-  const workload = known.get(object) ?? readWorkload(object)
-  known.set(object, workload)
-  return workload
-}
+export const workloadOf = onceFor(readWorkload)
 
 function readWorkload(object: JsonObject): Workload {
   const isPod = object['kind'] === 'Pod'
