@@ -15,12 +15,7 @@ import { loadVersion } from '../chart/load-version.ts'
 import type { Finding } from './rules/rule.ts'
 import { get, isPrefix } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
-
-/** All leaves of a tree by path. List items are identified by their content, because they may move. */
-function leavesOf(value: Json, path: Path = []): readonly (readonly [Path, Json])[] {
-  if (typeof value !== 'object' || value === null) return [[path, value]]
-  return Object.entries(value as JsonObject).flatMap(([key, inner]) => leavesOf(inner, [...path, key]))
-}
+import { leavesOf } from '../text/values/leaves.fixture.ts'
 
 const letters = (value: Json | undefined): string =>
   JSON.stringify(value ?? null)

@@ -24,6 +24,7 @@ import {
 } from './wander.fixture.ts'
 import { setUps } from '../set-ups/index.ts'
 import { anchorOf } from '../steps/pages.ts'
+import { leavesOf } from '../../core/text/values/leaves.fixture.ts'
 
 const samples: Readonly<Record<string, Json>> = {
   quantity: '750m',
@@ -109,11 +110,6 @@ export interface Walk {
 
 type Typed = readonly [path: Path, value: Json | undefined]
 
-const leavesOf = (value: Json, path: Path = []): readonly Path[] =>
-  typeof value === 'object' && value !== null
-    ? Object.entries(value).flatMap(([key, inner]: [string, Json]) => leavesOf(inner, [...path, key]))
-    : [path]
-
 /** Every field that is shown can be typed into. Those that others depend on are chosen more often. */
 function typeInField(config: Config, { which, answer }: Move): readonly [Config, string] {
   const input = inputOf(config)
@@ -180,7 +176,7 @@ export function walkOn(walk: Walk, step: Move): Walk {
   if (next === config) return walk
   const changed = (step.kind.endsWith('type') ? [config, next] : [])
     .flatMap(({ overrides }) => leavesOf(overrides))
-    .filter((path) => get(config.overrides, path) !== get(next.overrides, path))
-    .map((path): Typed => [path, get(next.overrides, path)])
+    .filter(([path]) => get(config.overrides, path) !== get(next.overrides, path))
+    .map(([path]): Typed => [path, get(next.overrides, path)])
   return { history: [next, ...history], said: [...said, words], typed: [...typed, ...changed] }
 }
