@@ -31,8 +31,8 @@ const messages = {
   refused: () => t`Needs a new virtual cluster`,
 }
 
-function podsOf(config: Config, { catalog }: WizardState): readonly number[] {
-  const view = partialView(config, catalog)
+function podsOf(config: Config, state: WizardState): readonly number[] {
+  const view = config === state.config ? state.view : partialView(config, state.catalog)
   return [
     replicasOf(view.effective, 'controlPlane'),
     hasEtcdPods(config, view) ? replicasOf(view.effective, 'etcd') : 0,

@@ -39,11 +39,11 @@ export function fixAll(
     if (!step) break
     const [first, ...others] = step.findings
     const next = applyFix(config, step.patch)
-    const after = view(next).findings
     repeated = null
     const isUndone =
       Object.keys(step.patch).every((key) => key === 'edits') && equals(next.overrides, config.overrides)
-    if (isUndone || hasNewError(findings, after) || hasNewWarning(step.findings, findings, after)) {
+    const after = isUndone ? null : view(next).findings
+    if (!after || hasNewError(findings, after) || hasNewWarning(step.findings, findings, after)) {
       // One of several fixes is to blame, so the next step has only the first.
       if (others.length === 0) rejected.add(nameOf(first))
       continue

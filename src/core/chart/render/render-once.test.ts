@@ -35,9 +35,12 @@ test.each<Partial<TemplatesInput>>([
   expect(renderOnce({ ...usual, ...change })).not.toBe(before)
 })
 
-test('long values and old results are not kept', () => {
+test('earlier long values and old results are not kept', () => {
   const long = { a: 'x'.repeat(100_000) }
-  expect(withValues(long)).not.toBe(withValues(long))
+  const first = withValues(long)
+  expect(withValues(long)).toBe(first)
+  withValues({ ...long, b: 1 })
+  expect(withValues(long)).not.toBe(first)
   const old = renderOnce(usual)
   for (let index = 0; index < 100; index++) withValues({ index })
   expect(renderOnce(usual)).not.toBe(old)

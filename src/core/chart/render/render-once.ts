@@ -12,7 +12,7 @@ interface KnownResult {
 
 /** Enough for the fixes of one file, or the steps of one plan. */
 const maxResults = 64
-/** Longer values would keep too much memory. */
+/** Only the latest of longer values is kept, to limit memory. */
 const maxKeyLength = 100_000
 
 /** The least recently used comes first. */
@@ -22,11 +22,11 @@ const results = new Map<string, KnownResult>()
 export function renderOnce(input: TemplatesInput): RenderResult {
   const { chart, chartVersion, kubeVersion, release, values } = input
   const key = JSON.stringify([chartVersion, kubeVersion, release, values])
-  if (key.length > maxKeyLength) return renderTemplates(input)
   const known = results.get(key)
   // JSON has the same text for null, NaN and infinity.
   const result =
     known?.chart === chart && equals(known.values, values) ? known.result : renderTemplates(input)
+  if (key.length > maxKeyLength) results.clear()
   results.delete(key)
   results.set(key, { chart, values, result })
   const [oldest = ''] = results.keys()
