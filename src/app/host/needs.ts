@@ -8,17 +8,19 @@ const etcd = 'controlPlane.backingStore.etcd.deploy'
 
 const hasEtcd = (values: JsonObject): boolean => valueAt(values, `${etcd}.enabled`) === true
 
-/** Nodes without which some pods cannot run: replicas that must not share one. */
-export function nodesNeeded(values: JsonObject): number {
-  const counts = [controlPlane, ...(hasEtcd(values) ? [`${etcd}.statefulSet`] : [])].map((part) => {
-    const rules = valueAt(
-      values,
-      `${part}.scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution`,
-    )
-    return Array.isArray(rules) ? Number(valueAt(values, `${part}.highAvailability.replicas`)) : 1
-  })
+/** The replicas of the control plane or of etcd, whichever has more. */
+export function mostReplicas(values: JsonObject, isCounted: (part: string) => boolean = () => true): number {
+  const counts = [controlPlane, ...(hasEtcd(values) ? [`${etcd}.statefulSet`] : [])]
+    .filter(isCounted)
+    .map((part) => Number(valueAt(values, `${part}.highAvailability.replicas`)))
   return Math.max(1, ...counts.filter(Number.isInteger))
 }
+
+const requiredTerms = 'scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution'
+
+/** Nodes without which some pods cannot run: replicas that must not share one. */
+export const nodesNeeded = (values: JsonObject): number =>
+  mostReplicas(values, (part) => Array.isArray(valueAt(values, `${part}.${requiredTerms}`)))
 
 /** Storage class of the state; empty for the default class, null if the state needs no disk. */
 export function classNeeded(values: JsonObject): string | null {

@@ -7,10 +7,10 @@ import {
   scriptOf,
   type System,
 } from '../../core/exchange/targets/targets.ts'
-import { topologyOf } from '../../core/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { systemOf } from '../export/choices.ts'
+import { mostReplicas } from '../host/needs.ts'
 import { Commands } from './InstallSteps.tsx'
 import styles from './InstallSteps.module.css'
 import { messages, systemNames } from './messages.ts'
@@ -26,10 +26,7 @@ interface MissingProgramsProps {
 /** How to get the programs that the steps use, and a cluster on the visitor's computer. */
 export function MissingPrograms({ target, isLocal }: MissingProgramsProps): React.JSX.Element {
   const version = useWizard(({ catalog }) => catalog.chartVersion)
-  const nodes = useWizard(({ config, view }) => {
-    const { replicas, etcd, etcdReplicas } = topologyOf(view.effective, config.chart)
-    return Math.max(replicas, etcd ? etcdReplicas : 1)
-  })
+  const nodes = useWizard(({ view }) => mostReplicas(view.effective))
   const [system, setSystem] = useState(systemOf)
   const needsKind = isLocal && target !== 'docker'
   const programs = programsFor(target, needsKind)

@@ -1,6 +1,7 @@
 import { paths } from '../../cluster/topology/paths.ts'
 import { get } from '../../text/values/tree.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
+import { startsWithOneMember } from '../targets/first-member.ts'
 import type { TargetFile } from '../targets/target.ts'
 import { fleetFile, type FleetInput } from './writer.ts'
 
@@ -22,6 +23,6 @@ export const fleetValuesFiles = ({
   }),
 ]
 
-/** Whether a new virtual cluster must start with one member of embedded etcd; see `newMembers`. */
+/** Reads the values and not the manifests, because the files are also written for values that do not render yet. */
 export const sharesEtcdMembers = ({ shared }: FleetInput): boolean =>
-  get(shared, paths.embeddedEtcdEnabled) === true && Number(get(shared, paths.replicas)) > 1
+  startsWithOneMember(get(shared, paths.embeddedEtcdEnabled) === true, Number(get(shared, paths.replicas)))

@@ -15,10 +15,14 @@ export interface EtcdMembers {
 }
 
 /**
- * The members of embedded etcd that must not start together: each could form its own cluster. Null if the release exists, or has fewer. No
- * version is known to be safe, because the code is not public (loft-sh/vcluster-docs sizing-and-performance.mdx, "Bootstrap replica order";
- * loft-sh/vcluster pkg/pro/embedded_etcd.go@v0.36.1).
+ * Whether a new control plane must start with one replica: each member of embedded etcd could form its own cluster. No version is known to
+ * be safe, because the code is not public (loft-sh/vcluster-docs sizing-and-performance.mdx, "Bootstrap replica order"; loft-sh/vcluster
+ * pkg/pro/embedded_etcd.go@v0.36.1).
  */
+export const startsWithOneMember = (isEmbedded: boolean, replicas: number): boolean =>
+  isEmbedded && replicas > 1
+
+/** The members of embedded etcd that must not start together. Null if the release exists, or has fewer. */
 export function newMembers(
   manifests: readonly Manifest[],
   { isUpgrade }: Pick<Release, 'isUpgrade'>,
@@ -27,7 +31,7 @@ export function newMembers(
   const controlPlane = controlPlaneIn(manifests)
   const isEmbedded =
     service !== null && read.maps(service, ['spec', 'ports']).some(({ name }) => name === 'peer')
-  return !isUpgrade && isEmbedded && controlPlane && controlPlane.replicas > 1
+  return !isUpgrade && controlPlane && startsWithOneMember(isEmbedded, controlPlane.replicas)
     ? { ref: `statefulset/${controlPlane.name}`, count: controlPlane.replicas }
     : null
 }

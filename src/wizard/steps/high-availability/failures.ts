@@ -5,12 +5,7 @@ import type { Outcome } from '../../form/step.ts'
 function simulate({ config, view }: Outcome): WorstCase | null {
   const cluster = { ...config.cluster, nodes: null, zones: null }
   const installation = installationOf({ chart: config.chart, cluster }, view)
-  if (!installation) return null
-  const worst = worstCaseOf(installation)
-  const sharesFile =
-    installation.store === 'sqlite' &&
-    installation.workloads.some(({ holdsData, count }) => holdsData && count > 1)
-  return sharesFile ? { ...worst, tone: 'error', failures: 0 } : worst
+  return installation && worstCaseOf(installation)
 }
 
 /** How many failed nodes the API and DNS survive. */
