@@ -8,6 +8,7 @@ import { callFaults } from '../../core/text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../core/text/shell/run-commands.setup.ts'
 import { scriptText } from '../../core/text/shell/script.ts'
 import { setUps } from './index.ts'
+import { backupJobManifest, usualBackupJob } from '../../core/chart/facts/backup-job.ts'
 
 /** The steps of Install. Every command in them must parse, and use only options that its program has. */
 async function install(platform: Platform, places: JsonObject, rest: Partial<Config> = {}, target = 'helm') {
@@ -83,6 +84,15 @@ test.each<[string, Platform, JsonObject, string]>([
 ])('snapshots in S3 with %s', async (_, platform, places, expected) => {
   const { checks } = await install(platform, places)
   expect(checks.filter((id) => /bucket|snapshot/.test(id)).join(' ')).toBe(expected)
+})
+
+test('the backup job needs a role although the control plane has a key', async () => {
+  const { checks } = await install('eks', {
+    'controlPlane.backingStore.etcd.deploy.enabled': true,
+    'controlPlane.statefulSet.env': [{ name: 'AWS_ACCESS_KEY_ID', value: 'a' }],
+    'experimental.deploy.host.manifestsTemplate': backupJobManifest({ ...usualBackupJob, storage: 's3', bucket: 's3://saves', secret: '' }),
+  })
+  expect(checks).toContain('snapshot-role/saves')
 })
 
 test('the role is for the account of the control plane, and writes only to its folder', async () => {

@@ -3,9 +3,7 @@ import type { Config, Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command, commandText, type Option } from '../../text/shell/command.ts'
 import { commandLines } from '../../text/shell/compose.ts'
-import { pathOf, read } from '../../text/values/tree.ts'
-import { controlPlaneAccount } from '../topology/cloud-use.ts'
-import { paths } from '../topology/paths.ts'
+import { controlPlaneAccount, needsPodIdentity } from '../topology/cloud-use.ts'
 import { type HostCheck, softwareCheck } from './check.ts'
 
 /** The keys of a Secret for S3, with placeholders. */
@@ -15,8 +13,7 @@ interface CloudStorage {
   readonly url: string
   /** Whether an S3 server other than Amazon's has the bucket. */
   readonly hasOwnServer: boolean
-  /** The name of the Secret with the keys; empty without one. */
-  readonly secret: string
+  readonly hasKey: boolean
 }
 
 /** A place in Amazon S3. The folder is empty, or begins with a slash. */
@@ -102,24 +99,16 @@ const identityCheck = (account: string): HostCheck =>
     ['--raw', '/.well-known/openid-configuration'],
   )
 
-/** Whether the address or the variables of the control plane contain a key. */
-const hasKey = (values: JsonObject, url: string): boolean =>
-  /[?&](?:access-key-id|sig)=/.test(url) ||
-  read
-    .maps(values, [...paths.controlPlane, 'env'])
-    .some((one) => ['AWS_ACCESS_KEY_ID', 'AZURE_STORAGE_KEY'].includes(read.text(one, ['name'])))
-
 /** The bucket of scheduled snapshots, and the identity with which the control plane writes there if it has no key. */
 export function cloudStorageChecks(
   values: JsonObject,
-  { url, hasOwnServer, secret }: CloudStorage,
+  { url, hasOwnServer, hasKey }: CloudStorage,
   { cluster, release }: Pick<Config, 'cluster' | 'release'>,
 ): readonly HostCheck[] {
   const bucket = hasOwnServer ? null : bucketOf(url)
   const checks = bucket ? [bucketCheck(bucket)] : []
-  if (url === '' || secret !== '' || hasKey(values, url)) return checks
+  if (url === '' || hasKey) return checks
   const account = controlPlaneAccount(values, release.name)
-  const annotations = read.map(values, pathOf('controlPlane.advanced.serviceAccount.annotations'))
-  const usesPodIdentity = cluster.platform === 'eks' && !('eks.amazonaws.com/role-arn' in annotations)
+  const usesPodIdentity = cluster.platform === 'eks' && needsPodIdentity(values) !== null
   return [...checks, bucket && usesPodIdentity ? roleCheck(bucket, account, release) : identityCheck(account)]
 }

@@ -2,6 +2,7 @@ import type { Release } from '../../config.ts'
 import { parseDnsLabel, parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { hasSnapshotKey } from '../topology/cloud-use.ts'
 import { paths } from '../topology/paths.ts'
 import { snapshotSectionOf } from '../topology/snapshots.ts'
 import { type HostCheck, namespacedObject, secretToCreate } from './check.ts'
@@ -26,10 +27,10 @@ export const snapshotChecks: ForFeature<HostCheck> = (values, config) => {
   const storage = read.map(values, [...section, 'storage', type])
   if (type === 'container') return claimChecks(values, read.text(storage, ['volume', 'name']), release)
   const url = read.text(storage, ['url']) || read.text(storage, ['blobUrl'])
-  const secret = read.text(storage, ['credential', 'secretName'])
+  const hasKey = hasSnapshotKey(values, type)
   return [
     ...secretChecks(type, storage, release),
-    ...cloudStorageChecks(values, { url, hasOwnServer: /[?&]url=/.test(url), secret }, config),
+    ...cloudStorageChecks(values, { url, hasOwnServer: /[?&]url=/.test(url), hasKey }, config),
   ]
 }
 

@@ -59,16 +59,25 @@ export function needsPodIdentity(values: JsonObject): Path | null {
   if (annotationsOf(values, 'serviceAccount').includes('eks.amazonaws.com/role-arn')) return null
   const job = backupJobOf(values)
   if (job?.storage === 's3' && job.secret === '') return paths.hostManifestsTemplate
-  if (envVariables(values).some(({ name }) => name === 'AWS_ACCESS_KEY_ID')) return null
   const provider = [...paths.externalDatabase, 'identityProvider']
-  if (read.flag(values, paths.externalDatabaseEnabled) && read.text(values, provider) === 'aws')
-    return provider
-  const storage = [...(snapshotSectionOf(values) ?? []), 'storage']
-  const hasKeys =
-    read.text(values, [...storage, 's3', 'credential', 'secretName']) !== '' ||
-    read.text(values, [...storage, 's3', 'url']).includes('access-key-id=')
-  return read.text(values, [...storage, 'type']) === 's3' && !hasKeys ? [...storage, 'type'] : null
+  const signsIn = read.flag(values, paths.externalDatabaseEnabled) && read.text(values, provider) === 'aws'
+  if (signsIn && !hasVariable(values, 'AWS_ACCESS_KEY_ID')) return provider
+  const type = [...(snapshotSectionOf(values) ?? []), 'storage', 'type']
+  return read.text(values, type) === 's3' && !hasSnapshotKey(values, 's3') ? type : null
 }
+
+/** Whether scheduled snapshots have a key for this type of storage: in a Secret, in the address, or in a variable of the control plane. */
+export function hasSnapshotKey(values: JsonObject, type: string): boolean {
+  const storage = read.map(values, [...(snapshotSectionOf(values) ?? []), 'storage', type])
+  return (
+    read.text(storage, ['credential', 'secretName']) !== '' ||
+    ['url', 'blobUrl'].some((key) => /[?&](?:access-key-id|sig)=/.test(read.text(storage, [key]))) ||
+    hasVariable(values, type === 's3' ? 'AWS_ACCESS_KEY_ID' : 'AZURE_STORAGE_KEY')
+  )
+}
+
+const hasVariable = (values: JsonObject, wanted: string): boolean =>
+  envVariables(values).some(({ name }) => name === wanted)
 
 /** The service account of the control plane. Source: chart/templates/statefulset.yaml of loft-sh/vcluster v0.36.1. */
 export const controlPlaneAccount = (values: JsonObject, release: string): string =>
