@@ -1,11 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { claimsToName } from '../../cluster/topology/missing-values.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import type { Edit } from '../../config.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
-import { editFix, editList, fix } from './fixes.ts'
+import { editFix, editList, fix, oneReplicaEdits } from './fixes.ts'
 
 const statefulSet = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const field = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
@@ -15,8 +14,8 @@ const claimName = (volume: Json | undefined): string =>
   read.text(volume, ['persistentVolumeClaim', 'claimName'])
 const index = (number: number): readonly string[] => [...paths.dataVolume, String(number)]
 const useClaim = [editFix.unset(paths.dataVolume), editFix.set(paths.volumeClaimEnabled, 'auto')]
-const keepVolume = (...more: readonly Edit[]): Fix =>
-  fix.confirm(t`Keep it, with 1 replica`, editFix.set(paths.replicas, 1), ...more)
+const keepVolume = (values: JsonObject): Fix =>
+  fix.confirm(t`Keep it, with 1 replica`, ...oneReplicaEdits(values))
 
 const existing: JsonArray = [{ name: 'data', persistentVolumeClaim: { claimName: 'my-existing-claim' } }]
 function mounted(dataVolume: JsonArray, enabled: Json = false, rest: JsonObject = {}, replicas = 1): Example {
@@ -156,7 +155,7 @@ export const dataVolume: readonly Rule[] = [
     title: 'Replicas cannot share one volume',
     why: 'A ReadWriteOnce volume can be mounted on one node only. On a shared one, the replicas overwrite each other’s files.',
     docs: [statefulSet],
-    check({ topology }) {
+    check({ topology, values }) {
       const { data, replicas, store } = topology
       if (data !== 'volume' || replicas <= 1 || store === 'embedded-etcd') return []
       const message = t`All ${replicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`
@@ -164,7 +163,7 @@ export const dataVolume: readonly Rule[] = [
         {
           paths: [paths.dataVolume, paths.replicas],
           message,
-          fix: keepVolume(),
+          fix: keepVolume(values),
           alternatives: [fix.confirm(t`Remove dataVolume`, ...useClaim)],
         },
       ]
@@ -200,15 +199,13 @@ export const dataVolume: readonly Rule[] = [
     check({ topology, values }) {
       const { data, replicas, store } = topology
       if (store !== 'embedded-etcd' || data !== 'volume' || replicas <= 1) return []
-      // No budget keeps the quorum of one member.
-      const hasBudget = read.flag(values, [...paths.podDisruptionBudget, 'enabled'])
       const message = t`${replicas} etcd members would write to one volume.`
       return [
         {
           paths: [paths.dataVolume, paths.replicas],
           message,
           fix: fix.confirm(t`Use one volume per member`, ...useClaim),
-          alternatives: [hasBudget ? keepVolume(editFix.unset(paths.podDisruptionBudget)) : keepVolume()],
+          alternatives: [keepVolume(values)],
         },
       ]
     },

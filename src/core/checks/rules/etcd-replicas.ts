@@ -5,7 +5,7 @@ import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import type { JsonObject } from '../../text/json.ts'
 import type { Example, Fix, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
-import { etcdBudgetEdits, scaleUpEdits } from './keep-apart.ts'
+import { scaleUpEdits } from './keep-apart.ts'
 
 const docs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/etcd/embedded.mdx',
@@ -145,7 +145,7 @@ const setTo = (replicas: number) =>
 function threeMembers(context: RuleContext): Fix {
   const etcd = workloadsOf(context).find(({ name }) => name === 'etcd')
   const edits = etcd && scaleUpEdits(context, etcd, 3)
-  return edits ? fix.confirm(setTo(3).title, ...edits, ...etcdBudgetEdits(context)) : setTo(3)
+  return edits ? fix.confirm(setTo(3).title, ...edits) : setTo(3)
 }
 
 function withMembers(replicas: number, controlPlane = 1): NonNullable<Example['overrides']> {

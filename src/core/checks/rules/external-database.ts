@@ -4,7 +4,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
-import { editFix, fix } from './fixes.ts'
+import { editFix, fix, oneReplicaEdits } from './fixes.ts'
 
 const connector = [...paths.externalDatabase, 'connector']
 const start = 'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'
@@ -244,7 +244,7 @@ export const externalDatabase: readonly Rule[] = [
         replicas > 1
           ? t`Each of the ${replicas} replicas would keep its own SQLite file.`
           : t`The data source is a SQLite file inside the control-plane pod: if the pod is replaced, the virtual cluster starts empty.`
-      const embedded = [editFix.unset(paths.externalDatabase), editFix.set(paths.replicas, 1)]
+      const embedded = [editFix.unset(paths.externalDatabase), ...oneReplicaEdits(context.values)]
       return [
         {
           paths: [paths.dataSource, ...(replicas > 1 ? [paths.replicas] : [])],

@@ -62,6 +62,12 @@ export function addHostManifest(values: JsonObject, manifest: string): Edit {
   )
 }
 
+/** Scales the control plane to one replica. Its disruption budget would then block node drains, or protect nothing. */
+export function oneReplicaEdits(values: JsonObject): readonly Edit[] {
+  const hasBudget = read.flag(values, [...paths.podDisruptionBudget, 'enabled'])
+  return [editFix.set(paths.replicas, 1), ...(hasBudget ? [editFix.unset(paths.podDisruptionBudget)] : [])]
+}
+
 /** Converts a text to a valid Service name: lowercase letters, digits and dashes. Adds `prefix` if it would not start with a letter. */
 export function slug(name: string, prefix = 'vc-'): string {
   const plain = name

@@ -3,7 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { storeName, storeSwitch } from '../../cluster/topology/stores.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
 import type { Example, Rule } from './rule.ts'
-import { editFix, fix } from './fixes.ts'
+import { editFix, fix, oneReplicaEdits } from './fixes.ts'
 
 const replicasPath = paths.replicas
 const docs = ['loft-sh/vcluster pkg/leaderelection/leaderelection.go@v0.24.2']
@@ -276,7 +276,7 @@ export const haSqliteReplicas: Rule = {
     'loft-sh/vcluster pkg/config/validation.go@v0.36.1',
     'loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1',
   ],
-  check({ topology, deployed, minor, deploymentMode, convertedFrom, isPage }) {
+  check({ topology, deployed, minor, deploymentMode, convertedFrom, isPage, values }) {
     const { store, declared, stores, replicas } = topology
     if (declared !== 'sqlite' || replicas <= 1 || (store !== 'sqlite' && minor === 20)) return []
     if (convertedFrom && store !== 'sqlite')
@@ -309,7 +309,7 @@ export const haSqliteReplicas: Rule = {
       editFix.set(paths.embeddedEtcdEnabled, true),
       editFix.set(paths.replicas, 3),
     )
-    const toOne = fix.confirm(t`Use 1 replica`, editFix.set(paths.replicas, 1))
+    const toOne = fix.confirm(t`Use 1 replica`, ...oneReplicaEdits(values))
     // Whoever runs or has chosen SQLite most likely wants to keep it.
     const isChosen = deployed !== null || stores.length > 0
     const [first, ...others] = isChosen ? [toOne, toEmbedded, toEtcd] : [toEtcd, toEmbedded, toOne]

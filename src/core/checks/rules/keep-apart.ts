@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import { affinityLists, nodeAntiAffinity } from '../../cluster/topology/anti-affinity.ts'
-import { hasHostBudget, hostDocuments } from '../../cluster/topology/host-manifests.ts'
+import { hasHostBudget, hostBudgetNames } from '../../cluster/topology/host-manifests.ts'
 import type { PlacementRule } from '../../cluster/topology/placement.ts'
 import {
   affinityTermsOf,
@@ -48,7 +48,7 @@ function isSpreadEnough(context: RuleContext, workload: WorkloadSettings): boole
   return worstPlacement(context, workload, [...forZones, even]).crowded.length === 0
 }
 
-/** Gives a workload more replicas, and keeps them apart. Null if some would find no node of their own. */
+/** Gives a workload more replicas, keeps them apart, and adds a budget for etcd. Null if some would find no node of their own. */
 export function scaleUpEdits(
   context: RuleContext,
   workload: WorkloadSettings,
@@ -60,17 +60,15 @@ export function scaleUpEdits(
   return [
     editFix.set(workload.replicasPath, replicas),
     ...(isHeldApart(context, scaled) ? [] : apartEdits(context, workload)),
+    ...(workload.name === 'etcd' ? etcdBudgetEdits(context) : []),
   ]
 }
 
 /** Adds a disruption budget for etcd, unless there is one, or another with its name. */
-export function etcdBudgetEdits({ values }: RuleContext): readonly Edit[] {
-  const manifest = budgetManifest('vcluster-etcd')
-  const heading = manifest.slice(manifest.indexOf('kind:'), manifest.indexOf('spec:'))
-  const isTaken =
-    hasHostBudget(values, 'vcluster-etcd') || hostDocuments(values).some((one) => one.includes(heading))
-  return isTaken ? [] : [addHostManifest(values, manifest)]
-}
+export const etcdBudgetEdits = ({ values, release }: RuleContext): readonly Edit[] =>
+  hasHostBudget(values, 'vcluster-etcd') || hostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
+    ? []
+    : [addHostManifest(values, budgetManifest('vcluster-etcd'))]
 
 /** A workload belongs to one context. Each of its terms may ask for the fix, which reads all of them. */
 const knownFix = onceFor(findFix)

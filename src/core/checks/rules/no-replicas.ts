@@ -6,7 +6,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { withCoredns } from './coredns.ts'
 import { editFix, fix } from './fixes.ts'
-import { etcdBudgetEdits, scaleUpEdits } from './keep-apart.ts'
+import { scaleUpEdits } from './keep-apart.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 
 const stopped = (context: RuleContext, name: WorkloadSettings['name']): readonly WorkloadSettings[] =>
@@ -16,13 +16,12 @@ const stopped = (context: RuleContext, name: WorkloadSettings['name']): readonly
 function restore(context: RuleContext, workload: WorkloadSettings, wanted: number): Fix {
   const edits = wanted > 1 ? scaleUpEdits(context, workload, wanted) : null
   if (!edits) return fix.safe(titleFor(workload, 1), editFix.set(workload.replicasPath, 1))
-  const all = [...edits, ...companionEdits(context, workload)]
+  const all = [...edits, ...(workload.name === 'control plane' ? secondDnsPod(context) : [])]
   return (all.length > 1 ? fix.confirm : fix.safe)(titleFor(workload, wanted), ...all)
 }
 
-/** Several etcd members need a disruption budget, and several control-plane replicas a second CoreDNS pod. */
-function companionEdits(context: RuleContext, { name }: WorkloadSettings): readonly Edit[] {
-  if (name === 'etcd') return etcdBudgetEdits(context)
+/** Several control-plane replicas need a second CoreDNS pod. */
+function secondDnsPod(context: RuleContext): readonly Edit[] {
   const dns = workloadsOf(context).find((one) => one.name === 'CoreDNS' && one.replicas === 1)
   return (dns && scaleUpEdits(context, dns, 2)) ?? []
 }

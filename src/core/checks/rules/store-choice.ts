@@ -4,7 +4,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { storeName, storeSwitch } from '../../cluster/topology/stores.ts'
 import { read, pathOf, get } from '../../text/values/tree.ts'
 import type { Rule, Problem, RuleContext } from './rule.ts'
-import { editFix, fix } from './fixes.ts'
+import { editFix, fix, oneReplicaEdits } from './fixes.ts'
 import { listed } from './wording.ts'
 
 /** Choice of the backing store. */
@@ -132,7 +132,7 @@ export const storeChoice: readonly Rule[] = [
     title: 'Several stores are enabled',
     why: 'The chart rejects more than one store. If volumeClaim.enabled is set explicitly, it does not notice, and silently uses one of them.',
     docs: ['loft-sh/vcluster chart/templates/_backingstore.tpl@v0.36.1'],
-    check({ topology }) {
+    check({ topology, values }) {
       const [keep, ...others] = topology.stores
       if (!keep || others.length === 0) return []
       const keepOnly = (kept: typeof keep) =>
@@ -141,7 +141,7 @@ export const storeChoice: readonly Rule[] = [
           ...topology.stores
             .filter((store) => store !== kept)
             .map((store) => editFix.set(storeSwitch[store], false)),
-          ...(kept === 'sqlite' && topology.replicas > 1 ? [editFix.set(paths.replicas, 1)] : []),
+          ...(kept === 'sqlite' && topology.replicas > 1 ? oneReplicaEdits(values) : []),
         )
       return [
         {

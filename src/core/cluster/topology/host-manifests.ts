@@ -10,12 +10,23 @@ export function hostDocuments(values: JsonObject): readonly string[] {
   )
 }
 
+const hostBudgets = (values: JsonObject): readonly string[] =>
+  hostDocuments(values).filter((text) => /^\s*kind:\s*["']?PodDisruptionBudget["']?\s*$/m.test(text))
+
+/** The names of the disruption budgets in the host manifests. It also works for values that do not render. */
+export const hostBudgetNames = (values: JsonObject, release: string): readonly string[] =>
+  hostBudgets(values).map((text) => {
+    const filled = text.replaceAll(/\{\{[^{}]*\}\}/g, (action) => {
+      const suffix = /"(?:%s)?(-[-\w]+)"/.exec(action)?.[1] ?? ''
+      return action.includes('.Release.Name') ? `${release}${suffix}` : action
+    })
+    return /[\s{]name: *["']?([-.\w]*)/.exec(filled)?.[1] ?? ''
+  })
+
 /** Whether the host manifests contain a disruption budget for pods with this `app` label. */
 export function hasHostBudget(values: JsonObject, app: 'vcluster' | 'vcluster-etcd'): boolean {
   const label = new RegExp(`^\\s*app:\\s*["']?${app}["']?\\s*$`, 'm')
-  return hostDocuments(values).some(
-    (text) => /^\s*kind:\s*["']?PodDisruptionBudget["']?\s*$/m.test(text) && label.test(text),
-  )
+  return hostBudgets(values).some((text) => label.test(text))
 }
 
 /** The CronJob that backs up deployed etcd; null if the host manifests do not have it. */
