@@ -3,7 +3,7 @@ import { replicasPath } from '../form/components.ts'
 import { editAt } from '../form/conditions.ts'
 import { backingStoreChoice } from '../steps/backing-store/choice.ts'
 import { answerForChart, answerForDistro, chartsOfAnswer, versionChoice } from '../steps/distro/version.ts'
-import { answerForFailures, failureChoice, sizedStoreChoice } from '../steps/high-availability/choice.ts'
+import { answerForFailures, failureChoice } from '../steps/high-availability/choice.ts'
 import { optionChoice, presetChoice, teamChoice, toMode, toPlatform } from '../steps/start/choices.ts'
 import { namePatch, withCircumstances } from '../steps/start/circumstances.ts'
 import type { Action, Answer } from './action.ts'
@@ -24,7 +24,7 @@ function answered(config: Config, { control, answer }: Omit<Answer, 'type'>, cha
   if (control === 'mode') return toMode(config, answer, charts)
   if (control === 'chart' || control === 'distro')
     return choose(config, versionChoice, versions[control](config, answer), charts)
-  if (control === 'store') return choose(config, sizedStoreChoice, answer, charts)
+  if (control === 'store') return choose(config, backingStoreChoice, answer, charts)
   if (control === 'failures') return choose(config, failureChoice, answerForFailures(config, answer), charts)
   return choose(config, control === 'preset' ? presetChoice : optionChoice(control), answer, charts)
 }
@@ -57,7 +57,11 @@ function fixed(config: Config, patch: Patch, charts: Charts): Config {
     isScaled && after.declared === 'deployed-etcd'
       ? from
       : choose(from, backingStoreChoice, after.declared, charts)
-  return edited(isScaled ? choose(stored, failureChoice, 'one', charts) : stored, patch, charts)
+  if (isScaled) return edited(choose(stored, failureChoice, 'one', charts), patch, charts)
+  // A fix provides for one failed node, but the new store may have members for two.
+  const hasMore = stored !== config && topology(stored).etcdReplicas > after.etcdReplicas
+  const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== replicasPath('etcd'))
+  return edited(stored, hasMore ? { ...patch, edits } : patch, charts)
 }
 
 const patchOf = ({ patch }: Extract<Action, { patch: unknown }>, config: Config): Patch =>

@@ -1,5 +1,7 @@
 import { apply, type Config, type Edit, get, isObject, type Store } from '../../../core/index.ts'
 import type { FormChoice } from '../../actions/choice.ts'
+import { failureAnswer } from '../high-availability/failures.ts'
+import { withPodsFor } from '../high-availability/pods.ts'
 import { follow } from '../start/follow.ts'
 import { presetInputOf } from '../start/write.ts'
 import { storeIn } from './stores.ts'
@@ -37,10 +39,15 @@ function migration({ cluster, overrides }: Config): readonly Edit[] {
 export const backingStoreChoice: FormChoice = {
   id: 'store',
   read: ({ view }) => storeIn(view.effective),
-  write: ({ config }, store) =>
-    store === 'embedded-etcd' && runsDeployedEtcd(config)
-      ? apply(config, { edits: migration(config) })
-      : follow(
-          apply(config, { overrides: withStore(config.overrides, store as Store, presetInputOf(config)) }),
-        ),
+  write: (input, store, charts) => {
+    const { config } = input
+    const next =
+      store === 'embedded-etcd' && runsDeployedEtcd(config)
+        ? apply(config, { edits: migration(config) })
+        : follow(
+            apply(config, { overrides: withStore(config.overrides, store as Store, presetInputOf(config)) }),
+          )
+    // `withStore` provides for one failed node.
+    return store !== 'sqlite' && failureAnswer(input) === 'two' ? withPodsFor(next, 2, charts) : next
+  },
 }

@@ -53,6 +53,15 @@ test.each(
   }
 })
 
+test('a fix that changes the store keeps Two', () => {
+  const two = clicked(firstVisit(), 'store: embedded-etcd', 'failures: two')
+  const from = acted(two, { type: 'edit', patch: { cluster: { licence: 'none' } } })
+  const fix = viewOf(from)
+    .findings.flatMap((one) => one.fix ?? [])
+    .find(({ title }) => title === 'Use deployed etcd')
+  expect(fix && shapeOf(acted(from, { type: 'fix', patch: fix.patch }))).toBe('deployed-etcd 3 5 3')
+})
+
 test('the answer is read from what the pods may do', () => {
   const answers = [
     clicked(firstVisit(), 'nodes-coredns: none'),

@@ -1,79 +1,21 @@
-import { apply, type Config, equals, type JsonObject, mergeAll, topologyOf } from '../../../core/index.ts'
-import { type Charts, type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
+import { apply, type Config, type JsonObject, topologyOf } from '../../../core/index.ts'
+import { type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
-import { homes, nodeRules, type PartId, replicasOf, replicasPath } from '../../form/components.ts'
-import { editAt, hasEtcdPods, isOn, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
+import { homes } from '../../form/components.ts'
+import { withValue } from '../../form/conditions.ts'
 import { backingStoreChoice } from '../backing-store/choice.ts'
 import { storeIn } from '../backing-store/stores.ts'
 import { withOwnVolume } from '../backing-store/with-store.ts'
-import { deployedEtcd, dnsReplicas, fastClaim, productionResources, spreadOut } from '../start/parts.ts'
-import { presetInputOf } from '../start/write.ts'
 import { budgetSwitch, withoutBudgets } from './budgets.ts'
 import { failureAnswer, failureAnswers } from './failures.ts'
-import { runsDnsPods } from './step.ts'
+import { withPodsFor } from './pods.ts'
 
 /** The answer "None" with SQLite. It is one of its own, so that the way back from "One" also leads back to that store. */
 const single = 'sqlite'
 
-/** The pods of each component with which exactly so many nodes may fail. Components without pods are left out. */
-function countsFor({ config, view }: ChoiceInput, failures: number): readonly (readonly [PartId, number])[] {
-  const [hasEtcd, hasDns] = [hasEtcdPods(config, view), runsDnsPods(config, view)]
-  const members = 2 * failures + 1
-  // Three replicas are the usual number, as long as another component sets the limit.
-  const isLimited = hasEtcd || (hasDns && !isOn('privateNodes.enabled')(config, view))
-  const usual = failures > 0 && isLimited ? 3 : failures + 1
-  return [
-    ['controlPlane', storeIn(view.effective) === 'embedded-etcd' ? members : usual],
-    ...(hasEtcd ? [['etcd', members] as const] : []),
-    ...(hasDns ? [['coredns', failures + 1] as const] : []),
-  ]
-}
-
-/** What the starting point "Highly available" writes for a component, besides its number of pods. */
-function usualSettings(part: PartId, config: Config): JsonObject {
-  const ground = presetInputOf(config)
-  if (part === 'etcd') return { controlPlane: { backingStore: deployedEtcd(ground) } }
-  if (part === 'coredns') return { controlPlane: { coredns: dnsReplicas(2, ground) } }
-  const statefulSet = {
-    resources: productionResources(config.chart),
-    scheduling: spreadOut('vcluster', ground),
-    ...(storeIn(config.overrides) === 'embedded-etcd' && { persistence: fastClaim('10Gi', ground) }),
-  }
-  return { controlPlane: { statefulSet } }
-}
-
-const scheduling = (part: PartId): readonly string[] =>
-  ['affinity', 'topologySpreadConstraints'].map(
-    (key) => `${homes[part]}${part === 'coredns' ? '' : '.scheduling'}.${key}`,
-  )
-
-/** One pod needs no rules that keep it away from others. Those that the user wrote stay. */
-const withOnePod = (values: JsonObject, part: PartId, usual: JsonObject): JsonObject =>
-  scheduling(part)
-    .filter((path) => equals(valueAt(values, path), valueAt(usual, path)))
-    .reduce((all, path) => withValue(all, path, undefined), values)
-
 /** Several replicas cannot share one existing volume, and members of embedded etcd cannot do without one. */
 const withClaimPerPod = (values: JsonObject): JsonObject =>
   withOwnVolume(withValue(values, `${homes.controlPlane}.persistence.dataVolume`, undefined))
-
-function answered(config: Config, entry: ChoiceEntry, answer: string, charts: Charts): Config {
-  const input = inputOf(config, charts)
-  return entry.read(input) === answer ? config : withEdits(input, entry.write(input, answer))
-}
-
-function withPods(config: Config, [part, count]: readonly [PartId, number], charts: Charts): Config {
-  const { overrides } = config
-  const usual = usualSettings(part, config)
-  const input = inputOf(config, charts)
-  const isSetUp = replicasOf(input.view.effective, part) > 1 && nodeRules[part].read(input) === 'always'
-  // The user's values win, and their keys keep their order.
-  const filled = isSetUp ? overrides : mergeAll([overrides, usual, overrides])
-  const next = apply(config, { overrides: count > 1 ? filled : withOnePod(overrides, part, usual) })
-  const counted = withEdits(inputOf(next, charts), [editAt(replicasPath(part), count)])
-  return count > 1 ? answered(counted, nodeRules[part], 'always', charts) : counted
-}
 
 /** How many nodes may fail: the store, the replicas, their anti-affinity and the disruption budgets. */
 export const failureChoice: FormChoice = {
@@ -94,24 +36,10 @@ export const failureChoice: FormChoice = {
         : declared === single && (failures > 0 || answer === 'none')
           ? 'deployed-etcd'
           : declared
-    const stored = choose(config, backingStoreChoice, store, charts)
-    const next = countsFor(inputOf(stored, charts), failures).reduce(
-      (at, pods) => withPods(at, pods, charts),
-      stored,
-    )
+    const next = withPodsFor(choose(config, backingStoreChoice, store, charts), failures, charts)
     if (failures === 0) return apply(next, { overrides: withoutBudgets(next.overrides) })
     const input = inputOf(apply(next, { overrides: withClaimPerPod(next.overrides) }), charts)
     return withEdits(input, budgetSwitch.write(input, 'on'))
-  },
-}
-
-/** The backing store. If two nodes may fail, the new store gets the pods for that; `withStore` alone provides for one. */
-export const sizedStoreChoice: FormChoice = {
-  ...backingStoreChoice,
-  write: (input, store, charts) => {
-    const next = backingStoreChoice.write(input, store, charts)
-    if (store === single || failureAnswer(input) !== 'two') return next
-    return countsFor(inputOf(next, charts), 2).reduce((at, pods) => withPods(at, pods, charts), next)
   },
 }
 

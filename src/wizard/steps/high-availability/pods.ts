@@ -1,0 +1,68 @@
+import { apply, type Config, equals, type JsonObject, mergeAll } from '../../../core/index.ts'
+import { type Charts, inputOf, withEdits } from '../../actions/choice.ts'
+import { homes, nodeRules, type PartId, replicasOf, replicasPath } from '../../form/components.ts'
+import { editAt, hasEtcdPods, isOn, valueAt, withValue } from '../../form/conditions.ts'
+import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
+import { storeIn } from '../backing-store/stores.ts'
+import { deployedEtcd, dnsReplicas, fastClaim, productionResources, spreadOut } from '../start/parts.ts'
+import { presetInputOf } from '../start/write.ts'
+import { runsDnsPods } from './step.ts'
+
+/** The pods of each component with which exactly so many nodes may fail. Components without pods are left out. */
+function countsFor({ config, view }: ChoiceInput, failures: number): readonly (readonly [PartId, number])[] {
+  const [hasEtcd, hasDns] = [hasEtcdPods(config, view), runsDnsPods(config, view)]
+  const members = 2 * failures + 1
+  // Three replicas are the usual number, as long as another component sets the limit.
+  const isLimited = hasEtcd || (hasDns && !isOn('privateNodes.enabled')(config, view))
+  const usual = failures > 0 && isLimited ? 3 : failures + 1
+  return [
+    ['controlPlane', storeIn(view.effective) === 'embedded-etcd' ? members : usual],
+    ...(hasEtcd ? [['etcd', members] as const] : []),
+    ...(hasDns ? [['coredns', failures + 1] as const] : []),
+  ]
+}
+
+/** What the starting point "Highly available" writes for a component, besides its number of pods. */
+function usualSettings(part: PartId, config: Config): JsonObject {
+  const ground = presetInputOf(config)
+  if (part === 'etcd') return { controlPlane: { backingStore: deployedEtcd(ground) } }
+  if (part === 'coredns') return { controlPlane: { coredns: dnsReplicas(2, ground) } }
+  const statefulSet = {
+    resources: productionResources(config.chart),
+    scheduling: spreadOut('vcluster', ground),
+    ...(storeIn(config.overrides) === 'embedded-etcd' && { persistence: fastClaim('10Gi', ground) }),
+  }
+  return { controlPlane: { statefulSet } }
+}
+
+const scheduling = (part: PartId): readonly string[] =>
+  ['affinity', 'topologySpreadConstraints'].map(
+    (key) => `${homes[part]}${part === 'coredns' ? '' : '.scheduling'}.${key}`,
+  )
+
+/** One pod needs no rules that keep it away from others. Those that the user wrote stay. */
+const withOnePod = (values: JsonObject, part: PartId, usual: JsonObject): JsonObject =>
+  scheduling(part)
+    .filter((path) => equals(valueAt(values, path), valueAt(usual, path)))
+    .reduce((all, path) => withValue(all, path, undefined), values)
+
+function answered(config: Config, entry: ChoiceEntry, answer: string, charts: Charts): Config {
+  const input = inputOf(config, charts)
+  return entry.read(input) === answer ? config : withEdits(input, entry.write(input, answer))
+}
+
+function withPods(config: Config, [part, count]: readonly [PartId, number], charts: Charts): Config {
+  const { overrides } = config
+  const usual = usualSettings(part, config)
+  const input = inputOf(config, charts)
+  const isSetUp = replicasOf(input.view.effective, part) > 1 && nodeRules[part].read(input) === 'always'
+  // The user's values win, and their keys keep their order.
+  const filled = isSetUp ? overrides : mergeAll([overrides, usual, overrides])
+  const next = apply(config, { overrides: count > 1 ? filled : withOnePod(overrides, part, usual) })
+  const counted = withEdits(inputOf(next, charts), [editAt(replicasPath(part), count)])
+  return count > 1 ? answered(counted, nodeRules[part], 'always', charts) : counted
+}
+
+/** Gives each component the pods with which so many nodes may fail, and keeps them apart. */
+export const withPodsFor = (config: Config, failures: number, charts: Charts): Config =>
+  countsFor(inputOf(config, charts), failures).reduce((at, pods) => withPods(at, pods, charts), config)
