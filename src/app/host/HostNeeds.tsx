@@ -8,7 +8,7 @@ import { Panel, VerdictLine } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { current, useWizard } from '../base/state/store.ts'
 import styles from './HostDialog.module.css'
-import { nodesNeeded } from './needs.ts'
+import { nodesNeeded } from '../base/state/host-needs.ts'
 import { needMessages as messages } from './reading-messages.ts'
 
 /** Stores or removes a decision that no file can hold. */

@@ -10,7 +10,7 @@ import {
 import { Segments } from '../../ui/Choices.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { systemOf } from '../export/choices.ts'
-import { mostReplicas } from '../host/needs.ts'
+import { mostReplicas } from '../base/state/host-needs.ts'
 import { Commands } from './InstallSteps.tsx'
 import styles from './InstallSteps.module.css'
 import { messages, systemNames } from './messages.ts'

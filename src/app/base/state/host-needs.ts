@@ -1,5 +1,5 @@
-import type { JsonObject } from '../../core/index.ts'
-import { valueAt } from '../../wizard/form/conditions.ts'
+import type { JsonObject } from '../../../core/index.ts'
+import { valueAt } from '../../../wizard/form/conditions.ts'
 
 // These read the values, because the first step shows them before anything is rendered.
 
