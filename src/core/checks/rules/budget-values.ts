@@ -6,7 +6,7 @@ import { minorOf } from '../../text/formats/minor.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
 import type { Rule, Problem } from './rule.ts'
-import { budgetOf, budgetPaths, budgetTemplate, isSet, oneAtATime, withBudget } from './budget.ts'
+import { budgetLimits, budgetPaths, budgetTemplate, isSet, oneAtATime, budgetExample } from './budget.ts'
 import { editFix, fix, addHostManifest } from './fixes.ts'
 import { shown } from './wording.ts'
 
@@ -25,7 +25,7 @@ export const budgetValues: readonly Rule[] = [
     why: 'A disruption budget takes only one of them. With both, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check(context) {
-      const budget = budgetOf(context)
+      const budget = budgetLimits(context)
       if (!isSet(budget?.min) || !isSet(budget?.max)) return []
       const message = t`The disruption budget sets both minAvailable and maxUnavailable, so the control plane will not start.`
       return [
@@ -37,8 +37,8 @@ export const budgetValues: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [withBudget({ enabled: true, minAvailable: 2, maxUnavailable: 1 })],
-      good: [withBudget({ enabled: true, maxUnavailable: 1 })],
+      bad: [budgetExample({ enabled: true, minAvailable: 2, maxUnavailable: 1 })],
+      good: [budgetExample({ enabled: true, maxUnavailable: 1 })],
     },
   },
   {
@@ -50,7 +50,12 @@ export const budgetValues: readonly Rule[] = [
     docs: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/'],
     check(context) {
       const configured = read.map(context.values, path)['unhealthyPodEvictionPolicy']
-      if (budgetOf(context) === null || configured === undefined || configured === null || configured === '')
+      if (
+        budgetLimits(context) === null ||
+        configured === undefined ||
+        configured === null ||
+        configured === ''
+      )
         return []
       const host = minorOf(context.cluster.kubeVersion)
       const isKnown = configured === 'IfHealthyBudget' || configured === 'AlwaysAllow'
@@ -70,9 +75,9 @@ export const budgetValues: readonly Rule[] = [
     },
     examples: {
       bad: [
-        withBudget({ enabled: true, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'Never' }),
+        budgetExample({ enabled: true, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'Never' }),
         {
-          ...withBudget({
+          ...budgetExample({
             enabled: true,
             maxUnavailable: 1,
             unhealthyPodEvictionPolicy: 'AlwaysAllow',
@@ -81,13 +86,13 @@ export const budgetValues: readonly Rule[] = [
         },
       ],
       good: [
-        withBudget({
+        budgetExample({
           enabled: true,
           maxUnavailable: 1,
           unhealthyPodEvictionPolicy: 'AlwaysAllow',
         }),
         {
-          ...withBudget({ enabled: true, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' }),
+          ...budgetExample({ enabled: true, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' }),
           cluster: { kubeVersion: '1.27' },
         },
       ],
@@ -120,10 +125,10 @@ export const budgetValues: readonly Rule[] = [
     },
     examples: {
       bad: [
-        withBudget({ enabled: true, spec: { minAvailable: 2 } }),
-        withBudget({ enabled: true, spec: {} }),
+        budgetExample({ enabled: true, spec: { minAvailable: 2 } }),
+        budgetExample({ enabled: true, spec: {} }),
       ],
-      good: [withBudget({ enabled: true, minAvailable: 2 })],
+      good: [budgetExample({ enabled: true, minAvailable: 2 })],
     },
   },
   {
@@ -148,9 +153,9 @@ export const budgetValues: readonly Rule[] = [
     },
     examples: {
       bad: [
-        withBudget({ enabled: true, maxUnavailable: 1 }),
-        withBudget({ enabled: true, spec: { minAvailable: 2 } }),
-        withBudget({ enabled: false }),
+        budgetExample({ enabled: true, maxUnavailable: 1 }),
+        budgetExample({ enabled: true, spec: { minAvailable: 2 } }),
+        budgetExample({ enabled: false }),
       ],
       good: [{}],
     },
@@ -163,18 +168,18 @@ export const budgetValues: readonly Rule[] = [
     why: 'minAvailable and maxUnavailable take a whole number or a percentage.',
     docs: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/'],
     check(context) {
-      const budget = budgetOf(context)
+      const budget = budgetLimits(context)
       return budget ? [...invalid(budget.min, min), ...invalid(budget.max, max)] : []
     },
     examples: {
       bad: [
-        withBudget({ enabled: true, maxUnavailable: 'one' }),
-        withBudget({ enabled: true, minAvailable: -1 }),
+        budgetExample({ enabled: true, maxUnavailable: 'one' }),
+        budgetExample({ enabled: true, minAvailable: -1 }),
       ],
       good: [
-        withBudget({ enabled: true, maxUnavailable: '1' }),
-        withBudget({ enabled: true, minAvailable: '50%' }),
-        withBudget({ enabled: true, minAvailable: 0 }),
+        budgetExample({ enabled: true, maxUnavailable: '1' }),
+        budgetExample({ enabled: true, minAvailable: '50%' }),
+        budgetExample({ enabled: true, minAvailable: 0 }),
       ],
     },
   },

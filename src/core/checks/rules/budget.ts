@@ -23,7 +23,11 @@ export const oneAtATime = () =>
   fix.safe(t`Allow one eviction at a time`, editFix.unset(min), editFix.set(max, 1))
 
 const base = { backingStore: { etcd: { deploy: { enabled: true } } } }
-export function withBudget(podDisruptionBudget: JsonObject, replicas = 3, rest: JsonObject = base): Example {
+export function budgetExample(
+  podDisruptionBudget: JsonObject,
+  replicas = 3,
+  rest: JsonObject = base,
+): Example {
   const statefulSet = { highAvailability: { replicas } }
   return { overrides: { controlPlane: { ...rest, statefulSet, advanced: { podDisruptionBudget } } } }
 }
@@ -36,7 +40,7 @@ interface Budget {
 }
 
 /** The configured disruption budget; null if it is disabled, or has a `spec` key, which the schema rejects. */
-export function budgetOf({ values }: RuleContext): Budget | null {
+export function budgetLimits({ values }: RuleContext): Budget | null {
   const budget = read.map(values, path)
   if (budget['enabled'] !== true || Object.hasOwn(budget, 'spec')) return null
   return { min: limitOf(budget['minAvailable']), max: limitOf(budget['maxUnavailable']) }
@@ -67,14 +71,14 @@ export const budgetEffect: readonly Rule[] = [
     why: 'A disruption budget without minAvailable or maxUnavailable blocks every eviction, which also stalls the cluster autoscaler.',
     docs: [...docs, controller],
     check(context) {
-      const budget = budgetOf(context)
+      const budget = budgetLimits(context)
       if (!budget || budget.min !== undefined || budget.max !== undefined) return []
       const message = t`The disruption budget sets neither minAvailable nor maxUnavailable, so it blocks every eviction.`
       return [{ paths: [enabled, min, max], message, fix: oneAtATime() }]
     },
     examples: {
-      bad: [withBudget({ enabled: true }), withBudget({ enabled: true, maxUnavailable: '' })],
-      good: [withBudget({ enabled: true, maxUnavailable: 1 }), withBudget({ enabled: false })],
+      bad: [budgetExample({ enabled: true }), budgetExample({ enabled: true, maxUnavailable: '' })],
+      good: [budgetExample({ enabled: true, maxUnavailable: 1 }), budgetExample({ enabled: false })],
     },
   },
   {
@@ -87,7 +91,7 @@ export const budgetEffect: readonly Rule[] = [
     docs: ['etcd-io/website content/en/docs/v3.6/faq.md'],
     check(context) {
       const { store, replicas } = context.topology
-      const budget = budgetOf(context)
+      const budget = budgetLimits(context)
       if (!budget || store !== 'embedded-etcd' || replicas < 1) return []
       const tolerated = Math.floor((replicas - 1) / 2)
       const evicted = isSet(budget.max)
@@ -109,13 +113,13 @@ export const budgetEffect: readonly Rule[] = [
     },
     examples: {
       bad: [
-        withBudget({ enabled: true, maxUnavailable: 2 }, 3, embedded),
-        withBudget({ enabled: true, minAvailable: 1 }, 3, embedded),
-        withBudget({ enabled: true, maxUnavailable: 1 }, 1, embedded),
+        budgetExample({ enabled: true, maxUnavailable: 2 }, 3, embedded),
+        budgetExample({ enabled: true, minAvailable: 1 }, 3, embedded),
+        budgetExample({ enabled: true, maxUnavailable: 1 }, 1, embedded),
       ],
       good: [
-        withBudget({ enabled: true, maxUnavailable: 1 }, 3, embedded),
-        withBudget({ enabled: true, maxUnavailable: 2 }),
+        budgetExample({ enabled: true, maxUnavailable: 1 }, 3, embedded),
+        budgetExample({ enabled: true, maxUnavailable: 2 }),
       ],
     },
   },
@@ -128,7 +132,7 @@ export const budgetEffect: readonly Rule[] = [
     docs: [controller],
     check(context) {
       const { replicas } = context.topology
-      const amount = budgetOf(context)?.min
+      const amount = budgetLimits(context)?.min
       const needed = isSet(amount) ? podsOf(amount, replicas) : null
       if (needed === null || replicas < 1 || needed < replicas) return []
       const share = typeof amount === 'string' && amount.endsWith('%') ? ` (${amount})` : ''
@@ -137,14 +141,14 @@ export const budgetEffect: readonly Rule[] = [
     },
     examples: {
       bad: [
-        withBudget({ enabled: true, minAvailable: 3 }),
-        withBudget({ enabled: true, minAvailable: '67%' }),
-        withBudget({ enabled: true, minAvailable: '100%' }),
-        withBudget({ enabled: true, minAvailable: 1 }, 1),
+        budgetExample({ enabled: true, minAvailable: 3 }),
+        budgetExample({ enabled: true, minAvailable: '67%' }),
+        budgetExample({ enabled: true, minAvailable: '100%' }),
+        budgetExample({ enabled: true, minAvailable: 1 }, 1),
       ],
       good: [
-        withBudget({ enabled: true, minAvailable: 2 }),
-        withBudget({ enabled: true, minAvailable: '66%' }),
+        budgetExample({ enabled: true, minAvailable: 2 }),
+        budgetExample({ enabled: true, minAvailable: '66%' }),
       ],
     },
   },
@@ -176,7 +180,7 @@ export const budgetEffect: readonly Rule[] = [
         },
         { overrides: { controlPlane: { ...base, statefulSet: { highAvailability: { replicas: 2 } } } } },
       ],
-      good: [{}, { chart: '0.36', ...withBudget({ enabled: true, maxUnavailable: 1 }) }],
+      good: [{}, { chart: '0.36', ...budgetExample({ enabled: true, maxUnavailable: 1 }) }],
     },
   },
   {
@@ -188,7 +192,7 @@ export const budgetEffect: readonly Rule[] = [
     why: 'With minAvailable: 1, no node drain can evict the pod. With maxUnavailable: 1, every node drain can.',
     docs: ['loft-sh/vcluster issue 1466'],
     check(context) {
-      if (budgetOf(context) === null || context.topology.replicas !== 1) return []
+      if (budgetLimits(context) === null || context.topology.replicas !== 1) return []
       const message = t`With one control-plane pod, the disruption budget either blocks node drains or protects nothing.`
       return [
         {
@@ -199,8 +203,8 @@ export const budgetEffect: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [withBudget({ enabled: true, maxUnavailable: 1 }, 1)],
-      good: [withBudget({ enabled: true, maxUnavailable: 1 })],
+      bad: [budgetExample({ enabled: true, maxUnavailable: 1 }, 1)],
+      good: [budgetExample({ enabled: true, maxUnavailable: 1 })],
     },
   },
   {
@@ -211,7 +215,7 @@ export const budgetEffect: readonly Rule[] = [
     why: 'The chart treats 0 as "not set", and a disruption budget without a limit blocks every eviction.',
     docs,
     check(context) {
-      const budget = budgetOf(context)
+      const budget = budgetLimits(context)
       const zeros = [...(budget?.min === 0 ? [min] : []), ...(budget?.max === 0 ? [max] : [])]
       if (zeros.length === 0) return []
       const names = listed(zeros.map((zero) => zero.at(-1) ?? ''))
@@ -219,8 +223,11 @@ export const budgetEffect: readonly Rule[] = [
       return [{ paths: zeros, message, fix: oneAtATime() }]
     },
     examples: {
-      bad: [withBudget({ enabled: true, minAvailable: 0 }), withBudget({ enabled: true, maxUnavailable: 0 })],
-      good: [withBudget({ enabled: true, maxUnavailable: 1 })],
+      bad: [
+        budgetExample({ enabled: true, minAvailable: 0 }),
+        budgetExample({ enabled: true, maxUnavailable: 0 }),
+      ],
+      good: [budgetExample({ enabled: true, maxUnavailable: 1 })],
     },
   },
 ]
