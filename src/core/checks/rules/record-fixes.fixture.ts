@@ -11,10 +11,9 @@ type Run = (config: Config) => readonly Finding[]
 
 const header = '# Findings and fixes of the bad examples. Generated: see "Add a rule" in CONTRIBUTING.md.\n'
 
-/** The text of a `.fixes.txt` file: what the rules report for their bad examples, and what each fix changes. Null if none has a fix. */
-export function recordFixes(rules: readonly Rule[], run: Run): string | null {
+/** The text of a `.fixes.txt` file: what the rules report for their bad examples, and what each fix changes. */
+export function recordFixes(rules: readonly Rule[], run: Run): string {
   const found = rules.map((rule) => ({ id: rule.id, reports: reportsOf(rule, run) }))
-  if (!found.some(({ reports }) => reports.some(({ finding }) => finding.fix))) return null
   const sections = found.map(({ id, reports }) => {
     const entries = [...groupBy(reports, entryOf)].map(([entry, same]) => {
       const numbers = new Set(same.map(({ number }) => number))

@@ -197,10 +197,7 @@ suite('recorded fixes', () => {
   // The name contains the ids, so that `-t ID` also compares the record of that rule.
   for (const { record, exported } of modules)
     test(`of ${exported.map(({ id }) => id).join(', ')} are unchanged`, async () => {
-      const text = recordFixes(exported, quickRun)
-      if (text === null && !files.includes(record)) return
-      expect(text, `Delete ${record}: its module has no fixes`).not.toBeNull()
-      await expect(text).toMatchFileSnapshot(record)
+      await expect(recordFixes(exported, quickRun)).toMatchFileSnapshot(record)
     })
 
   test('belong to a module', () => {
