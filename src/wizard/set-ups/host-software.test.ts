@@ -90,7 +90,12 @@ test('the backup job needs a role although the control plane has a key', async (
   const { checks } = await install('eks', {
     'controlPlane.backingStore.etcd.deploy.enabled': true,
     'controlPlane.statefulSet.env': [{ name: 'AWS_ACCESS_KEY_ID', value: 'a' }],
-    'experimental.deploy.host.manifestsTemplate': backupJobManifest({ ...usualBackupJob, storage: 's3', bucket: 's3://saves', secret: '' }),
+    'experimental.deploy.host.manifestsTemplate': backupJobManifest({
+      ...usualBackupJob,
+      storage: 's3',
+      bucket: 's3://saves',
+      secret: '',
+    }),
   })
   expect(checks).toContain('snapshot-role/saves')
 })

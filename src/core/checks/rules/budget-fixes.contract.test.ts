@@ -7,11 +7,15 @@ import { get } from '../../text/values/tree.ts'
 import { fixesOf, quickFindings } from './examples.fixture.ts'
 import { rules } from './index.ts'
 
-const findingsOf = (config: Config, id: string) => quickFindings(config, rules).filter(({ rule }) => rule === id)
+const findingsOf = (config: Config, id: string) =>
+  quickFindings(config, rules).filter(({ rule }) => rule === id)
 
 const three = { highAvailability: { replicas: 3 } }
 const etcd = { deploy: { enabled: true, statefulSet: three } }
-const ownVolume = { volumeClaim: { enabled: false }, dataVolume: [{ name: 'data', persistentVolumeClaim: { claimName: 'own' } }] }
+const ownVolume = {
+  volumeClaim: { enabled: false },
+  dataVolume: [{ name: 'data', persistentVolumeClaim: { claimName: 'own' } }],
+}
 
 test.each<[string, JsonObject]>([
   ['datavolume-replicas', { backingStore: { etcd }, statefulSet: { ...three, persistence: ownVolume } }],
@@ -35,7 +39,10 @@ test.each([
   ['{{ .Release.Name }}-etcd-backup', true],
 ])('beside a budget with the name %s, one for etcd is offered: %s', (name, isOffered) => {
   const manifestsTemplate = `apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: ${name}\nspec: {}\n`
-  const overrides = { controlPlane: { backingStore: { etcd } }, experimental: { deploy: { host: { manifestsTemplate } } } }
+  const overrides = {
+    controlPlane: { backingStore: { etcd } },
+    experimental: { deploy: { host: { manifestsTemplate } } },
+  }
   const found = findingsOf({ ...defaultConfig, overrides }, 'etcd-no-pdb')
   expect(found.map(({ fix }) => fix !== undefined)).toEqual([isOffered])
 })

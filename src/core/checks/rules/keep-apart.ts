@@ -66,7 +66,8 @@ export function scaleUpEdits(
 
 /** Adds a disruption budget for etcd, unless there is one, or another with its name. */
 export const etcdBudgetEdits = ({ values, release }: RuleContext): readonly Edit[] =>
-  hasHostBudget(values, 'vcluster-etcd') || hostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
+  hasHostBudget(values, 'vcluster-etcd') ||
+  hostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
     ? []
     : [addHostManifest(values, budgetManifest('vcluster-etcd'))]
 

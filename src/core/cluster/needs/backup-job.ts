@@ -28,7 +28,11 @@ export const backupJobChecks: ForFeature<HostCheck> = (values, config) => {
   const keys = { ...secretToCreate(secret, release.namespace, awsKeys), id: `secret/${secret}` }
   return [
     ...(parseDnsSubdomain(secret).ok ? [keys] : []),
-    ...cloudStorageChecks(values, { url: bucket, hasOwnServer: endpoint !== '', hasKey: secret !== '' }, config),
+    ...cloudStorageChecks(
+      values,
+      { url: bucket, hasOwnServer: endpoint !== '', hasKey: secret !== '' },
+      config,
+    ),
   ]
 }
 

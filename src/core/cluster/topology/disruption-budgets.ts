@@ -1,7 +1,7 @@
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { hostDocuments } from './host-manifests.ts'
+import { hostBudgets } from './host-manifests.ts'
 import { selects } from './selector.ts'
 import type { Workload } from './workloads.ts'
 
@@ -33,9 +33,7 @@ export function budgetOf(
     }
   }
   // Host manifests can be templates, so they are read as text.
-  const text = hostDocuments(effective).find(
-    (one) => hostBudget.test(one) && one.match(appLabel)?.[1] === labels['app'],
-  )
+  const text = hostBudgets(effective).find((one) => one.match(appLabel)?.[1] === labels['app'])
   if (text === undefined) return null
   const limit = (key: string): Json | undefined => {
     const found = new RegExp(`^\\s*${key}:\\s*["']?(\\d+%?)`, 'm').exec(text)?.[1]
@@ -45,7 +43,6 @@ export function budgetOf(
   return { name, healthy: healthyOf(limits, replicas) }
 }
 
-const hostBudget = /^\s*kind:\s*["']?PodDisruptionBudget["']?\s*$/m
 const appLabel = /^\s*app:\s*["']?([\w-]+)["']?\s*$/m
 
 /** Without a limit, no pod may be evicted. Percentages are rounded up (kubernetes pkg/controller/disruption). */

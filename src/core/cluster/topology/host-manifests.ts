@@ -10,7 +10,8 @@ export function hostDocuments(values: JsonObject): readonly string[] {
   )
 }
 
-const hostBudgets = (values: JsonObject): readonly string[] =>
+/** The disruption budgets in the host manifests, as text. */
+export const hostBudgets = (values: JsonObject): readonly string[] =>
   hostDocuments(values).filter((text) => /^\s*kind:\s*["']?PodDisruptionBudget["']?\s*$/m.test(text))
 
 /** The names of the disruption budgets in the host manifests. It also works for values that do not render. */
