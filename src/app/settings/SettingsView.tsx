@@ -14,9 +14,7 @@ import { SettingsTree } from './SettingsTree.tsx'
 import styles from './SettingsView.module.css'
 import type { FilterName } from './tree.ts'
 import { useSettingPath, type AddressedSetting } from './use-setting-path.ts'
-
-/** Frames to wait for a control that is still loading. */
-const maxFrames = 20
+import { whenRendered } from '../base/loading/when-rendered.ts'
 
 const selectors: Readonly<Record<Arrival, string>> = {
   heading: '#setting-name',
@@ -24,18 +22,17 @@ const selectors: Readonly<Record<Arrival, string>> = {
 }
 
 /** Focuses the control of a setting, or the heading if it has none or the heading is requested. */
-function focusSetting(arrival: Arrival, frames = maxFrames): void {
-  const target = document.querySelector<HTMLElement>(selectors[arrival])
-  const isComing =
-    document.querySelector('#setting [aria-busy]') !== null || !document.querySelector('#setting')
-  if (!target && arrival === 'control' && isComing && frames > 0) {
-    requestAnimationFrame(() => focusSetting(arrival, frames - 1))
-    return
-  }
-  const found = target ?? document.querySelector<HTMLElement>(selectors.heading)
-  found?.focus({ preventScroll: arrival === 'control' })
-  if (arrival === 'control') found?.scrollIntoView({ block: 'nearest' })
-}
+const focusSetting = (arrival: Arrival): void =>
+  whenRendered(() => {
+    const target = document.querySelector<HTMLElement>(selectors[arrival])
+    const isComing =
+      document.querySelector('#setting [aria-busy]') !== null || !document.querySelector('#setting')
+    if (!target && arrival === 'control' && isComing) return false
+    const found = target ?? document.querySelector<HTMLElement>(selectors.heading)
+    found?.focus({ preventScroll: arrival === 'control' })
+    if (arrival === 'control') found?.scrollIntoView({ block: 'nearest' })
+    return true
+  })
 
 const filters: readonly FilterName[] = ['all', 'changed', 'pro', 'deprecated']
 

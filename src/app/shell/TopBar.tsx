@@ -18,6 +18,7 @@ import { startOver } from '../base/state/starting-point.ts'
 import { current, subscribe, useWizard } from '../base/state/store.ts'
 import { messages, moreMessages } from './messages.ts'
 import styles from './TopBar.module.css'
+import { whenRendered } from '../base/loading/when-rendered.ts'
 
 /** How long a notice stays if nothing is edited, and how much longer while it is hovered or focused, in milliseconds. */
 const timeoutMs = 8000
@@ -84,21 +85,18 @@ function goAway(notice: Notice, place: HTMLElement | null): () => void {
 /** The current search results. */
 const found = (): NodeListOf<HTMLElement> => document.querySelectorAll('#search-results [role="option"]')
 
-/** Frames to wait for the results, which load with the first search. */
-const maxWaitFrames = 300
-
-/** Opens the selected result, once there are results for the text. */
-function openChosen(text: string, frames = maxWaitFrames): void {
-  if (useQuery.getState().text !== text || text === '') return
-  if (document.querySelector('#search-results'))
-    [...found()].find((option) => option.getAttribute('aria-selected') === 'true')?.click()
-  else if (frames > 0) requestAnimationFrame(() => openChosen(text, frames - 1))
+/** Opens the selected result. False while the results are loading. */
+function openChosen(): boolean {
+  if (useQuery.getState().text === '') return true
+  if (!document.querySelector('#search-results')) return false
+  document.querySelector<HTMLElement>('#search-results [aria-selected="true"]')?.click()
+  return true
 }
 
 const keys: Readonly<Record<string, (field: HTMLElement) => void>> = {
   ArrowDown: () => (useQuery.getState().text === '' ? search('') : moveSelection(1, found().length)),
   ArrowUp: () => moveSelection(-1, found().length),
-  Enter: () => openChosen(useQuery.getState().text),
+  Enter: () => whenRendered(openChosen),
   Escape: (field) => {
     field.blur()
     leaveSearch()

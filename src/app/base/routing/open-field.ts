@@ -5,6 +5,7 @@ import { reportLoadFailure } from '../loading/load-failure.ts'
 import type { ValueToCorrect } from '../state/unfinished.ts'
 import { go } from './route.ts'
 import { openSetting } from './setting-address.ts'
+import { whenRendered } from '../loading/when-rendered.ts'
 
 /** Open sections and the chosen tab, by the IDs of their questions. They keep their state as long as the page is open. */
 interface Opened {
@@ -43,7 +44,7 @@ export function openRow(step: string, anchor: string, fold: string | null = null
   go(step)
   if (fold !== null) setFold(fold, true)
   // The tab that is being replaced may have a field with the same anchor.
-  requestAnimationFrame(() => focusRow(anchor, maxFrames))
+  requestAnimationFrame(() => whenRendered(() => focusRow(anchor)))
 }
 
 function openPlace(path: Path, place: FieldPlace | null): void {
@@ -55,19 +56,14 @@ function openPlace(path: Path, place: FieldPlace | null): void {
   openRow(place.step, place.anchor, place.question)
 }
 
-/** Frames to wait for a field that is still loading. */
-const maxFrames = 60
-
 /** Prefer inputs; use buttons only if there are no inputs. */
 const controls = ['input:checked, input:not([type=radio]), select, textarea', 'input, button']
 
-function focusRow(anchor: string, frames: number): void {
+function focusRow(anchor: string): boolean {
   const row = document.querySelector<HTMLElement>(`[data-path="${CSS.escape(anchor)}"]`)
   const target = row && controls.map((one) => row.querySelector<HTMLElement>(one)).find((one) => one !== null)
-  if (!row || !target) {
-    if (frames > 0) requestAnimationFrame(() => focusRow(anchor, frames - 1))
-    return
-  }
+  if (!row || !target) return false
   row.scrollIntoView({ block: 'center' })
   target.focus({ preventScroll: true })
+  return true
 }
