@@ -100,7 +100,7 @@ const afterPaintChunks = [
     priority: 1,
     test: /src\/core\/(derive|chart\/load-version|chart\/render\/templates\/index)\.ts$/,
   },
-  { name: 'output', test: /src\/app\/(output\/ValuesPane|import\/DropZone)\.tsx$/ },
+  { name: 'output', test: /src\/app\/(output\/ValuesPane|import\/(DropHint|take-files))\.tsx?$/ },
   { name: 'form', test: /src\/app\/(form\/StepPage|start\/Problems)\.tsx$/ },
 ]
 

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { faultsIn, looks } from './looks.ts'
@@ -28,8 +29,7 @@ test('imports files dropped anywhere, but not text of the page or drops onto a d
   await wizard.open('start')
   const file: [string, string] = ['app.yaml', read('argo-values-text.yaml')]
   const hint = page.getByText('Drop it here')
-  // The page starts listening once it is idle.
-  await expect.poll(() => drag(wizard, 'dragover', { file })).toBe(true)
+  expect(await drag(wizard, 'dragover', { file })).toBe(true)
   await expect(hint).toBeVisible()
   await drag(wizard, 'dragleave', { file })
   await expect(hint).toBeHidden()
@@ -59,4 +59,14 @@ test('imports files dropped anywhere, but not text of the page or drops onto a d
     expect(await faultsIn(page, { within: 'main' }), `${width}`).toEqual([])
     await expectFit(page)
   }
+})
+
+test('a file is imported even if it is dropped before the import has loaded', async ({ wizard, page }) => {
+  const gate = new EventTarget()
+  const dropped = once(gate, 'drop')
+  await page.route('**/output-*.js', (route) => dropped.then(() => route.continue()))
+  await wizard.open()
+  expect(await drag(wizard, 'drop', { file: ['app.yaml', read('argo-values-text.yaml')] })).toBe(true)
+  gate.dispatchEvent(new Event('drop'))
+  await expect(wizard.heading).toHaveText('Changes to "team-b-vc"')
 })

@@ -52,24 +52,6 @@ const nothing = { rejection: null, failure: null, found: null }
 /** The text being imported. It is kept while the user looks at other views. */
 export const useReading = create<Reading>()(() => ({ text: '', listed: [], ...unasked, ...nothing }))
 
-const isEditable = (target: EventTarget | null): boolean =>
-  target instanceof HTMLElement &&
-  (target.isContentEditable || target.matches('input, textarea, [role="textbox"]'))
-
-/**
- * Whether the page handles a drop or paste: always for files, and for external text unless it targets a text field. `isInside`: the text
- * comes from this page.
- */
-export function handlesTransfer(
-  data: DataTransfer | null,
-  target: EventTarget | null,
-  isInside: boolean,
-): boolean {
-  const types = data?.types ?? []
-  if (types.includes('Files')) return true
-  return types.includes('text/plain') && !isInside && !isEditable(target)
-}
-
 async function outcomeOf({ text, chart, distro, release }: Reading): Promise<Partial<Reading>> {
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = {

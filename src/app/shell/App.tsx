@@ -4,6 +4,7 @@ import { Splitter } from '../../ui/Splitter.tsx'
 import { StatusRegion, VisuallyHidden } from '../../ui/Text.tsx'
 import { steps } from '../../wizard/steps/index.ts'
 import { FormStep } from '../form/form-engine.ts'
+import { DropZone } from '../import/DropZone.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { useNarrow, outputLimits, useOutputSize } from '../base/state/output-view.ts'
@@ -18,7 +19,7 @@ import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import styles from './App.module.css'
 import { Dialogs } from './Dialogs.tsx'
-import { lazyAfterPaint, busy, lazyWithPreload, reportFirstPaint } from '../base/loading/first-paint.tsx'
+import { busy, lazyWithPreload, reportFirstPaint } from '../base/loading/first-paint.tsx'
 import { messages } from './messages.ts'
 import { Page } from '../base/components/Page.tsx'
 import { redo, undo } from '../base/state/dispatch.ts'
@@ -71,7 +72,6 @@ function useShortcuts(): void {
   }, [])
 }
 
-const DropZone = lazyAfterPaint(() => import('../import/DropZone.tsx'))
 const Clusters = lazyWithPreload(() => import('../clusters/Clusters.tsx'))
 const Findings = lazyWithPreload(() => import('../findings/Findings.tsx'))
 const Install = lazyWithPreload(() => import('../install/Install.tsx'))
@@ -155,9 +155,7 @@ export function App({ onShown }: AppProps): React.JSX.Element {
           </LazyPart>
         </main>
       )}
-      <LazyPart quiet>
-        <DropZone />
-      </LazyPart>
+      <DropZone />
     </div>
   )
 }

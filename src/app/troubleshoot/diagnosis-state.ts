@@ -10,6 +10,7 @@ import type {
   Unknown,
 } from '../../diagnosis/index.ts'
 import { decodeFile, equals, installerOf, isInstallerAssumed, statedRelease } from '../../core/index.ts'
+import type { Dropped } from '../base/state/dropped.ts'
 import { current } from '../base/state/store.ts'
 import { newConfig } from '../base/state/support.ts'
 import { askDiagnosis } from './ask-diagnosis.ts'
@@ -279,10 +280,9 @@ export function refresh(): void {
 const maxBytes = 20 * 1024 * 1024
 
 /** Reads what was dropped, or pasted outside the text field. */
-export const take = (data: DataTransfer): void => {
-  const [file] = data.files
+export const take = ({ files: [file], text }: Dropped): void => {
   if (file) void takeFile(file)
-  else add(data.getData('text/plain'))
+  else add(text)
 }
 
 /** The first text is read; later ones are added to it. */

@@ -21,12 +21,6 @@ const maxFiles = 3000
 /** Whether a file is a packed chart. Everything else is imported as values. */
 export const isPackage = ({ name }: File): boolean => /\.(tgz|tar\.gz)$/.test(name)
 
-/** The dropped folders. Must be called synchronously, because the browser empties the transfer afterwards. */
-export const droppedFolders = (data: DataTransfer): readonly FileSystemDirectoryEntry[] =>
-  [...data.items]
-    .map((item) => item.webkitGetAsEntry())
-    .filter((entry): entry is FileSystemDirectoryEntry => entry?.isDirectory === true)
-
 /** Whether a folder is a chart, and not one with files that install vCluster. */
 export const isChart = async (folder: FileSystemDirectoryEntry): Promise<boolean> =>
   (await folderEntries(folder)).some(({ name }) => name === 'Chart.yaml')

@@ -1,6 +1,13 @@
 import { go } from '../routing/route.ts'
 
-type Read = (data: DataTransfer) => void
+/** The content of a drop or paste. */
+export interface Dropped {
+  readonly files: readonly File[]
+  readonly folders: readonly FileSystemDirectoryEntry[]
+  readonly text: string
+}
+
+type Read = (dropped: Dropped) => void
 
 let reader: Read | null = null
 
@@ -28,4 +35,22 @@ export function takeHanded(): string {
   const text = handed
   handed = ''
   return text
+}
+
+const isEditable = (target: EventTarget | null): boolean =>
+  target instanceof HTMLElement &&
+  (target.isContentEditable || target.matches('input, textarea, [role="textbox"]'))
+
+/**
+ * Whether the page handles a drop or paste: always for files, and for external text unless it targets a text field. `isInside`: the text
+ * comes from this page.
+ */
+export function handlesTransfer(
+  data: DataTransfer | null,
+  target: EventTarget | null,
+  isInside: boolean,
+): boolean {
+  const types = data?.types ?? []
+  if (types.includes('Files')) return true
+  return types.includes('text/plain') && !isInside && !isEditable(target)
 }

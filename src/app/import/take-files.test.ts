@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readFile } from './DropZone.tsx'
+import { readFile } from './take-files.ts'
 
 const maxBytes = 1_048_576
 

@@ -1,0 +1,21 @@
+import { Icon } from '../../ui/Icon.tsx'
+import styles from './DropHint.module.css'
+import { messages } from './import-session.ts'
+
+/** Covers the page while something is dragged over it. */
+export default function DropHint(): React.JSX.Element {
+  return (
+    <div ref={show} popover="manual" className={styles['hint']} aria-hidden="true">
+      <div className={styles['words']}>
+        <Icon name="import" size={28} />
+        <b>{messages.dropHere()}</b>
+        <span>{messages.dropLead()}</span>
+      </div>
+    </div>
+  )
+}
+
+/** A popover is shown above all other elements. */
+function show(hint: HTMLElement | null): void {
+  hint?.showPopover()
+}

@@ -1,0 +1,74 @@
+import { decodeFile } from '../../core/index.ts'
+import { languageId } from '../../i18n/index.ts'
+import { type Dropped, droppedReader } from '../base/state/dropped.ts'
+import { openDialog } from '../base/state/open-dialog.ts'
+import { isChart, isPackage, takePackage } from '../base/loading/take-package.ts'
+import { readImportSource, type ImportSource, messages } from './import-session.ts'
+import { areMany, importFiles, openFolders } from './many-files.ts'
+
+/** Size limit of an import: 1 MiB, as for drafts and in the core. */
+const maxBytes = 1_048_576
+
+/** The text of a file with normalised line endings. Null if the bytes are not text. */
+const decodeText = (bytes: Uint8Array): string | null =>
+  decodeFile(bytes)?.text.replaceAll(/\r\n?/g, '\n') ?? null
+
+/** Always one decimal, even if it is zero. */
+const tenths = { minimumFractionDigits: 1, maximumFractionDigits: 1, useGrouping: false } as const
+
+const reject = (message: string): ImportSource => ({ ok: false, message })
+
+/** Reads a selected or dropped file. Returns an error message if it is too large, not text or unreadable. */
+export async function readFile(file: File): Promise<ImportSource> {
+  if (file.size > maxBytes) {
+    const size = (file.size / maxBytes).toLocaleString(languageId(), tenths)
+    return reject(messages.fileTooLarge(file.name, size))
+  }
+  try {
+    const text = decodeText(new Uint8Array(await file.arrayBuffer()))
+    return text === null ? reject(messages.noTextFile(file.name)) : { ok: true, text }
+  } catch {
+    // A directory, or a file that was deleted or locked: the browser does not tell which.
+    return reject(messages.unreadableFile(file.name))
+  }
+}
+
+/** Reads dropped or pasted text. Null if there is none. */
+function sourceOf(text: string): ImportSource | null {
+  if (text.trim() === '') return null
+  return text.length > maxBytes
+    ? { ok: false, message: messages.textTooLong() }
+    : { ok: true, text: text.replaceAll(/\r\n?/g, '\n') }
+}
+
+/** The rules of a team, instead of values. */
+const isTeamFile = ({ name }: File): boolean => name === 'vcluster-wizard.yaml' || name === 'standard.yaml'
+
+async function openTeamFile(file: File): Promise<void> {
+  const { takeTeamFile } = await import('../base/state/take-team.ts')
+  await takeTeamFile(file)
+  openDialog({ name: 'team' })
+}
+
+/** Opens chosen or dropped files: a chart, the rules of a team, or virtual clusters. */
+export async function takeFiles(files: readonly File[]): Promise<void> {
+  const chart = files.find(isPackage)
+  if (chart) return takePackage(chart)
+  if (areMany(files)) return importFiles(files)
+  const [file] = files
+  if (!file) return
+  return isTeamFile(file) ? openTeamFile(file) : readImportSource(await readFile(file))
+}
+
+/** Opens what was dropped or pasted, unless the current view reads it itself. */
+export async function takeDropped(dropped: Dropped): Promise<void> {
+  const { files, folders, text } = dropped
+  const [folder] = folders
+  if (folder)
+    return folders.length === 1 && (await isChart(folder)) ? takePackage(folder) : openFolders(folders)
+  const read = droppedReader()
+  if (read && !files.some(isPackage)) return read(dropped)
+  if (files.length > 0) return takeFiles(files)
+  const source = sourceOf(text)
+  if (source) readImportSource(source)
+}
