@@ -1,5 +1,51 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { redact, redactText } from './redact.ts'
+import { parse } from 'yaml'
+import { hideSecrets, listSecrets, redact, redactText } from './redact.ts'
+
+const marked = parse(readFileSync(new URL('marked-texts.yaml', import.meta.url), 'utf8'))
+
+test.each(Object.entries<readonly string[]>(marked))(
+  'replaces exactly the marked secrets: %s',
+  (_, texts) => {
+    for (const text of texts)
+      expect.soft(redactText(text.replaceAll(/[«»]/g, ''))).toBe(text.replaceAll(/«[^»]*»/g, 'REPLACE-ME'))
+  },
+)
+
+test('a secret of the values is also replaced where nothing marks it, unless it may be a name', () => {
+  const values = {
+    password: 'Abcd1234',
+    token: 'cluster-1.ab',
+    pw: 'Abc1234',
+    pass: 'postgres',
+    apiKey: 'Abcd1234-b',
+    psk: 'short',
+  }
+  const copies = Object.values(values).join(' ')
+  expect(redact({ ...values, copies }).values['copies']).toBe(
+    'REPLACE-ME cluster-1.ab Abc1234 postgres REPLACE-ME short',
+  )
+  expect(hideSecrets(`${copies} postgrey`, [values])).toBe(`${'REPLACE-ME '.repeat(5)}short postgrey`)
+  expect([listSecrets(values), listSecrets('a token=b c')]).toEqual([Object.values(values), ['b']])
+})
+
+test('each omission has its reason, and a number is a secret only where it cannot be a setting', () => {
+  const values = {
+    maxTokens: 5,
+    token: 5,
+    env: [{ name: 'API_KEY', value: 5 }],
+    args: ['--token', 'a', '--token=a', 'token=a', 'http://a:b@c', 'a?sig=b', '-----BEGIN PRIVATE KEY-----'],
+    stringData: { a: 5 },
+  }
+  expect(
+    redact(values)
+      .omitted.map(({ reason }) => reason)
+      .join(', '),
+  ).toBe(
+    'name says secret, environment variable, flag, flag, name says secret, password in an address, token, private key, data of a Secret',
+  )
+})
 
 test.each([
   ['password: "!abc" # ours', 'password: "REPLACE-ME" # ours'],

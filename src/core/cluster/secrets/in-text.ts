@@ -15,7 +15,7 @@ import { type ClassifiedScalar, classifyScalars } from './walk.ts'
 /** How often a text may be embedded in another. Below that, only patterns apply. */
 const deepest = 8
 /** Structure can only reveal a secret if one of these occurs in it. */
-const hint = /pass|pw|psk|pat\b|token|secret|cred|key|auth|salt|docker|data|dsn|db.?ur|:\/\/|@/i
+const hint = /pass|pw|psk|pat\b|token|secret|cred|key|auth|salt|docker|data|dsn|db.?ur|:\/\/|@|\\u/i
 
 /** The secrets of a scalar of the values or of a text: all of it, a part of an address, or what is embedded in it. */
 export function secretsOfScalar(
@@ -196,9 +196,14 @@ function inDisabledLines(text: string, comments: readonly Extent[]): SecretSpan[
       while ((lines[next]?.end ?? Infinity) <= span.start) next++
       const line = lines[next]
       if (!line || span.start < line.start) return []
-      return [
-        { ...span, end: Math.min(span.end, line.start + text.slice(line.start, line.end).trimEnd().length) },
-      ]
+      // A line that is indented further continues the value.
+      let last = next
+      while ((lines[last + 1]?.start ?? Infinity) < span.end) last++
+      return lines.slice(next, last + 1).map(({ start, end }) => ({
+        ...span,
+        start: Math.max(span.start, start + text.slice(start, end).search(/[^#\s]/)),
+        end: Math.min(span.end, start + text.slice(start, end).trimEnd().length),
+      }))
     })
   })
 }

@@ -36,7 +36,7 @@ const shapes: readonly (readonly [SecretReason, RegExp])[] = [
   ['token', /[?&](?:sig|signature|x-amz-signature|x-goog-signature)=([^\s&"'`]+)/gi],
   ['token', /\bauthorization\\?["']?[:=] ?\\?["']?(?:bearer|basic|token|apikey) +([^\s"'`\\]+)/gi],
   ['token', /\b(?:[Bb]earer|[Bb]asic) {1,5}["']?(?![A-Z]?[a-z.-]+(?![\w.~+/=-]))([\w.~+/=-]{12,})/g],
-  ['token', /hooks\.slack\.com\/services\/([\w/]+)/g],
+  ['token', /hooks\.slack\.com\/services\/([\w/-]+)/g],
   // A bootstrap token of Kubernetes, and the join token of k3s.
   ['token', /(?<![\w.-])(?=[a-z\d.]{0,22}\d)([a-z\d]{6}\.[a-z\d]{16})(?![\w-]|\.\w)/g],
   ['token', /\b(K10[\da-f]{64}::[^\s"'`]+)/g],
