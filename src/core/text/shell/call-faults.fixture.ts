@@ -37,14 +37,22 @@ const verbOf = (program: string, words: readonly string[]): string | undefined =
 function optionFault(word: string, known: readonly string[], dashes: number): string | null {
   const [, lead = '', name = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(word) ?? []
   if (lead.length !== dashes) return `${word} has ${lead.length} dashes`
-  if (known.includes(`${name}=`) || known.includes(`${name}?`))
-    return value === undefined ? `${word} has no value` : null
+  if (known.includes(`${name}=`) || known.includes(`${name}?`)) return value ? null : `${word} has no value`
   if (!known.includes(name)) return `${word} does not exist`
   return value === undefined || value === 'true' || value === 'false' ? null : `${word} is a switch`
 }
 
 /** Workloads and Services own what Kubernetes deletes with them. */
 const owner = /^(?:statefulset|deployment|service)\//
+
+/** Without `--timeout`, kubectl waits for only 30 seconds. */
+const neededOptions: Readonly<Record<string, readonly string[]>> = {
+  wait: ['--for', '--timeout'],
+  run: ['--image'],
+  scale: ['--replicas'],
+  patch: ['--patch'],
+  create: ['--filename'],
+}
 
 /** Faults of kubectl calls that its options do not show. */
 function kubectlFaults(
@@ -54,6 +62,8 @@ function kubectlFaults(
 ): readonly string[] {
   const hasSelector = options.some((one) => one.startsWith('--selector='))
   return [
+    ...(neededOptions[verb] ?? []).filter((name) => !option(options, name)).map((name) => `needs ${name}`),
+    ...(words.includes('') ? ['an empty word'] : []),
     ...(hasSelector && words.some((word) => word.includes('/')) ? ['a selector next to a name'] : []),
     ...(verb === 'delete' && words.some((word) => owner.test(word)) && !options.includes('--cascade=orphan')
       ? ['deletes what the object owns']
@@ -62,7 +72,8 @@ function kubectlFaults(
 }
 
 /** Programs whose arguments are not in the table. */
-export const unchecked = 'openssl cat rm sh ls df base64 bash uname scp sysctl tee mv chmod gzip'.split(' ')
+export const unchecked =
+  'openssl cat rm sh ls df base64 bash uname scp sysctl tee mv chmod gzip rclone'.split(' ')
 
 /** Why the tool would reject a call, or do something else than it says; empty if it is right. */
 export function callFaults({ program, args }: Pick<Call, 'program' | 'args'>): readonly string[] {
@@ -110,7 +121,7 @@ const mention = new RegExp(`(["“„]?)\\b(${programs.join('|')}) ([^"“”\`;
 export function commandFaults(text: string): readonly string[] {
   return [...text.matchAll(mention)].flatMap(([, quote, program = '', rest = '']) => {
     const args = rest
-      .replaceAll(/\.(?= |$)/g, '')
+      .replaceAll(/(?<!=)\.(?= |$)/g, '')
       .split(/\s+/)
       .filter((word) => word !== '')
     const words = args.filter((word) => !word.startsWith('-'))

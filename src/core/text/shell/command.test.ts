@@ -1,8 +1,8 @@
 import fc from 'fast-check'
-import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { callFaults } from './call-faults.fixture.ts'
 import { commandText, expanded, inlineCommand, inner, into, shellQuote } from './command.ts'
+import { execFileSync } from '../../../child-process.setup.ts'
 
 test.each([
   ['arguments', commandText('kubectl get', 'pods'), 'kubectl get pods'],

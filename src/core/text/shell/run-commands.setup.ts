@@ -1,9 +1,9 @@
-import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Call, unchecked } from './call-faults.fixture.ts'
 import tools from './tools.json' with { type: 'json' }
+import { execFileSync } from '../../../child-process.setup.ts'
 
 const programs = [...Object.keys(tools), ...unchecked]
 
@@ -14,6 +14,7 @@ export const leader = 'some-leader'
 const outputs: Readonly<Record<string, string>> = {
   kubectl: `${leader}-external-vcluster-controller`,
   vcluster: 'Completed',
+  base64: 'e30K',
   gzip: '-- Dump completed',
 }
 
@@ -67,7 +68,7 @@ export function runGroups(
     ...commands,
   ].join('\n')
   try {
-    execFileSync('/bin/sh', { cwd: folder, input: script, stdio: ['pipe', 'pipe', 'pipe'] })
+    execFileSync('/bin/sh', { cwd: folder, input: script, stdio: ['pipe', 'pipe', 'pipe'], timeout: 20_000 })
     const words = readFileSync(join(folder, 'calls'), 'utf8').split('\0')
     const calls: Call[][] = []
     for (let at = 0; at < words.length - 1; at += Number(words[at]) + 3) {

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { commandText, expanded } from './command.ts'
 import { isPasteable, powershellText, readingInput, scriptText, usingVariable } from './script.ts'
+import { execFileSync } from '../../../child-process.setup.ts'
 
 const run = (script: string): string => execFileSync('/bin/sh', { input: script, encoding: 'utf8' })
 

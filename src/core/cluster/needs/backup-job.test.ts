@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { type BackupJob, backupJobManifest, usualBackupJob } from '../../chart/facts/backup-job.ts'
+import { defaultConfig } from '../../config.ts'
+import { runCommands } from '../../text/shell/run-commands.setup.ts'
+import { backupJobChecks, backupJobSteps } from './backup-job.ts'
+
+const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, platform: 'eks' as const } }
+const withJob = (job: Partial<BackupJob>) => ({
+  experimental: { deploy: { host: { manifestsTemplate: backupJobManifest({ ...usualBackupJob, ...job }) } } },
+})
+
+test('a job for a volume needs its claim first, and is tried on the host cluster', () => {
+  const [call] = runCommands(backupJobChecks(withJob({}), config).map(({ help }) => help?.text ?? ''))
+  expect(call?.args).toEqual(['create', '--filename=-', '--namespace=vcluster-my-vcluster'])
+  expect(JSON.parse(call?.input ?? '')).toMatchObject({
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'my-vcluster-backups' },
+  })
+  expect(backupJobSteps(withJob({}), config)).toMatchObject([
+    { isInside: false, commands: expect.arrayContaining([expect.stringContaining('create job')]) },
+  ])
+  expect([...backupJobChecks({}, config), ...backupJobSteps({}, config)]).toEqual([])
+})
+
+test.each([
+  [{}, [/bucket/, /role/]],
+  [{ secret: 'keys' }, [/^secret\/keys$/, /bucket/]],
+  [{ secret: 'keys', endpoint: 'http://minio' }, [/^secret\/keys$/]],
+])('a job for S3 with %j needs %s', (job, needs) => {
+  const checks = backupJobChecks(withJob({ storage: 's3', bucket: 's3://company', ...job }), config)
+  expect(checks.map(({ id }) => id)).toEqual(needs.map((id) => expect.stringMatching(id)))
+})

@@ -1,0 +1,131 @@
+import { load } from 'js-yaml'
+import { describe, expect, test } from 'vitest'
+import type { JsonObject } from '../../text/json.ts'
+import { scratchMachine } from '../../text/shell/scratch-machine.setup.ts'
+import { probe } from './index.ts'
+import { previews, written } from './written.fixture.ts'
+
+const withHost = (domain: string) => ({ 'controlPlane.ingress.host': `${probe.name}.${domain}` })
+const hosted = withHost('example.com')
+
+const firstFile = (values: JsonObject, target: string, repository = previews.repository): string =>
+  written(target, { ...previews, repository }, values).files[0]?.text ?? ''
+
+interface Job {
+  readonly if: string
+  readonly steps: readonly { uses?: string; run?: string; env?: Record<string, string> }[]
+}
+
+describe.each([
+  [
+    'helm',
+    /^helm upgrade --install pr-7 .*--version=0.36.1 .*--create-namespace .*--reset-values/m,
+    'helm uninstall',
+  ],
+  ['vcluster', /^vcluster create pr-7 .*--chart-version=0.36.1 .*--upgrade/m, 'vcluster delete'],
+])('the workflow for %s', (target, install, uninstall) => {
+  const text = firstFile(hosted, target)
+  const filled = text
+    .replaceAll('${{ github.event.pull_request.number }}', '7')
+    .replaceAll('${{ secrets.HOST_KUBECONFIG }}', 'host')
+  const { jobs, env } = load(filled) as {
+    jobs: Record<'create' | 'remove', Job>
+    env: Record<string, string>
+  }
+
+  /** Runs the steps until one fails, without the download of the CLI. */
+  function runJob({ steps }: Job, variables = {}) {
+    const machine = scratchMachine({ 'temp/': '' }, { helm: ':', vcluster: ':', kubectl: ':' })
+    const calls = []
+    for (const step of steps.filter(({ run }) => run && !run.includes('curl'))) {
+      const result = machine.run(`set -e\n${step.run}`, {
+        RUNNER_TEMP: 'temp',
+        GITHUB_ENV: 'env',
+        ...env,
+        ...step.env,
+        ...variables,
+      })
+      calls.push(...result.calls)
+      if (!result.ok) break
+    }
+    return { ...machine, calls }
+  }
+
+  test('uses only the number of a pull request, and no expression in a command', () => {
+    expect(new Set(text.match(/(?<=\$\{\{ )github\S+/g))).toEqual(
+      new Set(['github.event.pull_request.number']),
+    )
+    const { create, remove } = (load(text) as { jobs: typeof jobs }).jobs
+    for (const { run = '' } of [...create.steps, ...remove.steps]) expect(run).not.toContain('${{')
+  })
+
+  test('skips forks', () => {
+    for (const job of Object.values(jobs))
+      expect(job.if).toContain('&& github.event.pull_request.head.repo.full_name == github.repository &&')
+  })
+
+  test('gives each pull request its own host name, and keeps the kubeconfig private', () => {
+    const { calls, files, permissions } = runJob(jobs.create)
+    expect(calls[0]).toMatch(install)
+    expect(calls[0]).toContain('--values=vclusters/values.yaml --values=temp/own.yaml')
+    expect(calls[1]).toMatch(/^vcluster connect pr-7 .* -- kubectl get namespaces$/)
+    expect(load(files()['temp/own.yaml'] ?? '')).toEqual({
+      controlPlane: { ingress: { host: 'pr-7.example.com' } },
+    })
+    expect(permissions('temp/kubeconfig')).toBe('600')
+  })
+
+  test('downloads the CLI for the jobs that use it', () => {
+    const downloads = Object.values(jobs).map(({ steps }) =>
+      steps.some(({ run }) => /v0.36.1\/vcluster-linux/.test(run ?? '')),
+    )
+    expect(downloads).toEqual([true, target === 'vcluster'])
+  })
+
+  test('needs no second values file if no value contains the name', () => {
+    expect(firstFile({}, target).match(/--values=\S+/g)).toEqual(['--values=vclusters/values.yaml'])
+  })
+
+  test('deletes only its own namespace, only on the given host cluster, and without checking out any code', () => {
+    expect(runJob(jobs.remove).calls).toEqual([
+      expect.stringContaining(`${uninstall} pr-7 --namespace=vcluster-pr-7 --ignore-not-found`),
+      'kubectl delete namespace vcluster-pr-7 --ignore-not-found',
+    ])
+    expect(runJob(jobs.remove, { HOST_KUBECONFIG: '' }).calls).toEqual([])
+    expect(jobs.remove.steps.filter(({ uses }) => uses)).toEqual([])
+  })
+})
+
+test.each([
+  ['helm', "${{ '${{' }}x}}"],
+  ['argocd', '${{ "{{" }}x}}'],
+])('%s does not evaluate braces in a value', (target, escaped) => {
+  expect(firstFile(withHost('example.com/${{x}}'), target)).toContain(escaped)
+})
+
+test.each([
+  ['https://github.com/acme/platform.git', {}],
+  ['git@github.com:acme/platform', {}],
+  ['https://git.example:8443/acme/platform/', { api: 'https://git.example:8443/' }],
+])('Argo CD follows labelled pull requests of %s, and owns their namespaces', (repository, api) => {
+  const github = { owner: 'acme', repo: 'platform', labels: ['preview'], tokenRef: expect.anything(), ...api }
+  const text = firstFile(hosted, 'argocd', repository)
+  const namespace = 'vcluster-pr-{{ .number }}'
+  const sources = [{}, { targetRevision: 'HEAD', path: 'vclusters/namespace', kustomize: { namespace } }]
+  expect(load(text)).toHaveProperty('spec.generators.0.pullRequest.github', github)
+  expect(load(text)).toMatchObject({ spec: { template: { spec: { sources, destination: { namespace } } } } })
+  expect(new Set(text.match(/\{\{.*?\}\}/g))).toEqual(new Set(['{{ .number }}']))
+})
+
+test('Argo CD syncs a pull request by itself, with a Namespace that it deletes in the end', () => {
+  const { texts, notes } = written('argocd', previews)
+  expect(load(texts['vclusters/applicationset.yaml'] ?? '')).toHaveProperty(
+    'spec.template.spec.syncPolicy.automated.prune',
+    true,
+  )
+  expect(load(texts['vclusters/namespace/kustomization.yaml'] ?? '')).toHaveProperty('resources', [
+    'namespace.yaml',
+  ])
+  expect(load(texts['vclusters/namespace/namespace.yaml'] ?? '')).toHaveProperty('kind', 'Namespace')
+  expect([texts['vclusters/values.yaml'], notes]).toEqual(['{}\n', []])
+})

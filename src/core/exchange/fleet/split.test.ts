@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { probe, splitValues } from './split.ts'
+
+const release = { name: 'shop' }
+const term = (name: string, more = {}) => ({
+  labelSelector: { matchLabels: { app: 'etcd', release: name } },
+  ...more,
+})
+
+test('a setting with the name belongs to each virtual cluster, and a list stays whole', () => {
+  const values = {
+    a: { hosts: ['x', probe.name], size: 1, none: {} },
+    b: { [probe.name]: { on: true } },
+    c: null,
+  }
+  const { shared, ownFor } = splitValues(values, release)
+  expect(shared).toEqual({ a: { size: 1, none: {} }, c: null })
+  expect(ownFor('$&')).toEqual({ a: { hosts: ['x', '$&'] }, b: { '$&': { on: true } } })
+})
+
+test('a selector loses the name only if it cannot match another release', () => {
+  const wide = (name: string) => ({
+    listed: [term(name, { namespaces: ['a'] })],
+    all: [term(name, { namespaceSelector: {} })],
+  })
+  const others = [term('other'), { labelSelector: {} }]
+  const { shared, ownFor } = splitValues({ own: [term(probe.name)], others, ...wide(probe.name) }, release)
+  const labelSelector = {
+    matchLabels: { app: 'etcd' },
+    matchExpressions: [{ key: 'release', operator: 'Exists' }],
+  }
+  expect(shared).toEqual({ own: [{ labelSelector }], others })
+  const tier = { key: 'tier', operator: 'Exists' }
+  const narrow = { labelSelector: { ...term(probe.name).labelSelector, matchExpressions: [tier] } }
+  expect(splitValues(narrow, release).shared).toHaveProperty('labelSelector.matchExpressions.0', tier)
+  expect(ownFor('blue')).toEqual(wide('blue'))
+})

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest'
+import type { Fleet } from '../../config.ts'
+import { scriptOf, scriptText } from '../../text/shell/script.ts'
+import type { InstallStep } from '../targets/install-step.ts'
+import { fleetSteps, probe } from './index.ts'
+import { previews, twoTeams, written } from './written.fixture.ts'
+
+const step = (id: string, commands = `${id} ${probe.name}`): InstallStep => ({
+  id,
+  title: id,
+  note: `For ${probe.name}.`,
+  result: 'ok',
+  readsFiles: false,
+  script: scriptOf(commands, 'posix'),
+})
+const stepsFor = (fleet: Fleet, ...single: readonly InstallStep[]) =>
+  fleetSteps(fleet, written('helm', fleet), single, 'posix')
+
+test('each virtual cluster is checked and prepared, and the files replace the installation', () => {
+  const ids = ['check', 'prepare', 'licence', 'commit', 'install', 'join', 'see', 'deploy', 'connect']
+  const steps = stepsFor(twoTeams, ...ids.map((id) => step(id)))
+  expect(steps.map(({ script, result, readsFiles }) => [scriptText(script), result, readsFiles])).toEqual([
+    ['check blue\ncheck red', 'ok', false],
+    ['prepare blue\nprepare red', 'ok', false],
+    ['licence blue\nlicence red', 'ok', false],
+    [expect.stringMatching(/^git add vclusters\ngit commit --message='\w.*\ngit push$/), '', true],
+    ['sh vclusters/apply.sh', '', false],
+    ['see blue\nsee red', 'ok, in each namespace', false],
+    ['deploy blue\ndeploy red', 'ok', false],
+    ['connect blue', 'ok', false],
+  ])
+  expect([steps[0]?.note, steps.at(-1)?.note]).toEqual([
+    'For NAME.',
+    'For blue. The others work in the same way.',
+  ])
+  expect(stepsFor({ ...twoTeams, names: ['blue'] }, step('install'), step('connect')).at(-1)?.note).toBe(
+    'For blue.',
+  )
+})
+
+test('a command without the name runs once, and one of several lines stays whole, also in a remedy', () => {
+  const check = step('check', `once\nread |\nwrite \\\n${probe.name} &&\nend`)
+  const remedies = [{ title: probe.name, alternatives: [{ script: check.script }] }] as never
+  const script = scriptOf('once\nread |\nwrite \\\nblue &&\nend\nread |\nwrite \\\nred &&\nend', 'posix')
+  expect(stepsFor(twoTeams, { ...check, remedies }, step('install'))[0]).toMatchObject({
+    script,
+    remedies: [{ title: 'NAME', alternatives: [{ script }] }],
+  })
+})
+
+test('pull requests warn of what each namespace needs, and commit no other workflow', () => {
+  const steps = stepsFor(
+    previews,
+    step('check'),
+    step('mirror', 'once'),
+    step('prepare'),
+    step('install'),
+    step('connect'),
+  )
+  expect(steps.map(({ id }) => id)).toEqual(['check', 'mirror', 'prepare', 'commit', 'access', 'see'])
+  expect(
+    steps.filter(({ note }) => note.includes('Every pull request needs')).map(({ script }) => script.before),
+  ).toEqual(['prepare pr-1'])
+  expect(steps[3]?.script.before).toContain('git add .github/workflows/vcluster.yaml vclusters\n')
+})

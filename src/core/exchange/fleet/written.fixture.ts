@@ -1,0 +1,24 @@
+import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { defaultConfig, type Fleet } from '../../config.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { writeFleet } from './index.ts'
+
+export const twoTeams: Fleet = {
+  kind: 'several',
+  names: ['blue', 'red'],
+  repository: 'https://github.com/acme/platform.git',
+}
+export const previews: Fleet = { ...twoTeams, kind: 'pull-requests', names: [] }
+
+/** What a tool gets for these values, which have paths as keys. */
+export function written(target: string, fleet: Fleet, values: JsonObject = {}) {
+  const probed = nestedValues(values)
+  const config = { ...defaultConfig, overrides: probed }
+  const output = writeFleet(target, { fleet, config, catalog: { chartVersion: '0.36.1' }, text: '', probed })
+  if (typeof output === 'string') throw new Error(output)
+  return {
+    ...output,
+    texts: Object.fromEntries(output.files.map(({ name, text }) => [name, text])),
+    commands: output.steps.flatMap(({ commands }) => commands).join('\n'),
+  }
+}

@@ -1,0 +1,148 @@
+import { describe, expect, test } from 'vitest'
+import { type BackupJob, backupJobManifest, usualBackupJob } from '../../../chart/facts/backup-job.ts'
+import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { shellQuote } from '../../../text/shell/command.ts'
+import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
+import { get, pathOf, read } from '../../../text/values/tree.ts'
+import { chaptersOf, storePrograms } from './stand-ins.fixture.ts'
+
+async function scheduled(job: Partial<BackupJob>) {
+  const chapters = await chaptersOf(
+    nestedValues({
+      'controlPlane.backingStore.etcd.deploy': {
+        enabled: true,
+        statefulSet: { highAvailability: { replicas: 3 } },
+      },
+      'experimental.deploy.host.manifestsTemplate': backupJobManifest({
+        ...usualBackupJob,
+        keep: '3',
+        ...job,
+      }),
+    }),
+  )
+  const cronJob = chapters.view.manifests.find(({ object }) => object?.['kind'] === 'CronJob')?.object ?? {}
+  const pod = read.map(cronJob, pathOf('spec.jobTemplate.spec.template.spec'))
+  // The first container only provides the shell.
+  const containers = [...read.maps(pod, ['initContainers']).slice(1), ...read.maps(pod, ['containers'])]
+  const steps = containers.map((container) => {
+    const variables = (get(container, ['env']) as { name: string; value: string }[])
+      .filter(({ name }) => name !== 'PATH')
+      .map(({ name, value }) => `export ${name}=${shellQuote(value)};`)
+    return `(${variables.join(' ')} sh ${(get(container, ['command']) as string[]).slice(1).map(shellQuote).join(' ')})`
+  })
+  return { ...chapters, pod, job: `rooted rm -rf /scratch; rooted mkdir /scratch; ${steps.join(' && ')}` }
+}
+
+const ofDays = (...days: readonly string[]): Texts =>
+  Object.fromEntries(
+    days.map((day) => [`shop-202701${day}-030000.db`, day === '10' ? 'data' : `data of ${day}`]),
+  )
+const foreign = {
+  'notes.txt': 'mine',
+  'my-shop-20200101-030000.db': 'mine',
+  'shop-2-20200101-030000.db': 'mine',
+  'shop-20200101-030000.db.keep': 'mine',
+}
+const earlier = { ...foreign, ...ofDays('06', '07', '08', '09') }
+const afterwards = { ...foreign, ...ofDays('08', '09', '10') }
+
+describe.each([
+  ['backups', { storage: 'volume' }],
+  ['s3/company/etcd/team', { storage: 's3', bucket: 's3://company/etcd/' }],
+] as const)('the job that writes to %s', (folder, settings) => {
+  function withBackups(files: Texts, more: Texts = {}) {
+    const placed = Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text])
+    const given = {
+      'usr/local/bin/etcdutl': '',
+      'home/': '',
+      [`${folder}/`]: '',
+      ...Object.fromEntries(placed),
+    }
+    return scratchMachine(given, { ...storePrograms, ...more })
+  }
+
+  test.each([
+    ['stores the first backup', '3', {}, ofDays('10')],
+    ['deletes only the oldest of its own backups', '3', earlier, afterwards],
+    ['keeps the new backup although a wrong clock dated others later', '1', ofDays('11', '12'), ofDays('10')],
+  ])('%s', async (_, keep, before, after) => {
+    const machine = withBackups(before)
+    const { job } = await scheduled({ ...settings, keep })
+    expect(machine.run(job)).toMatchObject({ ok: true, out: 'Backup: shop-20270110-030000.db\n' })
+    expect(machine.files(folder)).toEqual(after)
+  })
+
+  test('asks the next member if one is down', async () => {
+    const machine = withBackups(earlier)
+    machine.run((await scheduled(settings)).job, { DOWN: 'shop-etcd-0' })
+    expect(machine.files(folder)).toEqual(afterwards)
+  })
+
+  test.each<[string, Texts, Texts?]>([
+    ['no member answers', { DOWN: 'shop' }],
+    ['the snapshot is damaged', { DATA: 'noise' }],
+    ['the copy is damaged', { NOISE: '?' }, { cp: 'echo noise > "$2"' }],
+  ])('fails and changes no backup if %s', async (_, variables, programs) => {
+    const machine = withBackups(earlier, programs)
+    expect(machine.run((await scheduled(settings)).job, variables).ok).toBe(false)
+    expect({ ...machine.files(folder), '.partial': undefined }).toEqual(earlier)
+  })
+
+  test('deletes nothing without a new backup, whichever command fails, and recovers in the next run', async () => {
+    const { job } = await scheduled(settings)
+    for (const FAILING of withBackups(earlier).run(job).calls) {
+      const machine = withBackups(earlier)
+      const isStored = machine.run(job, { FAILING }).ok || 'shop-20270110-030000.db' in machine.files(folder)
+      expect(machine.files(folder), `after ${FAILING}`).toMatchObject(isStored ? afterwards : earlier)
+      machine.run(job)
+      expect(machine.files(folder), `again after ${FAILING}`).toEqual(afterwards)
+    }
+  })
+
+  test('has backups that the runbook lists and downloads, without overwriting a file after an error', async () => {
+    const [list = '', , download = ''] = (await scheduled(settings)).restore.commands
+    const machine = withBackups({ ...ofDays('09'), empty: '' })
+    const [, BACKUP = ''] = machine.run(list).out.split('\n')
+    machine.run('cd home; printf mine | tee empty missing')
+    const results = [BACKUP, 'empty', 'missing'].map(
+      (name) => machine.run(`cd home; ${download}`, { BACKUP: name }).ok,
+    )
+    expect(results).toEqual([true, false, false])
+    expect(machine.files('home')).toEqual({ ...ofDays('09'), empty: 'mine', missing: 'mine' })
+    expect(machine.permissions(`home/${BACKUP}`)).toBe('600')
+  })
+
+  test('lends its access to a reader that needs neither etcd nor its certificates', async () => {
+    const { restore, pod } = await scheduled(settings)
+    const calls = withBackups({})
+      .run(restore.commands[0] ?? '')
+      .calls.filter((call) => call.startsWith('kubectl'))
+    expect(calls.map((call) => call.split(' ')[1])).toEqual(['delete', 'run', 'wait', 'exec', 'delete'])
+    const { metadata, spec } = JSON.parse(/\{.*\}/.exec(calls[1] ?? '')?.[0] ?? '')
+    const [store] = read.maps(pod, ['containers'])
+    expect(calls[0]).toContain('delete pod/shop-backup-reader --ignore-not-found')
+    expect(spec.containers[0].image).toContain(settings.storage === 's3' ? 'rclone' : 'busybox')
+    expect(restore.script).toMatch(/run shop-etcd-restore[^|]*--image=docker.io\/library\/busybox/)
+    expect(read.maps(store, ['volumeMounts']).map(({ name }) => name)).toEqual(
+      read.maps(spec, ['volumes']).map(({ name }) => name),
+    )
+    expect(metadata.labels.release).toBe('shop')
+    expect(spec).toEqual({
+      ...pod,
+      initContainers: undefined,
+      terminationGracePeriodSeconds: 1,
+      containers: [{ ...store, command: ['sleep', expect.stringMatching(/^\d+$/)] }],
+      volumes: read.maps(pod, ['volumes']).filter(({ name }) => name !== 'pki'),
+    })
+  })
+})
+
+test('the trial replaces the last one, starts the CronJob, and waits for it', async () => {
+  const { backUp } = await scheduled({})
+  expect(scratchMachine({}, storePrograms).run(backUp.commands.slice(0, 2).join('\n')).calls).toEqual([
+    expect.stringMatching(/get cronjob\/shop-backup .*lastSuccessfulTime/),
+    'kubectl delete job/shop-backup-trial --ignore-not-found --namespace=team',
+    'kubectl create job shop-backup-trial --from=cronjob/shop-backup --namespace=team',
+    expect.stringMatching(/wait job\/shop-backup-trial --for=condition=Complete --timeout=\d+m/),
+  ])
+})

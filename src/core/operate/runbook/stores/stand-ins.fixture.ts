@@ -1,0 +1,64 @@
+import type { Patch } from '../../../config.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { runbookCase } from '../runbook-case.fixture.ts'
+import { runbook } from '../runbook.ts'
+import { sampleValues } from '../sample-values.fixture.ts'
+import type { RunbookBlock } from '../write.ts'
+
+/**
+ * For `scratchMachine`. A store contains `$DATA`, and only a backup that begins with "data" is intact. Buckets are folders in `/s3`. A pod
+ * with the claim of an etcd member sees the folder with the name of that claim.
+ */
+export const storePrograms = {
+  etcdctl: `
+    case "$*" in *"--endpoints=https://\${DOWN:-none}"*) return 1 ;; esac
+    while [ "\${1#--}" != "$1" ]; do shift; done
+    case "$1 $2" in
+      'snapshot save') printf '%s' "\${DATA:-data}" | rooted tee "$3" >/dev/null ;;
+      'member list') echo "$MEMBER_LIST" ;;
+      'endpoint health' | 'endpoint status' | 'member remove' | 'member add') ;;
+      *) return 1 ;;
+    esac`,
+  etcdutl: `
+    to_=$(option --data-dir "$@")
+    [ "$1 $2" = 'snapshot restore' ] && rooted grep -q ^data "$3" && rooted mkdir "$to_" "$to_/member" && rooted cp "$3" "$to_/member/db"`,
+  rclone: `
+    case $1 in
+      copyto) to_=/s3/\${3#:s3:}; rooted mkdir -p "\${to_%/*}" && rooted cp "$2" "$to_" && printf '%s' "\${NOISE:-}" >> "$ROOT$to_" ;;
+      cat) rooted cat "/s3/\${2#:s3:}" ;;
+      lsf) rooted ls "/s3/\${2#:s3:}" ;;
+      deletefile) rooted rm "/s3/\${2#:s3:}" ;;
+      *) return 1 ;;
+    esac`,
+  kubectl: `
+    case $1 in
+      run) pod_=$*; case $pod_ in *'"claimName":"data-'*) pod_=\${pod_#*'"claimName":"'}; pod_=/\${pod_%%'"'*} ;; *) pod_= ;; esac ;;
+      cp) rooted cp -R "$2" "$pod_\${3#*:}" ;;
+      exec) while [ "$1" != -- ]; do shift; done; shift; (ROOT=$ROOT\${pod_:-}; "$@") ;;
+      create) [ "$2" = job ] || real cat ;;
+    esac`,
+  helm: `[ "$1 $2" = 'get values' ] && [ "$(option --output "$@")" = yaml ] && echo 'sync: {}'`,
+  vcluster: `[ "$2" != get ] || if [ "\${DATA:-data}" = data ]; then echo Completed; else echo Failed; fi`,
+  pg_dump: `[ "$(option --format "$@")" = custom ] && printf '%s' "\${DATA:-data}" > "$(option --file "$@")"`,
+  pg_restore: `for last_ do :; done; grep -q ^data "$last_" && case "$*" in *--dbname=*) real cp "$last_" database ;; esac`,
+  mysqldump: `echo "\${DATA:-data}"; [ -n "\${DATA:-}" ] || echo '-- Dump completed'`,
+  mysql: 'head -n 1 > database',
+}
+
+export const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =>
+  blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : []))
+
+/** The chapters "Back up" and "Restore" of the virtual cluster `shop`, with these values or a sample. */
+export async function chaptersOf(values: string | JsonObject, chart = '0.36', patch: Patch = {}) {
+  const overrides = typeof values === 'string' ? (sampleValues[values]?.[0] ?? {}) : values
+  const input = await runbookCase(chart, { overrides, release: { name: 'shop', namespace: 'team' } }, patch)
+  const { sections } = runbook(input)
+  const chapter = (name: string) => {
+    const blocks = sections.find(({ id }) => id === name)?.blocks ?? []
+    const words = blocks.map((block) =>
+      block.kind === 'command' ? block.note : 'text' in block && block.text,
+    )
+    return { commands: commandsIn(blocks), script: commandsIn(blocks).join('\n'), words: words.join('\n') }
+  }
+  return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore') }
+}

@@ -1,0 +1,106 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, onTestFinished } from 'vitest'
+import { spawnSync } from '../../../child-process.setup.ts'
+import { callFaults } from './call-faults.fixture.ts'
+
+export type Texts = Readonly<Record<string, string>>
+
+/** They really run, with absolute paths moved below `$ROOT`. */
+const filePrograms = 'cat cd chmod cmp cp ls mkdir mv rm tee'.split(' ')
+const textPrograms = 'awk basename dirname grep gzip head sed sort tail'.split(' ')
+
+/** Their stand-ins accept anything, so each call is compared with what the real program accepts. */
+const checked = /^(?:kubectl|helm|vcluster|etcdutl|pg_|mysql)/
+
+/** Names and times are the same in each run, so a call is known by its text. */
+const usualStandIns: Texts = {
+  ...Object.fromEntries(filePrograms.map((name) => [name, `rooted ${name} "$@"`])),
+  date: 'echo "$NOW"',
+  mktemp: 'real mkdir -m 700 ./work.1 && echo ./work.1',
+  sync: ':',
+  sleep: 'wait',
+  kill: ':',
+}
+
+/** Between the words of a recorded call. */
+const gap = '\u001F'
+
+/** Programs are functions, which start faster. No other program is on the PATH. */
+const preludeOf = (standIns: Texts): string => `
+real() { PATH=/usr/bin:/bin command "$@"; }
+rooted() {
+  for word_ do shift; case $word_ in /*) set -- "$@" "$ROOT$word_" ;; *) set -- "$@" "$word_" ;; esac; done
+  real "$@"
+}
+option() { key_=$1; shift; for word_ do case $word_ in "$key_"=*) printf '%s' "\${word_#*=}" ;; esac; done; }
+test() { rooted test "$@"; }
+sh() {
+  case $1 in
+    -*c) (flags=$1 text=$2; shift 2; /bin/sh "$flags" "$PRELUDE$text" "$@") ;;
+    *) sh -c "$(rooted cat "$1")" "$@" ;;
+  esac
+}
+${textPrograms.map((name) => `${name}() { real ${name} "$@"; }`).join('\n')}
+${Object.entries({ ...usualStandIns, ...standIns })
+  .map(
+    ([name, body]) =>
+      `${name}() {\nIFS='${gap}'; printf '%s\\0' "${name}${gap}$*" >&3; unset IFS\n[ "${name} $*" != "$FAILING" ] || return 1\n${body}\n}`,
+  )
+  .join('\n')}
+`
+
+/**
+ * A temporary folder in which printed scripts really create, move and delete files. It is their root and their current directory.
+ * @param standIns shell code in place of each program. It can use `rooted PROGRAM …`, and `option --NAME "$@"` for the value of an option.
+ */
+export function scratchMachine(given: Texts, standIns: Texts = {}) {
+  const root = mkdtempSync(join(tmpdir(), 'scratch-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  for (const [name, text] of Object.entries(given)) {
+    const isFolder = name.endsWith('/')
+    mkdirSync(join(root, isFolder ? name : dirname(name)), { recursive: true })
+    if (!isFolder) writeFileSync(join(root, name), text)
+  }
+  const prelude = preludeOf(standIns)
+  return {
+    /** The call whose text is in the variable `FAILING` fails. */
+    run(script: string, variables: Texts = {}) {
+      const { status, error, output } = spawnSync('/bin/sh', ['-c', prelude + script], {
+        cwd: root,
+        env: {
+          FAILING: '',
+          NOW: '20270110-030000',
+          ...variables,
+          PATH: '/nowhere',
+          ROOT: root,
+          PRELUDE: prelude,
+        },
+        stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+        encoding: 'utf8',
+        timeout: 20_000,
+      })
+      if (error) throw error
+      const [, out = '', err = '', calls = ''] = output.map((text) => text ?? '')
+      const words = calls
+        .split('\0')
+        .slice(0, -1)
+        .map((call) => call.split(gap))
+      expect(
+        words.flatMap(([program = '', ...args]) =>
+          checked.test(program) ? callFaults({ program, args }) : [],
+        ),
+      ).toEqual([])
+      return { ok: status === 0, out, err, calls: words.map((call) => call.join(' ')) }
+    },
+    /** The text of each file, by its path in the folder. */
+    files: (folder = ''): Texts =>
+      Object.fromEntries(
+        readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+          .filter((name) => statSync(join(root, folder, name)).isFile())
+          .map((name) => [name, readFileSync(join(root, folder, name), 'utf8')]),
+      ),
+    permissions: (file: string): string => (statSync(join(root, file)).mode & 0o777).toString(8),
+  }
+}
