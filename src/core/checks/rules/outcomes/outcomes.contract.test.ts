@@ -1,0 +1,139 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { apply } from '../../../apply.ts'
+import { budgetManifest } from '../../../chart/facts/disruption-budget.ts'
+import { paths } from '../../../cluster/topology/paths.ts'
+import type { Config } from '../../../config.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
+import { set, unset } from '../../../text/values/tree.ts'
+import { exampleConfig } from '../example-config.ts'
+import { fixesOf, quickFindings } from '../examples.fixture.ts'
+import { nodesIn } from '../host-nodes.ts'
+import { rules } from '../index.ts'
+
+/**
+ * The YAML files are written by hand, one for each step. A row is `[given, ...findings]`, so a row without findings is sound. `given` has
+ * settings by the short names below, `chart`, facts of the cluster such as `nodes`, the `running` settings, and the zones of `pasted` nodes.
+ */
+interface Expected {
+  readonly is?: string
+  /** Its settings, in order. */
+  readonly at?: string
+  /** A pattern for its title, its message and the titles of its fixes. */
+  readonly says?: string
+  readonly asks?: string
+  /** All that each fix changes in `given`, where null removes a setting. `safe` marks one that needs no confirmation. */
+  readonly fixes?: readonly JsonObject[]
+}
+
+const scheduling = [...paths.controlPlane, 'scheduling']
+const apart = [...scheduling, 'affinity', 'podAntiAffinity']
+const shortNames: Readonly<Record<string, Path>> = {
+  ...paths,
+  distro: ['controlPlane', 'distro'],
+  tag: [...paths.k8s, 'image', 'tag'],
+  sqlite: [...paths.embeddedDatabase, 'enabled'],
+  deployed: paths.deployedEtcdEnabled,
+  embedded: paths.embeddedEtcdEnabled,
+  external: paths.externalEtcdEnabled,
+  database: paths.externalDatabaseEnabled,
+  db: paths.externalDatabase,
+  members: paths.etcdReplicas,
+  budget: paths.podDisruptionBudget,
+  claim: paths.volumeClaim,
+  dns: [...paths.coredns, 'deployment'],
+  scheduling,
+  required: [...apart, 'requiredDuringSchedulingIgnoredDuringExecution'],
+  preferred: [...apart, 'preferredDuringSchedulingIgnoredDuringExecution'],
+  spread: [...scheduling, 'topologySpreadConstraints'],
+  registry: ['controlPlane', 'advanced', 'defaultImageRegistry'],
+}
+
+function pathOf(name: string): Path {
+  const [first = '', ...rest] = name.split('.')
+  return [...(shortNames[first] ?? [first]), ...rest]
+}
+
+const isFact = ([key]: readonly [string, unknown]): boolean =>
+  /^(?:intent|platform|kubeVersion|nodes|zones|tool)$/.test(key)
+
+function configOf({
+  chart = '0.36',
+  running,
+  pasted,
+  host,
+  namespace = 'team',
+  hostBudget,
+  ...given
+}: JsonObject): Config {
+  const overrides = Object.entries({
+    ...given,
+    ...(hostBudget && { hostManifestsTemplate: budgetManifest(hostBudget as never) }),
+  })
+    .filter((entry) => !isFact(entry))
+    .reduce<JsonObject>(
+      (all, [name, value]) => (value === null ? unset(all, pathOf(name)) : set(all, pathOf(name), value)),
+      {},
+    )
+  const previous = running ? { chart, values: configOf(running as JsonObject).overrides } : null
+  const cluster = {
+    previous,
+    confirmed: ['purpose'],
+    ...Object.fromEntries(Object.entries(given).filter(isFact)),
+  }
+  const facts = pasted ? { nodes: nodesIn(...(pasted as string[])) } : host
+  return exampleConfig({}, {
+    chart,
+    overrides,
+    cluster,
+    host: facts,
+    release: { name: 'my-shop', namespace },
+  } as never)
+}
+
+const resultOf = ({ chart, overrides, cluster }: Config) => ({ chart, overrides, nodes: cluster.nodes })
+
+const tables = readdirSync(import.meta.dirname)
+  .filter((file) => file.endsWith('.yaml'))
+  .flatMap((file) => {
+    const { shared: _, ...byRule } = parse(readFileSync(join(import.meta.dirname, file), 'utf8'), {
+      merge: true,
+      maxAliasCount: -1,
+    })
+    return Object.entries<readonly (readonly [JsonObject, ...Expected[]])[]>(byRule)
+  })
+
+test.each(tables)('%s has the expected outcomes', (id, rows) => {
+  for (const [given, ...expected] of rows) {
+    const config = configOf(given)
+    const found = quickFindings(
+      config,
+      rules.filter((rule) => rule.id === id),
+    )
+    const actual = found.map((one) => ({
+      is: one.severity,
+      at: one.field ?? one.paths.map((path) => path.join('.')).join(' '),
+      says: [one.title, one.message, ...fixesOf(one).map(({ title }) => title)].join(' '),
+      asks: one.fact,
+      fixes: fixesOf(one).map(({ kind, patch }) => ({
+        safe: kind === 'safe',
+        ...resultOf(apply(config, patch)),
+      })),
+    }))
+    const wanted = expected.map(({ at, says = '', fixes, ...rest }, index) => ({
+      ...actual[index],
+      ...rest,
+      ...(at !== undefined && { at: at.replaceAll(/\S+/g, (name) => pathOf(name).join('.')) }),
+      says: expect.stringMatching(says),
+      ...(fixes && {
+        fixes: fixes.map(({ safe = false, ...changes }) => ({
+          safe,
+          ...resultOf(configOf({ ...given, ...changes })),
+        })),
+      }),
+    }))
+    expect.soft(actual, `given ${JSON.stringify(given)}`).toEqual(wanted)
+  }
+})

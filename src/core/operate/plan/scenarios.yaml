@@ -1,0 +1,297 @@
+# Words that would mislead in another situation. A step may have them only if its entry does.
+conditional:
+  - Point of no return
+  - A rollback alone
+  - A rollback is a change
+  - does not support downgrades
+  - This is only for
+  - The rest of this step
+  - If the last backup
+  - has no backup
+  - NEW-NAMESPACE
+  - both keep running
+  - already recreated
+  - Upgrade at once
+  - rollout restart
+  - HOST_NAMESPACE
+  - VERSION=
+  - VALUES=
+  - vcluster upgrade
+  - Kubernetes goes from
+  - has these changes
+  - Use the new values
+  - to chart
+  - Undo the
+  - Revert the
+  - In all commands
+  - Skip this if your
+  - format before 0.20
+  - (optional)
+  - The chart was
+
+a change without downtime is checked, backed up, and can be rolled back:
+  change: rolling deployed
+  steps:
+    check: config current-context … helm history shop … --max=1 … get statefulset/shop-etcd deployment/shop … chart 0.36.1 without errors
+    back-up: etcdctl snapshot save
+    upgrade: helm upgrade shop … --values=values.yaml
+    roll-back: helm history shop … REVISION='NUMBER' helm rollback shop "$REVISION" … rollout status
+
+a volume is retained and expanded before its StatefulSet is deleted:
+  change: claim grows retention delete
+  steps:
+    <<: &sqlite {check, choose-the-time, cli: vcluster upgrade, back-up}
+    retain-claims: patch statefulset/shop --type=merge … "whenDeleted":"Retain" … get pvc/data-shop-0 … ownerReferences
+    expand-claims: patch pvc/data-shop-0 --patch='{"spec":{"resources":{"requests":{"storage":"9Gi"}}}}' … get pvc/data-shop-0
+    orphan-statefulset: delete statefulset/shop --cascade=orphan
+    upgrade:
+    finish-or-roll-back: or roll back at once … already recreated … helm rollback
+
+Flux is paused once, and only the StatefulSet of etcd is deleted:
+  change: etcd claim grows
+  installer: {tool: flux}
+  steps:
+    check:
+    back-up:
+    pause: flux suspend
+    expand-claims: volumes kubectl patch pvc/data-shop-etcd-0 … patch pvc/data-shop-etcd-2
+    orphan-statefulset: its pods kubectl delete statefulset/shop-etcd
+    upgrade: Change your file to chart 0.36.1. Use the new values … flux resume
+    finish-or-roll-back: already recreated … Revert the commit … The chart was 0.36.1.
+
+a failure half-way names the second control plane:
+  change: rejected change while the workload kind changes
+  steps:
+    check:
+    choose-the-time:
+    back-up:
+    orphan-service: delete service/shop --cascade=orphan … Upgrade at once
+    upgrade: helm upgrade … rollout restart
+    finish-or-roll-back: both keep running … already recreated
+
+the old etcd is deleted last, after the way back and the proof of the copy:
+  change: deployed to embedded flag members dropped
+  steps:
+    correct-1: 'replicas: 3'
+    check:
+    choose-the-time:
+    licence: create secret
+    snapshot-etcd: etcdctl snapshot save
+    upgrade: 'Point of no return: afterwards'
+    restore: upgrade to the new values, … VALUES='FILE' Replace FILE … helm install … NEW-NAMESPACE … "${VALUES:?}" … etcdutl snapshot restore
+    check-copied: logs pod/shop-0 --container=syncer
+    drop-flag: backingStore.etcd.embedded.migrateFromDeployedEtcd and controlPlane.backingStore.etcd.deploy … helm upgrade
+    delete-old-claims: wait pod --for=delete … delete pvc/data-shop-etcd-0 pvc/data-shop-etcd-1 pvc/data-shop-etcd-2
+
+an unsupported copy is tried elsewhere, and its backup needs a second virtual cluster:
+  change: sqlite to embedded
+  installer: {tool: flux}
+  input: {hasOwnFile: true, files: {all: [], wanted: shop.yaml}}
+  steps:
+    check:
+    choose-the-time:
+    licence:
+    cli: vcluster upgrade
+    back-up:
+    try-on-a-copy:
+    upgrade: Point of no return … Change shop.yaml to chart … Use the new values
+    restore: VALUES='FILE' Save the previous … helm install … NEW-NAMESPACE … vcluster upgrade … vcluster restore
+
+a database is dumped after the control plane has stopped, and Flux does not interfere:
+  change: db elsewhere
+  installer: {tool: flux}
+  steps:
+    check:
+    automation-off: automatic rollbacks Skip this if your
+    back-up:
+    pause:
+    move-data-first: --replicas=0 … dump
+    upgrade: Point of no return … to chart … Use the new values
+    restore: cannot be rolled back … A rollback alone … Revert the commits since … The chart was … replaces all data
+    automation-on: automatic rollbacks again
+
+Argo CD stops its syncs for manual steps:
+  change: etcd claim grows
+  installer: {tool: argo-cd, isAutomatic: true}
+  input: {hasOwnFile: true}
+  steps:
+    check: argocd app get
+    automation-off: automatic syncs … kubectl patch
+    back-up:
+    expand-claims:
+    orphan-statefulset:
+    upgrade: to chart … Use the new values
+    finish-or-roll-back: already recreated … Revert the … The chart was
+    automation-on: automatic syncs again … kubectl apply
+
+Argo CD keeps its syncs otherwise:
+  change: rolling deployed
+  installer: {tool: argo-cd, wrapper: vcluster}
+  steps: {check: Chart.lock, back-up, upgrade: raise the version of your chart … Use the new values, roll-back: Revert the … The chart was}
+
+a wrapper chart has its settings below its key, and unknown names are placeholders:
+  change: other user
+  installer: {wrapper: vcluster}
+  input: {unknown: [name, namespace]}
+  steps:
+    correct-1: vcluster.controlPlane.
+    check: In all commands, replace NAME, NAMESPACE with … replace CHART_FOLDER
+    <<: *sqlite
+    upgrade: dependency to 0.36.1. The values stay below vcluster. Use the new values
+    roll-back: Undo the last change … helm rollback
+
+new nodes are compared with the volumes:
+  change: other zones
+  steps: {check, check-host: kubectl get nodes, <<: *sqlite, check-zones: get persistentvolumes … nodeAffinity, upgrade, roll-back}
+
+another cluster domain restarts the workloads inside:
+  change: cluster domain
+  steps:
+    <<: &simple {<<: *sqlite, upgrade, roll-back}
+    recreate-tenant-pods: TENANT_NAMESPACE='default' vcluster connect … -- kubectl rollout restart deployment,statefulset,daemonset --namespace="$TENANT_NAMESPACE"
+
+copies are listed before they are deleted, and only those of this virtual cluster:
+  from: ['0.36', {sync.toHost.ingresses.enabled: true, sync.toHost.priorityClasses.enabled: true}]
+  to: ['0.36', {}]
+  steps:
+    <<: *simple
+    delete-copies: >-
+      get ingresses … delete ingresses --selector=vcluster.loft.sh/managed-by=shop --namespace=team
+      && kubectl delete priorityclasses --selector=vcluster.loft.sh/managed-by=team-x-shop
+
+copies in synced namespaces are deleted in one at a time:
+  from: ['0.36', {sync.toHost.ingresses.enabled: true, <<: &spread {sync.toHost.namespaces: {enabled: true, mappings: {byName: {a: b}}}}}]
+  to: ['0.36', *spread]
+  steps: {<<: *simple, delete-copies: HOST_NAMESPACE='NAME' … delete ingresses … --namespace="$HOST_NAMESPACE"}
+
+a harmless upgrade is rolled back first:
+  change: 035 to 036
+  steps:
+    <<: *sqlite
+    upgrade: Upgrade to 0.36 vcluster upgrade --version=v0.36.1
+    roll-back: does not support downgrades
+    restore: rollback does not help … The chart was 0.35.3. VALUES='FILE' … vcluster upgrade --version=v0.35.3 … helm upgrade … vcluster restore
+
+each point of no return gets a fresh backup:
+  from: ['0.33']
+  to: ['0.36']
+  steps:
+    <<: *sqlite
+    to-0.34: Upgrade to 0.34 vcluster upgrade
+    snapshot-0.35: fresh backup before 0.35 SNAPSHOTS=
+    to-0.35: 'Point of no return: after 0.35, only the backup leads back. Kubernetes goes from v1.35.0 to v1.36.0. CoreDNS restarts. vcluster upgrade'
+    upgrade: vcluster upgrade
+    roll-back: This is only for the upgrade to 0.34, 0.36. … does not support downgrades
+    restore: >-
+      A rollback alone … The chart was 0.33.4 before 0.34, 0.34.7 before 0.35. VERSION='CHART' … VALUES= … vcluster upgrade …
+      If the last backup was taken before 0.34: … vcluster restore … If the last backup was taken before 0.35: … Replace NAME … --driver=helm
+
+Terraform changes its own file for each version:
+  from: ['0.33', {controlPlane.backingStore.etcd.deploy.enabled: true}]
+  to: ['0.35']
+  installer: {tool: terraform}
+  input: {hasOwnFile: true}
+  steps:
+    check:
+    choose-the-time:
+    back-up:
+    to-0.34: Upgrade to 0.34 … Change your file to chart 0.34.7. terraform
+    snapshot-0.35:
+    upgrade: Upgrade to 0.35 Point of no return … Kubernetes goes from … to chart 0.35.3
+    roll-back: This is only for … does not support downgrades … Undo the last … The chart was 0.33.4. … terraform apply
+    restore: A rollback alone … Undo the changes of your files since
+
+a converted distribution and a later upgrade each have their own way back:
+  from: ['0.32', {controlPlane.distro.k3s.enabled: true}]
+  to: ['0.35', {}]
+  steps:
+    check:
+    choose-the-time:
+    cli: vcluster upgrade
+    snapshot:
+    to-0.32: Point of no return … k3s is converted
+    to-0.33: vcluster upgrade
+    to-0.34: vcluster upgrade
+    snapshot-0.35:
+    upgrade: Point of no return … Kubernetes goes from … vcluster upgrade
+    roll-back: This is only for … does not support downgrades
+    restore: If the last backup … VALUES= … NEW-NAMESPACE … vcluster upgrade … The rest of this step … A rollback alone … The chart was 0.34.7.
+
+values that a version on the way rejects get a file of their own:
+  from: ['0.35', {sync.toHost.volumeSnapshots.enabled: true, sync.toHost.volumeSnapshotContents.enabled: true}]
+  to: ['0.37']
+  installer: {tool: terraform}
+  steps:
+    <<: *sqlite
+    to-0.36: 'values-0.36.yaml has these changes: … off until 0.37. Change your file to chart 0.36.1. Use the values in values-0.36.yaml. vcluster upgrade'
+    upgrade: to chart … Use the new values. vcluster upgrade
+    roll-back: does not support downgrades … Undo the last change of your file, which brings back the previous chart and values. terraform
+    restore: Undo the changes … The chart was 0.35.3. vcluster upgrade
+
+Kubernetes is upgraded afterwards, if the reader wants:
+  from: ['0.36', {controlPlane.backingStore.etcd.deploy.enabled: true, controlPlane.distro.k8s.image.tag: v1.33.4}]
+  to: ['0.37']
+  installer: {tool: flux}
+  steps:
+    check:
+    choose-the-time:
+    back-up:
+    upgrade: to chart
+    roll-back: This is only for the upgrade to 0.37. … does not support downgrades … Revert the … The chart was
+    restore: A rollback alone … Revert the
+    automation-off-again: (optional) Skip this if your
+    snapshot-kubernetes-1.34: before Kubernetes 1.34 (optional)
+    kubernetes-1.34: 'Upgrade Kubernetes to 1.34 (optional) Point of no return … leads back. In your file, set controlPlane.distro.k8s.image.tag: v1.34'
+    snapshot-kubernetes-1.35: (optional)
+    kubernetes-1.35: (optional) Point of no return
+    snapshot-kubernetes-1.36: (optional)
+    kubernetes-1.36: (optional) Point of no return
+    automation-on-again: (optional)
+
+a release before 0.20 is converted first, and no restore leads back to it:
+  from: ['0.20']
+  to: ['0.20']
+  input: {isOld: true, migrated: [a is now b]}
+  steps:
+    change-file: values.yaml has them migrated
+    check: chart 0.19 or earlier
+    choose-the-time:
+    back-up:
+    to-0.20: Upgrade to 0.20 … format before 0.20, and values.yaml
+    roll-back: does not support downgrades
+
+private nodes are checked after Kubernetes has changed:
+  from: ['0.34', {privateNodes.enabled: true, controlPlane.service.spec.type: LoadBalancer}]
+  to: ['0.35']
+  steps:
+    <<: *sqlite
+    upgrade: Point of no return … vcluster upgrade
+    restore: A rollback alone … The chart was … VALUES= … vcluster upgrade
+    check-nodes: vcluster connect shop … -- kubectl get nodes
+
+Standalone replaces its program, and needs no CLI:
+  from: ['0.35', &standalone {controlPlane.standalone.enabled: true}]
+  to: ['0.36']
+  installer: {tool: standalone}
+  input: {unknown: [name, namespace]}
+  steps:
+    check: In all commands, replace NAME with … current-context … systemctl is-active … get nodes On a control-plane machine … vCluster 0.35.3
+    snapshot: Keep a copy … snapshot create
+    upgrade: values.yaml /etc/vcluster … v0.36.1/install-standalone.sh … is-active
+    roll-back: does not support downgrades … The chart was … VALUES= … v0.35.3/install-standalone.sh
+    restore: The chart was … VALUES= … restore
+
+Standalone only restarts for other values:
+  from: ['0.36', *standalone]
+  to: ['0.36', {<<: *standalone, telemetry.enabled: false}]
+  installer: {tool: standalone}
+  steps: {check, snapshot, upgrade: new values Apply the changed values … vcluster.yaml && systemctl restart, roll-back: The chart was … VALUES=}
+
+errors in the new values are fixed before anything runs:
+  from: ['0.36']
+  to: ['0.36', {controlPlane.service: {spec: {type: NodePort}, httpsNodePort: 443}}]
+  steps: {fix-errors: '443', <<: *simple}
+
+a harmful value is only corrected: {change: claim shrinks, input: {migrated: [a is now b]}, steps: {change-file: a is now b, correct-1: volumeClaim.size}}
+values that Helm rejects get no commands: {change: k3s kept 033, steps: {fix-values: k3s}}
+a change that would empty the virtual cluster gets no commands: {change: sqlite in pod any change, steps: {tenant-emptied: Do not make this change}}
