@@ -1,5 +1,6 @@
 import { defineConfig, type LaunchOptions } from '@playwright/test'
 import { fullBrowser, installedBrowser } from './scripts/find-browser.ts'
+import { isExhaustive } from './src/test-depth.setup.ts'
 
 /** The site is tested under a sub-path, as GitHub Pages serves it. */
 const base = '/vcluster-wizard/'
@@ -26,12 +27,12 @@ const launch = (executablePath: string | null): { launchOptions: LaunchOptions }
 /** Tests that block or record requests. They need the full browser, because the headless shell fetches no icons or manifest. */
 const networkTests = /@network/
 
-/** Skipped except in the nightly run, because it needs the output of `npm run package`. */
-const nightlyOnly = process.env['TEST_DEPTH'] === 'full' ? [] : ['package.spec.ts']
+/** Skipped except in the exhaustive tier, because it needs the output of `npm run package`. */
+const exhaustiveOnly = isExhaustive ? [] : ['package.spec.ts']
 
 export default defineConfig({
   testDir: 'e2e',
-  testIgnore: nightlyOnly,
+  testIgnore: exhaustiveOnly,
   fullyParallel: true,
   // The default is half of the cores.
   workers: '100%',

@@ -12,6 +12,8 @@ export default defineConfig({
     hookTimeout: 120_000,
     // The tests create many short-lived objects.
     execArgv: ['--max-semi-space-size=64'],
+    // Keeps compiled modules for the next run.
+    experimental: { fsModuleCache: true },
     // Failures show whole values.
     chaiConfig: { truncateThreshold: 1000 },
     benchmark: { include: ['src/**/*.bench.ts'] },

@@ -23,7 +23,7 @@ async function expectPlan({ page }: Wizard): Promise<void> {
     .toMatch(/^flux reconcile helmrelease team .*--namespace=tenants/)
 }
 
-test('paste a running configuration, revert a harmful change and copy the plan, with the keyboard only', async ({
+test('paste a running configuration, revert a harmful change and copy the plan, with the keyboard only @journey', async ({
   wizard,
   page,
 }) => {

@@ -60,7 +60,10 @@ controlPlane:
       replicas: 2   # two for now
 `
 
-test('text and form stay in sync, with one undo history and a stable cursor', async ({ wizard, page }) => {
+test('text and form stay in sync, with one undo history and a stable cursor @journey', async ({
+  wizard,
+  page,
+}) => {
   await write(page, text)
   await expect(replicas(wizard)).toHaveValue('2')
   await page.keyboard.press('ControlOrMeta+Home')

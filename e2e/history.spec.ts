@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { inflateRawSync } from 'node:zlib'
 import type { Locator, Page } from '@playwright/test'
-import { testDepth } from '../src/test-depth.setup.ts'
 import { expect, test, Wizard } from './page.ts'
 
 /** It looks like a name, so only its place can protect it. Its first two letters occur in no setting. */
@@ -9,7 +8,7 @@ const password = 'qz7w'
 const dataSource = 'controlPlane.backingStore.database.external.dataSource'
 
 /** Typing in Monaco fails with a simulated clock. */
-const isRealTime = (): boolean => testDepth === 'full' || test.info().title.includes('in the editor')
+const isRealTime = (): boolean => test.info().title.includes('in the editor')
 
 /** Longer than the page waits before it writes the next address. Where possible, its clock is advanced instead. */
 const pause = (page: Page): Promise<void> =>

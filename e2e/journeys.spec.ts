@@ -76,7 +76,7 @@ async function shareOf(page: Page, part: Locator): Promise<number> {
 test.describe('on a wide screen', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
-  test('gives the command for a highly available cluster on GKE in three clicks, without scrolling', async ({
+  test('gives the command for a highly available cluster on GKE in three clicks, without scrolling @journey', async ({
     wizard,
     page,
   }) => {
@@ -105,7 +105,10 @@ test.describe('on a wide screen', () => {
   })
 })
 
-test('fixes the guide’s example in a few clicks and keeps its comments', async ({ wizard, page }) => {
+test('fixes the guide’s example in a few clicks and keeps its comments @journey', async ({
+  wizard,
+  page,
+}) => {
   const visitor = new Visitor(page)
   await wizard.open()
   await visitor.preload(guide)
@@ -124,7 +127,7 @@ test('fixes the guide’s example in a few clicks and keeps its comments', async
   for (const comment of guide.match(/#.*/g) ?? []) expect(file).toContain(comment)
 })
 
-test('each mistake of the guide has a warning with its name, and a changed line', async ({
+test('each mistake of the guide has a warning with its name, and a changed line @journey', async ({
   wizard,
   page,
 }) => {
@@ -149,7 +152,7 @@ test('each mistake of the guide has a warning with its name, and a changed line'
   await expect(page.getByRole('main').getByRole('link', { name: '3 warnings' })).toBeVisible()
 })
 
-test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizard, page }) => {
+test('opens a HelmRelease, reports what would fail and fixes it @journey', async ({ wizard, page }) => {
   const visitor = new Visitor(page)
   await wizard.open()
   await visitor.preload(helmRelease)
@@ -164,7 +167,7 @@ test('opens a HelmRelease, reports what would fail and fixes it', async ({ wizar
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('creates a development cluster', async ({ wizard, page }) => {
+  test('creates a development cluster @journey', async ({ wizard, page }) => {
     const visitor = new Visitor(page)
     await wizard.open()
     await visitor.choose('EKS')
@@ -180,7 +183,7 @@ test.describe('on a phone', () => {
 
 const having = (kind: string, rest: object): unknown => expect.objectContaining({ kind, ...rest })
 
-test('gives a team what it needs behind a quota and network isolation, and its Ingresses can be reached', async ({
+test('gives a team what it needs behind a quota and network isolation, and its Ingresses can be reached @journey', async ({
   wizard,
   page,
 }) => {
@@ -223,7 +226,7 @@ test('gives a team what it needs behind a quota and network isolation, and its I
   )
 })
 
-test('the manifests follow the form, and a list leads to each object', async ({ wizard, page }) => {
+test('the manifests follow the form, and a list leads to each object @journey', async ({ wizard, page }) => {
   await wizard.open('high-availability')
   await wizard.whole()
   await wizard.tab(/^Manifests/)

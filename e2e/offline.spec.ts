@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test'
-import { testDepth } from '../src/test-depth.setup.ts'
 import { readdirSync } from 'node:fs'
 import { expect, test, Wizard } from './page.ts'
 import { serveFolder, type Served, type ServeOptions } from './serve-folder.ts'
@@ -89,7 +88,6 @@ test('a new version waits for the user, keeps the work, and does not affect othe
   page,
   context,
 }) => {
-  test.skip(testDepth !== 'full', 'It caches the whole site three times, so it runs at night.')
   test.slow()
   let lastRequest = 0
   context.on('request', () => void (lastRequest = Date.now()))

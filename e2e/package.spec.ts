@@ -1,10 +1,10 @@
 import { unzipSync } from 'fflate'
-import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Wizard } from './page.ts'
 import { serveFolder } from './serve-folder.ts'
+import { spawn, spawnSync } from '../src/child-process.setup.ts'
 
 /** Directory where `npm run package` created the zip. */
 const made = process.env['PACKAGE'] ?? '.tmp/package'

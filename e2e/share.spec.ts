@@ -40,7 +40,7 @@ async function expectNoViolations(page: Page): Promise<void> {
   expect(await faultsIn(page)).toEqual([])
 }
 
-test('the address bar has the configuration, but history and reloads keep the steps', async ({
+test('the address bar has the configuration, but history and reloads keep the steps @journey', async ({
   wizard,
   page,
   browser,

@@ -46,7 +46,7 @@ for (const [scheme, width] of looks)
     await expect(page.getByRole('textbox', { name: 'Paste what you see' })).toBeFocused()
   })
 
-test('a dropped log is read as an error and not opened as a file', async ({ wizard, page }) => {
+test('a dropped log is read as an error and not opened as a file @journey', async ({ wizard, page }) => {
   await wizard.open('broken')
   await expect(page.getByRole('textbox', { name: 'Paste what you see' })).toBeFocused()
   await page.evaluate((text) => {

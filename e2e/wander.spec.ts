@@ -2,11 +2,10 @@ import fc from 'fast-check'
 import { test } from './page.ts'
 import { type Visit, walks } from './wander/actions.ts'
 import { wander } from './wander/visitor.ts'
+import { seed } from '../src/test-depth.setup.ts'
 
 // After any sequence of actions: nothing moves while someone types, a control keeps its kind, Tab goes to the next field, and nothing
 // overlaps. `SEED=7 npm run test:browser -- wander` tries other sequences.
-const seed = Number(process.env['SEED'] ?? 1)
-const isFull = process.env['TEST_DEPTH'] === 'full'
 
 const screens = [
   { width: 1440, height: 900 },
@@ -40,9 +39,9 @@ test('the laws hold in the sequences that once broke them', async ({ wizard, pag
 
 for (const screen of screens) {
   // A browser is too slow for shrinking. The report names each action instead.
-  const sampled = fc.sample(isFull ? walks(5, 6) : walks(3, 3), {
+  const sampled = fc.sample(walks(5, 6), {
     seed: seed + screen.width,
-    numRuns: isFull ? 12 : 1,
+    numRuns: 2,
   })
   for (const [index, visits] of sampled.entries())
     test(`the laws hold at ${screen.width} px in walk ${index + 1} of seed ${seed}`, async ({

@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
+import { spawn } from '../src/child-process.setup.ts'
 
 /** A browser that Playwright cannot drive, because it did not build it. */
 export interface OtherBrowser {
@@ -51,7 +51,11 @@ export async function withBrowser(
   use: (session: Session) => Promise<void>,
 ): Promise<string> {
   // In a group of its own, because the driver may be the child of a virtual screen.
-  const driver = spawn(program, [...args, `--port=${port}`], { stdio: 'ignore', detached: true })
+  const driver = spawn(program, [...args, `--port=${port}`], {
+    stdio: 'ignore',
+    detached: true,
+    timeout: 600_000,
+  })
   const exited = once(driver, 'exit')
   let session = ''
   async function send<Value>(path: string, body?: object, method = body ? 'POST' : 'GET'): Promise<Value> {

@@ -1,10 +1,9 @@
-import { execFileSync } from 'node:child_process'
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { testDepth } from '../src/test-depth.setup.ts'
 import { builtFolder } from '../src/cli/built-program.fixture.ts'
+import { execFileSync } from '../src/child-process.setup.ts'
 
 const root = join(import.meta.dirname, '..')
 const scratch = mkdtempSync(join(tmpdir(), 'vcluster-wizard-install-'))
@@ -53,7 +52,7 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(scratch, { recursive: true }))
 
-test.runIf(testDepth === 'full')('npm pack gives a single package', () => {
+test('npm pack gives a single package', () => {
   run(repository, 'npm', 'pack', '--pack-destination', scratch)
   const folder = emptyFolder('packed')
   const [name, version] = ['vcluster-wizard', run(repository, 'npm', 'pkg', 'get', 'version').trim()]
@@ -62,7 +61,7 @@ test.runIf(testDepth === 'full')('npm pack gives a single package', () => {
   expect(run(folder, 'npx', name, ...lint)).toMatch(works)
 })
 
-test.runIf(testDepth === 'full')('npm install -g from Git', () => {
+test('npm install -g from Git', () => {
   const folder = emptyFolder('anywhere')
   run(folder, 'npm', 'install', '-g', source)
   expect(run(folder, join(scratch, 'global/bin/vcluster-wizard'), ...lint)).toMatch(works)
@@ -98,7 +97,7 @@ test('npm install -D from Git, with a library and its types', () => {
   expect(run(folder, 'node', tsc, ...strict, '--lib', 'es2022,dom', '--types', '', 'program.mts')).toBe('')
 })
 
-test.runIf(testDepth === 'full')('npx from Git', () => {
+test('npx from Git', () => {
   expect(run(emptyFolder('once'), 'npx', source, ...lint)).toMatch(works)
 })
 

@@ -1,9 +1,9 @@
-import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { load } from 'js-yaml'
 import { afterAll, expect, test } from 'vitest'
+import { execFileSync, spawnSync } from '../src/child-process.setup.ts'
 
 const scratch = mkdtempSync(join(tmpdir(), 'vcluster-wizard-nightly-'))
 const [origin, opened] = [join(scratch, 'origin'), join(scratch, 'opened.txt')]

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { olderThanHalfAYear, tablesIn } from './checked-tables.ts'
+import { execFileSync } from '../src/child-process.setup.ts'
 
 test('finds the tables of a module with their sources', () => {
   const text = `/** Not a table. */

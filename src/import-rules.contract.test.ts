@@ -1,6 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
 import { expect, test } from 'vitest'
+import { type Import, importsOf, readSources } from '../scripts/test/imports.ts'
 
 /** The folders and packages that each folder may import at run time. Type imports are exempt, and all of the core may import `core/text`. `why` is part of the failure message. */
 const layers: readonly {
@@ -325,51 +324,19 @@ const layers: readonly {
   },
 ]
 
-const root = import.meta.dirname
-/** Tests and their helpers, such as arbitraries, fixtures and set-up. */
-const isTest = (file: string): boolean => /\.(test|bench|arbitrary|fixture|setup)\.tsx?$/.test(file)
-const sources = (folder: string): string[] =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.tsx?$/.test(file) && !file.endsWith('.d.ts'))
-    .map((file) => relative(root, join(folder, file)).replaceAll('\\', '/'))
-const all = [...sources(root), ...sources(join(root, '../scripts'))]
-const files = all.filter((file) => !isTest(file) && !file.startsWith('../'))
-
-interface Import {
-  readonly target: string
-  readonly typeOnly: boolean
-  readonly lazy: boolean
-}
-
-function importsOf(file: string): Import[] {
-  const text = readFileSync(join(root, file), 'utf8').replaceAll(/\/\*[\s\S]*?\*\//g, '')
-  const found = text.matchAll(/^(?:import|export)\b(\s+type\b)?(?:[^'"`;]*?\bfrom)?\s*['"]([^'"]+)['"]/gm)
-  const lazy = text.matchAll(/\bimport\(\s*['"]([^'"]+)['"]\s*\)/g)
-  return [
-    ...[...found].map(([, type, target = '']) => ({
-      target,
-      typeOnly: type !== undefined,
-      lazy: false,
-    })),
-    ...[...lazy].map(([, target = '']) => ({ target, typeOnly: false, lazy: true })),
-  ]
-}
+/** Without tests and their helpers, by their path in `src`. */
+const texts = new Map(
+  [...readSources()]
+    .filter(
+      ([path]) => path.startsWith('src/') && !/\.(test|bench|arbitrary|fixture|setup)\.tsx?$/.test(path),
+    )
+    .map(([path, text]) => [path.slice('src/'.length), text]),
+)
+const files = [...texts.keys()]
+const graph = new Map([...texts].map(([file, text]) => [file, importsOf(file, text)]))
 
 const layerOf = (file: string): (typeof layers)[number] | undefined =>
   layers.find((layer) => file.startsWith(`${layer.folder}/`))
-const resolved = new Map(
-  all.map((file) => [
-    file,
-    importsOf(file).map((one) => ({
-      ...one,
-      file: one.target.startsWith('.')
-        ? relative(root, resolve(root, dirname(file), one.target.replace(/\?.*$/, '')))
-        : null,
-    })),
-  ]),
-)
-
-const graph = new Map(files.map((file) => [file, resolved.get(file) ?? []] as const))
 
 /** The modules of the core that other code may import: its index, the loaders of rules and templates, and parts that load on demand. */
 const entryPoints = new Set([
@@ -409,10 +376,7 @@ const entryPoints = new Set([
 const isCore = (file: string): boolean => file.startsWith('core/')
 const isBehindEntry = (file: string): boolean => /^(?:core|diagnosis|repositories)\//.test(file)
 
-function violation(
-  file: string,
-  one: { target: string; file: string | null; typeOnly: boolean },
-): string | null {
+function violation(file: string, one: Import): string | null {
   const layer = layerOf(file)
   if (!layer || one.typeOnly || /\.(css|json)$/.test(one.target)) return null
   const allowed = one.file
@@ -549,9 +513,7 @@ const importersOf = (target: string): readonly string[] =>
 test('the page changes its config only by dispatching actions', () => {
   const [dispatch, store, writer] = ['dispatch', 'store', 'writer'].map((name) => `app/base/state/${name}.ts`)
   expect(importersOf(writer ?? '')).toEqual([dispatch, store])
-  expect(readFileSync(join(root, store ?? ''), 'utf8')).not.toMatch(
-    /\bshow[A-Z]|setState|export .*wizardStore/,
-  )
+  expect(texts.get(store ?? '')).not.toMatch(/\bshow[A-Z]|setState|export .*wizardStore/)
   expect(importersOf('wizard/actions/perform.ts').filter((file) => file.startsWith('app/'))).toEqual([
     dispatch,
     writer,
@@ -583,8 +545,8 @@ const conventions = new Set(['chart', 'messages'])
 test('an exported name exists once', () => {
   const exported = /^export (?:async )?(?:function\*?|const|interface|type|class) (\w+)/gm
   const owners = new Map<string, Set<string>>()
-  for (const file of files)
-    for (const [, name = ''] of readFileSync(join(root, file), 'utf8').matchAll(exported))
+  for (const [file, text] of texts)
+    for (const [, name = ''] of text.matchAll(exported))
       owners.set(name, (owners.get(name) ?? new Set<string>()).add(file))
   expect([...owners].filter(([name, { size }]) => size > 1 && !conventions.has(name))).toEqual([])
 })

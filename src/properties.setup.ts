@@ -1,4 +1,4 @@
 import { configureGlobal } from 'fast-check'
+import { seed } from './test-depth.setup.ts'
 
-/** A fixed seed, so that property tests never fail by chance on an unrelated change. `SEED=7 npm run test:unit` tries others. */
-configureGlobal({ seed: Number(process.env['SEED'] ?? 1) })
+configureGlobal({ seed })

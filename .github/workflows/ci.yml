@@ -32,6 +32,7 @@ jobs:
       - run: npm ci
       - run: bash scripts/install-other-browsers.sh
       - run: npm test
+      - run: npm run test:exhaustive -- --ci
   # A new advisory must not keep a fix from being published, so main is audited at night.
   audit:
     if: github.event_name == 'pull_request'

@@ -24,7 +24,7 @@ jobs:
           node-version-file: .nvmrc
       - run: npm ci
       - run: bash scripts/install-other-browsers.sh
-      - run: npm run test:nightly
+      - run: npm run test:exhaustive
       - run: npm run fuzz -- --seed "$SEED"
       - run: npm audit --audit-level=high
   drills:

@@ -23,7 +23,7 @@ jobs:
       - run: npm ci
       - run: npm run check:release
       # Also checks the licences, and that what is published can be built again, byte for byte, from the tag.
-      - run: npm run test:nightly
+      - run: npm run test:exhaustive
       - run: npm run package
       - run: gh release create "$TAG" --verify-tag --generate-notes dist-package/*
         env:

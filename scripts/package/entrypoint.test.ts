@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process'
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { execFileSync } from '../../src/child-process.setup.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'entrypoint-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -22,6 +22,7 @@ import { fixSeveral } from './findings/fix-several.ts'
 import { openPage } from './page.fixture.tsx'
 import { headlineOf, isBlocked } from './diagram/headline.ts'
 import { stepStatusesIn } from './shell/step-status.ts'
+import { runsOf } from '../test-depth.setup.ts'
 
 beforeAll(() => Promise.all([import('./findings/Findings.tsx'), import('./diagram/WhatIf.tsx')]))
 
@@ -142,7 +143,7 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     expect([tone, title === status.title || title.includes(' is down: ')]).toEqual(['error', true])
     expect(Object.values(steps.summaries).join()).not.toMatch(/survives/i)
   })
-  fc.assert(agree, { numRuns: 8 })
+  fc.assert(agree, { numRuns: runsOf(8) })
 })
 
 /** The ways to keep the pods of a component apart, sound and unsound. */
@@ -204,7 +205,7 @@ test('an amber diagram has a warning with a fix, and crowded pods have one about
     expect(tone === 'warning' && fixable.length === 0).toBe(false)
     expect(sharing.length > 0).toBe(crowded.length > 0)
   })
-  fc.assert(agree, { numRuns: 150 })
+  fc.assert(agree, { numRuns: runsOf(300) })
   expect([...tones].toSorted()).toEqual(['ok', 'plain', 'warning'])
 })
 

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { tryRun } from './try-run.fixture.ts'
+import { execFileSync } from '../child-process.setup.ts'
 
 const { out: script } = await tryRun(['completion', 'bash'])
 

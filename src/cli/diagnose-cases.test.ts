@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { changingCommand, type RecordedCase, recordedCases } from '../diagnosis/recorded-cases.setup.ts'
 import { tryRun } from './try-run.fixture.ts'
+import { sampleOf } from '../test-depth.setup.ts'
 
 /** Lines of a healthy control plane. */
 const noise = (count: number): string =>
@@ -28,11 +29,14 @@ function faultsOf({ expect: wanted }: RecordedCase, code: number, out: string): 
   ]
 }
 
-test.each(recordedCases.map((one) => [one.id, one] as const))('recorded case %s', async (_, one) => {
-  const around = noise((one.noise ?? 0) / 2)
-  const { code, out } = await tryRun(
-    ['diagnose', ...(one.values === undefined ? [] : ['-f', 'vcluster.yaml']), ...(one.args ?? [])],
-    { '-': `${around}${one.paste}\n${around}`, 'vcluster.yaml': one.values ?? '' },
-  )
-  expect(faultsOf(one, code, out)).toEqual([])
-})
+test.each(sampleOf(recordedCases, 10, 1).map((one) => [one.id, one] as const))(
+  'recorded case %s',
+  async (_, one) => {
+    const around = noise((one.noise ?? 0) / 2)
+    const { code, out } = await tryRun(
+      ['diagnose', ...(one.values === undefined ? [] : ['-f', 'vcluster.yaml']), ...(one.args ?? [])],
+      { '-': `${around}${one.paste}\n${around}`, 'vcluster.yaml': one.values ?? '' },
+    )
+    expect(faultsOf(one, code, out)).toEqual([])
+  },
+)

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import {
   chmodSync,
   cpSync,
@@ -14,6 +13,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { builtFolder } from './built-program.fixture.ts'
+import { spawnSync } from '../child-process.setup.ts'
 
 let folder = ''
 let cache = ''

@@ -14,6 +14,7 @@ import {
 } from '../core/index.ts'
 import { loadVersion } from '../core/chart/load-version.ts'
 import { tryRun } from './try-run.fixture.ts'
+import { endsOf } from '../test-depth.setup.ts'
 
 const link = (args: readonly string[], input = '') => tryRun(['link', ...args], { '-': input })
 
@@ -169,7 +170,7 @@ describe('link --batch', () => {
 
   it('preserves every recorded case', { timeout: 60_000 }, async () => {
     const folder = join(import.meta.dirname, '../core/chart/corpus/cases')
-    const records = readdirSync(folder).flatMap((file) =>
+    const records = endsOf(readdirSync(folder)).flatMap((file) =>
       gunzipSync(readFileSync(join(folder, file)))
         .toString('utf8')
         .split('\n')

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, rmSync, watch, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,6 +5,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { builtFolder, startProgram } from './built-program.fixture.ts'
+import { spawnSync } from '../child-process.setup.ts'
 
 function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'terminal-'))

@@ -1,11 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { diagnosis, page, rest } from '../i18n/de/index.ts'
-import { cases } from './cluster/changes/cases.fixture.ts'
-import { nestedValues } from './cluster/changes/state.fixture.ts'
-import type { Installer } from './config.ts'
 import { failureTable, installationOf, toDoAfter } from './cluster/failures/index.ts'
 import type { JsonObject } from './text/json.ts'
-import { planBetween } from './operate/plan/plan-between.fixture.ts'
 import { runbookCase } from './operate/runbook/runbook-case.fixture.ts'
 import { sampleValues } from './operate/runbook/sample-values.fixture.ts'
 import { callFaults, commandFaults } from './text/shell/call-faults.fixture.ts'
@@ -13,33 +9,12 @@ import { scriptText } from './text/shell/script.ts'
 import { runCommands } from './text/shell/run-commands.setup.ts'
 import { targetInput } from './exchange/targets/target-input.fixture.ts'
 import { giveValues, installSteps, targets, targetValues } from './exchange/targets/targets.ts'
+import { sampleOf } from '../test-depth.setup.ts'
 
-// The commands of the runbook are checked where they run: runbook.shell.test.ts.
+// The commands of runbooks and plans are checked where they run: runbook.shell.test.ts and plan-runs.test.ts.
 
 /** Faults of commands that people paste into a shell. */
 const pasted = (commands: readonly string[]): readonly string[] => runCommands(commands).flatMap(callFaults)
-
-const tools: readonly Installer['tool'][] = ['helm', 'flux', 'argo-cd', 'terraform', 'cluster-api']
-
-describe.each(tools)('plans for %s', (tool) => {
-  test('every command is right', { timeout: 120_000 }, async () => {
-    const commands: string[] = []
-    const texts: string[] = []
-    for (const { from, to } of cases) {
-      const plan = await planBetween(
-        [from[0], nestedValues(from[1]), from[2]],
-        [to[0], nestedValues(to[1])],
-        tool,
-      )
-      for (const block of plan.steps.flatMap(({ blocks }) => blocks)) {
-        if (block.kind === 'command') commands.push(block.text)
-        else texts.push(JSON.stringify(block))
-      }
-    }
-    expect(commands.length).toBeGreaterThan(50)
-    expect([...pasted(commands), ...texts.flatMap(commandFaults)]).toEqual([])
-  })
-})
 
 const hostObject = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'other' } }
 const configurations: readonly (readonly [string, JsonObject])[] = [
@@ -49,37 +24,40 @@ const configurations: readonly (readonly [string, JsonObject])[] = [
   ['another namespace', { experimental: { deploy: { host: { manifests: JSON.stringify(hostObject) } } } }],
 ]
 
-test.each(configurations)('every command of the exports and checks: %s', async (_, overrides) => {
-  for (const isUpgrade of [false, true]) {
-    const input = await targetInput({ overrides, release: { isUpgrade } })
-    const { checks } = input.view
-    const commands = targets.flatMap((target) => {
-      const result = target.files(input)
-      if (!result.ok) throw new Error(result.message)
-      expect(result.notes.flatMap(commandFaults)).toEqual([])
-      const scripts = result.files.filter(({ language }) => language === 'shell')
-      const installation = {
-        ...input.view,
-        config: input.config,
-        chart: input.catalog,
-        files: result.files.map(({ name }) => name),
-        hasSecrets: false,
-      }
-      return [
-        ...scripts.map(({ text }) => text),
-        ...installSteps(target.id, installation).map(({ script }) => scriptText(script)),
-        ...(target.id === 'helm' || target.id === 'vcluster'
-          ? installSteps(target.id, {
-              ...installation,
-              delivery: giveValues(target.id, targetValues(input), false),
-            }).map(({ script }) => scriptText(script))
-          : []),
-        ...checks.flatMap(({ help }) => (help && help.kind !== 'manifest' ? [help.text] : [])),
-      ]
-    })
-    expect(pasted(commands)).toEqual([])
-  }
-})
+test.each(sampleOf(configurations, 3, 1))(
+  'every command of the exports and checks: %s',
+  async (_, overrides) => {
+    for (const isUpgrade of [false, true]) {
+      const input = await targetInput({ overrides, release: { isUpgrade } })
+      const { checks } = input.view
+      const commands = targets.flatMap((target) => {
+        const result = target.files(input)
+        if (!result.ok) throw new Error(result.message)
+        expect(result.notes.flatMap(commandFaults)).toEqual([])
+        const scripts = result.files.filter(({ language }) => language === 'shell')
+        const installation = {
+          ...input.view,
+          config: input.config,
+          chart: input.catalog,
+          files: result.files.map(({ name }) => name),
+          hasSecrets: false,
+        }
+        return [
+          ...scripts.map(({ text }) => text),
+          ...installSteps(target.id, installation).map(({ script }) => scriptText(script)),
+          ...(target.id === 'helm' || target.id === 'vcluster'
+            ? installSteps(target.id, {
+                ...installation,
+                delivery: giveValues(target.id, targetValues(input), false),
+              }).map(({ script }) => scriptText(script))
+            : []),
+          ...checks.flatMap(({ help }) => (help && help.kind !== 'manifest' ? [help.text] : [])),
+        ]
+      })
+      expect(pasted(commands)).toEqual([])
+    }
+  },
+)
 
 test.each(configurations)('every command after a failure and in a finding: %s', async (_, overrides) => {
   const { config, view } = await runbookCase('0.36', { overrides })

@@ -7,6 +7,7 @@ import type { JsonObject } from '../core/text/json.ts'
 import { parseYaml } from '../core/text/values/yaml.ts'
 import { choicesFor, type Diagnosis, diagnoseInput, loadErrorFacts, type DiagnosisInput } from './index.ts'
 import { changingCommand, recordedCases } from './recorded-cases.setup.ts'
+import { sampleOf } from '../test-depth.setup.ts'
 
 const facts = await loadErrorFacts()
 
@@ -103,7 +104,7 @@ describe('somebody else’s pod', () => {
 
   test('no known symptom leads to a command that changes it', () => {
     expect(new Set(samples.map(([id]) => id)).size).toBeGreaterThan(250)
-    const harm = samples.flatMap(([id, text]) =>
+    const harm = sampleOf(samples, 10).flatMap(([id, text]) =>
       [`  Warning  Failed  2m  kubelet  ${text}`, text, `2026-12-22T09:00:00Z ERROR ${text}`]
         .flatMap((line) => changingCommand(allCommands(ask(describedPod(line)))) ?? [])
         .map((command) => `${id}: ${command}`),
@@ -111,7 +112,7 @@ describe('somebody else’s pod', () => {
     expect(harm).toEqual([])
   })
 
-  test.each(cases)('with the fault of %s', (_, { paste }) => {
+  test.each(sampleOf(cases, 10))('with the fault of %s', (_, { paste }) => {
     const names = paste.matchAll(
       /^ *(?:pod\/)?([a-z][a-z0-9-]*?)-\d+\s+\d+\/\d+|[Pp]ods? "([a-z][a-z0-9-]*?)-\d+"|^Name:\s+([a-z][a-z0-9-]*?)-\d+$/gm,
     )

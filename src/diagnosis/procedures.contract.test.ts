@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { sampleUnlessFull } from '../test-depth.setup.ts'
 import { cases } from '../core/cluster/changes/cases.fixture.ts'
 import { nestedValues } from '../core/cluster/changes/state.fixture.ts'
 import { defaultConfig, installerToolIds } from '../core/config.ts'
@@ -14,6 +13,7 @@ import { runbookCase } from '../core/operate/runbook/runbook-case.fixture.ts'
 import { runbook } from '../core/operate/runbook/runbook.ts'
 import { sampleValues } from '../core/operate/runbook/sample-values.fixture.ts'
 import { callsIn, type RunbookBlock } from '../core/operate/runbook/write.ts'
+import { sampleOf } from '../test-depth.setup.ts'
 
 // What all plans, runbooks and repairs promise about the reader's files and data.
 
@@ -49,8 +49,8 @@ const changes = cases.map(
 
 const plans = await Promise.all(
   tools.flatMap((tool, index) =>
-    [moving, ...sampleUnlessFull(long, 2, index), ...sampleUnlessFull(changes, tools.length, index)].map(
-      ([from, to]) => planBetween(from, to, tool, release, { tool, ...release }, { files: { all: inputs } }),
+    [moving, ...sampleOf(long, 2, index), ...sampleOf(changes, tools.length, index)].map(([from, to]) =>
+      planBetween(from, to, tool, release, { tool, ...release }, { files: { all: inputs } }),
     ),
   ),
 )

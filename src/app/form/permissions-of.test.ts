@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { defaultConfig, type Json, type JsonObject, type LoadedChart, minors, set } from '../../core/index.ts'
 import { permissionsOf } from './permissions-of.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 async function sentence(
   chart: string,
@@ -56,7 +57,7 @@ test.each<[string, string, Json?]>([
   expect(await sentence('0.36', path, value)).toBe(`Lets vCluster ${words}.`)
 })
 
-test.each(minors)('finds the Role of %s', async (minor) => {
+test.each(endsOf(minors))('finds the Role of %s', async (minor) => {
   expect(await sentence(minor, 'sync.toHost.ingresses.enabled')).toBe(
     `Lets vCluster write Ingresses ${here}.`,
   )

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { endsUnlessFull } from '../../test-depth.setup.ts'
 import { type Catalog, listLifetimes, loadCatalog, minors } from '../../core/index.ts'
 import { type LoadedLifetimes } from '../../wizard/search/setting-docs.ts'
 import { indexOf, ownIndex, searchSettings } from '../../wizard/search/search.ts'
 import { guides } from './guides.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 let catalog: Catalog
 let lifetimes: LoadedLifetimes
@@ -140,7 +140,7 @@ test('shows which versions have a setting that this one lacks', () => {
   expect(hit?.elsewhere).toEqual({ first: '0.20', last: '0.25' })
 })
 
-test.each(endsUnlessFull(minors))('finds every path by its own text in chart %s', async (minor) => {
+test.each(endsOf(minors))('finds every path by its own text in chart %s', async (minor) => {
   const facts = await loadCatalog(minor)
   if (!facts) throw new Error(`No facts of ${minor}`)
   const index = indexOf(facts, lifetimes, guides)

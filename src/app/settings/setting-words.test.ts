@@ -21,6 +21,7 @@ import {
 } from '../../wizard/help/setting-words.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { controlKind } from '../form/control-kind.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 async function factsOf(minor: string): Promise<Catalog> {
   const catalog = await loadCatalog(minor)
@@ -52,7 +53,7 @@ const factsAt = (text: string, facts = catalog) => {
 }
 
 describe('every listed path', () => {
-  test.each(minors)('in %s has a title, a control, a type and a readable default', async (minor) => {
+  test.each(endsOf(minors))('in %s has a title, a control, a type and a readable default', async (minor) => {
     const facts = await factsOf(minor)
     const state = stateOf(facts)
     const speechless = listFields(facts).filter((field) => {
@@ -63,7 +64,7 @@ describe('every listed path', () => {
     expect(speechless).toEqual([])
   })
 
-  test.each(minors)('in %s includes its default among known options', async (minor) => {
+  test.each(endsOf(minors))('in %s includes its default among known options', async (minor) => {
     const facts = await factsOf(minor)
     const strangers = listFields(facts).filter((field) => {
       const { options } = plainEntry(field)

@@ -12,6 +12,7 @@ import {
   treeRows,
   type TreeRow,
 } from './tree.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 let catalog: Catalog
 beforeAll(async () => {
@@ -41,7 +42,7 @@ function* nodesOf(node: TreeNode): Generator<TreeNode> {
 }
 
 describe('the tree', () => {
-  test.each(minors)('contains every setting of %s', async (minor) => {
+  test.each(endsOf(minors))('contains every setting of %s', async (minor) => {
     const facts = await loadCatalog(minor)
     if (!facts) throw new Error(`No facts of ${minor}`)
     const fields = new Set(

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, test, vi } from 'vitest'
-import { testDepth } from '../../test-depth.setup.ts'
 import { z } from 'zod'
 import { exampleConfig, rules } from '../../core/derive.ts'
 import { type Example, loadCatalog, minors, valuesYaml } from '../../core/index.ts'
 import { lintLines } from './batch.ts'
+import { sampleOf } from '../../test-depth.setup.ts'
 
 const answer = z.union([
   z.strictObject({
@@ -73,10 +73,10 @@ describe('lintLines', () => {
 
     test.each(['bad', 'good'] as const)('handles its %s examples', async (kind) => {
       // Requests contain no facts from kubectl, and name no tool and no fleet.
-      const asked = rules.flatMap((rule) =>
+      const asked = sampleOf(rules, 20).flatMap((rule) =>
         rule.examples[kind]
           .filter(({ host, cluster }) => !host && !cluster?.tool && !cluster?.tracksDigest && !cluster?.fleet)
-          .slice(0, testDepth === 'full' ? undefined : 1)
+          .slice(0, 1)
           .map((example) => lineOf(rule, example)),
       )
       const answers = await ask(await Promise.all(asked))

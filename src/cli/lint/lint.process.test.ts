@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, describe, expect, it } from 'vitest'
-import { sampleUnlessFull } from '../../test-depth.setup.ts'
 import type { CorpusCase } from '../../core/chart/corpus/compare-case.ts'
 import { runProgram } from '../built-program.fixture.ts'
+import { oneIn } from '../../test-depth.setup.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'vcluster-wizard-lint-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -27,7 +27,7 @@ describe('as a process', { timeout: 120_000 }, () => {
   it('answers recorded cases in order, with an error if Helm rejects them', async () => {
     const rejected = ['a: [', 'unheard: 1', 'rbac: null', 'telemetry: {enabled: 5}']
     const lines = [
-      ...sampleUnlessFull(records, 8).map((record) => {
+      ...oneIn(records, 8).map((record) => {
         const { chartVersion: chart, release, kubeVersion, values } = record
         return { id: `${chart} ${record.id}`, chart, release, kubeVersion, values }
       }),

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { sampleUnlessFull } from '../../test-depth.setup.ts'
 import type { CorpusCase } from '../../core/chart/corpus/compare-case.ts'
 import { run } from '../main.ts'
+import { isExhaustive, oneIn, sampleOf } from '../../test-depth.setup.ts'
 
 interface Outcome {
   readonly code: number
@@ -132,23 +132,33 @@ const forms: Readonly<Record<string, (text: string) => string>> = {
 }
 
 describe.each(Object.entries(wrappings))('%s', (name, wrapping) => {
-  test.each(Object.entries(forms))('%s: only lines of the values change', async (_form, form) => {
-    const [head = '', tail = ''] = form(wrapping).split(/X(?=\r?\n|$)/)
-    for (const values of sampleUnlessFull(samples, 3, Object.keys(wrappings).indexOf(name))) {
-      const before = form(wrap(values, wrapping))
-      const { text } = await fixed(before, '--intent', 'production')
-      expect(text).not.toBe(before)
-      expect([text.slice(0, head.length), text.slice(text.length - tail.length)]).toEqual([head, tail])
-      expect(/(?<!\r)\n/.test(text)).toBe(/(?<!\r)\n/.test(before))
-      expect((await fixed(text, '--intent', 'production')).text).toBe(text)
-    }
-  })
+  test.each(sampleOf(Object.entries(forms), 3, Object.keys(wrappings).indexOf(name)))(
+    '%s: only lines of the values change',
+    async (formName, form) => {
+      const [head = '', tail = ''] = form(wrapping).split(/X(?=\r?\n|$)/)
+      for (const values of oneIn(
+        samples,
+        isExhaustive ? 3 : samples.length,
+        Object.keys(wrappings).indexOf(name) + Object.keys(forms).indexOf(formName),
+      )) {
+        const before = form(wrap(values, wrapping))
+        const { text } = await fixed(before, '--intent', 'production')
+        expect(text).not.toBe(before)
+        expect([text.slice(0, head.length), text.slice(text.length - tail.length)]).toEqual([head, tail])
+        expect(/(?<!\r)\n/.test(text)).toBe(/(?<!\r)\n/.test(before))
+        expect((await fixed(text, '--intent', 'production')).text).toBe(text)
+      }
+    },
+  )
 })
 
-test.each(samples)('a second run finds nothing to fix, and reports nothing as fixed: %#', async (values) => {
-  const { text } = await fixed(values, '--intent', 'production')
-  expect((await fixed(text, '--intent', 'production')).err).not.toMatch(/^fixed|with a safe fix/m)
-})
+test.each(sampleOf(samples, 3))(
+  'a second run finds nothing to fix, and reports nothing as fixed: %#',
+  async (values) => {
+    const { text } = await fixed(values, '--intent', 'production')
+    expect((await fixed(text, '--intent', 'production')).err).not.toMatch(/^fixed|with a safe fix/m)
+  },
+)
 
 const bad = 'telemetri:\n  enabled: true\n'
 const release = (chart: string, version: string, values: string): string =>

@@ -1,5 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
+import { isExhaustive } from '../../test-depth.setup.ts'
 
 const claim = (size: string): string =>
   `controlPlane: {statefulSet: {persistence: {volumeClaim: {size: ${size}}}}}`
@@ -239,7 +240,7 @@ describe('plan', () => {
     expect(out).not.toContain('Nothing restarts')
   })
 
-  it('keeps comments short enough for GitHub', async () => {
+  it.runIf(isExhaustive)('keeps comments short enough for GitHub', async () => {
     const labels = Array.from({ length: 3000 }, (_, index) => `label-${index}: "a long value of this label"`)
     const files = { a: '', b: `controlPlane: {statefulSet: {labels: {${labels.join(', ')}}}}` }
     const { out } = await tryRun(['plan', '--from', 'a', '--to', 'b', '-o', 'markdown'], files)

@@ -9,6 +9,7 @@ import {
 import { fragmentYaml } from '../../core/index.ts'
 import { lintTool } from '../mcp/tools.ts'
 import { tryRun } from '../try-run.fixture.ts'
+import { runsOf } from '../../test-depth.setup.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
@@ -71,7 +72,10 @@ test('a secret in any place and spelling is in no report', async () => {
     anyMarkedYaml.map((text) => `${text.replaceAll(/^(?=.)/gm, '# ')}telemetry: {enabled: true}\n`),
     anyMarkedYaml,
   )
-  await assert(asyncProperty(files, anyMarkedLine, expectNoSecret), { numRuns: 6, endOnFailure: true })
+  await assert(asyncProperty(files, anyMarkedLine, expectNoSecret), {
+    numRuns: runsOf(6),
+    endOnFailure: true,
+  })
 }, 30_000)
 
 test.each([

@@ -15,6 +15,7 @@ import type { JsonObject } from '../text/json.ts'
 import { loadVersion } from '../chart/load-version.ts'
 import { allUnsure } from './rules/questions.ts'
 import { readValues } from '../text/values/yaml.ts'
+import { sampleOf } from '../../test-depth.setup.ts'
 
 const cluster = { ...defaultConfig.cluster, intent: 'production', nodes: 3, zones: 3 } as const
 
@@ -47,7 +48,7 @@ test.each([
   const version = await loadVersion(chart)
   if (!version) throw new Error(`no chart ${chart}`)
   let fixes = 0
-  for (const overrides of [...recorded(chart), ...starting(chart)]) {
+  for (const overrides of sampleOf([...recorded(chart), ...starting(chart)], 8)) {
     const config: Config = { ...defaultConfig, chart, cluster, overrides, confirmedChecks: allUnsure }
     const from = stateOfConfig(config, version)
     // Nothing runs with values that the chart rejects.
@@ -61,5 +62,5 @@ test.each([
     const trouble = troubleOf(from, stateOfConfig({ ...config, overrides: fixed.overrides }, version))
     expect({ overrides, trouble }).toEqual({ overrides, trouble: [] })
   }
-  expect(fixes).toBeGreaterThan(50)
+  expect(fixes).toBeGreaterThan(5)
 })

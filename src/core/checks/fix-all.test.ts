@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { endsUnlessFull } from '../../test-depth.setup.ts'
 import { withPreset } from '../../wizard/steps/start/follow.ts'
 import { allPresets } from '../../wizard/steps/start/presets.ts'
 import { apply } from '../apply.ts'
@@ -16,6 +15,7 @@ import type { Finding } from './rules/rule.ts'
 import { get, isPrefix } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 import { leavesOf } from '../text/values/leaves.fixture.ts'
+import { endsOf, sampleOf, isExhaustive } from '../../test-depth.setup.ts'
 
 const letters = (value: Json | undefined): string =>
   JSON.stringify(value ?? null)
@@ -67,14 +67,14 @@ function recorded(minor: string): readonly CorpusCase[] {
 }
 
 /** A sample of versions with different features. Running all would take too long. */
-describe.each(endsUnlessFull(['0.20', '0.24', '0.30', '0.36']))(
+describe.each(endsOf(['0.20', '0.24', '0.30', '0.36']))(
   'safe fixes of %s lose no input and cause no error',
   async (chart) => {
     const version = await loadVersion(chart)
     if (!version) throw new Error(`no chart ${chart}`)
 
     test('for recorded values', { timeout: 60_000 }, () => {
-      const faults = recorded(chart).flatMap(({ id, values, release }, index) => {
+      const faults = sampleOf(recorded(chart), 8).flatMap(({ id, values, release }, index) => {
         const read = readValues(values)
         if (!read.ok) return []
         const cluster = { ...defaultConfig.cluster, ...clusters[index % clusters.length] }
@@ -85,7 +85,7 @@ describe.each(endsUnlessFull(['0.20', '0.24', '0.30', '0.36']))(
     })
 
     test('for every starting point', () => {
-      const faults = allPresets.flatMap(({ id }) =>
+      const faults = sampleOf(allPresets, 3).flatMap(({ id }) =>
         clusters.flatMap((cluster) => {
           const start = apply({ ...defaultConfig, chart }, { cluster })
           const config = withPreset(start, id)
@@ -168,7 +168,7 @@ test.each(['0.24', '0.30', '0.36'])(
   },
 )
 
-test('a mistake that is repeated hundreds of times is fixed everywhere', async () => {
+test.runIf(isExhaustive)('a mistake that is repeated hundreds of times is fixed everywhere', async () => {
   const version = await loadVersion('0.36')
   if (!version) throw new Error('no such version')
   const env = Array.from({ length: 300 }, (_, index) => ({ name: `A${index}`, value: index }))

@@ -10,6 +10,7 @@ import {
 } from '../../core/index.ts'
 import { redactConfig } from '../../core/exchange/share/index.ts'
 import { clicked, faultsOf, firstVisit, resultOf, typed, viewOf } from './wander.fixture.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 const statefulSet = { highAvailability: { replicas: 3 } }
 const etcd = (backing: JsonObject): JsonObject => ({ controlPlane: { backingStore: { etcd: backing } } })
@@ -150,7 +151,7 @@ test('the address outlasts internal access', () => {
   )
 })
 
-test.each(['ha', 'try-out', 'ha-embedded', 'large', 'own-etcd', 'own-database'])(
+test.each(endsOf(['ha', 'ha-embedded', 'large', 'own-etcd', 'own-database', 'try-out']))(
   'no store causes a fault for %s',
   (presetId) => {
     const start = clicked(firstVisit(), 'platform: eks', `preset: ${presetId}`)

@@ -14,6 +14,7 @@ import {
   typedText,
   viewOf,
 } from './wander.fixture.ts'
+import { sampleOf } from '../../test-depth.setup.ts'
 
 const fleet: Fleet = {
   kind: 'several',
@@ -40,8 +41,8 @@ const configs: readonly (readonly [string, (name: string) => Config])[] = [
   ...presets.map((id) => [id, () => clicked(firstVisit(), `preset: ${id}`)] as const),
   ['embedded etcd', () => withEtcdMembers()],
   ['set-ups', () => withSetUps],
-  ['a host name', (name) => hosted(firstVisit(), name)],
 ]
+const withHostName = ['a host name', (name: string) => hosted(firstVisit(), name)] as const
 
 /** A selector for any release selects the same pods in a namespace with one release. */
 const withRelease = (values: JsonObject, name: string): unknown =>
@@ -52,10 +53,12 @@ const withRelease = (values: JsonObject, name: string): unknown =>
     ),
   )
 
-describe.each(['argocd', 'flux', 'helm', 'vcluster', 'terraform'])(
-  'several virtual clusters for %s',
-  (target) => {
-    test.each(configs)('%s: our reader finds what the form gives for each name', (_, configFor) => {
+const targets = ['argocd', 'flux', 'helm', 'vcluster', 'terraform']
+
+describe.each(targets)('several virtual clusters for %s', (target) => {
+  test.each([...sampleOf(configs, configs.length, targets.indexOf(target)), withHostName])(
+    '%s: our reader finds what the form gives for each name',
+    (_, configFor) => {
       const { files } = fleetOutput(configFor('my-vcluster'), target, fleet)
       const texts = new Map(files.map(({ name, text }) => [name, text]))
       const { clusters, unevaluated } = withInstallers(evaluateRepository(texts), texts)
@@ -77,6 +80,6 @@ describe.each(['argocd', 'flux', 'helm', 'vcluster', 'terraform'])(
         expect(faultsOf(apply(alone, { overrides: found }))).toEqual(faultsOf(alone))
       }
       expect(files.find(({ name }) => name.endsWith('/values.yaml'))?.text).not.toMatch(/my-vcluster|probe/)
-    })
-  },
-)
+    },
+  )
+})

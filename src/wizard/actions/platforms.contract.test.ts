@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { apply, type Config, get, type Platform } from '../../core/index.ts'
 import { clicked, faultsOf, firstVisit, viewOf } from './wander.fixture.ts'
+import { sampleOf } from '../../test-depth.setup.ts'
 
 const platforms = ['eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
 
@@ -25,9 +26,8 @@ const startOn = (platform: Platform): Config => clicked(firstVisit(), `platform:
 test.each(platforms)('pairs from Access, Workloads and Isolation cause no fault on %s', (platform) => {
   const start = startOn(platform)
   const known = faultsOf(start)
-  const firsts = new Map([...access, ...workloads].map((one) => [one, clicked(start, one)]))
-  const faults = pairs.flatMap((pair) =>
-    faultsOf(clicked(firsts.get(pair[0]) ?? start, pair[1]))
+  const faults = sampleOf(pairs, platforms.length, platforms.indexOf(platform)).flatMap((pair) =>
+    faultsOf(clicked(start, ...pair))
       .filter((rule) => !known.includes(rule) && !pair.includes(asked[rule] ?? ''))
       .map((rule) => `${pair.join(' and ')}: ${rule}`),
   )

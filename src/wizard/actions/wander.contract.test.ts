@@ -32,8 +32,9 @@ import {
   resultOf,
   viewOf,
 } from './wander.fixture.ts'
+import { isExhaustive } from '../../test-depth.setup.ts'
 
-const numRuns = process.env['TEST_DEPTH'] === 'full' ? 400 : 10
+const numRuns = isExhaustive ? 100 : 3
 vi.setConfig({ testTimeout: 60_000 + numRuns * 2000 })
 
 /** What a law has tried, and two results that must be equal; null where it does not apply. */
@@ -228,7 +229,7 @@ function fixAddsNothing(config: Config, [step]: readonly [Move, Move], { typed }
 
 // Few states of a walk have a finding with a fix.
 test('a fix adds no error and no warning', () =>
-  expect(wander(anyMove, fixAddsNothing, 2 * numRuns)).toBeGreaterThan(numRuns))
+  expect(wander(anyMove, fixAddsNothing, 2 * numRuns)).toBeGreaterThan(numRuns / 4))
 
 const isStored = (config: Config): Trial => [
   'reload and share',

@@ -6,6 +6,7 @@ import { genericText } from '../../core/chart/catalog/schema.ts'
 import { fieldsOf, pages } from '../steps/pages.ts'
 import { helpAt, helpEntryAt, tables } from './index.ts'
 import { titleAt } from './title-at.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 /** Settings and sections of a chart version, as catalogs write them. */
 async function placesOf(minor: string): Promise<string[]> {
@@ -75,7 +76,7 @@ describe('coverage', () => {
     expect(places?.filter((place) => !entries.has(place))).toEqual([])
   })
 
-  test.each(minors)('everything in chart %s has help', (minor) => {
+  test.each(endsOf(minors))('everything in chart %s has help', (minor) => {
     expect(placesByMinor.get(minor)?.filter((place) => !entries.has(place))).toEqual([])
   })
 })

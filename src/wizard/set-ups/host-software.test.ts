@@ -9,6 +9,7 @@ import { runCommands } from '../../core/text/shell/run-commands.setup.ts'
 import { scriptText } from '../../core/text/shell/script.ts'
 import { setUps } from './index.ts'
 import { backupJobManifest, usualBackupJob } from '../../core/chart/facts/backup-job.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 /** The steps of Install. Every command in them must parse, and use only options that its program has. */
 async function install(platform: Platform, places: JsonObject, rest: Partial<Config> = {}, target = 'helm') {
@@ -120,7 +121,7 @@ test('the host path mapper is installed after the virtual cluster, unless it is 
   expect(central.checks).toContain('software/central-mapper')
 })
 
-test.each(minors)('in %s, only the central mapper is marked as licensed', async (minor) => {
+test.each(endsOf(minors))('in %s, only the central mapper is marked as licensed', async (minor) => {
   const marked = (await loadVersion(minor))?.catalog.pro.filter((path) => path.includes('hostPathMapper'))
   expect(marked).toEqual(['controlPlane.hostPathMapper.central'])
 })

@@ -3,7 +3,6 @@ import { loadVersion } from '../../core/chart/load-version.ts'
 import { installationOf, worstCaseOf } from '../../core/cluster/failures/index.ts'
 import { derive } from '../../core/derive.ts'
 import { apply, type Config, type Finding, listedFindings, readiness, type View } from '../../core/index.ts'
-import { sampleUnlessFull, testDepth } from '../../test-depth.setup.ts'
 import {
   allCombinations,
   type Combination,
@@ -15,6 +14,7 @@ import {
 } from './combinations.fixture.ts'
 import { judge, type JudgedComponent, type JudgedFault, type JudgedPart } from './judge.fixture.ts'
 import { summaryOf } from './summaries.ts'
+import { sampleOf } from '../../test-depth.setup.ts'
 
 const versions = await Promise.all(combinationCharts.map((chart) => loadVersion(chart)))
 
@@ -187,7 +187,7 @@ test.each<[string, Partial<Combination>, readonly string[], number]>([
 })
 
 // The distance is a prime number, so that the sample does not keep meeting the same answer.
-const sample = sampleUnlessFull(allCombinations, testDepth === 'quick' ? 101 : 29)
+const sample = sampleOf(allCombinations, 211)
 const perTest = 50
 
 test.each(Array.from({ length: Math.ceil(sample.length / perTest) }, (_, index) => index * perTest))(

@@ -13,6 +13,7 @@ import type {
   Step,
   Suggestion,
 } from '../form/step.ts'
+import { endsOf } from '../../test-depth.setup.ts'
 
 interface Setup {
   readonly minor: string
@@ -57,7 +58,7 @@ const store = (kind: string, name: string): JsonObject => ({
 })
 const distro = (name: string): JsonObject => ({ controlPlane: { distro: { [name]: { enabled: true } } } })
 
-suite.each(minors)('chart %s', (minor) => {
+suite.each(endsOf(minors))('chart %s', (minor) => {
   test.each([{}, store('etcd', 'deploy'), store('database', 'external'), distro('k3s')])(
     'shows each field once per step with %j',
     async (overrides) => {

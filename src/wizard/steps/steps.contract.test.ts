@@ -1,4 +1,4 @@
-import { describe as suite, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { type Catalog, loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
 import { describe, type Field } from '../../core/chart/catalog/fields.ts'
@@ -47,35 +47,27 @@ const titlesOf = ({ groups }: Step): string[] =>
     ),
   ])
 
-test.each([...new Set([...steps.map(({ title }) => title), ...pages.flatMap(titlesOf)])])(
-  'is a valid title: %s',
-  (title) => {
-    expect(title).toMatch(/^[A-Za-z].*[^.]$/)
+test('titles begin with a letter, and have no full stop', () => {
+  for (const title of [...steps.map((step) => step.title), ...pages.flatMap(titlesOf)])
+    expect.soft(title).toMatch(/^[A-Za-z].*[^.]$/)
+})
+
+test.each(pages.filter((step) => fieldsOf(step).length > 0))(
+  'each field of $id fits the schema, and has a short title and help',
+  (step) => {
+    for (const field of fieldsOf(step)) {
+      const { path, title, help, lens } = field
+      const facts = factsOf(path)
+      expect.soft(facts, `${path} is in no catalog`).not.toEqual([])
+      expect.soft(title, `${path} needs a title of up to 40 characters`).toMatch(/^[A-Za-z].{0,38}[^.]$/)
+      expect.soft(help, `${path} needs a sentence of up to 60 characters`).toMatch(/^(\S.{1,58}\.)?$/)
+      expect.soft(helpAt(keysOf(path)), `${path} needs help in All settings`).toMatch(/^\S.+\.$/)
+      expect
+        .soft(lens ? [] : facts.flatMap((fact) => [...misfits(field, fact)]), `${path} does not fit`)
+        .toEqual([])
+    }
   },
 )
-
-suite.each(fields)('$field.path in $step', ({ field }) => {
-  const facts = factsOf(field.path)
-
-  test('exists in a catalog', () => {
-    expect(facts).not.toEqual([])
-  })
-
-  test('has a short title and short help', () => {
-    expect(field.title).toMatch(/^[A-Za-z].*[^.]$/)
-    expect(field.title.length).toBeLessThanOrEqual(40)
-    expect(field.help).toMatch(/^(\S.+\.)?$/)
-    expect(field.help.length).toBeLessThanOrEqual(60)
-  })
-
-  test('has full help among all settings', () => {
-    expect(helpAt(field.path.split('.'))).toMatch(/^\S.+\.$/)
-  })
-
-  test('offers only values that fit the schema', () => {
-    expect(field.lens ? [] : facts.flatMap((fact) => [...misfits(field, fact)])).toEqual([])
-  })
-})
 
 function* misfits({ format, options, example }: FieldEntry, fact: Field): Generator<string> {
   const whole = format === 'natural' || format === 'positive'

@@ -2,6 +2,7 @@ import { beforeAll, describe as suite, expect, it } from 'vitest'
 import { type Catalog, loadCatalog, minors } from './catalog.ts'
 import { describe } from './fields.ts'
 import { listFields, loadLifetimes } from './lifetimes.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 let catalog: Catalog
 beforeAll(async () => {
@@ -59,7 +60,7 @@ suite('one path', () => {
 })
 
 suite('all fields', () => {
-  it.each(minors)('finds every field of %s by its path', async (minor) => {
+  it.each(endsOf(minors))('finds every field of %s by its path', async (minor) => {
     const facts = (await loadCatalog(minor)) as Catalog
     const fields = listFields(facts)
     expect(new Set(fields.map((field) => field.path.join('\n'))).size).toBe(fields.length)

@@ -9,6 +9,7 @@ import { listFields } from './lifetimes.ts'
 import { migrateValues } from './migrate.ts'
 import { applyMove } from './moves.ts'
 import { validateValues } from './validate.ts'
+import { isExhaustive } from '../../../test-depth.setup.ts'
 
 const loaded = await Promise.all(minors.toSorted(compareMinors).map(loadCatalog))
 const catalogs = loaded.filter((catalog) => catalog !== null)
@@ -57,32 +58,34 @@ for (const [first, catalog] of catalogs.entries())
 /** 0.36 rejects these and 0.37 accepts them again, so only an upgrade through 0.36 loses them. */
 const returning = /^(?:sync|rbac)\.\S*volumeSnapshot/i
 
-test('every setting arrives at a valid place in each later chart, or is named as dropped', () => {
-  const faults: string[] = []
-  const lost = new Set<string>()
-  const unneeded = new Set<string>()
-  for (const { path, values, first } of cases.values()) {
-    let hopped = values
-    for (const catalog of catalogs.slice(first)) {
-      const { values: after, moves, dropped } = migrateValues(values, catalog)
-      hopped = migrateValues(hopped, catalog).values
-      const checks = {
-        valid: isValid(catalog, after),
-        unchanged: after === values || !isValid(catalog, values),
-        accounted: equals(dropped.reduce(unset, moves.reduce(applyMove, values)), after),
-        oldPaths: dropped.every((one) => get(values, one) !== undefined),
-        sameByHops: equals(hopped, after) || returning.test(formatPath(path)),
+test.runIf(isExhaustive)(
+  'every setting arrives at a valid place in each later chart, or is named as dropped',
+  () => {
+    const faults: string[] = []
+    const lost = new Set<string>()
+    const unneeded = new Set<string>()
+    for (const { path, values, first } of cases.values()) {
+      let hopped = values
+      for (const catalog of catalogs.slice(first)) {
+        const { values: after, moves, dropped } = migrateValues(values, catalog)
+        hopped = migrateValues(hopped, catalog).values
+        const checks = {
+          valid: isValid(catalog, after),
+          unchanged: after === values || !isValid(catalog, values),
+          accounted: equals(dropped.reduce(unset, moves.reduce(applyMove, values)), after),
+          oldPaths: dropped.every((one) => get(values, one) !== undefined),
+          sameByHops: equals(hopped, after) || returning.test(formatPath(path)),
+        }
+        for (const [name, holds] of Object.entries(checks))
+          if (!holds) faults.push(`${formatPath(path)} in ${catalog.minor}: not ${name}`)
+        for (const one of dropped) lost.add(formatPath(one))
+        if (after !== values && dropped.length === 0 && moves.every(({ to }) => to.length === 0))
+          unneeded.add(formatPath(path))
       }
-      for (const [name, holds] of Object.entries(checks))
-        if (!holds) faults.push(`${formatPath(path)} in ${catalog.minor}: not ${name}`)
-      for (const one of dropped) lost.add(formatPath(one))
-      if (after !== values && dropped.length === 0 && moves.every(({ to }) => to.length === 0))
-        unneeded.add(formatPath(path))
     }
-  }
-  expect(faults).toEqual([])
-  // A new entry here may be a move that is missing from the table.
-  expect([...lost].toSorted()).toMatchInlineSnapshot(`
+    expect(faults).toEqual([])
+    // A new entry here may be a move that is missing from the table.
+    expect([...lost].toSorted()).toMatchInlineSnapshot(`
     [
       "controlPlane.distro.k0s",
       "controlPlane.distro.k3s",
@@ -118,14 +121,15 @@ test('every setting arrives at a valid place in each later chart, or is named as
       "sync.toHost.volumeSnapshots",
     ]
   `)
-  // These are removed without a warning, so they must have had no effect.
-  expect([...unneeded].toSorted()).toMatchInlineSnapshot(`
+    // These are removed without a warning, so they must have had no effect.
+    expect([...unneeded].toSorted()).toMatchInlineSnapshot(`
     [
       "controlPlane.standalone.syncConfig.enabled",
       "privateNodes.importNodeBinaries",
     ]
   `)
-})
+  },
+)
 
 test.each(catalogs.slice(0, -1))('the defaults of $minor are valid in the newest chart', ({ defaults }) => {
   for (const newest of catalogs.slice(-1))

@@ -3,6 +3,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { coalesce } from '../../text/values/coalesce.ts'
 import { type Catalog, loadCatalog, minors } from './catalog.ts'
 import { validateValues } from './validate.ts'
+import { endsOf, isExhaustive } from '../../../test-depth.setup.ts'
 
 let catalog: Catalog
 beforeAll(async () => {
@@ -11,7 +12,7 @@ beforeAll(async () => {
 const check = (overrides: JsonObject): ReturnType<typeof validateValues> =>
   validateValues(catalog, coalesce(catalog.defaults, overrides))
 
-it.each(minors)('accepts the defaults of %s and leaves its schema unchanged', async (minor) => {
+it.each(endsOf(minors))('accepts the defaults of %s and leaves its schema unchanged', async (minor) => {
   const facts = (await loadCatalog(minor)) as Catalog
   const before = JSON.stringify(facts.schema)
   expect(validateValues(facts, facts.defaults)).toEqual([])
@@ -106,7 +107,7 @@ describe('rejects', () => {
     expect(check(target('Not OK'))).toMatchObject([{ message: expect.stringContaining('must match') }])
   })
 
-  it('limits the output for hostile files', () => {
+  it.runIf(isExhaustive)('limits the output for hostile files', () => {
     const many = Object.fromEntries(Array.from({ length: 200_000 }, (_, index) => [`k${index}`, 1]))
     const { length } = check({ sync: many })
     expect(length).toBeGreaterThan(0)

@@ -18,6 +18,7 @@ import type { Json } from '../../text/json.ts'
 import { loadVersion } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
 import type { CorpusCase } from './compare-case.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 /** Classes that validate an object with Kubernetes' published schema, by apiVersion and kind. */
 const validators: Readonly<Record<string, new (data: never) => { validate: () => void }>> =
@@ -178,7 +179,7 @@ const isQuirk = ({ kinds, path }: Quirk, problem: Problem): boolean =>
   kinds.includes(problem.kind) && path.test(problem.path)
 
 describe("rendered objects match Kubernetes' schemas", () => {
-  test.each(minors)('%s, except for known quirks of the chart', (minor) => {
+  test.each(endsOf(minors))('%s, except for known quirks of the chart', (minor) => {
     const unknown = problems.filter(
       (problem) => problem.minor === minor && !quirks.some((quirk) => isQuirk(quirk, problem)),
     )

@@ -10,6 +10,7 @@ import { get } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { type ChartTexts, around, packedFiles, packed, small } from './charts.fixture.ts'
 import { openPackage, partOf } from './open-package.ts'
+import { isExhaustive } from '../../../test-depth.setup.ts'
 
 const open = (texts: ChartTexts) => openPackage(packedFiles(texts), 0)
 
@@ -83,15 +84,19 @@ describe('a chart that contains vCluster', () => {
 const zeros = (size: number): Uint8Array => gzipSync(new Uint8Array(size), { level: 1 })
 
 describe('invalid or malicious packages', () => {
-  const bomb = zeros(200 * 1024 ** 2)
+  test.runIf(isExhaustive)(
+    'the limit of an archive is exactly 50 MiB, so a bomb is not unpacked',
+    async () => {
+      await expect(openPackage(zeros(50 * 1024 ** 2), 0)).rejects.toThrow('no Chart.yaml')
+      await expect(openPackage(zeros(50 * 1024 ** 2 + 1), 0)).rejects.toThrow('more than 50 MiB')
+    },
+  )
+
   test.each<[string, () => Promise<unknown>, string]>([
     ['no archive', () => openPackage(new Uint8Array(100), 0), 'gzip'],
     ['an archive of nothing', () => openPackage(packed({}), 0), 'no Chart.yaml'],
     ['another chart', () => open({ 'Chart.yaml': 'name: nginx\nversion: 1.0.0' }), 'nginx'],
     ['a file from outside', () => openPackage(packed({ '../x': '' }), 0), '../x'],
-    ['a bomb', () => openPackage(bomb, 0), 'more than 50 MiB'],
-    ['an archive of 50 MiB', () => openPackage(zeros(50 * 1024 ** 2), 0), 'no Chart.yaml'],
-    ['one of more than that', () => openPackage(zeros(50 * 1024 ** 2 + 1), 0), 'more than 50 MiB'],
     ['a file of 5 MiB', () => openPackage(packed({ a: 'x'.repeat(5 * 1024 ** 2) }), 0), 'no Chart.yaml'],
     [
       'a longer file',

@@ -22,6 +22,7 @@ import { renderValues, type RenderValuesResult } from '../render-values.ts'
 import { coalesce, minimise } from '../../text/values/coalesce.ts'
 import { valuesYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
+import { endsOf, runsOf } from '../../../test-depth.setup.ts'
 
 /** Valid names, and strings that YAML, Go or the templates could misread. */
 const text = constantFrom(
@@ -116,7 +117,7 @@ const isPlain = (result: RenderValuesResult): boolean =>
     ? result.manifests.every(({ source }) => source.startsWith('templates/')) && result.config !== ''
     : result.kind !== 'values' && result.message !== ''
 
-describe.each(minors)('%s with any values', async (minor) => {
+describe.each(endsOf(minors))('%s with any values', async (minor) => {
   const version = await loadVersion(minor)
   if (!version) throw new Error(`no chart ${minor}`)
   const { catalog } = version
@@ -139,7 +140,7 @@ describe.each(minors)('%s with any values', async (minor) => {
         expect(isPlain(result)).toBe(true)
         if (result.ok) rendered++
       }),
-      { numRuns: 40 },
+      { numRuns: runsOf(40) },
     )
     expect(rendered).toBeGreaterThan(0)
   })
@@ -153,7 +154,7 @@ describe.each(minors)('%s with any values', async (minor) => {
         const read = readValues(valuesYaml(catalog, least))
         expect(read.ok && coalesce(defaults, read.values)).toEqual(effective)
       }),
-      { numRuns: 60 },
+      { numRuns: runsOf(60) },
     )
   })
 })

@@ -6,6 +6,7 @@ import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { set } from '../../text/values/tree.ts'
 import { validateObjects } from './validate.ts'
+import { runsOf } from '../../../test-depth.setup.ts'
 
 const version = await loadVersion(defaultConfig.chart)
 const overrides = { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } }
@@ -31,6 +32,6 @@ test('any value in any place of an object is accepted, or rejected with a reason
       const found = validateObjects([set(object, path, value as Json)], 36)
       expect(found.filter(({ reason }) => reason === '')).toEqual([])
     }),
-    { numRuns: 3000 },
+    { numRuns: runsOf(3000) },
   )
 })

@@ -12,6 +12,7 @@ import { kubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { isObject } from '../../text/json.ts'
 import { kubernetesFields } from './kubernetes-fields.ts'
 import { formOf, namedType } from './kubernetes.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 /** Places without a schema that Kubernetes does not define: free-form values, or the configuration of another project. */
 const leftFree: readonly (readonly [pattern: RegExp, why: string])[] = [
@@ -48,7 +49,7 @@ const isDecided = (place: string): boolean =>
     (field) => place === field || place.startsWith(`${field}.`) || place.startsWith(`${field}[`),
   )
 
-it.each(minors)('covers every free-form place of %s', async (minor) => {
+it.each(endsOf(minors))('covers every free-form place of %s', async (minor) => {
   const catalog = (await loadCatalog(minor)) as Catalog
   const places = [...freePlaces(catalog, rootPlace(catalog))]
   expect(places.length).toBeGreaterThan(40)

@@ -10,6 +10,7 @@ import { completionsAt, hoverAt, problemsOf, symbolsOf } from './index.ts'
 import { languageOf } from './language.fixture.ts'
 import { positions } from '../../text/values/positions.ts'
 import type { Language } from './setting-at.ts'
+import { isExhaustive, runsOf } from '../../../test-depth.setup.ts'
 
 function casesOf(minor: string): readonly CorpusCase[] {
   const file = new URL(`../../chart/corpus/cases/${minor}.jsonl.gz`, import.meta.url)
@@ -83,7 +84,7 @@ it('answers every question about any truncated text', () => {
         problemsOf(cut, language)
       },
     ),
-    { numRuns: 150 },
+    { numRuns: runsOf(150) },
   )
 })
 
@@ -97,7 +98,7 @@ it('suggests no key that the map already has', () => {
       const proposed = completionsAt(text, offset, language).map(({ label }) => label)
       expect(proposed.filter((label) => context.present.includes(label))).toEqual([])
     }),
-    { numRuns: 500 },
+    { numRuns: runsOf(500) },
   )
 })
 
@@ -123,12 +124,12 @@ it('suggests only keys that keep a text readable and valid', () => {
         })
       }
     }),
-    { numRuns: 600 },
+    { numRuns: runsOf(600) },
   )
-  expect(taken).toBeGreaterThan(50)
+  expect(taken).toBeGreaterThan(runsOf(50))
 })
 
-it('handles hostile texts', () => {
+it.runIf(isExhaustive)('handles hostile texts', () => {
   const { language } = sampleAt(0)
   const hostile = [
     '- '.repeat(100_000),

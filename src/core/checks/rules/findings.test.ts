@@ -10,6 +10,7 @@ import { buildRuleInput } from '../rule-input.ts'
 import { set } from '../../text/values/tree.ts'
 import { runRules } from './findings.ts'
 import type { Finding } from './rule.ts'
+import { endsOf, runsOf } from '../../../test-depth.setup.ts'
 
 interface Setup {
   readonly chart?: string
@@ -159,7 +160,7 @@ test('offers to undo a change that breaks the running virtual cluster', async ()
   })
 })
 
-test.each(minors)('reports nothing for a new configuration of %s', async (chart) => {
+test.each(endsOf(minors))('reports nothing for a new configuration of %s', async (chart) => {
   const found = await run({}, { chart })
   const named = (severity: string): readonly string[] =>
     found.filter((finding) => finding.severity === severity).map(({ rule }) => rule)
@@ -231,7 +232,7 @@ test('checks values of any type without a crash', async () => {
           expect(message).not.toBe('')
       },
     ),
-    { numRuns: 150 },
+    { numRuns: runsOf(150) },
   )
 })
 

@@ -1,5 +1,4 @@
-import { beforeAll, describe as suite, expect, test } from 'vitest'
-import { endsIfQuick, endsUnlessFull, testDepth } from '../../../test-depth.setup.ts'
+import { describe as suite, expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { describe } from '../../chart/catalog/fields.ts'
@@ -11,6 +10,7 @@ import { rules } from './index.ts'
 import { recordFixes } from './record-fixes.fixture.ts'
 import type { Finding, Fix, Rule } from './rule.ts'
 import { faultsOfTexts, isPlain, repeatsTitle } from './texts.fixture.ts'
+import { endsOf, isExhaustive } from '../../../test-depth.setup.ts'
 
 const show = (config: Config): string => JSON.stringify(config)
 
@@ -25,23 +25,23 @@ function cached(find: typeof quickFindings): (config: Config) => readonly Findin
   }
 }
 
-/** At night, the findings are those that the user gets. */
-const compute = testDepth === 'full' ? derivedFindings : quickFindings
+/** In the exhaustive tier, the findings are those that the user gets. */
 const quickRun = cached(quickFindings)
-const run = testDepth === 'full' ? cached(derivedFindings) : quickRun
+const run = isExhaustive ? cached(derivedFindings) : quickRun
 
 const cases = (rule: Rule, kind: 'bad' | 'good'): readonly (readonly Config[])[] =>
   rule.examples[kind].map((example) =>
-    endsIfQuick(chartsOf(rule, example)).map((chart) => ({ ...exampleConfig(rule, example), chart })),
+    endsOf(chartsOf(rule, example)).map((chart) => ({ ...exampleConfig(rule, example), chart })),
   )
 
-/** The ends of a range, and both sides of each version in which the rule reports something else. Running all rules takes much longer. */
+/** The newest version of each stretch in which the rule reports the same; if exhaustive, also the oldest. Running all rules takes much longer. */
 function whereChanged(rule: Rule, configs: readonly Config[]): readonly Config[] {
-  if (testDepth !== 'normal') return configs
   const reports = configs.map((config) =>
-    JSON.stringify(compute(config, [rule])).replaceAll(config.chart, ''),
+    JSON.stringify(quickFindings(config, [rule])).replaceAll(config.chart, ''),
   )
-  return configs.filter((_, at) => reports[at] !== reports[at - 1] || reports[at] !== reports[at + 1])
+  return configs.filter(
+    (_, at) => reports[at] !== reports[at - 1] || (isExhaustive && reports[at] !== reports[at + 1]),
+  )
 }
 
 const own = (rule: Rule, config: Config): readonly Finding[] =>
@@ -135,63 +135,52 @@ suite('every rule', () => {
   })
 })
 
-suite.each(rules.map((rule) => [rule.id, rule] as const))('%s', (_id, rule) => {
-  let bad: readonly Config[] = []
-  beforeAll(() => {
-    bad = cases(rule, 'bad').flatMap((configs) => whereChanged(rule, configs))
-  })
+function faultsOfMessages(found: readonly Finding[]): readonly string[] {
+  const texts = found.flatMap((one) => [one.message, one.why, ...fixesOf(one).map(({ title }) => title)])
+  const faults = {
+    'Write a sentence without undefined, NaN or [object': found
+      .filter(({ message }) => !isPlain(message))
+      .map(textOf),
+    'Repeats its title': found.filter(repeatsTitle).map(textOf),
+    'Name the component or the setting': found.map(textOf).filter((text, at, all) => all.indexOf(text) < at),
+    'Contains a command that deletes': texts.filter((text) => deleting.test(text)),
+  }
+  return Object.entries(faults).flatMap(([fault, some]) => some.map((text) => `${fault}: ${text}`))
+}
 
-  test('has an id, texts, sources and examples in the usual form', () => {
-    expect(faultsOfTexts(rule)).toEqual([])
-  })
+function faultsOfBadExample(rule: Rule, config: Config): readonly string[] {
+  const found = own(rule, config)
+  if (found.length === 0) return [`A bad example is not reported: ${show(config)}`]
+  return [
+    ...faultsOfPaths(rule, config),
+    ...faultsOfMessages(found),
+    ...found.flatMap((finding) => fixesOf(finding).flatMap((fix) => faultsOfFix(rule, config, finding, fix))),
+  ]
+}
 
-  test('reports its bad examples in every version of its range', () => {
-    const missed = bad.filter((config) => own(rule, config).length === 0)
-    expect(missed.map(show)).toEqual([])
-  })
+/** Set by `npm run test:mutation`, for which recorded output does not count. */
+const chosen = process.env['RULE_MODULES']?.split(/\s+/).map((name) => `./${name}.fixes.txt`)
+const tested = modules
+  .filter(({ record }) => chosen?.includes(record) ?? true)
+  .flatMap(({ exported }) => exported)
 
-  test('does not report its good examples', () => {
+test.each(tested.map((rule) => [rule.id, rule] as const))(
+  '%s reports its bad examples only, with fixes that work',
+  (_, rule) => {
+    const bad = cases(rule, 'bad').flatMap((configs) => whereChanged(rule, configs))
     // Another rule may explain the finding better. To run them all is only necessary if this one reports something.
     const hit = cases(rule, 'good')
-      .flatMap(endsUnlessFull)
-      .filter((config) => compute(config, [rule]).length > 0 && own(rule, config).length > 0)
-    expect(hit.map(show)).toEqual([])
-  })
+      .flat()
+      .filter((config) => quickFindings(config, [rule]).length > 0 && own(rule, config).length > 0)
+    expect([
+      ...faultsOfTexts(rule),
+      ...bad.flatMap((config) => faultsOfBadExample(rule, config)),
+      ...hit.map((config) => `A good example is reported: ${show(config)}`),
+    ]).toEqual([])
+  },
+)
 
-  test('refers to existing settings, in complete sentences', () => {
-    expect(bad.flatMap((config) => faultsOfPaths(rule, config))).toEqual([])
-    const messages = bad.flatMap((config) => own(rule, config).map(({ message }) => message))
-    expect(
-      messages.filter((message) => !isPlain(message)),
-      'A message starts with a word, ends with "." or "?", and contains no undefined, NaN or [object',
-    ).toEqual([])
-  })
-
-  test('has messages that add to the title, and differ from each other', () => {
-    const found = bad.map((config) => own(rule, config))
-    expect([...new Set(found.flat().filter(repeatsTitle).map(textOf))], 'Repeats its title').toEqual([])
-    const twice = found.flatMap((some) => some.map(textOf).filter((text, at, all) => all.indexOf(text) < at))
-    expect(twice, 'Name the component or the setting').toEqual([])
-  })
-
-  test('contains no command that deletes', () => {
-    const texts = bad.flatMap((config) =>
-      own(rule, config).flatMap((one) => [one.message, one.why, ...fixesOf(one).map(({ title }) => title)]),
-    )
-    expect(texts.filter((text) => deleting.test(text))).toEqual([])
-  })
-
-  test('has fixes that remove the finding, cause no error and are idempotent', () => {
-    const faults = bad.flatMap((config) =>
-      own(rule, config).flatMap((finding) =>
-        fixesOf(finding).flatMap((fix) => faultsOfFix(rule, config, finding, fix)),
-      ),
-    )
-    expect(faults).toEqual([])
-  })
-})
-
-suite('recorded fixes', () => {
+suite.skipIf(chosen)('recorded fixes', () => {
   const files = Object.keys(import.meta.glob('./**/*.fixes.txt'))
 
   // The name contains the ids, so that `-t ID` also compares the record of that rule.

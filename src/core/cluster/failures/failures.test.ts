@@ -22,6 +22,7 @@ import {
   verdictOf,
   worstCaseOf,
 } from './index.ts'
+import { runsOf } from '../../../test-depth.setup.ts'
 
 const version = await loadVersion('0.36')
 if (!version) throw new Error('no chart 0.36')
@@ -354,7 +355,7 @@ test('more nodes never make a failure worse', () =>
         words.indexOf(outlives('node', few)),
       )
     }),
-    { numRuns: 30 },
+    { numRuns: runsOf(30) },
   ))
 
 test('the table has the same answers as a single failure', () =>
@@ -367,7 +368,7 @@ test('the table has the same answers as a single failure', () =>
             answers.map(({ short }) => short),
           )
     }),
-    { numRuns: 30 },
+    { numRuns: runsOf(30) },
   ))
 
 test('the suggested rule makes survival certain, and all pods can still be scheduled', () =>
@@ -381,7 +382,7 @@ test('the suggested rule makes survival certain, and all pods can still be sched
       expect(outlives(by, after)).toBe('always')
       expect(place(after.nodes, after.workloads).every(({ node }) => node)).toBe(true)
     }),
-    { numRuns: 30 },
+    { numRuns: runsOf(30) },
   ))
 
 test('placement is certain only with strict rules', () => {

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { hostCommands } from './index.ts'
+import { execFileSync } from '../../../child-process.setup.ts'
 
 test.each(Object.entries(hostCommands))(
   '%s: a shell passes on exactly the arguments',

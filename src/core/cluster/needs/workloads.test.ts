@@ -7,6 +7,7 @@ import { derive } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { nestedValues } from '../changes/state.fixture.ts'
 import type { HostFacts } from '../host/host-facts.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const unread: HostFacts = {
   platform: null,
@@ -48,7 +49,7 @@ const ingresses = on('sync.toHost.ingresses')
 const service = { 'networking.replicateServices.fromHost': [{ from: 'shared/db', to: 'default/db' }] }
 const selected = { 'sync.fromHost.ingressClasses': { enabled: true, selector: { matchLabels: { a: 'b' } } } }
 
-test.each(minors)('the defaults of chart %s need nothing', async (minor) => {
+test.each(endsOf(minors))('the defaults of chart %s need nothing', async (minor) => {
   expect((await viewOf({}, {}, minor)).checks).toEqual([])
 })
 

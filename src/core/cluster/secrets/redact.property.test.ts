@@ -4,8 +4,9 @@ import { defaultConfig } from '../../config.ts'
 import { readNodes } from '../../text/values/read-nodes.ts'
 import { anyMarkedText, anyMarkedValues, anyMarkedYaml, secretMark } from './marked-secret.arbitrary.ts'
 import { redact, redactConfig, redactText } from './redact.ts'
+import { runsOf, isExhaustive } from '../../../test-depth.setup.ts'
 
-const runs = { numRuns: 1000 }
+const runs = { numRuns: runsOf(3000) }
 const slow = { timeout: 60_000 }
 
 test('no secret survives in values, and redacting again changes nothing', slow, () => {
@@ -52,27 +53,29 @@ test('no secret survives in a config', slow, () => {
       })
       expect(JSON.stringify(config)).not.toContain(secretMark)
     }),
-    { numRuns: 200 },
+    { numRuns: runsOf(200) },
   )
 })
 
 // Quadratic work on texts of this length takes minutes.
-test.each([
-  '# token: a\n',
-  'a: {',
-  '"token":"',
-  'token ',
-  'token=/',
-  'token=$(',
-  'token:',
-  '+a: b\n',
-  '# ',
-  'a://b:',
-  '{{ ',
-  '- *a\n',
-  'a:@',
-  ' ',
-])('a long text of %j takes little time', { timeout: 20_000 }, (piece) => {
+test
+  .runIf(isExhaustive)
+  .each([
+    '# token: a\n',
+    'a: {',
+    '"token":"',
+    'token ',
+    'token=/',
+    'token=$(',
+    'token:',
+    '+a: b\n',
+    '# ',
+    'a://b:',
+    '{{ ',
+    '- *a\n',
+    'a:@',
+    ' ',
+  ])('a long text of %j takes little time', { timeout: 20_000 }, (piece) => {
   const body = piece.repeat(200_000 / piece.length)
   expect(redactText(`password: ${secretMark}\nb:\n${body}`)).not.toContain(secretMark)
 })

@@ -7,6 +7,7 @@ import { readValues } from '../../text/values/yaml.ts'
 import { redact, secretPlaceholder } from '../../exchange/share/index.ts'
 import { redactConfig } from './redact.ts'
 import { anySecretTree } from './secret-tree.arbitrary.ts'
+import { isExhaustive, runsOf } from '../../../test-depth.setup.ts'
 
 const at = (values: JsonObject): string[] => redact(values).omitted.map(({ path }) => path.join('.'))
 
@@ -135,11 +136,11 @@ test('redacting twice changes nothing', { timeout: 60_000 }, () => {
       expect(redact(once.values)).toEqual({ values: once.values, omitted: [] })
       expect(JSON.stringify(once.values)).not.toMatch(/s3cr3t/)
     }),
-    { numRuns: 2000 },
+    { numRuns: runsOf(2000) },
   )
 })
 
-test('long texts take little time', { timeout: 60_000 }, () => {
+test.runIf(isExhaustive)('long texts take little time', { timeout: 60_000 }, () => {
   const pieces = [
     ['a', ' ', '@', ':', '-', 'a:', '--token ', 'x=', '{a: ', '"a":"', '://a:', '\n- a: ', '-eyJ'],
     [' login', "'a' ", '-----BEGIN PRIVATE KEY-----', '- - ', 'token: a  b', '\\"', '"a" ', 'basic  '],

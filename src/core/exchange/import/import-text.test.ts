@@ -15,6 +15,7 @@ import expectations from './cases/expected.json' with { type: 'json' }
 import { importText } from './import-text.ts'
 import type { ImportOptions, ImportResult } from './result.ts'
 import { summary } from './summary.fixture.ts'
+import { endsOf, runsOf } from '../../../test-depth.setup.ts'
 
 const folder = join(import.meta.dirname, 'cases')
 const read = (file: string): string => readFileSync(join(folder, file), 'utf8')
@@ -89,7 +90,7 @@ controlPlane:
   coredns: null
 sync: {toHost: {ingresses: {enabled: true}}}
 `
-  test.each(minors)('of chart %s are read back', async (minor) => {
+  test.each(endsOf(minors))('of chart %s are read back', async (minor) => {
     const version = await loadVersion(minor)
     const release = { name: 'a', namespace: 'b', isUpgrade: false }
     const usable = text.replace('coredns: null', 'coredns: {embedded: true}')
@@ -184,7 +185,7 @@ describe('for any text', () => {
         const result = await importText(text, given)
         expect(problemsOf(result, text)).toEqual([])
       }),
-      { numRuns: 300 },
+      { numRuns: runsOf(300) },
     ))
 
   it('pollutes no prototype', async () => {

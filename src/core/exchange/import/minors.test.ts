@@ -10,6 +10,7 @@ import { coalesce } from '../../text/values/coalesce.ts'
 import { get } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { chartMinor, fittingMinors } from './minors.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const folder = join(import.meta.dirname, '../../chart/corpus/cases')
 
@@ -27,20 +28,23 @@ const casesOf = (minor: string): CorpusCase[] =>
 // In 0.20, `external` allows any key, which later charts restricted; the lifetimes have the later form.
 const looser = (text: string): boolean => text.includes('external:')
 
-test.each(minors)('chart %s fits exactly if it accepts all keys of recorded values', async (minor) => {
-  const [catalog, tree] = await Promise.all([loadCatalog(minor), lifetimeTree()])
-  if (!catalog) throw new Error(`no chart ${minor}`)
-  for (const { id, values: text } of casesOf(minor)) {
-    const read = readValues(text)
-    if (!read.ok || (minor === '0.20' && looser(text))) continue
-    const rejections = validateValues(catalog, coalesce(catalog.defaults, read.values))
-    const isKnown = !rejections.some(({ message }) => /no setting|exists only in/.test(message))
-    const isRejected = catalog.rejected.some(
-      (key) => get(read.values, key.split('.').slice(0, -1)) !== undefined,
-    )
-    expect([id, fittingMinors(read.values, tree).includes(minor)]).toEqual([id, isKnown && !isRejected])
-  }
-})
+test.each(endsOf(minors))(
+  'chart %s fits exactly if it accepts all keys of recorded values',
+  async (minor) => {
+    const [catalog, tree] = await Promise.all([loadCatalog(minor), lifetimeTree()])
+    if (!catalog) throw new Error(`no chart ${minor}`)
+    for (const { id, values: text } of casesOf(minor)) {
+      const read = readValues(text)
+      if (!read.ok || (minor === '0.20' && looser(text))) continue
+      const rejections = validateValues(catalog, coalesce(catalog.defaults, read.values))
+      const isKnown = !rejections.some(({ message }) => /no setting|exists only in/.test(message))
+      const isRejected = catalog.rejected.some(
+        (key) => get(read.values, key.split('.').slice(0, -1)) !== undefined,
+      )
+      expect([id, fittingMinors(read.values, tree).includes(minor)]).toEqual([id, isKnown && !isRejected])
+    }
+  },
+)
 
 test.each([
   ['0.30.1', '0.30'],

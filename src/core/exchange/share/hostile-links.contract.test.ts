@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { testDepth } from '../../../test-depth.setup.ts'
 import { defaultConfig } from '../../config.ts'
 import { crc24, toBase64url } from './bytes.ts'
 import pieces from './dictionary-2.json'
 import { decodeLink, encodeLink } from './index.ts'
 import { anySecretTree } from '../../cluster/secrets/secret-tree.arbitrary.ts'
+import { runsOf } from '../../../test-depth.setup.ts'
 
-const runs = (count: number) => ({ numRuns: testDepth === 'full' ? count : count / 10 })
+const runs = (count: number) => ({ numRuns: runsOf(count) })
 
 const dictionary = strToU8(pieces.join(''))
 const open = (fragment: string): ReturnType<typeof decodeLink> => decodeLink(fragment, defaultConfig)

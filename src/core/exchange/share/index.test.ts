@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { type Config, defaultConfig, noStart } from '../../config.ts'
 import type { Json } from '../../text/json.ts'
 import { decodeLink, encodeLink } from './index.ts'
+import { runsOf } from '../../../test-depth.setup.ts'
 
 const open = (fragment: string): ReturnType<typeof decodeLink> => decodeLink(fragment, defaultConfig)
 const encode = (parts: Partial<Config>): string =>
@@ -63,7 +64,7 @@ describe('a link restores', { timeout: 60_000 }, () => {
         const expected = { ...given, text: '', invalidText: null, confirmedChecks: [], aside: [] }
         expect(open(fragment)).toEqual({ ok: true, config: expected, place, notes: [] })
       }),
-      { numRuns: 1000 },
+      { numRuns: runsOf(1000) },
     )
   })
 

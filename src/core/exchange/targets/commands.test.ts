@@ -1,9 +1,9 @@
 import fc from 'fast-check'
-import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import type { Release } from '../../config.ts'
 import { helmCommand, vclusterCommand } from './commands.ts'
 import { hostileText, nastyTexts } from './hostile-text.arbitrary.ts'
+import { execFileSync } from '../../../child-process.setup.ts'
 
 /** Runs the commands in a real shell in which both programs are functions that print their arguments, and returns these. */
 function argumentsOf(commands: readonly string[]): string[][] {

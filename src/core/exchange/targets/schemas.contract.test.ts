@@ -12,6 +12,7 @@ import { madeFiles } from './made-files.fixture.ts'
 import { kustomize } from './manifests.ts'
 import { targetInput } from './target-input.fixture.ts'
 import { terraform } from './terraform.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const read = (file: string): unknown =>
   JSON.parse(readFileSync(join(import.meta.dirname, 'schemas', file), 'utf8'))
@@ -54,7 +55,7 @@ const withSecret: JsonObject = {
   },
 }
 
-describe.each(minors)('chart %s', (chart) => {
+describe.each(endsOf(minors))('chart %s', (chart) => {
   test.each([{}, overrides, withNull])('Argo CD', async (values) => {
     const files = madeFiles(argocd, await targetInput({ chart, overrides: values }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([['Application', []]])

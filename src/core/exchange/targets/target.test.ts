@@ -21,6 +21,7 @@ import { valuesFile } from './helm.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { targetInput } from './target-input.fixture.ts'
 import type { TargetInput } from './target.ts'
+import { endsOf, runsOf } from '../../../test-depth.setup.ts'
 
 const asHelm = (text: string | undefined): JsonObject => {
   const result = readValues(text ?? '')
@@ -63,7 +64,7 @@ const same = (values: JsonObject): Record<string, Json> => ({
 
 const folder = join(import.meta.dirname, '../../chart/corpus/cases')
 
-describe.each(readdirSync(folder))('recorded cases of %s', async (file) => {
+describe.each(endsOf(readdirSync(folder)))('recorded cases of %s', async (file) => {
   const chart = file.replace('.jsonl.gz', '')
   const catalog = await loadCatalog(chart)
   const lines = gunzipSync(readFileSync(join(folder, file)))
@@ -92,7 +93,7 @@ test('any tree is passed unchanged, including nulls', async () => {
       const view = { ...input.view, minimal: tree, valuesYaml: valuesYaml(input.catalog, tree) }
       expect(delivered({ ...input, view })).toEqual(same(tree))
     }),
-    { numRuns: 60 },
+    { numRuns: runsOf(60) },
   )
 })
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { endsIfQuick, sampleUnlessFull } from '../../../test-depth.setup.ts'
 import { apply } from '../../apply.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
 import { renderedState, nestedValues } from '../../cluster/changes/state.fixture.ts'
@@ -10,6 +9,8 @@ import { isDeploymentMode } from '../../exchange/targets/hostless-install.ts'
 import { pathOf } from '../../text/values/tree.ts'
 import { clusterModel } from '../runbook/cluster-model.fixture.ts'
 import { planBetween } from './plan-between.fixture.ts'
+import { callFaults, commandFaults } from '../../text/shell/call-faults.fixture.ts'
+import { sampleOf } from '../../../test-depth.setup.ts'
 
 const tools = (Object.keys(targetFor) as readonly Installer['tool'][]).filter(
   (tool) => !isDeploymentMode(tool),
@@ -19,40 +20,52 @@ const tools = (Object.keys(targetFor) as readonly Installer['tool'][]).filter(
 const isForFailure = (id: string): boolean =>
   id === 'finish-or-roll-back' || id === 'roll-back' || id === 'restore'
 
-describe.each(endsIfQuick(tools))('with %s', (tool) => {
-  const share = tool === 'helm' ? cases : sampleUnlessFull(cases, 3, tools.indexOf(tool))
-  test.each(share)('the whole plan runs in order: $name', async ({ from, to }) => {
-    const [before, wanted] = [nestedValues(from[1]), nestedValues(to[1])]
-    const { steps, intermediate } = await planBetween([from[0], before, from[2]], [to[0], wanted], tool)
-    const edits = steps.flatMap((step) => step.edits ?? [])
-    const { overrides } = apply({ ...defaultConfig, overrides: wanted }, { edits })
-    const [first, last] = await Promise.all([renderedState(from[0], before), renderedState(to[0], overrides)])
-    const etcd = 'controlPlane.backingStore.etcd'
-    const migrated = apply(
-      { ...defaultConfig, overrides },
-      {
-        edits: ['deploy', 'embedded.migrateFromDeployedEtcd'].map((key) => ({
-          op: 'unset',
-          path: pathOf(`${etcd}.${key}`),
-        })),
-      },
-    )
-    const cluster = clusterModel(tool, first.manifests)
-    const done = steps.filter(({ id }) => !isForFailure(id))
-    const calls = runGroups(
-      done.map(({ blocks }) => blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : []))),
-    )
-    const afterMigration = done.some(({ id }) => id === 'drop-flag')
-      ? await renderedState(to[0], migrated.overrides)
-      : last
-    const faults = done.flatMap(({ id }, index) => {
-      const stop = intermediate.find((one) => id === `to-${one.to.catalog.minor}`)
-      const isMigrated = done.slice(0, index + 1).some((step) => step.id === 'drop-flag')
-      if (id.startsWith('automation')) cluster.isManual = id.startsWith('automation-off')
-      cluster.wanted = (stop?.to ?? (isMigrated ? afterMigration : last)).manifests
-      return cluster.run(calls[index] ?? []).map((fault) => `${id}: ${fault}`)
-    })
-    const isUpgraded = done.some(({ id }) => id === 'upgrade')
-    expect([...faults, ...(isUpgraded ? cluster.openEnds() : [])]).toEqual([])
-  })
+describe.each(tools)('with %s', (tool) => {
+  test.each(sampleOf(cases, 3 * tools.length, tools.indexOf(tool)))(
+    'the whole plan has valid commands, and runs in order: $name',
+    async ({ from, to }) => {
+      const [before, wanted] = [nestedValues(from[1]), nestedValues(to[1])]
+      const { steps, intermediate } = await planBetween([from[0], before, from[2]], [to[0], wanted], tool)
+      const edits = steps.flatMap((step) => step.edits ?? [])
+      const { overrides } = apply({ ...defaultConfig, overrides: wanted }, { edits })
+      const [first, last] = await Promise.all([
+        renderedState(from[0], before),
+        renderedState(to[0], overrides),
+      ])
+      const etcd = 'controlPlane.backingStore.etcd'
+      const migrated = apply(
+        { ...defaultConfig, overrides },
+        {
+          edits: ['deploy', 'embedded.migrateFromDeployedEtcd'].map((key) => ({
+            op: 'unset',
+            path: pathOf(`${etcd}.${key}`),
+          })),
+        },
+      )
+      const cluster = clusterModel(tool, first.manifests)
+      const done = steps.filter(({ id }) => !isForFailure(id))
+      const calls = runGroups(
+        [...done, ...steps.filter(({ id }) => isForFailure(id))].map(({ blocks }) =>
+          blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])),
+        ),
+      )
+      const texts = steps.flatMap(({ blocks }) => blocks.filter(({ kind }) => kind !== 'command'))
+      expect([
+        ...calls.flat().flatMap(callFaults),
+        ...texts.flatMap((block) => commandFaults(JSON.stringify(block))),
+      ]).toEqual([])
+      const afterMigration = done.some(({ id }) => id === 'drop-flag')
+        ? await renderedState(to[0], migrated.overrides)
+        : last
+      const faults = done.flatMap(({ id }, index) => {
+        const stop = intermediate.find((one) => id === `to-${one.to.catalog.minor}`)
+        const isMigrated = done.slice(0, index + 1).some((step) => step.id === 'drop-flag')
+        if (id.startsWith('automation')) cluster.isManual = id.startsWith('automation-off')
+        cluster.wanted = (stop?.to ?? (isMigrated ? afterMigration : last)).manifests
+        return cluster.run(calls[index] ?? []).map((fault) => `${id}: ${fault}`)
+      })
+      const isUpgraded = done.some(({ id }) => id === 'upgrade')
+      expect([...faults, ...(isUpgraded ? cluster.openEnds() : [])]).toEqual([])
+    },
+  )
 })

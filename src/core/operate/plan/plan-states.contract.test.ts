@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { testDepth } from '../../../test-depth.setup.ts'
 import { type Catalog, loadCatalog, minors } from '../../chart/catalog/catalog.ts'
 import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
 import { loadVersion } from '../../chart/load-version.ts'
@@ -15,8 +14,10 @@ import { derive } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { planBetween } from './plan-between.fixture.ts'
+import { endsOf, isExhaustive, oneIn, seed } from '../../../test-depth.setup.ts'
 
-const every = { quick: 200, normal: 40 }[testDepth] ?? 1
+/** Most recorded values take the same steps. Each seed has its own share of them. */
+const every = isExhaustive ? 10 : 50
 
 function recordedValues(minor: string): readonly (readonly [string, JsonObject])[] {
   const file = join(import.meta.dirname, `../../chart/corpus/cases/${minor}.jsonl.gz`)
@@ -55,7 +56,7 @@ const isDamaging = (from: State, to: State): boolean =>
 /** Recorded values that pass lint, each with a later version: every second one goes to the newest. */
 async function casesOf(minor: string) {
   const later = minors.slice(0, minors.indexOf(minor))
-  const recorded = recordedValues(minor).filter((_, index) => index % every === 0)
+  const recorded = oneIn(recordedValues(minor), every, seed - 1)
   const errors = await Promise.all(recorded.map(([, values]) => errorsOf(minor, values)))
   return recorded
     .filter((_, index) => errors[index]?.length === 0)
@@ -68,7 +69,7 @@ async function casesOf(minor: string) {
 }
 
 describe('recorded values', async () => {
-  const cases = (await Promise.all(minors.slice(1).map(casesOf))).flat()
+  const cases = (await Promise.all(endsOf(minors.slice(1)).map(casesOf))).flat()
 
   test.each(cases)(
     '$id from $minor to $target: each state passes lint, and each upgrade is safe',

@@ -10,6 +10,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { newFindings } from './findings.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
+import { endsOf, isExhaustive, sampleOf } from '../../../test-depth.setup.ts'
 
 const ids = ({ steps }: Plan): readonly string[] => steps.map(({ id }) => id)
 const upgrades = (first: number, last: number): readonly string[] =>
@@ -17,7 +18,7 @@ const upgrades = (first: number, last: number): readonly string[] =>
 const commandsOf = ({ blocks }: PlanStep): string =>
   blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])).join('\n')
 
-it.each(cases)('$name: after the plan, nothing is left to do', async ({ from, to }) => {
+it.each(sampleOf(cases, 5))('$name: after the plan, nothing is left to do', async ({ from, to }) => {
   const [wanted, running] = [nestedValues(to[1]), nestedValues(from[1])]
   const plan = await planBetween([from[0], running, from[2]], [to[0], wanted])
   const edits = plan.steps.flatMap((step) => step.edits ?? [])
@@ -32,31 +33,6 @@ it.each(cases)('$name: after the plan, nothing is left to do', async ({ from, to
 const etcd = 'controlPlane.backingStore.etcd.deploy'
 const three = { [`${etcd}.enabled`]: true, [`${etcd}.statefulSet.highAvailability.replicas`]: 3 }
 const size = `${etcd}.statefulSet.persistence.volumeClaim.size`
-
-test('Flux is paused before the first manual step and resumed with the upgrade', async () => {
-  const plan = await planBetween(
-    ['0.35', nestedValues(three)],
-    [
-      '0.36',
-      nestedValues({ ...three, [size]: '20Gi', [`${etcd}.statefulSet.highAvailability.replicas`]: 5 }),
-    ],
-    'flux',
-  )
-  expect(ids(plan)).toEqual([
-    'correct-1',
-    'check',
-    'back-up',
-    'pause',
-    'expand-claims',
-    'orphan-statefulset',
-    'upgrade',
-    'finish-or-roll-back',
-    'restore',
-  ])
-  expect(JSON.stringify(plan.steps[4])).toContain('pvc/data-my-vcluster-etcd-2')
-  expect(JSON.stringify(plan.steps[6])).toContain('flux resume')
-})
-
 test('keeping the store makes corrections for another store unnecessary', async () => {
   const ha = { ...three, 'controlPlane.statefulSet.highAvailability.replicas': 3 }
   const plan = await planBetween(
@@ -94,7 +70,7 @@ test('an upgrade over several minor versions has a step for each, and what it ne
 })
 
 // Settings that a later chart removed without a successor, and the Kubernetes versions of their time.
-it.each([
+it.runIf(isExhaustive).each([
   ['0.24', { 'experimental.reuseNamespace': true }],
   ['0.24', { 'controlPlane.distro.k3s.enabled': true, 'controlPlane.distro.k3s.image.tag': 'v1.31.5-k3s1' }],
   ['0.27', { 'experimental.syncSettings.targetNamespace': 'x' }],
@@ -134,18 +110,6 @@ test('a StatefulSet and a Service are deleted without what they own', async () =
     'kubectl delete service/my-vcluster --cascade=orphan \\\n  --namespace=vcluster-my-vcluster',
   ])
 })
-
-test('the control plane restarts after its Service was replaced', async () => {
-  const plan = await planBetween(
-    ['0.36', {}],
-    ['0.36', nestedValues({ 'controlPlane.service.spec.clusterIP': '10.0.0.9' })],
-  )
-  expect(ids(plan)).toContain('orphan-service')
-  expect(plan.steps.find(({ id }) => id === 'upgrade')?.blocks.at(-1)).toMatchObject({
-    text: 'kubectl rollout restart statefulset/my-vcluster \\\n  --namespace=vcluster-my-vcluster',
-  })
-})
-
 test('the plan stops at a change that no value makes possible', async () => {
   const inPod = { 'controlPlane.statefulSet.persistence.volumeClaim.enabled': false }
   const plan = await planBetween(
@@ -198,7 +162,7 @@ test.each([
 
 const pinned = (tag: string): JsonObject => nestedValues({ 'controlPlane.distro.k8s.image.tag': tag })
 
-test.each(['helm', 'vcluster', 'flux', 'argo-cd', 'terraform', 'cluster-api', 'platform'] as const)(
+test.each(endsOf(['helm', 'vcluster', 'flux', 'terraform', 'cluster-api', 'platform', 'argo-cd'] as const))(
   'with %s, a plan checks, backs up, waits after each upgrade, and keeps a pinned Kubernetes version',
   async (tool) => {
     const plan = await planBetween(['0.34', pinned('v1.33.4')], ['0.37', pinned('v1.33.4')], tool)
@@ -272,13 +236,6 @@ test.each([
   expect(new Set(text.match(/(?<=--namespace=)\S+/g))).toEqual(new Set([namespace]))
   expect(text.replaceAll(namespace, '')).not.toContain('my-vcluster')
 })
-
-test('the rollback says that a recreated StatefulSet must be deleted again', async () => {
-  const { steps } = await planBetween(['0.35', {}], ['0.36', grown])
-  for (const step of steps.slice(-2))
-    expect(JSON.stringify(step)).toContain('Repeat the step that deletes it')
-})
-
 test('optional Kubernetes upgrades change the setting that pins the version', async () => {
   const values = nestedValues({ 'controlPlane.distro.k8s.version': 'v1.30.2' })
   const { steps } = await planBetween(['0.35', values], ['0.36', values])

@@ -4,6 +4,7 @@ import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { sampleValues } from '../runbook/sample-values.fixture.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { PlanInput, PlanStep } from './plan.ts'
+import { sampleOf } from '../../../test-depth.setup.ts'
 
 const release = { name: 'a', namespace: 'b', isUpgrade: true }
 const etcd = sampleValues['deployed etcd']?.[0] ?? {}
@@ -68,7 +69,7 @@ test('values that never change need no further file', async () => {
   expect(new Set(upgrades.map(({ file }) => file))).toEqual(new Set(['values.yaml']))
 })
 
-test.each(['flux', 'argo-cd', 'terraform'] as const)(
+test.each(sampleOf(['flux', 'argo-cd', 'terraform'] as const, 3, 1))(
   '%s does nothing by itself during the upgrades',
   async (tool) => {
     const { shownSteps } = await planFor({ tool, isAutomatic: true }, etcd, { hasOwnFile: true })

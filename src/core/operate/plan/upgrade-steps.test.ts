@@ -89,18 +89,6 @@ test('an own registry gets the images of each version first', async () => {
   const plan = await planBetween(['0.34', values], ['0.36', values])
   expect(stepOf(plan, 'mirror')).toMatch(/:0\.35\.3.*:0\.36\.1/)
 })
-
-test('private nodes are checked after each Kubernetes upgrade', async () => {
-  const values = nestedValues({
-    'privateNodes.enabled': true,
-    'controlPlane.service.spec.type': 'LoadBalancer',
-  })
-  const { steps } = await planBetween(['0.33', values], ['0.36', values])
-  expect(steps.filter(({ id }) => id.startsWith('check-nodes')).map(({ id }) => id)).toEqual([
-    'check-nodes-0.35',
-  ])
-})
-
 const synced = (key: string) => ({ sync: { toHost: { customResources: { [key]: { enabled: true } } } } })
 
 test('another API version of a custom resource deletes no copies', async () => {

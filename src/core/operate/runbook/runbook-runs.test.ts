@@ -12,6 +12,7 @@ import { runbookCase } from './runbook-case.fixture.ts'
 import { runbook, type RunbookSection } from './runbook.ts'
 import { sampleValues } from './sample-values.fixture.ts'
 import type { RunbookInput } from './runbook-context.ts'
+import { sampleOf } from '../../../test-depth.setup.ts'
 
 const tools = (Object.keys(targetFor) as readonly Installer['tool'][]).filter(
   (tool) => !isDeploymentMode(tool),
@@ -45,18 +46,21 @@ const commandsOf = ({ blocks }: RunbookSection): readonly string[] =>
   blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : []))
 
 describe.each(tools)('with %s', (tool) => {
-  test.each(configurations)('the whole runbook runs in order: %s', async (_, chart, overrides) => {
-    const input = await runbookCase(chart, { overrides }, { cluster: { tool } })
-    const files = filesFor(input, tool)
-    const cluster = clusterModel(tool, null)
-    cluster.wanted = input.view.manifests
-    const { sections } = runbook(input)
-    const calls = runGroups(sections.map(commandsOf), files)
-    const found = sections.map(({ id }, index) => {
-      if (id === 'remove') cluster.wanted = null
-      const faults = cluster.run(calls[index] ?? [])
-      return [id, ...faults, ...(id === 'prerequisites' ? [] : cluster.openEnds())]
-    })
-    expect(found.filter(({ length }) => length > 1)).toEqual([])
-  })
+  test.each(sampleOf(configurations, tools.length, tools.indexOf(tool)))(
+    'the whole runbook runs in order: %s',
+    async (_, chart, overrides) => {
+      const input = await runbookCase(chart, { overrides }, { cluster: { tool } })
+      const files = filesFor(input, tool)
+      const cluster = clusterModel(tool, null)
+      cluster.wanted = input.view.manifests
+      const { sections } = runbook(input)
+      const calls = runGroups(sections.map(commandsOf), files)
+      const found = sections.map(({ id }, index) => {
+        if (id === 'remove') cluster.wanted = null
+        const faults = cluster.run(calls[index] ?? [])
+        return [id, ...faults, ...(id === 'prerequisites' ? [] : cluster.openEnds())]
+      })
+      expect(found.filter(({ length }) => length > 1)).toEqual([])
+    },
+  )
 })

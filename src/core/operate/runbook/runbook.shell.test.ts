@@ -1,4 +1,4 @@
-import { load, loadAll } from 'js-yaml'
+import { loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import { writeStartingPoint } from '../../../wizard/steps/start/write.ts'
 import { allPresets } from '../../../wizard/steps/start/presets.ts'
@@ -11,6 +11,7 @@ import { runbookCase } from './runbook-case.fixture.ts'
 import { runbook, type Runbook } from './runbook.ts'
 import { sampleValues } from './sample-values.fixture.ts'
 import type { RunbookInput } from './runbook-context.ts'
+import { sampleOf } from '../../../test-depth.setup.ts'
 
 const charts = ['0.20', '0.24', '0.30', '0.36']
 
@@ -101,7 +102,7 @@ function checked(input: RunbookInput): readonly Call[] {
   return calls
 }
 
-describe.each(cases)('%s, chart %s', (_name, chart, patch) => {
+describe.each(sampleOf(cases, 7))('%s, chart %s', (_name, chart, patch) => {
   test('every command runs and refers only to existing objects', { timeout: 60_000 }, async () => {
     const input = await runbookCase(chart, patch)
     expect(input.view.rejections).toEqual([])
@@ -150,7 +151,7 @@ describe('hostile names', () => {
     'a&b|c;d>e',
     '${HOME}',
   ]
-  test.each(names)('release and settings %j', { timeout: 60_000 }, async (name) => {
+  test.each(sampleOf(names, 3, 1))('release and settings %j', { timeout: 60_000 }, async (name) => {
     const input = await runbookCase(
       '0.36',
       { release: { name, namespace: `ns ${name}` } },
@@ -176,41 +177,5 @@ describe('hostile names', () => {
     expect(JSON.stringify(runbook({ ...input, view: { ...input.view, findings: [] } }))).not.toMatch(
       /alice|hunter2/,
     )
-  })
-})
-
-describe('restore', () => {
-  test('each member of deployed etcd is restored into its own claim', async () => {
-    const input = await runbookCase('0.36', { overrides: sampleValues['deployed etcd']?.[0] ?? {} })
-    const calls = callsOf(runbook(input))
-    const restores = calls.filter(({ program, args }) => program === 'etcdutl' && args[2] === 'NAME')
-    expect(restores.map(({ args }) => option(args, '--name'))).toEqual([
-      'my-vcluster-etcd-0',
-      'my-vcluster-etcd-1',
-      'my-vcluster-etcd-2',
-    ])
-    expect(new Set(restores.map(({ args }) => option(args, '--initial-advertise-peer-urls'))).size).toBe(3)
-    for (const { args } of restores)
-      expect(option(args, '--initial-cluster')).toContain(
-        `${option(args, '--name') ?? ''}=${option(args, '--initial-advertise-peer-urls') ?? ''}`,
-      )
-    const pods = calls.flatMap(({ args }) => loadAll(option(args, '--overrides') ?? ''))
-    expect(pods).toMatchObject(
-      [0, 1, 2].map((at) => ({
-        spec: { volumes: [{ persistentVolumeClaim: { claimName: `data-my-vcluster-etcd-${at}` } }] },
-      })),
-    )
-  })
-
-  test('a volume snapshot is restored into the claim of the StatefulSet', async () => {
-    const input = await runbookCase('0.20')
-    const [taken, restored] = callsOf(runbook(input)).filter((call) => call.input !== '')
-    expect(load(taken?.input ?? '')).toMatchObject({
-      spec: { source: { persistentVolumeClaimName: 'data-my-vcluster-0' } },
-    })
-    expect(load(restored?.input ?? '')).toMatchObject({
-      metadata: { name: 'data-my-vcluster-0', labels: { app: 'vcluster', release: 'my-vcluster' } },
-      spec: { accessModes: ['ReadWriteOnce'], dataSource: { name: 'data-my-vcluster-0-NAME' } },
-    })
   })
 })

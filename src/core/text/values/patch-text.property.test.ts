@@ -10,6 +10,7 @@ import { partlyChanged, patchText } from './patch-text.ts'
 import { reviseText } from '../../revise-text.ts'
 import { equals, get } from './tree.ts'
 import { readValues } from './yaml.ts'
+import { runsOf } from '../../../test-depth.setup.ts'
 
 const valuesOf = (text: string): JsonObject => {
   const read = readValues(text)
@@ -59,7 +60,7 @@ function firstLost(lines: readonly string[], text: string): string | null {
   return null
 }
 
-const runs = { numRuns: 300 }
+const runs = { numRuns: runsOf(300) }
 
 test('a patched text has the wanted values and keeps comments and unchanged lines', () =>
   assert(

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { fromYaml } from '../go/read-yaml.ts'
 import { dumpYaml } from './write-yaml.ts'
+import { runsOf } from '../../../test-depth.setup.ts'
 
 test.each([
   '+_0',
@@ -33,6 +34,6 @@ test('any short string of unusual characters is read back', () => {
     fc.property(text, (value) => {
       expect(fromYaml(dumpYaml({ [value]: value }))).toEqual({ [value]: value })
     }),
-    { numRuns: 3000 },
+    { numRuns: runsOf(3000) },
   )
 })

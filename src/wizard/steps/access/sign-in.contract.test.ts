@@ -8,6 +8,7 @@ import { setUps } from '../../set-ups/index.ts'
 import { administrators } from './administrators.ts'
 import { apiServerArgs } from './flags.ts'
 import { filledIn } from './access.fixture.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const provider = {
   'Issuer URL': 'https://login.example.com',
@@ -17,7 +18,7 @@ const provider = {
 
 const signedIn = (config: Config): Config => filledIn(clicked(config, 'oidc: on', 'oidc-ca: on'), provider)
 
-test.each(minors)('sign-in and audit log add no fault in %s', (chart) => {
+test.each(endsOf(minors))('sign-in and audit log add no fault in %s', (chart) => {
   const plain = { ...defaultConfig, chart }
   for (const answer of ['metadata', 'own'])
     expect(faultsOf(clicked(signedIn(plain), `audit-log: ${answer}`))).toEqual(faultsOf(plain))

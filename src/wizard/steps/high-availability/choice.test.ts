@@ -12,6 +12,7 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { replicasOf } from '../../form/components.ts'
 import { failureAnswer } from './failures.ts'
+import { pairwise, sampleOf } from '../../../test-depth.setup.ts'
 
 const small = clicked(firstVisit(), 'preset: try-out')
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
@@ -39,10 +40,13 @@ test.each([
 ])('%j gives %s', (clicks, shape) => expect(shapeOf(clicked(firstVisit(), ...clicks))).toBe(shape))
 
 test.each(
-  ['eks', 'gke', 'aks', 'openshift', 'other'].flatMap((platform) =>
-    ['try-out', 'throw-away', 'own-volume', 'ha', 'ha-embedded'].flatMap((preset) =>
-      ['0.38', '0.24'].map((chart) => [platform, preset, chart]),
+  sampleOf(
+    pairwise(
+      ['eks', 'gke', 'aks', 'openshift', 'other'],
+      ['try-out', 'throw-away', 'own-volume', 'ha', 'ha-embedded'],
+      ['0.38', '0.24'],
     ),
+    7,
   ),
 )('on %s, from %s with chart %s: One and Two are true, and add no warning', (platform, preset, chart) => {
   const from = clicked(firstVisit(), `platform: ${platform}`, `preset: ${preset}`, `chart: ${chart}`)

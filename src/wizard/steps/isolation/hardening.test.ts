@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { testDepth } from '../../../test-depth.setup.ts'
 import {
   apply,
   type Config,
@@ -15,6 +14,7 @@ import {
 import { acted, clicked, viewOf } from '../../actions/wander.fixture.ts'
 import { isDistrusting } from './hardening.ts'
 import { distrust } from './step.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const at = (value: Json | undefined, path: string) =>
   get({ value: value ?? null }, ['value', ...path.split('.')])
@@ -82,7 +82,7 @@ const ticked = (config: Config): Config =>
 const latest = defaultConfig.chart
 const on = { enabled: true }
 
-describe.each(testDepth === 'full' ? minors : ['0.20', '0.30', '0.31', latest])('with %s', (chart) => {
+describe.each(endsOf(minors))('with %s', (chart) => {
   test.each([
     ['"Turn on all"', allOn],
     ['the option of a starting point', ticked],

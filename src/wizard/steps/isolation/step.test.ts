@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { testDepth } from '../../../test-depth.setup.ts'
 import {
   apply,
   type Config,
@@ -22,6 +21,7 @@ import { hasQuota } from './policies.ts'
 import { allPresets } from '../start/presets.ts'
 import { writeStartingPoint } from '../start/write.ts'
 import { distrust, isolationSummary } from './step.ts'
+import { endsOf, pairwise, sampleOf } from '../../../test-depth.setup.ts'
 
 function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
   const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const
@@ -72,18 +72,16 @@ const allowFrom = put(
 
 describe('users you do not trust', () => {
   const platforms = [null, 'eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
-  const cases = allPresets
-    .filter(({ deploymentMode, id }) => deploymentMode === undefined && id !== 'own-nodes')
-    .flatMap(({ id, from = '0.20' }) =>
-      ['0.25', '0.30', '0.31', defaultConfig.chart]
-        .filter((chart) => isAtLeast(chart, from))
-        .map((chart) => ({ id, chart })),
-    )
+  const points = allPresets.filter(
+    ({ deploymentMode, id }) => deploymentMode === undefined && id !== 'own-nodes',
+  )
+  const cases = pairwise(points, platforms, ['0.25', '0.30', '0.31', defaultConfig.chart])
+    .filter(([{ from = '0.20' }, , chart]) => isAtLeast(chart, from))
+    .map(([{ id }, platform, chart]) => ({ id, platform, chart }))
 
-  test.each(cases)('leaves only the Ingress controller to name, for $id with $chart', ({ id, chart }) => {
-    const isLatest = chart === defaultConfig.chart
-    const hasAllPlatforms = testDepth === 'full' ? id === 'ha' || isLatest : id === 'ha' && isLatest
-    for (const platform of hasAllPlatforms ? platforms : platforms.slice(1, 2)) {
+  test.each(sampleOf(cases, 11))(
+    'leaves only the Ingress controller to name, for $id on $platform with $chart',
+    ({ id, platform, chart }) => {
       const plain = start(id, chart, platform)
       const before = apply(plain, { edits: needs })
       const after = distrusting(before)
@@ -91,8 +89,8 @@ describe('users you do not trust', () => {
       expect([platform, ...newFaults(before, after)]).toEqual([platform, ...expected])
       expect(need(distrusting(plain), ...needs).overrides).toEqual(after.overrides)
       expect(newFaults(before, apply(after, { edits: expected.map(() => allowFrom) }))).toEqual([])
-    }
-  })
+    },
+  )
 
   test('before 0.25, warns only about needs that the chart has no exceptions for', () => {
     const plain = start('ha', '0.24', 'eks')
@@ -122,7 +120,7 @@ describe('users you do not trust', () => {
   })
 })
 
-test.each(minors)('knows the defaults of %s', (chart) => {
+test.each(endsOf(minors))('knows the defaults of %s', (chart) => {
   const { effective } = viewOf(apply(defaultConfig, { chart }))
   expect(valueAt(effective, quotaAmounts)).toMatchObject(usualQuota)
   expect(valueAt(effective, networkLists(chart).except)).toEqual(privateRanges)

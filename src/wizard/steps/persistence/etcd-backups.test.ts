@@ -14,6 +14,7 @@ import {
   viewOf,
 } from '../../actions/wander.fixture.ts'
 import { editAt, valueAt } from '../../form/conditions.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
@@ -46,20 +47,23 @@ const toS3 = fill(clicked(firstVisit(), 'etcd-backups: s3'), {
 })
 
 describe('scheduled backups of deployed etcd', () => {
-  test.each(minors)('use the image and the account of etcd in %s, also from a private registry', (chart) => {
-    const config = clicked(toS3, `chart: ${chart}`)
-    const mirrored = typed(config, 'controlPlane.advanced.defaultImageRegistry', 'registry.corp.example')
-    for (const one of [config, mirrored]) {
-      expect(at(podOf(one), 'initContainers.1.image')).toBe(at(etcdOf(one), 'containers.0.image'))
-      expect(at(podOf(one), 'serviceAccountName')).toBe(at(etcdOf(one), 'serviceAccountName'))
-    }
-    const copying = viewOf(mirrored)
-      .checks.map(({ help }) => help?.text)
-      .join('\n')
-    for (const name of ['rclone/rclone', 'library/busybox'])
-      expect(copying).toContain(`registry.corp.example/${name}`)
-    expect(faultsOf(config)).toEqual(faultsOf(clicked(firstVisit(), `chart: ${chart}`)))
-  })
+  test.each(endsOf(minors))(
+    'use the image and the account of etcd in %s, also from a private registry',
+    (chart) => {
+      const config = clicked(toS3, `chart: ${chart}`)
+      const mirrored = typed(config, 'controlPlane.advanced.defaultImageRegistry', 'registry.corp.example')
+      for (const one of [config, mirrored]) {
+        expect(at(podOf(one), 'initContainers.1.image')).toBe(at(etcdOf(one), 'containers.0.image'))
+        expect(at(podOf(one), 'serviceAccountName')).toBe(at(etcdOf(one), 'serviceAccountName'))
+      }
+      const copying = viewOf(mirrored)
+        .checks.map(({ help }) => help?.text)
+        .join('\n')
+      for (const name of ['rclone/rclone', 'library/busybox'])
+        expect(copying).toContain(`registry.corp.example/${name}`)
+      expect(faultsOf(config)).toEqual(faultsOf(clicked(firstVisit(), `chart: ${chart}`)))
+    },
+  )
 
   test('follow the name and the number of members', () => {
     const config = clicked(acted(toVolume, { type: 'name', name: 'shop' }), 'failures: two')

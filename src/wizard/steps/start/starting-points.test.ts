@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { endsIfQuick, endsUnlessFull, testDepth } from '../../../test-depth.setup.ts'
 import { derive, type LoadedChart } from '../../../core/derive.ts'
 import {
   apply,
@@ -23,6 +22,7 @@ import { parseDocument } from '../../../core/text/values/read-document.ts'
 import { allPresets, presetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
 import { writeStartingPoint } from './write.ts'
 import { recipes } from './starting-points.ts'
+import { endsOf, sampleOf } from '../../../test-depth.setup.ts'
 
 const versions = new Map<string, LoadedChart | null>()
 for (const minor of minors) versions.set(minor, await loadVersion(minor))
@@ -63,11 +63,9 @@ function start(point: Preset, chart: string, ids: readonly string[], platform: P
 }
 
 const chartsOf = ({ from = '0.20' }: Preset): readonly string[] =>
-  endsIfQuick(minors.filter((minor) => isAtLeast(minor, from)))
+  endsOf(minors.filter((minor) => isAtLeast(minor, from)))
 const asPods = allPresets.filter(({ deploymentMode }) => deploymentMode === undefined)
-const cases = asPods.flatMap((point) =>
-  endsUnlessFull(chartsOf(point)).map((chart) => ({ id: point.id, chart, point })),
-)
+const cases = asPods.flatMap((point) => chartsOf(point).map((chart) => ({ id: point.id, chart, point })))
 
 /** Whether the file has other values than those that it was written from. */
 function misread({ text, values }: Written): boolean {
@@ -94,21 +92,19 @@ function problems({ view }: Written): readonly string[] {
   ]
 }
 
-/** All platforms in the latest chart, all options for its presets (on EKS; at night, everywhere), and a selection for everything else. */
+/** All platforms in the latest chart, all options for its presets on EKS, and a selection for everything else. */
 const combinations = allPresets.flatMap((point) =>
   minors.slice(0, 2).flatMap((chart, age) => {
     const isCommon = mainPresets.includes(point) && age === 0
     return (age === 0 ? everyPlatform : [null, 'openshift' as const]).map((platform) => {
       const sets =
-        isCommon && (testDepth === 'full' || platform === 'eks')
-          ? optionCombinations
-          : [[], presetOptions.map(({ id }) => id)]
+        isCommon && platform === 'eks' ? optionCombinations : [[], presetOptions.map(({ id }) => id)]
       return { id: point.id, point, chart, platform, sets }
     })
   }),
 )
 
-test.each(combinations)(
+test.each(sampleOf(combinations, 5))(
   '$id has no findings on $platform with $chart',
   ({ point, chart, platform, sets }) => {
     for (const ids of sets) {

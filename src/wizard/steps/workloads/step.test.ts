@@ -9,6 +9,7 @@ import { charts } from '../../actions/wander.fixture.ts'
 import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
 import { metricsSwitch, nodeSwitch, storageClassSwitch, visibleNodes, volumeSwitch } from './features.ts'
 import { workloadsStep, workloadsSummary } from './step.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const switches = workloadsStep.groups
   .flatMap(({ decisions = [], folds = [] }) => [...decisions, ...folds])
@@ -56,7 +57,7 @@ const firstCharts = {
   'gateway-api': '0.35',
 }
 
-describe.each(minors)('chart %s', (minor) => {
+describe.each(endsOf(minors))('chart %s', (minor) => {
   test('offers the switches that it has', async () => {
     const { start } = await open(minor)
     const offered = switches.filter((one) => isOffered(one, start))

@@ -2,12 +2,13 @@ import { expect, test } from 'vitest'
 import { type Catalog, listFields, loadCatalog, minors, set } from '../../../core/index.ts'
 import { fieldPlaceOf, fieldPlacesOf } from '../pages.ts'
 import { syncedKinds, syncedTable } from './synced-kinds.ts'
+import { endsOf } from '../../../test-depth.setup.ts'
 
 const catalogOf = async (minor: string): Promise<Catalog> => (await loadCatalog(minor)) as Catalog
 const pathsIn = (catalog: Catalog): readonly string[] => syncedKinds(catalog).map(({ path }) => path)
 const options = /\.(?:pods\.(?:rewriteHosts|hybridScheduling)|customResources\.\*)\./
 
-test.each(minors)('has a cell in Workloads for every switch below sync in %s', async (minor) => {
+test.each(endsOf(minors))('has a cell in Workloads for every switch below sync in %s', async (minor) => {
   const catalog = await catalogOf(minor)
   const switches = listFields(catalog)
     .filter(({ path, rejected }) => path[0] === 'sync' && path.at(-1) === 'enabled' && !rejected)

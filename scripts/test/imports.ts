@@ -1,0 +1,35 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+
+/** The text of each source file, by its path from the root of the repository. */
+export type Sources = ReadonlyMap<string, string>
+
+export interface Import {
+  /** As it is written. */
+  readonly target: string
+  /** Relative to the same folder as the importing file's path; null for a package. */
+  readonly file: string | null
+  readonly typeOnly: boolean
+  readonly lazy: boolean
+}
+
+export function readSources(): Sources {
+  const paths = ['src', 'scripts'].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((name) => /(?<!\.d)\.tsx?$/.test(name))
+      .map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
+  )
+  return new Map(paths.map((path) => [path, readFileSync(path, 'utf8')]))
+}
+
+export function importsOf(path: string, text: string): readonly Import[] {
+  const code = text.replaceAll(/\/\*[\s\S]*?\*\//g, '')
+  const found = code.matchAll(
+    /^(?:import|export)\b(\s+type\b)?(?:[^'"`;]*?\bfrom)?\s*['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]\s*\)/gm,
+  )
+  return [...found].map(([, type, eager, lazy]) => {
+    const target = eager ?? lazy ?? ''
+    const file = target.startsWith('.') ? posix.join(posix.dirname(path), target.replace(/\?.*$/, '')) : null
+    return { target, file, typeOnly: type !== undefined, lazy: lazy !== undefined }
+  })
+}

@@ -1,0 +1,25 @@
+import type { Sources } from './imports.ts'
+
+export const isTest = (path: string): boolean => /\.test\.tsx?$/.test(path)
+
+/** The steps of the form. */
+const ofForm = /^src\/app\/(?:base|start|form|install)\//
+
+/** The built command line, and the views around the form. `npm test` has the tests of their modules, and journeys through them. */
+const isLater = (path: string): boolean =>
+  path.includes('.process.test.') || (path.includes('.page.test.') && !ofForm.test(path))
+
+/** With all their cases, these would not fit into the time of CI. */
+const longest = /\/(?:(?:rules|wander|combinations|plan-states)\.contract)\.test\./
+
+/** The files of `npm test`. */
+export const usualTests = (sources: Sources): readonly string[] =>
+  [...sources.keys()].filter((path) => isTest(path) && !isLater(path))
+
+/** The files that `npm test` leaves out, or of which it runs only a sample. */
+export const laterTestsInCi = (sources: Sources): readonly string[] =>
+  [...sources].flatMap(([path, text]) =>
+    isTest(path) && !longest.test(path) && (isLater(path) || text.includes('test-depth.setup.ts'))
+      ? path
+      : [],
+  )
