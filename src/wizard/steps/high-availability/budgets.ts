@@ -21,20 +21,19 @@ export const hasBudgetKey = (chart: string): boolean => isAtLeast(chart, '0.31')
 export const controlPlaneBudget = (chart: string): JsonObject =>
   hasBudgetKey(chart) ? { advanced: { podDisruptionBudget: { enabled: true, maxUnavailable: 1 } } } : {}
 
-const manifestsIn = (values: JsonObject): string => {
-  const text = valueAt(values, hostManifests)
-  return typeof text === 'string' ? text : ''
-}
+const hasManifest = (values: JsonObject, app: Budgeted): boolean =>
+  itemsOf(hostManifests, valueAt(values, hostManifests)).some(
+    ({ entries: [text] }) => typeof text === 'string' && text.includes(budgetManifest(app)),
+  )
 
 /** Whether the values have the chart's disruption budget, or one that the wizard wrote as a host manifest. */
 export const hasBudgets = (values: JsonObject): boolean =>
-  valueAt(values, `${budget}.enabled`) === true ||
-  apps.some((app) => manifestsIn(values).includes(budgetManifest(app)))
+  valueAt(values, `${budget}.enabled`) === true || apps.some((app) => hasManifest(values, app))
 
 /** Adds or removes a disruption budget as a host manifest. Other manifests stay. */
 export function withBudget(values: JsonObject, app: Budgeted, isWanted: boolean): JsonObject {
   const [item] = itemsOf(hostManifests, budgetManifest(app))
-  if (!item || manifestsIn(values).includes(budgetManifest(app)) === isWanted) return values
+  if (!item || hasManifest(values, app) === isWanted) return values
   return withItem(values, hostManifests, isWanted ? item : { ...item, entries: [] })
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Config, topologyOf } from '../../../core/index.ts'
+import { type Config, topologyOf, budgetManifest } from '../../../core/index.ts'
 import {
   acted,
   clicked,
@@ -95,4 +95,19 @@ test('the fix for SQLite with several replicas is the answer One', () => {
   const fixed = acted(broken, { type: 'fix', patch })
   expect(resultOf(fixed)).toEqual(resultOf(clicked(small, 'failures: one')))
   expect(resultOf(clicked(fixed, 'failures: none'))).toEqual(resultOf(small))
+})
+
+test('a quota that came first does not halve the CPU limit of the control plane', () => {
+  expect(resultOf(clicked(small, 'quota: on', 'failures: one'))).toEqual(
+    resultOf(clicked(small, 'failures: one', 'quota: on')),
+  )
+})
+
+test('another chart keeps a budget that was typed without a last line break', () => {
+  const old = typed(
+    clicked(firstVisit(), 'chart: 0.28'),
+    'experimental.deploy.host.manifestsTemplate',
+    budgetManifest('vcluster-etcd').trimEnd(),
+  )
+  expect(faultsOf(clicked(old, 'chart: 0.38'))).toEqual([])
 })

@@ -1,4 +1,13 @@
-import { apply, type Config, equals, type JsonObject, mergeAll } from '../../../core/index.ts'
+import {
+  apply,
+  type Config,
+  equals,
+  type JsonObject,
+  mergeAll,
+  applyEdit,
+  diff,
+  toEdit,
+} from '../../../core/index.ts'
 import { type Charts, inputOf, withEdits } from '../../actions/choice.ts'
 import { homes, nodeRules, type PartId, replicasOf, replicasPath } from '../../form/components.ts'
 import { editAt, hasEtcdPods, isOn, valueAt, withValue } from '../../form/conditions.ts'
@@ -7,6 +16,7 @@ import { storeIn } from '../backing-store/stores.ts'
 import { deployedEtcd, dnsReplicas, fastClaim, productionResources, spreadOut } from '../start/parts.ts'
 import { presetInputOf } from '../start/write.ts'
 import { runsDnsPods } from './step.ts'
+import { addedLimits } from '../isolation/policies.ts'
 
 /** The pods of each component with which exactly so many nodes may fail. Components without pods are left out. */
 function countsFor({ config, view }: ChoiceInput, failures: number): readonly (readonly [PartId, number])[] {
@@ -56,8 +66,9 @@ function withPods(config: Config, [part, count]: readonly [PartId, number], char
   const usual = usualSettings(part, config)
   const input = inputOf(config, charts)
   const isSetUp = replicasOf(input.view.effective, part) > 1 && nodeRules[part].read(input) === 'always'
+  const own = diff(addedLimits(input), {}).map(toEdit).reduce(applyEdit, overrides)
   // The user's values win, and their keys keep their order.
-  const filled = isSetUp ? overrides : mergeAll([overrides, usual, overrides])
+  const filled = isSetUp ? overrides : mergeAll([overrides, usual, own])
   const next = apply(config, { overrides: count > 1 ? filled : withOnePod(overrides, part, usual) })
   const counted = withEdits(inputOf(next, charts), [editAt(replicasPath(part), count)])
   return count > 1 ? answered(counted, nodeRules[part], 'always', charts) : counted

@@ -97,15 +97,16 @@ export const limitsSwitch = switchEntry(
   },
 )
 
+/** The limits that only the default limits make necessary. In an opened file, every limit is the user's own. */
+export const addedLimits = ({ config, view }: ChoiceInput): JsonObject =>
+  hasLimits(config, view)
+    ? ownLimits(view.effective, (path) => config.start.presetId !== null && differsFromStart(config, path))
+    : {}
+
 export const containerLimits: SetUp = {
   question: limitsSwitch,
   settings: [limitsPolicy],
-  // In an opened file, every limit is the user's own.
-  needs: needing(({ config, view }) =>
-    hasLimits(config, view)
-      ? ownLimits(view.effective, (path) => config.start.presetId !== null && differsFromStart(config, path))
-      : {},
-  ),
+  needs: needing(addedLimits),
 }
 
 export const networkSwitch = switchEntry(
