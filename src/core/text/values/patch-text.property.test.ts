@@ -11,6 +11,8 @@ import { reviseText } from '../../revise-text.ts'
 import { equals, get } from './tree.ts'
 import { readValues } from './yaml.ts'
 import { runsOf } from '../../../test-depth.setup.ts'
+import { movesBetween } from './moved-values.ts'
+import { groupBy } from './group-by.ts'
 
 const valuesOf = (text: string): JsonObject => {
   const read = readValues(text)
@@ -70,7 +72,10 @@ test('a patched text has the wanted values and keeps comments and unchanged line
       const want = partlyChanged(valuesOf(text), tree, changes)
       const patched = patchText(text, want)
       expect(valuesOf(patched)).toEqual(want)
-      expect(firstLost(lasting(text, want), patched)).toBe(null)
+      // Comments go along with a value that moves, so only the other lines keep their order then.
+      const isMove = movesBetween(valuesOf(text), want).length > 0
+      const ordered = groupBy(lasting(text, want), (line) => (isMove && /^\s*#/.test(line) ? line : ''))
+      expect([...ordered.values()].flatMap((lines) => firstLost(lines, patched) ?? [])).toEqual([])
       expect(patchText(patched, want)).toBe(patched)
     }),
     runs,
