@@ -3,22 +3,18 @@ import { around, packed, small, type ChartTexts } from '../src/core/chart/packag
 import { linkOf } from './hostile.ts'
 import { expect, test, type Wizard } from './page.ts'
 
-/** Drops a chart package on the page once it accepts drops. */
+/** Drops a chart package on the page. */
 async function drop(page: Page, name: string, texts: ChartTexts): Promise<void> {
-  const fire = (type: string): Promise<boolean> =>
-    page.evaluate(
-      ([kind, file, base64]) => {
-        const data = new DataTransfer()
-        const bytes = Uint8Array.from(atob(base64), (character) => character.codePointAt(0) ?? 0)
-        data.items.add(new File([bytes], file))
-        const event = new DragEvent(kind, { dataTransfer: data, bubbles: true, cancelable: true })
-        document.querySelector('main')?.dispatchEvent(event)
-        return event.defaultPrevented
-      },
-      [type, name, Buffer.from(packed(texts)).toString('base64')] as const,
-    )
-  await expect.poll(() => fire('dragover')).toBe(true)
-  await fire('drop')
+  await page.evaluate(
+    ([file, base64]) => {
+      const data = new DataTransfer()
+      const bytes = Uint8Array.from(atob(base64), (character) => character.codePointAt(0) ?? 0)
+      data.items.add(new File([bytes], file))
+      const event = new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true })
+      document.querySelector('main')?.dispatchEvent(event)
+    },
+    [name, Buffer.from(packed(texts)).toString('base64')] as const,
+  )
 }
 
 const withoutComments = (text: string): string => text.replaceAll(/^ *#.*\n/gm, '')

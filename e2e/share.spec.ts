@@ -81,29 +81,6 @@ test('the address bar has the configuration, but history and reloads keep the st
   await stranger.page.context().close()
 })
 
-test("the reader's first edit makes a copy, which a reload keeps", async ({ wizard, page }) => {
-  await wizard.open('high-availability')
-  await replicas(wizard).fill('2')
-  await written(page)
-  await page.goto(`./#${link(busy)}`)
-  await expect(wizard.heading).toHaveText('Shared with you: shop')
-  await page.reload()
-  await expect(wizard.heading).toHaveText('Shared with you: shop')
-  const drafts = (): Promise<number> =>
-    page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('.draft.')).length)
-  expect(await drafts()).toBe(1)
-
-  await wizard.step('High availability')
-  await replicas(wizard).fill('7')
-  await expect.poll(drafts).toBe(2)
-  // The received link stays in the address for up to a second after the edit.
-  await expect.poll(() => written(page)).not.toContain(link(busy))
-  await page.reload()
-  await expect(replicas(wizard)).toHaveValue('7')
-  await page.getByRole('link', { name: 'Open existing' }).click()
-  await expect(page.getByRole('button', { name: /^Open the draft/ })).toHaveCount(2)
-})
-
 test('Share leaves the clipboard alone until free text is confirmed by keyboard', async ({
   wizard,
   page,

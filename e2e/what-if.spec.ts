@@ -1,52 +1,7 @@
 import { linkOf } from './hostile.ts'
 import { faultsIn } from './looks.ts'
 import { expectFit } from './overflow.ts'
-import { expect, test, type Wizard } from './page.ts'
-
-/** Selects the highly available preset for three nodes in three zones. */
-async function makeHighlyAvailable(wizard: Wizard): Promise<void> {
-  const { page } = wizard
-  await page.getByRole('radio', { name: /^Highly available/ }).check({ force: true })
-  await page.getByRole('radio', { name: 'EKS' }).check({ force: true })
-  await page
-    .getByRole('navigation')
-    .getByRole('button', { name: /^Host cluster/ })
-    .click()
-  await page.getByRole('textbox', { name: 'Nodes', exact: true }).fill('3')
-  await page.getByRole('textbox', { name: 'Zones', exact: true }).fill('3')
-  await page.keyboard.press('Escape')
-}
-
-test('switching a node off shows the same results as the table', async ({ wizard, page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await wizard.open()
-  await wizard.whole()
-  await makeHighlyAvailable(wizard)
-  const picture = page.getByRole('region', { name: 'What will run' })
-  await expect(picture).toContainText('Survives one failed node')
-  const node = { name: 'Zone a · node 1: Control plane, etcd, CoreDNS. Switch off' }
-  await picture.getByRole('button', node).click()
-  await expect(picture).toContainText('Without node 1, the API recovers within 75 s')
-  await picture.getByRole('button', { name: /node 2/ }).click()
-  await expect(picture.getByRole('status')).toHaveText(
-    'etcd has 1 of 3 members, and needs 2. DNS is down too.',
-  )
-  await picture.getByRole('button', { name: 'What if…' }).click()
-  await expect(wizard.heading).toBeFocused()
-  await page.getByRole('main').getByRole('button', node).click()
-  await expect(wizard.heading).toHaveText('If node 1 fails, the API keeps working')
-  const answers = page.getByRole('region', { name: 'What still works' })
-  await expect(answers).toContainText('Start late, by up to about 2 minutes')
-  await expect(page.getByRole('listitem').filter({ hasText: 'machine must be powered off.' })).toContainText(
-    'kubectl taint node NODE node.kubernetes.io/out-of-service=nodeshutdown:NoExecute',
-  )
-  const row = page.getByRole('row', { name: /^Node 1 or 2, or zone a or b/ })
-  await expect(row).toHaveAttribute('aria-current', 'true')
-  await expect(row).toContainText('some fail, up to 75 s')
-  await page.getByRole('button', { name: 'All etcd volumes' }).click()
-  await expect(wizard.heading).toHaveText('All etcd volumes: all data is lost')
-  await expect(answers).toContainText('Are deleted, possibly with their volumes')
-})
+import { expect, test } from './page.ts'
 
 test('in a low window, the diagram keeps its nodes and its height, also with an error', async ({
   wizard,

@@ -15,6 +15,7 @@ import { restrictionsFold, setFold } from './base/routing/open-field.ts'
 import { loadActions, start } from './base/state/dispatch.ts'
 import { current, startEngine } from './base/state/store.ts'
 import { restoreInputs } from './base/state/unfinished.ts'
+import { useTrial } from './base/state/what-if.ts'
 
 /** The page in happy-dom. Use `screen` to query the document and `config()` for the state. */
 export interface TestPage {
@@ -68,6 +69,7 @@ async function show(
   setReceivedLink(null)
   openTab('values')
   dismiss()
+  useTrial.setState(useTrial.getInitialState())
   restoreInputs({})
   // Assigning `location.hash` would fire an event that a previous page still handles.
   history.replaceState(null, '', `${location.pathname}#${fragment}`)

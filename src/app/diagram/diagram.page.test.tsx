@@ -4,6 +4,7 @@ import { hostClusterOf, readHost } from '../../core/cluster/host/index.ts'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
+import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
 
 const threeOfEach: Config = {
   ...defaultConfig,
@@ -57,6 +58,30 @@ test('without anti-affinity, the diagram and What if put all replicas on one nod
   await screen.findByRole('heading', { name: 'What if something fails?' })
   await user.click(within(screen.getByRole('main')).getByRole('button', crowded))
   expect(screen.getByRole('heading', { name: 'If node 1 fails, the API stops' })).toBeTruthy()
+})
+
+test('switching a node off shows the same results as the table', async () => {
+  const cluster = { ...defaultConfig.cluster, platform: 'eks', nodes: 3, zones: 3 } as const
+  const { values } = writeStartingPoint({ presetId: 'ha', presetOptions: [] }, { ...defaultConfig, cluster })
+  const { user } = await openPage({ config: { ...defaultConfig, cluster, overrides: values } })
+  const shown = await picture()
+  const node = { name: 'Zone a · node 1: Control plane, etcd, CoreDNS. Switch off' }
+  await user.click(within(shown).getByRole('button', node))
+  expect(shown.textContent).toMatch(/Without node 1, the API recovers within 75\ss/)
+  await user.click(within(shown).getByRole('button', { name: /node 2/ }))
+  expect(shown.textContent).toContain('etcd has 1 of 3 members, and needs 2. DNS is down too.')
+  await user.click(within(shown).getByRole('button', { name: 'What if…' }))
+  await screen.findByRole('heading', { name: 'What if something fails?' })
+  const main = screen.getByRole('main')
+  await user.click(within(main).getByRole('button', node))
+  screen.getByRole('heading', { name: 'If node 1 fails, the API keeps working' })
+  expect(main.textContent).toContain('kubectl taint node NODE')
+  expect(
+    screen.getByRole('row', { name: /^Node 1 or 2, or zone a or b/, current: true }).textContent,
+  ).toMatch(/some fail, up to 75\ss/)
+  await user.click(screen.getByRole('button', { name: 'All etcd volumes' }))
+  screen.getByRole('heading', { name: 'All etcd volumes: all data is lost' })
+  expect(main.textContent).toContain('Are deleted, possibly with their volumes')
 })
 
 test('the last column stands for the nodes that do not fit', async () => {
