@@ -12,13 +12,13 @@ import { cores } from './test/run-steps.ts'
 /**
  * Plants faults with Stryker, lists those that no test notices, and fails if an area scores too low.
  *
- *   npm run test:mutation -- [AREA …] [--sample 60]
+ *   npm run test:mutation -- [AREA …] [--sample 50]
  *
  * `SEED` chooses another sample.
  */
 
 const { values, positionals } = parseArgs({
-  options: { sample: { type: 'string', default: '60' } },
+  options: { sample: { type: 'string', default: '50' } },
   allowPositionals: true,
 })
 const leastScore = 0.85

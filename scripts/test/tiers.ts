@@ -10,7 +10,7 @@ const isLater = (path: string): boolean =>
   path.includes('.process.test.') || (path.includes('.page.test.') && !ofForm.test(path))
 
 /** With all their cases, these would not fit into the time of CI. */
-const longest = /\/(?:(?:rules|wander|combinations|plan-states)\.contract)\.test\./
+const longest = /\/(?:rules|wander|combinations)\.contract\.test\./
 
 /** The files of `npm test`. */
 export const usualTests = (sources: Sources): readonly string[] =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import lifetimes from '../../chart/catalog/lifetimes.json'
-import { type Config, defaultConfig } from '../../config.ts'
+import { type Config, defaultConfig, noStart } from '../../config.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { splitByPlace } from './by-place.ts'
 
@@ -157,4 +157,35 @@ test('comments, reasons, unreadable text and the running release are free text, 
     'Zq7 reason',
     'Zq7: [',
   ])
+})
+
+test('names outside the values stay if they are valid, and are listed as free text otherwise', () => {
+  const installer = { tool: 'flux', name: 'shop', namespace: 'team' } as const
+  const previous = { chart: '0.36', values: {}, installer }
+  const cluster = { ...defaultConfig.cluster, kubeVersion: '1.34', previous }
+  const config = { ...defaultConfig, cluster, release: { name: 'shop', namespace: 'team', isUpgrade: true } }
+  expect(splitByPlace(config)).toEqual({ safe: { ...config, start: noStart }, freeText: [], missing: [] })
+  expect(
+    splitByPlace({ ...config, cluster: { ...cluster, kubeVersion: 'v1.34.10-A:b' } }).safe.cluster
+      .kubeVersion,
+  ).toBe('v1.34.10')
+  for (const key of ['name', 'namespace', 'storageNamespace', 'wrapper']) {
+    const { safe, freeText, missing } = splitByPlace({
+      ...config,
+      overrides: { sync: { unknown: 'A:b' } },
+      text: '# A:b\n',
+      mutes: { rule: 'A:b' },
+      release: { ...config.release, name: 'A:b' },
+      cluster: {
+        ...cluster,
+        kubeVersion: 'A:b1.34',
+        previous: { ...previous, values: { a: 'A:b' }, installer: { ...installer, [key]: 'A:b' } },
+      },
+    })
+    expect(JSON.stringify(safe)).not.toContain('A:b')
+    expect([safe.mutes, missing]).toEqual([{ rule: '' }, ['']])
+    expect(freeText.map(({ path }) => path.join('.')).join(' ')).toBe(
+      'sync.unknown release.name cluster.kubeVersion cluster.previous.values.a cluster.previous.installer comments mutes.rule',
+    )
+  }
 })

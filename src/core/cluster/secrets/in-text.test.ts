@@ -27,7 +27,11 @@ test('a secret of the values is also replaced where nothing marks it, unless it 
     'REPLACE-ME cluster-1.ab Abc1234 postgres REPLACE-ME short',
   )
   expect(hideSecrets(`${copies} postgrey`, [values])).toBe(`${'REPLACE-ME '.repeat(5)}short postgrey`)
-  expect([listSecrets(values), listSecrets('a token=b c')]).toEqual([Object.values(values), ['b']])
+  expect([listSecrets(values), listSecrets('a token=b c'), listSecrets('token=REPLACE-ME')]).toEqual([
+    Object.values(values),
+    ['b'],
+    [],
+  ])
 })
 
 test('each omission has its reason, and a number is a secret only where it cannot be a setting', () => {

@@ -39,6 +39,7 @@ flags and sentences:
   - echo «abc» | docker a --password-stdin; echo -n "«abc»"|helm a --password-stdin; echo abc | cat
   - "kubectl create secret generic a \\\n --from-literal 'url=«abc»'; create secret a --from-literal=url=\"«abc»\""
   - curl -u bob:{{a -u bob:$(cat a) -u bob:«a{{b» <password>«a b»</password>
+  - 'a token=«a»&name=b token={"a":1} token=«{a}» token=\\\"«a b»\\\" --token   «b» token={ pass=«1h» token=\"«a b»'
 
 tokens:
   - https://a.example/b?sig=«abc»&c=1&X-Amz-Signature=«abc» https://hooks.slack.com/services/«T0/B0/abc»
@@ -70,6 +71,8 @@ addresses:
   - a `http://db:web` of bob@example.com
   - a "http://bob:«abc»@db\",\"a@b" (http://a:«b»@c|http://d:«e»@f)
   - 'Error, parse \"http://bob:«abc»\": invalid port \":«abc»\" after host'
+  - 'Error, parse "http://bob:«abc»": invalid port ":«abc»" after host'
+  - a http://bob:«a b@cd»@db and postgres://bob:«a@b»@db
 
 data sources:
   - '{DSN: «a:b», DATABASE_URL: «a:b», dburi: «a:b», data_source_name: «a:b», datastore-endpoint: «a:b», dsn: main, dsnKind: a:b}'
@@ -116,8 +119,19 @@ structure:
   - "stringData:\n#  a: «b» \n#   «c: d»\n  e: ''\n#f: g\n"
   - "args:\n- '--token'\n#- «a»\n"
   - "a: |\n\n    kind: Secret\n    ---\n    data: {b: c}\n"
+  - "{{- if .a }}\n  {{ .b }} {{ .c }}\nname: {{ .d }}-a\nargs: [--token, «a», {{ .e }}]\n{{- end }}"
+  - "a: |\n\n    stringData: {b: «c»}\n    ---\n    args: [--token, «a»]\nempty: |\n"
+  - "a: \"b # token: the end\"\n\"c # d\": 1 # e # token: «f»\ng: 1\n# token: «h»\n#"
+  - "token: |\n# note\nsecret: «|\n  not a key»\napiKey: a key"
+  - "size: 1\n# - name: TOKEN\n#   value: «a»\n# - name: SIZE\nother: 1\n# b: c"
+  - "# a: b\nenv:\n- name: TOKEN\n  value: «a»\n# - name: SIZE\n#   value: b\n- name: PASSWORD\n  # value: «c»\n# d: e"
+  - "args:\n-  --token\n#-  «a»\n"
+  - "a: &x {b: \"token=«c»\"}\nd: *x\ntoken: [«e»]\nsecret: {f, g: h}"
+  - "the token: my-token-1\nthe password: wrong again\nthe secret: config1"
 
 broken YAML:
+  - "]\npassword: «|\n  a»\ntoken: «|a»\nsecret: «[a»\napiKey: «--- a»\npw: «{{a»\nstringData:  \r\n\n  b: «c»\nd: e"
+  - "]\nstringData:\n- a: «b»\n- «c --- d»\nargs:\n- --token\n\n- «a»"
   - "]\n\"token\" : '«a»' b\npassword: «'a'b»\napiKey: !!str &k «x y»  # c\nsize: 1"
   - "]\npassword: «>2- # a\n  b\n\n  c»\n\nd: e\ntoken: «a\n  b»\nf: g"
   - "]\nkind: Secret\ndata: # a\n  b: «c»\n  # note\n  {{ end }}\n  d:\n  - «e»\n  - «f»\ng: h\n---\ndata:\n  b: c"

@@ -208,6 +208,22 @@ describe('a config without its secrets', () => {
     expect(leaks({ ...defaultConfig, ...part })).toBe(false)
   })
 
+  it('has no copy of a password anywhere, and keeps all else', () => {
+    const holding = (password: string): Config => ({
+      ...defaultConfig,
+      overrides: { password, user: 'postgres' },
+      text: `password: ${password}\nuser: postgres\n# try ${password}\n`,
+      invalidText: `[ ${password}`,
+      mutes: { rule: `try ${password}` },
+      aside: [{ choice: 'store', answer: 'sqlite', plain: { password }, wanted: { password } }],
+      cluster: {
+        ...defaultConfig.cluster,
+        previous: { chart: '0.30', values: { password }, file: `try ${password}` },
+      },
+    })
+    expect(redactConfig(holding('postgres')).config).toEqual(holding(secretPlaceholder))
+  })
+
   it('is unchanged if there are none', () => {
     const config = { ...defaultConfig, overrides: { a: 1 }, text: 'a: 1 # one\n' }
     expect(redactConfig(config)).toEqual({ config, omitted: [] })

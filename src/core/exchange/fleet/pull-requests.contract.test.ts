@@ -16,6 +16,11 @@ interface Job {
   readonly steps: readonly { uses?: string; run?: string; env?: Record<string, string> }[]
 }
 
+interface Workflow {
+  readonly env: Record<string, string>
+  readonly jobs: Record<'create' | 'remove', Job>
+}
+
 describe.each([
   [
     'helm',
@@ -24,14 +29,12 @@ describe.each([
   ],
   ['vcluster', /^vcluster create pr-7 .*--chart-version=0.36.1 .*--upgrade/m, 'vcluster delete'],
 ])('the workflow for %s', (target, install, uninstall) => {
-  const text = firstFile(hosted, target)
-  const filled = text
-    .replaceAll('${{ github.event.pull_request.number }}', '7')
-    .replaceAll('${{ secrets.HOST_KUBECONFIG }}', 'host')
-  const { jobs, env } = load(filled) as {
-    jobs: Record<'create' | 'remove', Job>
-    env: Record<string, string>
-  }
+  const workflow = (): Workflow =>
+    load(
+      firstFile(hosted, target)
+        .replaceAll('${{ github.event.pull_request.number }}', '7')
+        .replaceAll('${{ secrets.HOST_KUBECONFIG }}', 'host'),
+    ) as Workflow
 
   /** Runs the steps until one fails, without the download of the CLI. */
   function runJob({ steps }: Job, variables = {}) {
@@ -41,7 +44,7 @@ describe.each([
       const result = machine.run(`set -e\n${step.run}`, {
         RUNNER_TEMP: 'temp',
         GITHUB_ENV: 'env',
-        ...env,
+        ...workflow().env,
         ...step.env,
         ...variables,
       })
@@ -52,20 +55,21 @@ describe.each([
   }
 
   test('uses only the number of a pull request, and no expression in a command', () => {
+    const text = firstFile(hosted, target)
     expect(new Set(text.match(/(?<=\$\{\{ )github\S+/g))).toEqual(
       new Set(['github.event.pull_request.number']),
     )
-    const { create, remove } = (load(text) as { jobs: typeof jobs }).jobs
+    const { create, remove } = (load(text) as Workflow).jobs
     for (const { run = '' } of [...create.steps, ...remove.steps]) expect(run).not.toContain('${{')
   })
 
   test('skips forks', () => {
-    for (const job of Object.values(jobs))
+    for (const job of Object.values(workflow().jobs))
       expect(job.if).toContain('&& github.event.pull_request.head.repo.full_name == github.repository &&')
   })
 
   test('gives each pull request its own host name, and keeps the kubeconfig private', () => {
-    const { calls, files, permissions } = runJob(jobs.create)
+    const { calls, files, permissions } = runJob(workflow().jobs.create)
     expect(calls[0]).toMatch(install)
     expect(calls[0]).toContain('--values=vclusters/values.yaml --values=temp/own.yaml')
     expect(calls[1]).toMatch(/^vcluster connect pr-7 .* -- kubectl get namespaces$/)
@@ -76,7 +80,7 @@ describe.each([
   })
 
   test('downloads the CLI for the jobs that use it', () => {
-    const downloads = Object.values(jobs).map(({ steps }) =>
+    const downloads = Object.values(workflow().jobs).map(({ steps }) =>
       steps.some(({ run }) => /v0.36.1\/vcluster-linux/.test(run ?? '')),
     )
     expect(downloads).toEqual([true, target === 'vcluster'])
@@ -87,12 +91,12 @@ describe.each([
   })
 
   test('deletes only its own namespace, only on the given host cluster, and without checking out any code', () => {
-    expect(runJob(jobs.remove).calls).toEqual([
+    expect(runJob(workflow().jobs.remove).calls).toEqual([
       expect.stringContaining(`${uninstall} pr-7 --namespace=vcluster-pr-7 --ignore-not-found`),
       'kubectl delete namespace vcluster-pr-7 --ignore-not-found',
     ])
-    expect(runJob(jobs.remove, { HOST_KUBECONFIG: '' }).calls).toEqual([])
-    expect(jobs.remove.steps.filter(({ uses }) => uses)).toEqual([])
+    expect(runJob(workflow().jobs.remove, { HOST_KUBECONFIG: '' }).calls).toEqual([])
+    expect(workflow().jobs.remove.steps.filter(({ uses }) => uses)).toEqual([])
   })
 })
 

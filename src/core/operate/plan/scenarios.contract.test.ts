@@ -41,7 +41,7 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
   const release = { name: 'shop', namespace: 'team', isUpgrade: false }
   const installer = { tool: 'helm', ...release, ...scenario.installer } as const
   const [before, after] = [nestedValues(from[1] ?? {}), nestedValues(to[1] ?? from[1] ?? {})]
-  const { steps } = await planBetween(
+  const { steps, upgrades, files, conditions } = await planBetween(
     [from[0], before],
     [to[0], after],
     installer.tool,
@@ -63,5 +63,6 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
   const commands = steps.flatMap(({ blocks }) =>
     blocks.flatMap((block) => (block.kind === 'command' ? block.text : [])),
   )
+  expect([...upgrades, ...files, ...conditions].length > 0).toBe(commands.length > 0)
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
 })

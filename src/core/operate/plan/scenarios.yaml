@@ -248,6 +248,87 @@ Kubernetes is upgraded afterwards, if the reader wants:
     kubernetes-1.36: (optional) Point of no return
     automation-on-again: (optional)
 
+a skipped Kubernetes version is kept first, and each upgrade is required:
+  from: ['0.36', {controlPlane.distro.k8s.image.tag: v1.34.0}]
+  to: ['0.36', {controlPlane.distro.k8s.image.tag: v1.36.1, telemetry.enabled: false}]
+  steps:
+    correct-1: 'tag: v1.34.0'
+    <<: *sqlite
+    upgrade:
+    snapshot-kubernetes-1.35:
+    kubernetes-1.35: Point of no return … In values.yaml, set
+    snapshot-kubernetes-1.36:
+    kubernetes-1.36: 'Point of no return … tag: v1.36.1'
+    roll-back: This is only for the upgrade to the new values.
+    restore: A rollback alone … The chart was 0.36.1. VALUES= … vcluster upgrade
+
+a correction does not bring upgrades of Kubernetes:
+  from: ['0.36', {controlPlane.distro.k8s.image.tag: v1.32.1}]
+  to: ['0.36', {controlPlane.distro.k8s.image.tag: v1.32.1, controlPlane.statefulSet.persistence.volumeClaim.size: 1Gi}]
+  steps: {correct-1: 'size: remove'}
+
+a pinned etcd gets the latest 3.5 release on the way:
+  from: ['0.28.1', {controlPlane.backingStore.etcd.deploy: {enabled: true, statefulSet: {image: {tag: 3.5.17-0}}}}]
+  to: ['0.29', {controlPlane.backingStore.etcd.deploy.enabled: true}]
+  steps:
+    check:
+    choose-the-time:
+    back-up:
+    to-0.28: 'Upgrade to 0.28.2 etcd gets a late 3.5 … values-0.28.yaml has these changes: Upgrade etcd … image.tag: 3.5.25-0 helm'
+    snapshot-0.29:
+    upgrade: Upgrade to 0.29 Point of no return … 3.6
+    roll-back: This is only for the upgrade to 0.28.2.
+    restore: A rollback alone … The chart was 0.28.1 before 0.28.2, 0.28.2 before 0.29. VERSION= … VALUES=
+
+a version on the way gets its warnings, its repair and its images first:
+  from: ['0.30', {policies.networkPolicy.enabled: true, sync.toHost.ingresses.enabled: true, controlPlane.advanced.defaultImageRegistry: corp.example}]
+  to: ['0.32']
+  steps:
+    check:
+    mirror: :0.31.3 … :0.32.3
+    choose-the-time:
+    warnings-0.31: The setting is policies.networkPolicy.workload.ingress
+    cli: vcluster upgrade
+    back-up:
+    to-0.31: 'Upgrade to 0.31 Network policies … has these changes: Allow ingress to port 8443: … [{"ports" … vcluster upgrade'
+    warnings: 'from this version on: policies.networkPolicy.controlPlane.ingress'
+    snapshot-0.32:
+    upgrade: Point of no return … Kubernetes goes from … vcluster upgrade
+    roll-back: This is only for … does not support downgrades
+    restore: A rollback alone … cannot be downgraded … The chart was … VERSION= … VALUES= … vcluster upgrade
+
+other values need no new images:
+  from: ['0.36', {controlPlane.advanced.defaultImageRegistry: corp.example}]
+  to: ['0.36', {controlPlane.advanced.defaultImageRegistry: corp.example, controlPlane.statefulSet.labels.a: b}]
+  steps: *simple
+
+a second paid feature needs no second connection:
+  from: ['0.36', {controlPlane.backingStore.etcd.embedded.enabled: true}]
+  to: ['0.36', {controlPlane.backingStore.etcd.embedded.enabled: true, controlPlane.coredns.embedded: true}]
+  steps: {check, choose-the-time, licence: Confirm that your licence, <<: *simple}
+
+the Docker driver is checked by its list:
+  from: ['0.35', {experimental.docker.nodes: [{name: a}]}]
+  to: ['0.36']
+  installer: {tool: docker}
+  steps:
+    check: vcluster list … The list has shop
+    cli: vcluster upgrade
+    snapshot:
+    upgrade: vcluster upgrade … loses the data of local volumes … vcluster create shop … 0.36.1
+    roll-back: does not support downgrades … The chart was … VALUES= … vcluster upgrade … --values="${VALUES:?}"
+    restore: The chart was … VALUES= … vcluster upgrade … vcluster restore
+
+a version with errors stops the plan:
+  from: ['0.24', {controlPlane.distro.k0s.enabled: true}]
+  to: ['0.27', {}]
+  steps: {distro-refused}
+
+a version that rejects the running values is not reached:
+  from: ['0.34', {controlPlane.statefulSet.highAvailability.leaseDuration: long}]
+  to: ['0.36', {}]
+  steps: {fix-running: Do not upgrade to 0.35 yet … leaseDuration}
+
 a release before 0.20 is converted first, and no restore leads back to it:
   from: ['0.20']
   to: ['0.20']

@@ -118,7 +118,7 @@ describe.each([
       .run(restore.commands[0] ?? '')
       .calls.filter((call) => call.startsWith('kubectl'))
     expect(calls.map((call) => call.split(' ')[1])).toEqual(['delete', 'run', 'wait', 'exec', 'delete'])
-    const { metadata, spec } = JSON.parse(/\{.*\}/.exec(calls[1] ?? '')?.[0] ?? '')
+    const { metadata, spec } = JSON.parse(/(?<=--overrides=)\{.*\}/.exec(calls[1] ?? '')?.[0] ?? '')
     const [store] = read.maps(pod, ['containers'])
     expect(calls[0]).toContain('delete pod/shop-backup-reader --ignore-not-found')
     expect(spec.containers[0].image).toContain(settings.storage === 's3' ? 'rclone' : 'busybox')
@@ -126,6 +126,7 @@ describe.each([
     expect(read.maps(store, ['volumeMounts']).map(({ name }) => name)).toEqual(
       read.maps(spec, ['volumes']).map(({ name }) => name),
     )
+    expect(spec.securityContext.runAsUser).toBeGreaterThan(0)
     expect(metadata.labels.release).toBe('shop')
     expect(spec).toEqual({
       ...pod,

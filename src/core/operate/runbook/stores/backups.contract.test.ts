@@ -28,6 +28,7 @@ describe.each([
     const { out, calls } = machine.run((await chaptersOf(store)).backUp.script)
     expect(out).toContain(`Backup: ${file}\nValues: ${values}`)
     expect(calls.join('\n')).toMatch(dump)
+    expect((await chaptersOf(store)).backUp.words).toContain('contains all Secrets')
     expect(machine.files()).toEqual({ ...earlier, [file]: expect.any(String), [values]: 'sync: {}\n' })
     expect([file, values].map(machine.permissions)).toEqual(['600', '600'])
   })

@@ -215,6 +215,7 @@ describe('a broken member', () => {
       'rollout status statefulset/shop-etcd',
       'endpoint health --cluster',
     ]
+    expect(commandsIn(replaceMember(usualEtcd(place, false), 'shop-etcd-1', null))).toHaveLength(1)
     expect(calls).toEqual(expected.map((pattern) => expect.stringMatching(pattern)))
   })
 
