@@ -48,7 +48,8 @@ const anyMarkedDataSource: Arbitrary<string> = password.chain((text) =>
     `host=db password='${text.replaceAll("'", String.raw`\'`)}' dbname=k`,
     `host=db password=${text}`,
     `postgres://db/k?password=${text}`,
-    `postgres://admin:${text}`,
+    // With a path, `p@host/x` would be a complete address.
+    `postgres://admin:${text.replace(/(?<=@\w+)\/x$/, '')}`,
   ),
 )
 

@@ -118,7 +118,10 @@ test('secrets are left out, and both sides are told which', () => {
       ...defaultConfig,
       overrides: withPassword('hunter2'),
       cluster: { ...defaultConfig.cluster, previous: { chart: '0.24', values: { token: 'hunter2' } } },
-      mutes: { 'db-tls-none': 'ask for mysql://u:hunter2@tcp(h)/d' },
+      mutes: {
+        'db-tls-none': 'ask for mysql://u:hunter2@tcp(h)/d',
+        'db-plaintext-password': 'Only a test database',
+      },
     },
     defaultConfig,
   )

@@ -5,7 +5,7 @@ import { noStart, type Cluster, type Config, type Previous, type Release } from 
 import { compareMinors, isPackageId } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { reviseText } from '../../revise-text.ts'
-import { formatPath, equals } from '../../text/values/tree.ts'
+import { formatPath, equals, get } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { codecFor, linkCodecs, linkLimits, type Base, type LinkPlace, type SparseConfig } from './codecs.ts'
 import {
@@ -210,20 +210,28 @@ function withoutFile(previous: Previous): Previous {
 function withoutSecrets(config: Config): { readonly config: Config; readonly omitted: readonly Omission[] } {
   const own = redact(config.overrides)
   const { previous } = config.cluster
-  const outside: JsonObject = {
-    mutes: config.mutes,
+  // As a key, the ID `db-plaintext-password` would make its reason a secret.
+  const reasons = Object.entries(config.mutes).map(([rule, why]) => [rule, { why }])
+  const others = redact({
+    mutes: Object.fromEntries(reasons),
     ...(previous && { cluster: { previous: { values: previous.values } } }),
-  }
-  const others = redact(outside)
+  })
   const values = previous && redact(previous.values).values
   return {
     config: {
       ...config,
       overrides: own.values,
       cluster: { ...config.cluster, previous: previous && values && withoutFile({ ...previous, values }) },
-      mutes: others.values['mutes'] as Config['mutes'],
+      mutes: Object.fromEntries(
+        Object.keys(config.mutes).map((rule) => [rule, get(others.values, ['mutes', rule, 'why']) as string]),
+      ),
     },
-    omitted: [...own.omitted, ...others.omitted],
+    omitted: [
+      ...own.omitted,
+      ...others.omitted.map((one) =>
+        one.path[0] === 'mutes' ? { ...one, path: one.path.slice(0, 2) } : one,
+      ),
+    ],
   }
 }
 
