@@ -32,6 +32,7 @@ test.each([
   ['src/core/checks/rules/coredns.ts', 'src/core/checks/rules/rules.contract.test.ts'],
   ['src/wizard/steps/distro/step.ts', 'src/wizard/steps/steps.contract.test.ts'],
   ['src/wizard/steps/distro/step.ts', 'src/app/form/distro.page.test.tsx'],
+  ['src/wizard/steps/start/presets.ts', 'src/app/start/start.page.test.tsx'],
   ['src/i18n/de/page.json', 'src/app/german.page.test.tsx'],
   ['src/i18n/de/page.json', 'scripts/scan-messages.test.ts'],
 ])('a change of %s runs %s', (changed, expected) =>

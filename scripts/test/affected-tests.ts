@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { posix } from 'node:path'
 import { importsOf, type Sources } from './imports.ts'
-import { isTest } from './tiers.ts'
+import { isTest, isLater } from './tiers.ts'
 
 /** They read the whole repository: the import rules, the translations and the manual. */
 const readsEverything = /^(?:src\/import-rules\.contract|scripts\/(?:scan-messages|manual-links))\.test\.ts$/
@@ -24,15 +24,18 @@ export function affectedTests(changed: readonly string[], sources: Sources): rea
     .map((path) => posix.dirname(path))
   const reached = withImportingTests(changed, sources)
   const isNear = (test: string, text: string): boolean =>
-    folders.some(
-      (folder) =>
-        `${folder}/`.startsWith(`${posix.dirname(test)}/`) ||
-        (test.includes('.page.test.') && text.includes(`'${posix.basename(folder)}'`)),
-    )
+    folders.some((folder) => `${folder}/`.startsWith(`${posix.dirname(test)}/`) || opens(test, text, folder))
   return [...sources].flatMap(([path, text]) => {
     if (!isTest(path) || (path.includes('.process.test.') && !changed.includes(path))) return []
     return isAll || reached.has(path) || readsEverything.test(path) || isNear(path, text) ? [path] : []
   })
+}
+
+function opens(test: string, text: string, folder: string): boolean {
+  const name = posix.basename(folder)
+  // The tests of other views open a step only to have one.
+  if (!test.includes('.page.test.') || (folder.startsWith('src/wizard/') && isLater(test))) return false
+  return text.includes(`'${name}'`) || test.endsWith(`/${name}.page.test.tsx`)
 }
 
 function withImportingTests(changed: readonly string[], sources: Sources): ReadonlySet<string> {

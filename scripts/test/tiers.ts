@@ -6,7 +6,7 @@ export const isTest = (path: string): boolean => /\.test\.tsx?$/.test(path)
 const ofForm = /^src\/app\/(?:base|start|form|install)\//
 
 /** The built command line, and the views around the form. `npm test` has the tests of their modules, and journeys through them. */
-const isLater = (path: string): boolean =>
+export const isLater = (path: string): boolean =>
   path.includes('.process.test.') || (path.includes('.page.test.') && !ofForm.test(path))
 
 /** With all their cases, these would not fit into the time of CI. */
