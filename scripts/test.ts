@@ -12,7 +12,7 @@ import { laterTestsInCi, usualTests } from './test/tiers.ts'
 
 const flag = { type: 'boolean' } as const
 const { values: options } = parseArgs({ options: { quick: flag, exhaustive: flag, nightly: flag, ci: flag } })
-const isExhaustive = options.exhaustive ?? options.nightly ?? false
+const isExhaustive = options.exhaustive ?? options.nightly ?? options.ci ?? false
 
 const bin = (name: string, script: string): string => `node_modules/${name}/${script}`
 const script = (...args: readonly string[]): readonly string[] => ['--import=tsx', ...args]
