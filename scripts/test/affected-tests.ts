@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { posix } from 'node:path'
 import { importsOf, type Sources } from './imports.ts'
-import { isTest, isLater } from './tiers.ts'
+import { isTest } from './tiers.ts'
 
 /** They read the whole repository: the import rules, the translations and the manual. */
 const readsEverything = /^(?:src\/import-rules\.contract|scripts\/(?:scan-messages|manual-links))\.test\.ts$/
@@ -31,10 +31,12 @@ export function affectedTests(changed: readonly string[], sources: Sources): rea
   })
 }
 
+const ofForm = /^src\/app\/(?:start|form|install)\//
+
 function opens(test: string, text: string, folder: string): boolean {
   const name = posix.basename(folder)
   // The tests of other views open a step only to have one.
-  if (!test.includes('.page.test.') || (folder.startsWith('src/wizard/') && isLater(test))) return false
+  if (!test.includes('.page.test.') || (folder.startsWith('src/wizard/') && !ofForm.test(test))) return false
   return text.includes(`'${name}'`) || test.endsWith(`/${name}.page.test.tsx`)
 }
 

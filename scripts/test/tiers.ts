@@ -2,12 +2,8 @@ import type { Sources } from './imports.ts'
 
 export const isTest = (path: string): boolean => /\.test\.tsx?$/.test(path)
 
-/** The steps of the form. */
-const ofForm = /^src\/app\/(?:base|start|form|install)\//
-
-/** The built command line, and the views around the form. `npm test` has the tests of their modules, and journeys through them. */
-export const isLater = (path: string): boolean =>
-  path.includes('.process.test.') || (path.includes('.page.test.') && !ofForm.test(path))
+/** The whole page and the built command line. `npm test` has the tests of their modules, and journeys in a browser. */
+const isLater = (path: string): boolean => /\.(?:page|process)\.test\./.test(path)
 
 /** With all their cases, these would not fit into the time of CI. */
 const longest = /\/(?:rules|wander|combinations)\.contract\.test\./
