@@ -1,22 +1,15 @@
-import { Fragment, useState } from 'react'
-import {
-  type InstallStep,
-  isDeploymentMode,
-  type Script,
-  scriptText,
-  type TargetFile,
-} from '../../core/exchange/targets/targets.ts'
+import { type InstallStep, isDeploymentMode, type TargetFile } from '../../core/exchange/targets/targets.ts'
 import { languageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
 import { CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
-import { hangingIndent } from '../../ui/hanging-indent.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { save } from '../export/save.ts'
 import styles from './InstallSteps.module.css'
 import { messages, shellNames } from './messages.ts'
+import { StepBody } from './StepBody.tsx'
 import type { InstallGuide } from './use-guide.ts'
 import { WithoutLicence } from './WithoutLicence.tsx'
 import { baseName } from '../../core/index.ts'
@@ -57,10 +50,7 @@ export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.El
             <p>{inFile === 'secret' ? messages.secretFile() : messages.valuesFile()}</p>
           )}
           {step === first && (inFile ? <ValuesFiles files={files} /> : <Files files={files} />)}
-          <Commands script={step.script} />
-          {step.script.shell !== shell && !isLinux && <p>{messages.needsBash()}</p>}
-          {step.note && <p>{step.note}</p>}
-          {step.remedies && step.remedies.length > 0 && <Remedies remedies={step.remedies} />}
+          <StepBody step={step} needsBash={step.script.shell !== shell && !isLinux} />
           {step.id === 'licence' && hasHost && <WithoutLicence />}
           {step === main && <p>{hasHost ? messages.immutable() : messages.immutableWithoutHost()}</p>}
           {step.id === 'see' && (
@@ -74,24 +64,6 @@ export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.El
   )
 }
 
-/** How to add what the host cluster lacks, behind one line. */
-export const Remedies = ({ remedies }: Required<Pick<InstallStep, 'remedies'>>): React.JSX.Element => (
-  <details className={styles['remedies']}>
-    <summary>{remedies.map(({ title }) => title).join(' · ')}</summary>
-    {remedies.map(({ title, alternatives }) => (
-      <Fragment key={title}>
-        {remedies.length > 1 && <h3>{title}</h3>}
-        {alternatives.map(({ note, script }) => (
-          <Fragment key={note}>
-            {note && <p>{note}</p>}
-            <Commands script={script} isWhole />
-          </Fragment>
-        ))}
-      </Fragment>
-    ))}
-  </details>
-)
-
 function ShellChoice(): React.JSX.Element {
   const { shell } = useChoices()
   return (
@@ -104,63 +76,6 @@ function ShellChoice(): React.JSX.Element {
     />
   )
 }
-
-/** Longer texts are folded. */
-const shown = 8
-
-interface CommandsProps {
-  readonly script: Script
-  /** Never folds the text that the commands read. */
-  readonly isWhole?: boolean
-}
-
-/** Commands with a copy button. A long text that they read is folded, but always copied. */
-export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.Element {
-  const { before, input, after } = script
-  const lines = input.split('\n').length - 1
-  const isLong = lines > shown && !isWhole
-  const [isOpen, setOpen] = useState(false)
-  return (
-    <div className={styles['commands']}>
-      <div className={styles['copy']}>
-        <CopyButton
-          text={() => scriptText(script)}
-          what={before.split('\n', 1)[0]?.replace(/ [\\`]$/, '') ?? ''}
-        />
-      </div>
-      <pre>
-        <Lines text={before} />
-        {isLong && (
-          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            <Icon name={isOpen ? 'chevron-down' : 'chevron-right'} size={12} />
-            {messages.valueLines(lines)}
-          </button>
-        )}
-        {isLong && '\n'}
-        {(!isLong || isOpen) && <Lines text={input} />}
-        <Lines text={after} />
-      </pre>
-    </div>
-  )
-}
-
-/** Wrapped lines keep their indentation. */
-const Lines = ({ text }: { readonly text: string }): React.ReactNode =>
-  text.match(/[^\n]*\n|[^\n]+/g)?.map((line, index) => (
-    // Lines have no other identity than their position.
-    // oxlint-disable-next-line react/no-array-index-key
-    <span key={index} className={styles['line']} style={hangingIndent(line)}>
-      <Words text={line} />
-    </span>
-  ))
-
-/** Keeps the start of each option on one line: broken after a hyphen, it looks like another one. */
-const Words = ({ text }: { readonly text: string }): React.ReactNode =>
-  text.split(/(?<=\s)(--?[a-z]\S{0,32})/).map((part, index) =>
-    // Parts have no other identity than their position.
-    // oxlint-disable-next-line react/no-array-index-key
-    index % 2 === 0 ? part : <span key={index}>{part}</span>,
-  )
 
 /** Asks how to handle secrets before it saves the values. */
 const ValuesFiles = ({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element => (

@@ -12,7 +12,7 @@ import { Fold } from '../../ui/Group.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { systemOf } from '../export/choices.ts'
 import { mostReplicas } from '../base/state/host-needs.ts'
-import { Commands } from './InstallSteps.tsx'
+import { Commands } from './Commands.tsx'
 import styles from './InstallSteps.module.css'
 import { messages, systemNames } from './messages.ts'
 

@@ -27,7 +27,8 @@ async function install(platform: Platform, places: JsonObject, rest: Partial<Con
   const wanted = { ...view, config, setUps, chart: '0.36.1', files: ['values.yaml'], hasSecrets: false }
   const steps = installSteps(target, wanted)
   const remedies = steps
-    .flatMap((step) => step.remedies ?? [])
+    .flatMap((step) => step.checklist ?? [])
+    .flatMap((row) => row.remedies)
     .flatMap(({ alternatives }) => alternatives.map(({ script }) => scriptText(script)))
   const texts = [...steps.map(({ script }) => scriptText(script)), ...remedies]
   const calls = runCommands(texts)

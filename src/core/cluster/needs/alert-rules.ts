@@ -26,18 +26,24 @@ export const alertChecks: ForFeature<HostCheck> = (values, { release }) => {
   const settings = alertSettingsOf(values)
   if (!settings) return []
   return [
-    softwareCheck(
-      'prometheus',
-      t`Prometheus selects rules in ${release.namespace} with these labels: ${settings.labels || t`none`}`,
-      'prometheuses.monitoring.coreos.com',
-      ['--all-namespaces'],
-      ['--output', selectors],
-    ),
-    softwareCheck(
-      'kube-state-metrics',
-      t`Prometheus scrapes kube-state-metrics and the kubelets`,
-      'servicemonitors.monitoring.coreos.com',
-      ['--all-namespaces'],
-    ),
+    {
+      ...softwareCheck(
+        'prometheus',
+        t`Prometheus selects rules in ${release.namespace} with these labels: ${settings.labels || t`none`}`,
+        'prometheuses.monitoring.coreos.com',
+        ['--all-namespaces'],
+        ['--output', selectors],
+      ),
+      expected: t`RULES should match these labels, and NAMESPACES this namespace; “map[]” matches all. If not, change the labels of the alerts or the selectors of Prometheus.`,
+    },
+    {
+      ...softwareCheck(
+        'kube-state-metrics',
+        t`Prometheus scrapes kube-state-metrics and the kubelets`,
+        'servicemonitors.monitoring.coreos.com',
+        ['--all-namespaces'],
+      ),
+      expected: t`You should see a ServiceMonitor for each. The chart kube-prometheus-stack installs both.`,
+    },
   ]
 }

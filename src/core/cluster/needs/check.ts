@@ -36,6 +36,8 @@ export interface HostCheck {
   readonly alternative?: string
   /** The command that shows whether it exists. It changes nothing. */
   readonly command: string
+  /** What the command should print, if that is not simply the name of the object. */
+  readonly expected?: string
   readonly help?: {
     /** What the commands achieve: `Install ebs.csi.aws.com`. */
     readonly title?: string

@@ -33,6 +33,7 @@ const bucketCheck = ({ name }: Bucket): HostCheck => ({
   needs: { kind: 'Bucket', namespace: null, name },
   title: t`The S3 bucket ${name} exists`,
   command: commandText('aws s3api head-bucket', ['--bucket', name]),
+  expected: t`It should print no error.`,
   help: {
     title: t`Create the bucket ${name}`,
     label: t`Replace REGION.`,
@@ -72,6 +73,7 @@ function roleCheck(bucket: Bucket, account: string, { name, namespace }: Release
     needs: { kind: 'Software', namespace: null, name: 'snapshot-role' },
     title: t`The service account ${account} has an IAM role that can write to ${bucket.name} (replace CLUSTER)`,
     command: commandText('eksctl get podidentityassociation', ...subject),
+    expected: t`You should see an association with the ARN of the role.`,
     help: {
       title: t`Create the IAM role for snapshots`,
       label: t`Replace CLUSTER and ACCOUNT. Skip the first command if the cluster already has the Pod Identity agent.`,

@@ -34,6 +34,7 @@ function metricsCheck(integration: JsonObject): HostCheck {
     needs: { kind: 'Service', namespace, name },
     title: t`The metrics API is available through the Service ${namespace}/${name}`,
     command: commandText('kubectl get', 'apiservice/v1beta1.metrics.k8s.io'),
+    expected: t`You should see ${`${namespace}/${name}, AVAILABLE True`}.`,
   }
 }
 

@@ -40,11 +40,22 @@ test('each virtual cluster is checked and prepared, and the files replace the in
 
 test('a command without the name runs once, and one of several lines stays whole, also in a remedy', () => {
   const check = step('check', `once\nread |\nwrite \\\n${probe.name} &&\nend`)
-  const remedies = [{ title: probe.name, alternatives: [{ script: check.script }] }] as never
+  const remedies = [{ title: probe.name, alternatives: [{ note: '', script: check.script }] }]
   const script = scriptOf('once\nread |\nwrite \\\nblue &&\nend\nread |\nwrite \\\nred &&\nend', 'posix')
-  expect(stepsFor(twoTeams, { ...check, remedies }, step('install'))[0]).toMatchObject({
+  const own = { id: 'role', title: probe.name, expected: probe.name, script: check.script, remedies }
+  const shared = { ...own, title: 'Bucket', script: scriptOf('once', 'posix') }
+  expect(stepsFor(twoTeams, { ...check, checklist: [own, shared] }, step('install'))[0]).toMatchObject({
     script,
-    remedies: [{ title: 'NAME', alternatives: [{ script }] }],
+    checklist: [
+      {
+        title: 'NAME',
+        expected: 'NAME',
+        script,
+        isForEach: true,
+        remedies: [{ title: 'NAME', alternatives: [{ script }] }],
+      },
+      { script: shared.script, isForEach: false },
+    ],
   })
 })
 

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Fleet } from '../../config.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { scriptOf, scriptText, type Shell } from '../../text/shell/script.ts'
-import type { InstallStep } from '../targets/install-step.ts'
+import type { ChecklistRow, InstallStep } from '../targets/install-step.ts'
 import { probe, withName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
 
@@ -18,6 +18,22 @@ function forNames(script: InstallStep['script'], names: readonly string[]): Inst
   return { ...script, before: each.join('\n'), input: '', after: '' }
 }
 
+/** A need keeps its one row, however many virtual clusters have it. */
+const namedRow = (row: ChecklistRow, names: readonly string[]): ChecklistRow => ({
+  id: withName(row.id, 'NAME'),
+  title: withName(row.title, 'NAME'),
+  script: forNames(row.script, names),
+  expected: withName(row.expected, 'NAME'),
+  isForEach: [row.title, scriptText(row.script)].some((text) => text.includes(probe.name)),
+  remedies: row.remedies.map(({ title, alternatives }) => ({
+    title: withName(title, 'NAME'),
+    alternatives: alternatives.map(({ note, script }) => ({
+      note: withName(note, 'NAME'),
+      script: script.input === '' ? forNames(script, names) : script,
+    })),
+  })),
+})
+
 function named(step: InstallStep, names: readonly string[]): InstallStep {
   const [first = ''] = names
   const isForAll = ['check', 'prepare', 'licence', 'see', 'deploy'].includes(step.id)
@@ -27,15 +43,7 @@ function named(step: InstallStep, names: readonly string[]): InstallStep {
     ...(step.id === 'see' && step.result !== '' && { result: t`${step.result}, in each namespace` }),
     script: forNames(step.script, isForAll ? names : [first]),
     note: isForAll || names.length < 2 ? note : `${note} ${t`The others work in the same way.`}`.trim(),
-    ...(step.remedies && {
-      remedies: step.remedies.map(({ title, alternatives }) => ({
-        title: withName(title, 'NAME'),
-        alternatives: alternatives.map((one) => ({
-          ...one,
-          script: one.script.input === '' ? forNames(one.script, names) : one.script,
-        })),
-      })),
-    }),
+    ...(step.checklist && { checklist: step.checklist.map((row) => namedRow(row, names)) }),
   }
 }
 

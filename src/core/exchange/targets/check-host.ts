@@ -6,19 +6,7 @@ import { controlPlaneIn, etcdIn } from '../../cluster/topology/workloads.ts'
 import type { Platform } from '../../config.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { readingInput, type Script, scriptOf, type Shell } from '../../text/shell/script.ts'
-
-/** How to add something that the host cluster lacks. */
-export interface Remedy {
-  readonly title: string
-  /** With several, the note of each says when it applies. */
-  readonly alternatives: readonly { readonly note: string; readonly script: Script }[]
-}
-
-/** Commands that only read, and what they must show. */
-interface HostLook {
-  readonly commands: readonly string[]
-  readonly sentences: readonly string[]
-}
+import type { ChecklistRow, Remedy } from './install-step.ts'
 
 const clusters: Readonly<Partial<Record<Platform, () => string>>> = {
   eks: () => t`your EKS cluster`,
@@ -28,44 +16,57 @@ const clusters: Readonly<Partial<Record<Platform, () => string>>> = {
   kind: () => t`your local cluster (such as kind-kind)`,
 }
 
-/** Kinds that are listed together with the nodes. */
-const lists: Readonly<Record<string, string>> = { StorageClass: 'storageclasses', CSIDriver: 'csidrivers' }
+const clusterName = (platform: Platform | null): string =>
+  clusters[platform ?? 'other']?.() ?? t`your host cluster`
 
-/** Shows the context, the nodes and everything that the checks ask for. */
-export function lookAtHost(
+const enoughNodes = (nodes: number): string =>
+  nodes > 1 ? t`${nodes} nodes or more` : t`a node that is Ready`
+
+/** Whether a check needs no row: its object is listed together with the nodes, and there is no remedy to show. */
+export const isSeenAtAGlance = ({ needs, help }: HostCheck): boolean => needs.kind === 'StorageClass' && !help
+
+/** Two commands that show the context, the nodes and the storage classes, and what they must print. */
+export function glanceAtHost(
   platform: Platform | null,
   manifests: readonly Manifest[],
-  checks: readonly HostCheck[],
-): HostLook {
-  const listed = checks.filter(({ needs }) => lists[needs.kind] !== undefined)
-  const others = checks.filter((check) => !listed.includes(check))
-  const kinds = Object.entries(lists).filter(([kind]) => listed.some(({ needs }) => needs.kind === kind))
-  const nodes = nodesNeeded(manifests)
-  const things = [
-    clusters[platform ?? 'other']?.() ?? t`your host cluster`,
-    nodes > 1 ? t`${nodes} nodes or more` : t`a node that is Ready`,
-    ...listed.map(nameOf),
-  ]
+  classes: readonly HostCheck[],
+): { readonly commands: readonly string[]; readonly expected: string } {
+  const things = [clusterName(platform), enoughNodes(nodesNeeded(manifests)), ...classes.map(nameOf)]
   const all = t`${things.slice(0, -1).join(', ')} and ${things.at(-1) ?? ''}`
   return {
     commands: [
       commandText('kubectl config current-context'),
-      commandText('kubectl get', ['nodes', ...kinds.map(([, list]) => list)].join(',')),
-      ...new Set(others.map((check) => check.command)),
+      commandText('kubectl get', classes.length > 0 ? 'nodes,storageclasses' : 'nodes'),
     ],
-    sentences: [t`You should see ${all}.`, ...toConfirm(others)],
+    expected: t`You should see ${all}.`,
   }
 }
-
-/** What the commands of some checks must confirm; empty without checks. */
-export const toConfirm = (checks: readonly HostCheck[]): readonly string[] =>
-  checks.length === 0 ? [] : [t`Also confirm: ${checks.map(({ title }) => title).join('; ')}.`]
 
 function nameOf({ needs: { kind, name }, alternative }: HostCheck): string {
   if (kind === 'StorageClass')
     return name === '' ? t`a storage class marked “(default)”` : t`the storage class ${name}`
   return alternative === undefined ? t`the driver ${name}` : t`the driver ${name} (Auto Mode: ${alternative})`
 }
+
+/** What the command of a check prints if the need is met. */
+function expectedOf(check: HostCheck): string {
+  const { kind, name, keys } = check.needs
+  if (check.expected) return check.expected
+  if (kind === 'StorageClass' || kind === 'CSIDriver') return t`You should see ${nameOf(check)}.`
+  if (keys) return t`You should see ${keys.join(', ')}.`
+  if (kind === 'Node') return t`You should see nodes with these labels.`
+  // For example, `kubectl get priorityclass/high`.
+  if (check.command.split(/\s/)[2]?.endsWith(`/${name}`)) return t`You should see ${name}.`
+  return t`The output should confirm this, without an error.`
+}
+
+export const rowFor = (check: HostCheck, shell: Shell): ChecklistRow => ({
+  id: check.id,
+  title: check.title,
+  script: scriptOf(check.command, shell),
+  expected: expectedOf(check),
+  remedies: remediesFor(check, shell),
+})
 
 /** The most replicas that must not share a node. */
 const nodesNeeded = (manifests: readonly Manifest[]): number =>
@@ -87,6 +88,8 @@ export function remediesFor({ needs, help }: HostCheck, shell: Shell): readonly 
     }))
     return [{ title: help.title ?? needs.name, alternatives }]
   }
+  if (help?.kind === 'preparation')
+    return [{ title: help.label, alternatives: [{ note: '', script: scriptOf(help.text, shell) }] }]
   if (help?.kind !== 'manifest') return []
   // Unlike `apply`, this never changes a class that exists.
   const create = (manifest: string): Script =>

@@ -166,13 +166,19 @@ test('the first step only reads, says what it must show, and has the manifest of
   const [check] = await stepsOf('helm', withValues({ controlPlane: { statefulSet } }, { platform: 'eks' }))
   expect(check?.commands.split('\n')).toEqual([
     'kubectl config current-context',
-    'kubectl get nodes,storageclasses,csidrivers',
+    'kubectl get nodes',
+    'kubectl get csidrivers',
+    'kubectl get storageclass/gp3',
     'kubectl get priorityclass/high',
   ])
-  expect(check?.note).toBe(
-    'You should see your EKS cluster, 3 nodes or more, the driver ebs.csi.aws.com (Auto Mode: ebs.csi.eks.amazonaws.com) and the storage class gp3. Also confirm: The priority class high exists.',
-  )
-  const alternatives = check?.remedies?.find(({ title }) => title === 'Create gp3')?.alternatives ?? []
+  expect(check?.checklist?.map(({ expected }) => expected)).toEqual([
+    'You should see your EKS cluster and 3 nodes or more.',
+    'You should see the driver ebs.csi.aws.com (Auto Mode: ebs.csi.eks.amazonaws.com).',
+    'You should see the storage class gp3.',
+    'You should see high.',
+  ])
+  const alternatives =
+    check?.checklist?.[2]?.remedies.find(({ title }) => title === 'Create gp3')?.alternatives ?? []
   expect(alternatives.map(({ script }) => /provisioner: (\S+)/.exec(scriptText(script))?.[1])).toEqual([
     'ebs.csi.aws.com',
     'ebs.csi.eks.amazonaws.com',

@@ -11,14 +11,14 @@ import { commandText } from '../../text/shell/command.ts'
 import { readingInput, scriptOf, type Shell, usingVariable } from '../../text/shell/script.ts'
 import { joiningNodes } from '../../cluster/assumptions/node-plan.ts'
 import type { Prerequisites } from '../../cluster/needs/prerequisites.ts'
-import { lookAtHost, remediesFor, toConfirm } from './check-host.ts'
 import { connectCommand } from './commands.ts'
 import { type PlatformConnection, platformConnection } from './connect-platform.ts'
 import { deployIntoStep } from './deploy-into.ts'
 import { describeCommit } from './describe-commit.ts'
 import type { ValuesDelivery } from './given-values.ts'
 import { connects, type InstallPlace, installStages, type InstallStage } from './install-files.ts'
-import type { InstallStep } from './install-step.ts'
+import { checkStep, needsNamespace, prepareStep } from './host-steps.ts'
+import { type InstallStep, plainStep } from './install-step.ts'
 import { joinWorker, saveSettings } from './standalone.ts'
 import { isDeploymentMode, hostlessInstallSteps } from './hostless-install.ts'
 
@@ -46,10 +46,6 @@ function takesOver(target: string, { name, namespace }: Release): boolean {
   if (target === 'vcluster') return namespace !== `vcluster-${name}`
   return !['helm', 'terraform', 'platform'].includes(target)
 }
-
-/** Whether something in the namespace must exist first, so that the user creates the namespace. */
-const needsNamespace = ({ config, checks }: WantedInstallation): boolean =>
-  checks.some(({ id }) => id === `namespace/${config.release.namespace}`)
 
 /** Tools whose files belong in a repository. */
 const fromGit = ['argocd', 'flux', 'terraform']
@@ -147,57 +143,6 @@ function stepsWithoutHost(
   )
 }
 
-const plainStep = (
-  step: Pick<InstallStep, 'id' | 'title'> & Partial<Pick<InstallStep, 'result' | 'note' | 'remedies'>>,
-  commands: readonly string[],
-  shell: Shell,
-): InstallStep => ({
-  result: '',
-  note: '',
-  readsFiles: false,
-  ...step,
-  script: scriptOf(commands.join('\n'), shell),
-})
-
-/** Whether a check can only pass after the step that prepares the installation. */
-const isPrepared = ({ help, needs }: HostCheck, wanted: WantedInstallation): boolean =>
-  help?.kind === 'preparation' ||
-  (needsNamespace(wanted) && needs.namespace === wanted.config.release.namespace)
-
-function checkStep(mustBeFree: boolean, wanted: WantedInstallation, shell: Shell): InstallStep {
-  const { cluster, release } = wanted.config
-  const checks = wanted.checks.filter((check) => !isPrepared(check, wanted))
-  const { commands, sentences } = lookAtHost(cluster.platform, wanted.manifests, checks)
-  const free = mustBeFree && !release.isUpgrade ? [freeName(wanted)] : []
-  return plainStep(
-    {
-      id: 'check',
-      title: t`Check the host cluster`,
-      note: [...sentences, ...free.map(({ note }) => note)].join(' '),
-      remedies: checks.flatMap((check) => remediesFor(check, shell)),
-    },
-    [...commands, ...free.map((one) => one.commands)],
-    shell,
-  )
-}
-
-/** Shows that nothing is installed under this name. */
-function freeName(wanted: WantedInstallation): InstallStage {
-  const { namespace } = wanted.config.release
-  const [commands, answer] = needsNamespace(wanted)
-    ? [
-        commandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace]),
-        'No resources found',
-      ]
-    : [commandText('kubectl get', 'namespace', namespace), 'not found']
-  return {
-    commands,
-    note: wanted.isOneOfSeveral
-      ? t`For each name, the last command should print “${answer}”. If it does not, this tool would change the existing installation.`
-      : t`The last command should print “${answer}”. If it does not, choose another name: this tool would change the existing installation.`,
-  }
-}
-
 /** Nodes that the user has decided to add. */
 function nodesStep({ config }: WantedInstallation, shell: Shell): readonly InstallStep[] {
   const nodes = joiningNodes(config)
@@ -209,29 +154,6 @@ function nodesStep({ config }: WantedInstallation, shell: Shell): readonly Insta
     result: t`${nodes.to} nodes, all Ready`,
   } as const
   return [plainStep(step, [commandText('kubectl get', 'nodes')], shell)]
-}
-
-/** What must exist before the first pod starts, in the order of the checks. */
-function prepareStep(wanted: WantedInstallation, shell: Shell): readonly InstallStep[] {
-  const checks = wanted.checks.filter(
-    (one) => isPrepared(one, wanted) && !wanted.config.confirmedChecks.includes(one.id),
-  )
-  if (checks.length === 0) return []
-  const needed = checks.flatMap(({ help }) => (help?.kind === 'preparation' ? [help.text] : []))
-  const own = checks.filter(({ help }) => help?.kind !== 'preparation')
-  const commands = needed.join('\n')
-  const notes = [
-    ...(commands.includes('docker buildx')
-      ? [
-          t`Copy where both the internet and your registry can be reached, after “docker login” and “helm registry login”.`,
-        ]
-      : []),
-    ...(commands.includes('PASSWORD') ? [t`Replace USER and PASSWORD.`] : []),
-    ...(own.length > 0 ? [t`Create your own objects in the namespace before you install.`] : []),
-    ...toConfirm(own),
-  ]
-  const step = { id: 'prepare', title: t`Prepare`, note: notes.join(' ') } as const
-  return [plainStep(step, [...needed, ...own.map((check) => check.command)], shell)]
 }
 
 function licenceStep(

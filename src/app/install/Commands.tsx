@@ -1,0 +1,64 @@
+import { useState } from 'react'
+import { type Script, scriptText } from '../../core/exchange/targets/targets.ts'
+import { CopyButton } from '../../ui/CopyButton.tsx'
+import { hangingIndent } from '../../ui/hanging-indent.ts'
+import { Icon } from '../../ui/Icon.tsx'
+import styles from './InstallSteps.module.css'
+import { messages } from './messages.ts'
+
+/** Longer texts are folded. */
+const shown = 8
+
+interface CommandsProps {
+  readonly script: Script
+  /** Never folds the text that the commands read. */
+  readonly isWhole?: boolean
+}
+
+/** Commands with a copy button. A long text that they read is folded, but always copied. */
+export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.Element {
+  const { before, input, after } = script
+  const lines = input.split('\n').length - 1
+  const isLong = lines > shown && !isWhole
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <div className={styles['commands']}>
+      <div className={styles['copy']}>
+        <CopyButton
+          text={() => scriptText(script)}
+          what={before.split('\n', 1)[0]?.replace(/ [\\`]$/, '') ?? ''}
+        />
+      </div>
+      <pre>
+        <Lines text={before} />
+        {isLong && (
+          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            <Icon name={isOpen ? 'chevron-down' : 'chevron-right'} size={12} />
+            {messages.valueLines(lines)}
+          </button>
+        )}
+        {isLong && '\n'}
+        {(!isLong || isOpen) && <Lines text={input} />}
+        <Lines text={after} />
+      </pre>
+    </div>
+  )
+}
+
+/** Wrapped lines keep their indentation. */
+const Lines = ({ text }: { readonly text: string }): React.ReactNode =>
+  text.match(/[^\n]*\n|[^\n]+/g)?.map((line, index) => (
+    // Lines have no other identity than their position.
+    // oxlint-disable-next-line react/no-array-index-key
+    <span key={index} className={styles['line']} style={hangingIndent(line)}>
+      <Words text={line} />
+    </span>
+  ))
+
+/** Keeps the start of each option on one line: broken after a hyphen, it looks like another one. */
+const Words = ({ text }: { readonly text: string }): React.ReactNode =>
+  text.split(/(?<=\s)(--?[a-z]\S{0,32})/).map((part, index) =>
+    // Parts have no other identity than their position.
+    // oxlint-disable-next-line react/no-array-index-key
+    index % 2 === 0 ? part : <span key={index}>{part}</span>,
+  )

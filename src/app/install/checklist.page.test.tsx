@@ -1,0 +1,30 @@
+import { render, screen } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { defaultConfig } from '../../core/index.ts'
+import { openPage } from '../page.fixture.tsx'
+import { StepBody } from './StepBody.tsx'
+
+test('a need is a closed row with its command, the expected result and the remedy', async () => {
+  const overrides = {
+    controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'gp3' } } } },
+  }
+  const cluster = { ...defaultConfig.cluster, platform: 'eks' } as const
+  await openPage({ config: { ...defaultConfig, overrides, cluster }, at: 'install' })
+  const row = (await screen.findByText('The storage class gp3 exists')).closest('details')
+  expect(row?.open).toBe(false)
+  expect(row?.textContent).toMatch(/not checked.*get storageclass\/gp3.*You should see.*kind: StorageClass/s)
+})
+
+test.each([
+  ['prepare', 3, 'pre p'],
+  ['prepare', 30, 'p'],
+  ['deploy', 3, ''],
+  ['secrets', 30, 'pre p'],
+  ['secrets', 0, 'p'],
+])('the step %s with %i commands shows "%s" outside folds', (id, count, shown) => {
+  const script = { shell: 'posix', before: 'run\n'.repeat(count), input: '', after: '' } as const
+  const step = { id, title: id, script, result: '', note: 'Note', readsFiles: false }
+  const { container } = render(<StepBody step={step} needsBash={false} />)
+  const parts = [...container.querySelectorAll('pre, p')].filter((part) => !part.closest('details'))
+  expect(parts.map(({ localName }) => localName).join(' ')).toBe(shown)
+})
