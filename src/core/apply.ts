@@ -26,7 +26,12 @@ export function apply(config: Config, patch: Patch): Config {
       : config.release,
     patch.release,
   )
-  const { host = config.host, text = config.text, invalidText = config.invalidText } = patch
+  const {
+    host = config.host,
+    text = config.text,
+    invalidText = config.invalidText,
+    notSecret = config.notSecret,
+  } = patch
   const mutes = patch.mutes && !equals(patch.mutes, config.mutes) ? patch.mutes : config.mutes
   const confirmedChecks =
     patch.confirmedChecks && !equals([...patch.confirmedChecks], [...config.confirmedChecks])
@@ -46,6 +51,7 @@ export function apply(config: Config, patch: Patch): Config {
     confirmedChecks,
     start,
     aside,
+    ...(notSecret && notSecret.length > 0 && { notSecret }),
   }
   return fields.every((field) => next[field] === config[field]) ? config : next
 }
@@ -62,6 +68,7 @@ const fields = [
   'confirmedChecks',
   'start',
   'aside',
+  'notSecret',
 ] as const
 
 /** The edit that makes a change. */

@@ -1,7 +1,9 @@
 import { Fragment } from 'react'
-import { secretPlaceholder } from '../../core/exchange/share/index.ts'
+import { currentMarks, secretPlaceholder } from '../../core/exchange/share/index.ts'
 import { formatPath } from '../../core/index.ts'
 import { PathCode } from '../../ui/Text.tsx'
+import { NotASecret } from '../base/components/NotASecret.tsx'
+import { useWizard } from '../base/state/store.ts'
 import { describeReason } from '../base/text/secret-reason.ts'
 import type { LinkPreview } from './make-link.ts'
 import { messages } from './messages.ts'
@@ -30,10 +32,14 @@ export function LinkText({
   omitted,
 }: Pick<LinkPreview, 'freeText' | 'omitted'>): React.JSX.Element {
   const reasons = new Map(omitted.map(({ path, reason }) => [formatPath(path), reason]))
+  const marks = currentMarks(useWizard((state) => state.config))
+  const marked = new Set(marks.map(({ path }) => formatPath(path)))
   const places = new Set(freeText.map(({ path }) => formatPath(path)))
   const rows = [
     ...freeText,
-    ...omitted.filter(({ path }) => !places.has(formatPath(path))).map(({ path }) => ({ path, text: '' })),
+    ...[...omitted, ...marks]
+      .filter(({ path }) => !places.has(formatPath(path)))
+      .map(({ path }) => ({ path, text: '' })),
   ]
   return (
     // The keyboard must be able to scroll it.
@@ -47,6 +53,11 @@ export function LinkText({
               <PathCode path={formatPath(path)} />
               <MarkedText text={text} />
               {reason && <small>{messages.replaced(describeReason(reason))}</small>}
+              {(reason || marked.has(formatPath(path))) && (
+                <div>
+                  <NotASecret path={path} />
+                </div>
+              )}
             </li>
           )
         })}

@@ -1,4 +1,5 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
+import { currentMarks } from '../../core/exchange/share/index.ts'
 import { listMissing, noteLimits, reduceToAddress } from '../../core/index.ts'
 import { Button, classNames, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -92,7 +93,9 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
       {obstacle === null ? (
         <>
           <p id={leadId}>{hasText ? messages.readable() : messages.lead()}</p>
-          {(hasText || omitted.length > 0) && <LinkText freeText={freeText} omitted={omitted} />}
+          {(hasText || omitted.length + currentMarks(config).length > 0) && (
+            <LinkText freeText={freeText} omitted={omitted} />
+          )}
           {config.invalidText !== null && <p>{messages.unreadText()}</p>}
           {missing && <p>{messages.notInAddress(listMissing(missing))}</p>}
           <form onSubmit={copy}>

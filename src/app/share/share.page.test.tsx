@@ -110,7 +110,7 @@ test('shows a text as it is in the link, and why a part was replaced', async () 
   const page = await openPage({ at: 'access', config: apply(plain, { edits }) })
   const note = within(await share(page))
   expect(shownText()).toBe(
-    `${dataSource}postgres://vc:REPLACE-ME@db.example:5432/vcReplaced: password in an address`,
+    `${dataSource}postgres://vc:REPLACE-ME@db.example:5432/vcReplaced: password in an addressNot a secret`,
   )
   await page.user.click(note.getByRole('button', { name: 'Copy link' }))
   const link = open(await copied())
@@ -191,4 +191,14 @@ test('explains why Helm rejects the reviewed values', async () => {
   const objects = await part('Objects')
   expect(objects.textContent).toContain('Helm would reject these values')
   expect(objects.textContent).toContain('controlPlane.statefulSet.image')
+})
+
+test('"Not a secret" puts a value into the link, and can be taken back', async () => {
+  const edits = [set('controlPlane.statefulSet.env', [{ name: 'MAP_TOKEN', value: 'Public123' }])]
+  const page = await openPage({ at: 'high-availability', config: apply(plain, { edits }) })
+  const note = within(await share(page))
+  await page.user.click(note.getByRole('button', { name: /^Not a secret/ }))
+  await waitFor(() => expect(shownText()).toContain('Public123'))
+  await page.user.click(note.getByRole('button', { name: /^Treat as a secret/ }))
+  await waitFor(() => expect(shownText()).not.toContain('Public123'))
 })

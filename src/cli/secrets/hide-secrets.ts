@@ -10,6 +10,8 @@ import { KnownSecrets } from './known-secrets.ts'
 export function withoutSecrets(io: Io, args: readonly string[]): Io {
   const secrets = new KnownSecrets()
   for (const arg of args) if (arg.includes('=')) secrets.add(arg)
+  for (const [, name = ''] of args.join(' ').matchAll(/(?:--name|--namespace| -n)[ =](\S+)/g))
+    secrets.addName(name)
   return {
     ...io,
     secrets,

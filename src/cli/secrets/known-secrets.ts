@@ -41,6 +41,11 @@ export class KnownSecrets {
     this.add(word === undefined ? text : '', file)
   }
 
+  /** Adds a name that commands need, even if a password is the same word. */
+  addName(name: string): void {
+    this.#names.add(name)
+  }
+
   /** Adds the text of a file, or values. */
   add(input: string | JsonObject, file = ''): this {
     if (typeof input !== 'string' || input.length <= longestText) this.#inputs.add(input)

@@ -144,7 +144,7 @@ export function secretsOfDataSource(text: string): readonly SecretSpan[] {
     isShort && libpq.test(value)
       ? secretsOfParameters(value, 'spaces')
       : isParsed
-        ? inList(value, secretsOfAddress)
+        ? inList(value, (address) => secretsOfAddress(address, false))
         : [addressSpan(0, value.length)]
   return shiftSpans(spans, text.length - text.trimStart().length)
 }

@@ -105,3 +105,10 @@ test.each([
 ])('the data source %j becomes %j', (dataSource, shown) =>
   expect(redact({ dataSource }).values).toEqual({ dataSource: shown }),
 )
+
+test('a guess spreads to no other setting, and no secret spreads to a name', () => {
+  const kept = { team: 'payments01', namespace: 'billing02' }
+  const values = { ...kept, url: 'postgres://db/shop?tenant=payments01', password: 'billing02' }
+  expect(redact(values).omitted.map(({ path }) => path)).toEqual([['url'], ['password']])
+  expect(listSecrets(values)).toEqual(['?tenant=payments01', 'billing02'])
+})

@@ -1,5 +1,5 @@
 import { isDataSource, secretsOfAddresses, secretsOfDataSource, secretsOfValue } from './addresses.ts'
-import { isPasswordName, isSecretValue, looksRandom } from './names.ts'
+import { isName, isPasswordName, isSecretValue, looksRandom } from './names.ts'
 import { secretsByPattern } from './patterns.ts'
 import { bracesIn, outlineStructure, parseStructure, type TextBranch } from './read-structure.ts'
 import {
@@ -28,6 +28,7 @@ export function secretsOfScalar(
   if (reason !== null && isSecretValue(text)) return [{ start: 0, end: text.length, reason }]
   if (reason !== null && text.includes('{{')) return literalsIn(text, reason)
   if (isDataSource(name, text)) return secretsOfDataSource(text)
+  if (isName(name, text)) return []
   // A password with ` #` or `: ` would fall apart as YAML.
   const whole = text.includes('\n') ? [] : [...secretsOfValue(text), ...secretsOfArgument(name, text)]
   return [...whole, ...secretsOfText(text, depth + 1)]

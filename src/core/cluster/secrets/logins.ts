@@ -1,5 +1,5 @@
 import { isSecretValue, objectReference } from './names.ts'
-import { secretsOfParameters } from './parameters.ts'
+import { isWebAddress, secretsOfParameters } from './parameters.ts'
 import { addressSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
 const variable = new RegExp(
@@ -25,6 +25,10 @@ const hostWithPath =
 /** What only looks like a login: addresses of mail and Git, and subjects of RBAC and IAM. */
 const notLogin = /^(?:mailto:|git@|arn:|(?:system|group|serviceAccount):[\w:.-]+@[\w.-]+$)/
 
+/** An e-mail address behind a role or an identity provider, alone or among tags: `env:prod owner:jane@corp.example`. */
+const taggedMail =
+  /^(?:[\w.-]+:[\w./-]+[ ,]){0,50}(?:oidc|sso|owners?|team|contact|maintainer|author|e-?mail|oncall|\w{1,20}[-_]by):[a-z][a-z._+-]*@[a-z\d.-]+\.[a-z]+(?:[ ,][^@=]*)?$/i
+
 /** All before the `@` is a secret, except for what is certainly the name of a user. */
 function inLogin(scheme: string, login: string): SecretSpan[] {
   const plain = withoutVariables(login)
@@ -47,11 +51,11 @@ function inUnfinished(scheme: string, rest: string): SecretSpan[] {
 }
 
 /** The secrets of one address, with or without a scheme. A password may contain any character, so only the last `@` ends it. */
-export function secretsOfAddress(address: string): SecretSpan[] {
+export function secretsOfAddress(address: string, isWeb = isWebAddress(address)): SecretSpan[] {
   const scheme = schemeOf(address)
   const rest = address.slice(scheme.length)
-  if (scheme === '' && notLogin.test(rest)) return []
+  if (scheme === '' && (notLogin.test(rest) || taggedMail.test(rest))) return []
   const at = rest.replace(/@(?=sha\d{3}:|\.[^@]*$)/, '/').lastIndexOf('@')
   const login = at < 0 ? inUnfinished(scheme, rest) : inLogin(scheme, rest.slice(0, at))
-  return shiftSpans([...login, ...secretsOfParameters(rest, 'query')], scheme.length)
+  return shiftSpans([...login, ...secretsOfParameters(rest, isWeb ? 'web' : 'query')], scheme.length)
 }

@@ -13,6 +13,9 @@ names:
   - MY_AUTH=basic, MY_AUTH=oauth MY_AUTH=1 MY_AUTH=http://a MY_AUTH=«basic1» MY_AUTH=«xbasic» authToken=«basic»
   - auth=«bob:a1b2c» auth=«abcdefgh» auth=«abcdefghij==» auth=anonymous auth=disabled auth=ldap auth=see.abcdefgh auth=abcdefgh.sso
   - proxy_pass=http://backend proxy_pass=«a»
+  - 'a: [{accessKey: «a», secretKey: «horse»}, {secretKey: «correcthorsebatterystaple»}, {secretKey: postgresAdminPassword}]'
+  - "[OUTPUT]\n  HTTP_User elastic\n  HTTP_Passwd «horse»\n"
+  - Authorization=Basic%20«abc»
 
 values:
   - token=true token=*** token=$TOKEN token=${A.b} token=$(cat a) token=<your token> token=<TOKEN> token={{ .a }} token=${{ a.b }}
@@ -86,6 +89,17 @@ addresses:
   - a git@github.com:acme/shop@v1 https://cdn.example/a@1.2/b k8s.io/api@v0.1.0/a.go:12 registry:5000/a:v1@sha256:12ab
   - level=info host=db user=bob msg=ready
   - a http://bob:«a b@cd»@db and postgres://bob:«a@b»@db
+  - env:prod team:platform owner:jane@corp.example
+  - owner:«jane»@db.example:5432/shop
+  - '{kind: Group, name: "okta:admins@corp.example", namespace: sk-payments-production-eu-1}'
+
+parameters:
+  - https://a.example/b?client_id=Zq7vKp2Lm9Xw&url=https%3A%2F%2Fzq7vkp2lm9xw.example%2Fa&session_id=«abc»
+  - https://$host/start?rd=$escaped_request_uri&pageId=123456&var-namespace=payments2026;theme=dark
+  - https://a.example/b?x=«Zq7vKp2Lm9Xw»&theme=dark&code=«abc»&next=«%2Fa%3Ftoken%3Dabc»
+  - postgres://db/shop?statement_timeout=30000&magic=«abc»
+  - 'dataSource: https://etcd:2379/?magic=«abc»'
+  - 'dataSource: host=db password=«4711»'
 
 data sources:
   - '{DSN: «a:b», DATABASE_URL: «a:b», dburi: «a:b», data_source_name: «a:b», datastore-endpoint: «a:b», dsn: main, dsnKind: a:b}'

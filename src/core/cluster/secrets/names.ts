@@ -76,10 +76,23 @@ export const looksRandom = (word: string): boolean =>
 export const looksLikeObjectName = (text: string): boolean =>
   /^[a-z\d][a-z\d.-]*(?:\/[a-z\d.-]+)?$/.test(text)
 
+const nameKey =
+  /^(?:name|namespace)$|(?:release|[cC]lass|[sS]ecret|[aA]ccount|[sS]ervice|[cC]luster|[cC]laim)Name$|Namespace$/
+const subject = /^[\w-]+:[\w:.+-]+@[\w.-]+\.[a-z]+$/i
+
+/** Whether a key asks for a name and has one: of an object, or of a subject of RBAC such as `okta:admins@corp.example`. */
+export const isName = (key: string, value: string): boolean =>
+  nameKey.test(key) && (looksLikeObjectName(value) || subject.test(value))
+
 export const isFilePath = (text: string): boolean => /^[.~]?\/[a-z\d._/-]*$/.test(text)
 
 /** Small numbers and durations are settings about secrets. */
 export const isMeasure = (text: string): boolean => /^(?:\d{1,4}|(?:\d{1,6}(?:ms|[smhd])){1,4})$/.test(text)
+
+/** `tls.key` or `postgresAdminPassword`, but no other long run of letters. */
+const isKeyName = (text: string): boolean =>
+  /^[a-z][a-z._-]{0,40}$/i.test(text) &&
+  (!/[a-z]{20}/i.test(text) || /(?:Key|Password|Token|Secret|String|Name|Id|Url)$/.test(text))
 
 /** Whether a value is a secret because of its name. Some names have a second meaning, which the value reveals. */
 export function isNamedSecret(name: string, value: string): boolean {
@@ -98,6 +111,6 @@ export function isNamedSecret(name: string, value: string): boolean {
   if (name === 'PWD') return !isFilePath(value)
   if (/^proxy.pass$/i.test(name)) return !value.includes('://')
   // External Secrets and charts name the key of a Secret like this.
-  if (/[sS]ecretKey$/.test(name)) return !/^[a-z][a-z._-]{0,40}$/i.test(value)
+  if (/[sS]ecretKey$/.test(name)) return !isKeyName(value)
   return isPasswordName(name) || /^\d+$/.test(value) || !isMeasure(value)
 }

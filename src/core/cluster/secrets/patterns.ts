@@ -24,7 +24,7 @@ const shapes: readonly (readonly [SecretReason, RegExp])[] = [
     /parse \\?"[a-z]{1,20}:\/\/[^\s:"/]{0,100}:([^\s"@/]{1,300}?)(?=\\?": invalid port)/g,
   ],
   ['token', /[?&](?:sig|signature|x-amz-signature|x-goog-signature)=([^\s&"'`]+)/gi],
-  ['token', /\bauthorization\\?["']?[:=] ?\\?["']?(?:bearer|basic|token|apikey) +([^\s"'`\\]+)/gi],
+  ['token', /\bauthorization\\?["']?[:=] ?\\?["']?(?:bearer|basic|token|apikey)(?: +|%20|\+)([^\s"'`\\]+)/gi],
   ['token', /\b(?:[Bb]earer|[Bb]asic) {1,5}["']?(?![A-Z]?[a-z.-]+(?![\w.~+/=-]))([\w.~+/=-]{12,})/g],
   ['token', /hooks\.slack\.com\/services\/([\w/-]+)/g],
   // A bootstrap token of Kubernetes, and the join token of k3s.
@@ -43,6 +43,8 @@ const shapes: readonly (readonly [SecretReason, RegExp])[] = [
     'data of a Secret',
     /\bcreate secret\b(?:[^\n]|(?<=\\)\n){0,300}?--from-literal[= ]["']?[\w.-]+=["']?([^\s"']+)/g,
   ],
+  // A line of Fluent Bit's configuration: `HTTP_Passwd abc`.
+  ['name says secret', /^[ \t]{0,40}\w{1,40}_passw(?:or)?d[ \t]+([^\s=:]\S*)$/gim],
   ['name says secret', /<password>([^\n<]+)(?=<\/)/gi],
 ]
 
@@ -95,7 +97,7 @@ function isSecret({ name, separator, secret, isFlag, isQuoted, isLast }: Candida
     return false
   if (separator.startsWith(':')) return looksRandom(secret) && (isPassword || separator !== ':')
   return (
-    /(?:password|passphrase|requirepass|token|key)$/i.test(name) &&
+    /(?:password|passwd|passphrase|requirepass|token|key)$/i.test(name) &&
     looksRandom(secret) &&
     !/[=/]|^v\d/.test(secret)
   )

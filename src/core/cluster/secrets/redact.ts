@@ -1,8 +1,9 @@
-import type { Config, Mutes } from '../../config.ts'
+import type { Config, Mutes, NotSecret } from '../../config.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { reviseText } from '../../revise-text.ts'
 import { secretsOfReport, secretsOfScalar } from './in-text.ts'
-import { isPasswordName, looksRandom } from './names.ts'
+import { currentMarks } from './marks.ts'
+import { isName, isPasswordName, looksRandom } from './names.ts'
 import { copySearch, type Hidden, hideSpans, type SecretReason, type SecretSpan } from './spans.ts'
 import { type KeyedNode, type ClassifiedScalar, classifyScalars } from './walk.ts'
 
@@ -42,17 +43,27 @@ interface Found {
   readonly spans: readonly SecretSpan[]
 }
 
-const searchValues = (root: ValueBranch): readonly Found[] =>
-  classifyScalars(root)
-    .filter(canBeSecret)
-    .map((scalar) => ({ scalar, spans: secretsOfScalar(scalar) }))
+const childOf = (node: ValueBranch | undefined, key: string): ValueBranch | undefined =>
+  Array.isArray(node?.value) ? node.children[Number(key)] : node?.children.find((child) => child.key === key)
 
-const textsOf = (found: readonly Found[]): string[] =>
-  found.flatMap(({ scalar, spans }) => spans.map(({ start, end }) => scalar.text.slice(start, end)))
+function searchValues(root: ValueBranch, marks: readonly NotSecret[] = []): readonly Found[] {
+  const marked = new Map(marks.map(({ path, value }) => [path.reduce(childOf, root), value]))
+  return classifyScalars(root)
+    .filter((scalar) => canBeSecret(scalar) && marked.get(scalar.node) !== scalar.node.value)
+    .map((scalar) => ({ scalar, spans: secretsOfScalar(scalar) }))
+}
+
+const textsIn = (text: string, spans: readonly SecretSpan[]): string[] =>
+  spans.map(({ start, end, guessedAfter = '' }) => guessedAfter + text.slice(start, end))
+
+const isCertain = (span: SecretSpan): boolean => span.guessedAfter === undefined
+
+const certainSecrets = (found: readonly Found[]): string[] =>
+  found.flatMap(({ scalar, spans }) => textsIn(scalar.text, spans.filter(isCertain)))
 
 /** Finds the secrets of some values in other texts. */
-const copiesOf = (values: readonly JsonObject[]): Search =>
-  copySearch(values.flatMap((one) => textsOf(searchValues(branchOf(one)))))
+const copiesOf = (values: readonly JsonObject[], marks?: readonly NotSecret[]): Search =>
+  copySearch(values.flatMap((tree) => certainSecrets(searchValues(branchOf(tree), marks))))
 
 type Search = (text: string) => readonly SecretSpan[]
 
@@ -76,17 +87,20 @@ const isUnique = (secret: string): boolean =>
 /**
  * The values with every secret replaced by the placeholder, and the paths of the secrets. Secrets are detected by key, content, variable or
  * flag name, and within strings of YAML, JSON or commands, whose other parts are kept. Redacting again changes nothing.
+ * Values that are marked as `notSecret` stay.
  */
-export function redact(values: JsonObject): Redacted {
+export function redact(values: JsonObject, notSecret?: readonly NotSecret[]): Redacted {
   const root = branchOf(values)
-  const found = searchValues(root)
+  const found = searchValues(root, notSecret)
   // An anchor puts the same secret under a harmless key.
-  const copies = copySearch(textsOf(found).filter(isUnique))
+  const copies = copySearch(certainSecrets(found).filter(isUnique))
   const hidden = new Map(
     found.map(({ scalar, spans }) => [
       scalar.node,
-      hideAll(scalar.text, [...spans, ...copies(scalar.text)], (text) =>
-        secretsOfScalar({ ...scalar, text }),
+      hideAll(
+        scalar.text,
+        isName(scalar.name, scalar.text) ? spans : [...spans, ...copies(scalar.text)],
+        (text) => secretsOfScalar({ ...scalar, text }),
       ),
     ]),
   )
@@ -114,18 +128,24 @@ export interface RedactedConfig {
  * reasons of mutes.
  */
 export function redactConfig(config: Config): RedactedConfig {
-  const { values, omitted } = redact(config.overrides)
-  const copies = copiesOf(omitted.length > 0 ? [config.overrides] : [])
-  const revise = (text: string): string => (omitted.length > 0 ? reviseText(text, values, {}) : text)
+  const { notSecret: _, ...unmarked } = config
+  const marks = currentMarks(config)
+  const { values, omitted } = redact(config.overrides, marks)
+  const copies = copiesOf(omitted.length > 0 ? [config.overrides] : [], marks)
+  const revise = (text: string): string =>
+    omitted.length + marks.length > 0 ? reviseText(text, values, {}) : text
   const revised = revise(config.text)
   const text = hide(revised, copies)
+  // A password may also be the name of something, which the text must keep.
+  const shown = text === revised ? text : redactText(revise(text))
   return {
     config: {
-      ...config,
-      cluster: withoutDeployedSecrets(config.cluster),
+      ...unmarked,
+      ...(marks.length > 0 && { notSecret: marks }),
+      cluster: withoutDeployedSecrets(config.cluster, marks),
       overrides: values,
-      // A password may also be the name of something, which the text must keep.
-      text: text === revised ? text : redactText(revise(text)),
+      // The search of a text knows no marks, so their values are written again.
+      text: marks.length > 0 ? revise(shown) : shown,
       invalidText: config.invalidText === null ? null : hide(config.invalidText, copies),
       mutes: hideInMutes(config.mutes, copies),
       aside: config.aside.map((one) => ({
@@ -138,10 +158,10 @@ export function redactConfig(config: Config): RedactedConfig {
   }
 }
 
-function withoutDeployedSecrets(cluster: Config['cluster']): Config['cluster'] {
+function withoutDeployedSecrets(cluster: Config['cluster'], marks: readonly NotSecret[]): Config['cluster'] {
   const { previous } = cluster
   if (!previous) return cluster
-  const { values } = redact(previous.values)
+  const { values } = redact(previous.values, marks)
   const { file } = previous
   return {
     ...cluster,
@@ -162,8 +182,8 @@ export const hideSecrets = (text: string, values: readonly JsonObject[]): string
 /** Any text with every secret replaced by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
 export const redactText = (text: string): string => hideSecrets(text, [])
 
-/** The secrets of a text or of values, as they are written there. */
+/** The secrets of a text or of values, as they are written there. A guess comes with the text before it: `&magic=abc`. */
 export const listSecrets = (input: string | JsonObject): readonly string[] =>
   typeof input === 'string'
-    ? secretsOfReport(input).map(({ start, end }) => input.slice(start, end))
-    : textsOf(searchValues(branchOf(input)))
+    ? textsIn(input, secretsOfReport(input))
+    : searchValues(branchOf(input)).flatMap(({ scalar, spans }) => textsIn(scalar.text, spans))

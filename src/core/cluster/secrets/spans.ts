@@ -22,6 +22,8 @@ export interface SecretSpan extends Extent {
   readonly reason: SecretReason
   /** Written instead of the bare placeholder. */
   readonly replacement?: string
+  /** Set for a guess: the text before it, such as `&magic=`. Elsewhere, the same characters are no secret. */
+  readonly guessedAfter?: string
 }
 
 /** A text without its secrets, and the reason for the first one. */

@@ -73,8 +73,12 @@ function placesIn<Node extends KeyedNode<Node>>(
   const variable =
     names.find(({ text }) => isSecretName(text ?? '')) ?? names.find(({ key }) => key === 'name')
   const isToleration = children.some(({ key }) => key === 'effect' || key === 'operator')
+  const hasAccessKey = children.some(({ key }) => /^accessKey(?:Id)?$/i.test(key))
   return ({ key, text }, index) => {
     if (place.reason === 'data of a Secret') return place
+    // Alone, `secretKey` may name the key of a Secret.
+    if (key === 'secretKey' && hasAccessKey && !/key$/i.test(text ?? ''))
+      return { name: 'secretAccessKey', parent: place.name, reason: null }
     const isGenerated = key === 'literals' && place.name === 'secretGenerator'
     if (key === 'stringData' || isGenerated || (isSecret && key === 'data'))
       return { ...place, reason: 'data of a Secret' }

@@ -1,6 +1,6 @@
 import { deflateSync, strFromU8, strToU8 } from 'fflate'
 import type { Config } from '../../config.ts'
-import { type Json, isObject, type JsonObject } from '../../text/json.ts'
+import { type Json, isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { crc24, fromBase64url, inflate, toBase64url } from './bytes.ts'
 import pieces from './dictionary-2.json'
 
@@ -32,7 +32,7 @@ const dictionary = strToU8(pieces.join(''))
 const checkBytes = 3
 
 /** The parts in order, as JSON; empty parts are omitted at the end and 0 elsewhere. */
-function toParts({ c, r, k, v, m, p, n, x }: SparseConfig): readonly Json[] {
+function toParts({ c, r, k, v, m, p, n, x, s }: SparseConfig): readonly Json[] {
   const minor = /^0\.([1-9]\d*)$/.exec(c)?.[1]
   const parts = [
     v ?? {},
@@ -43,6 +43,7 @@ function toParts({ c, r, k, v, m, p, n, x }: SparseConfig): readonly Json[] {
     p ?? 0,
     n ?? 0,
     x ?? 0,
+    s ?? 0,
   ]
   return parts.slice(0, parts.findLastIndex((part) => part !== 0) + 1)
 }
@@ -52,7 +53,7 @@ function fromParts(parts: Json | undefined, most: number): Json | undefined {
   if (!Array.isArray(parts) || parts.length > most) return parts
   const [v, chart, ...others] = parts as readonly Json[]
   const c = typeof chart === 'number' ? `0.${chart}` : (chart ?? null)
-  const named = others.flatMap((part, index) => (part === 0 ? [] : [['rkmpnx'[index] ?? '', part] as const]))
+  const named = others.flatMap((part, index) => (part === 0 ? [] : [['rkmpnxs'[index] ?? '', part] as const]))
   return {
     c,
     ...(isObject(v) && Object.keys(v).length === 0 ? {} : { v: v ?? null }),
@@ -92,12 +93,18 @@ const codec2 = codecOfParts('2', 6)
 const codec3 = codecOfParts('3', 7)
 /** Adds what an address lacks. Older versions reject such an address, and so cannot show it as complete. */
 const codec4 = codecOfParts('4', 8)
+/** Adds which values are no secrets. */
+const codec5 = codecOfParts('5', 9)
 
 /** All codecs ever used for links. Never remove one. */
-export const linkCodecs: readonly LinkCodec[] = [codec4, codec3, codec2, codec1]
+export const linkCodecs: readonly LinkCodec[] = [codec5, codec4, codec3, codec2, codec1]
 
 /** The codec for a new link. */
-export const codecFor = ({ n, x }: SparseConfig): LinkCodec => (x ? codec4 : n ? codec3 : codec2)
+export function codecFor({ n, x, s }: SparseConfig): LinkCodec {
+  if (s) return codec5
+  if (x) return codec4
+  return n ? codec3 : codec2
+}
 
 /** The place in the wizard that a link opens: IDs of a step and an output tab. */
 export interface LinkPlace {
@@ -117,6 +124,8 @@ export interface SparseConfig {
   readonly n?: JsonObject
   /** What an address lacks: `settings` and other `parts`. */
   readonly x?: JsonObject
+  /** The paths of the values that the sender marked as "Not a secret". */
+  readonly s?: readonly Path[]
 }
 
 /** An encoding of link contents. After links with it exist, decoding must never change; an improved encoding gets the next number. */

@@ -115,6 +115,9 @@ const aside = z.strictObject({
   isVerbatim: z.optional(z.literal(true)),
 })
 
+const path = z.array(z.string().check(z.maxLength(limits.key))).check(z.maxLength(limits.depth))
+const mark = z.strictObject({ path, value: z.union([text, z.number()]) })
+
 /** Drafts include the user's own installation file; links never do, because their recipients do not own it. */
 const clusterWithFile = z.extend(cluster, {
   previous: z.nullable(z.strictObject({ ...previous, file: z.optional(text) })),
@@ -133,6 +136,7 @@ const configSchema = z.strictObject({
   ticks: z.prefault(ticks, []),
   start: z.prefault(start, { card: null, boxes: [], text: '' }),
   aside: z.prefault(z.array(aside).check(z.maxLength(1000)), []),
+  notSecret: z.optional(z.array(mark).check(z.maxLength(1000))),
 })
 
 /** A step or tab of any version of the wizard. */
@@ -151,6 +155,7 @@ export const sparseSchema = z.strictObject({
   k: z.optional(z.partial(cluster)),
   v: z.optional(values),
   m: z.optional(mutes),
+  s: z.optional(z.array(path).check(z.maxLength(1000))),
   p: z.optional(z.strictObject({ step: place, tab: place })),
   n: z.optional(
     z.strictObject({

@@ -17,6 +17,7 @@ import {
 } from './address.ts'
 import { areValues, noteLimits, sparseSchema } from './config-schema.ts'
 import { hideSecrets, redact, redactConfig, type Omission } from '../../cluster/secrets/redact.ts'
+import { currentMarks, markAt } from '../../cluster/secrets/marks.ts'
 import { findPlaceholders } from '../../cluster/secrets/secrets.ts'
 export { noteLimits } from './config-schema.ts'
 export {
@@ -27,6 +28,7 @@ export {
   redactConfig,
   type RedactedConfig,
 } from '../../cluster/secrets/redact.ts'
+export { currentMarks, markAt } from '../../cluster/secrets/marks.ts'
 export { secretPlaceholder } from '../../cluster/secrets/secrets.ts'
 
 /** The chart minor version itself if it is offered, else the next later one, else the newest; null if none is offered. */
@@ -100,11 +102,13 @@ export function decodeLink(fragment: string, base: Base, offered: readonly strin
 function restore(json: Json, base: Base, offered: readonly string[]): DecodedLink {
   const result = sparseSchema.safeParse(json)
   if (!result.success) return failure('invalid', describe(result.error.issues[0]))
-  const { c, r, k, v = {}, m = {}, p = {}, n: { note = '', file = '' } = {}, x } = result.data
+  const { c, r, k, v = {}, m = {}, s = [], p = {}, n: { note = '', file = '' } = {}, x } = result.data
   const chart = nearestMinor(c, offered)
   if (chart === null) return failure('invalid', t`No available chart version can open this link.`)
   const read = file === '' ? { ok: true as const, values: v } : readValues(file)
   if (!read.ok || !areValues(read.values)) return failure('invalid', notValues())
+  // A link has only the paths, so it can mark nothing but the values that it shows to everybody.
+  const notSecret = s.flatMap((path) => markAt(read.values, path) ?? [])
   const config: Config = {
     chart,
     release: { ...base.release, ...r } as Release,
@@ -117,6 +121,7 @@ function restore(json: Json, base: Base, offered: readonly string[]): DecodedLin
     confirmedChecks: [],
     start: noStart,
     aside: [],
+    ...(notSecret.length > 0 && { notSecret }),
   }
   const missing = x && knownMissing(x)
   return {
@@ -171,11 +176,13 @@ function differences(value: object, base: object): JsonObject | undefined {
 
 /** The content of a link for a config: the differences from the base. `notes`: the note of the sender and the file with comments. */
 export function toSparse(config: Config, base: Base, place: LinkPlace, notes: JsonObject = {}): SparseConfig {
+  const marked = currentMarks(config).map(({ path }) => path)
   const parts = {
     r: differences(config.release, base.release),
     k: differences(config.cluster, base.cluster),
     v: Object.hasOwn(notes, 'file') ? undefined : orNothing(config.overrides),
     m: orNothing(config.mutes),
+    s: marked.length > 0 ? marked : undefined,
     p: differences(place, {}),
     n: orNothing(notes),
   }
@@ -191,7 +198,7 @@ export interface SenderNotes {
 }
 
 export interface EncodedLink {
-  /** `2.<payload>`, without the `#`; `3.<payload>` with notes; `4.<payload>` if it comes from an incomplete address. */
+  /** `2.<payload>`, without the `#`; `3.<payload>` with notes; `4.<payload>` from an incomplete address; `5.<payload>` with "Not a secret". */
   readonly fragment: string
   /** Secrets that were replaced by a placeholder. Paths outside the values begin with `cluster`, `mutes` or `note`. */
   readonly omitted: readonly Omission[]
@@ -208,14 +215,21 @@ function withoutFile(previous: Previous): Previous {
 
 /** The config without secrets, and the omitted ones. */
 function withoutSecrets(config: Config): { readonly config: Config; readonly omitted: readonly Omission[] } {
-  const own = redact(config.overrides)
+  const own = redact(config.overrides, config.notSecret)
   const { previous } = config.cluster
   // As a key, the ID `db-plaintext-password` would make its reason a secret.
   const reasons = Object.entries(config.mutes).map(([rule, why]) => [rule, { why }])
-  const others = redact({
-    mutes: Object.fromEntries(reasons),
-    ...(previous && { cluster: { previous: { values: previous.values } } }),
-  })
+  const runningMarks = currentMarks(config).map(({ path, value }) => ({
+    path: ['cluster', 'previous', 'values', ...path],
+    value,
+  }))
+  const others = redact(
+    {
+      mutes: Object.fromEntries(reasons),
+      ...(previous && { cluster: { previous: { values: previous.values } } }),
+    },
+    runningMarks,
+  )
   const values = previous && (get(others.values, ['cluster', 'previous', 'values']) as JsonObject)
   return {
     config: {

@@ -22,6 +22,7 @@ const linesOf = (codec: string): readonly string[] =>
 
 /** The links recorded when a codec was released. Lines may be added at the end; existing lines and their meaning never change. */
 const frozen = [
+  { codec: '5', lines: 17, hash: 'e7edd3cc9948ce453cca6374ba1f1c831c178554074d9fbe957d657ab79c4225' },
   { codec: '4', lines: 17, hash: 'fc4b45783ce1c6b0bd791a1ae1a278ec6fa884f4e7c31600939d00a160844a14' },
   { codec: '3', lines: 34, hash: '79d7ccd43fdfb823ad80fd5b6f48c27d9eb0dd8c9edf625dfb4b8dab889d85f2' },
   { codec: '2', lines: 215, hash: '846fa70e232d05e31b4f34a7779cc03388b5c3361a90b3ab55e7079004f71687' },
@@ -49,11 +50,11 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
     const wrong = links.filter(({ fragment, meaning }) => {
       const decoded = decodeLink(fragment, defaultConfig, charts)
       if (!decoded.ok) return true
-      const { chart, release, cluster, overrides: values, mutes } = decoded.config
+      const { chart, release, cluster, overrides: values, mutes, notSecret } = decoded.config
       const { place, note, missing } = decoded
       // Only codec 3 has notes.
       const notes = codec === '3' ? { note, file: decoded.config.text } : {}
-      const opened = { chart, release, cluster, values, mutes, place, missing, ...notes }
+      const opened = { chart, release, cluster, values, mutes, notSecret, place, missing, ...notes }
       return sorted(opened) !== sorted(meaning)
     })
     expect(wrong.map(({ id }) => id)).toEqual([])
