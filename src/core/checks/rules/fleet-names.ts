@@ -17,6 +17,28 @@ const hasName = (text: string, name: string): boolean => replaceName(text, name,
 const typedTexts = (overrides: JsonObject) =>
   scalarsWithPaths(overrides).flatMap(([path, text]) => (typeof text === 'string' ? { path, text } : []))
 
+function additionalSecrets(values: JsonObject): readonly Path[] {
+  const list = pathOf('exportKubeConfig.additionalSecrets')
+  return read.list(values, list).map((_, index) => [...list, String(index)])
+}
+
+/** Kubeconfig Secrets with a fixed name in a fixed namespace. Without a namespace, each virtual cluster uses its own. */
+export function sharedSecrets({ values, release }: RuleContext): readonly Problem[] {
+  return [pathOf('exportKubeConfig.secret'), ...additionalSecrets(values)].flatMap((secret) => {
+    const path = [...secret, 'name']
+    const [name, namespace] = [read.text(values, path), read.text(values, [...secret, 'namespace'])]
+    if (name === '' || namespace === '' || hasName(`${namespace}/${name}`, namePlaceholder)) return []
+    const next = hasName(name, release.name)
+      ? replaceName(name, release.name, namePlaceholder)
+      : `${name}-${namePlaceholder}`
+    return {
+      paths: [path],
+      message: t`All virtual clusters would overwrite each other in this Secret. Put ${namePlaceholder} into its name.`,
+      fix: fix.confirm(t`Insert ${namePlaceholder}`, editFix.set(path, next)),
+    }
+  })
+}
+
 /** The addresses that must differ for each virtual cluster, and lack the placeholder. */
 function fixedAddresses(values: JsonObject): readonly Path[] {
   const [server, san] = [pathOf('exportKubeConfig.server'), pathOf('controlPlane.proxy.extraSANs.0')]
@@ -28,6 +50,7 @@ function fixedAddresses(values: JsonObject): readonly Path[] {
     [...pathOf('controlPlane.service.annotations'), 'external-dns.alpha.kubernetes.io/hostname'],
     pathOf('controlPlane.endpoint'),
     server,
+    ...additionalSecrets(values).map((secret) => [...secret, 'server']),
     ...(apiNameIn(values)?.name === read.text(values, san) ? [san] : []),
     ...(read.flag(values, paths.externalDatabaseEnabled) ? [paths.dataSource] : []),
     ...(read.flag(values, paths.externalEtcdEnabled) ? [[...paths.externalEtcd, 'endpoint']] : []),

@@ -7,7 +7,7 @@ import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
 import { editFix, fix } from './fixes.ts'
-import { nameProblems, sharedAddresses } from './fleet-names.ts'
+import { nameProblems, sharedAddresses, sharedSecrets } from './fleet-names.ts'
 import { nodesIn } from './host-nodes.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 
@@ -32,6 +32,7 @@ function unshareable(context: RuleContext): readonly Problem[] {
         fix: fix.confirm(t`Remove it`, editFix.unset(path)),
       })),
     ...sharedAddresses(context),
+    ...sharedSecrets(context),
   ]
 }
 
@@ -69,6 +70,10 @@ const shared = (controlPlane: JsonObject): Example => ({
   cluster: { fleet: several(2) },
   overrides: { controlPlane },
 })
+const exported = (secret: JsonObject): Example => ({
+  ...shared({}),
+  overrides: { exportKubeConfig: { additionalSecrets: [secret] } },
+})
 const database = (name: string): JsonObject => ({
   backingStore: {
     database: { external: { enabled: true, dataSource: `postgres://vc@db.example.com/${name}` } },
@@ -93,8 +98,12 @@ export const fleetRules: readonly Rule[] = [
           ingress: { enabled: true, host: 'api.shop.example.com' },
           proxy: { extraSANs: ['api.shop.example.com'] },
         }),
+        exported({ name: 'kubeconfig', server: 'https://shop.vcluster-shop' }),
+        exported({ name: 'kubeconfig', namespace: 'argocd' }),
       ],
       good: [
+        exported({ name: 'kubeconfig' }),
+        exported({ name: 'vc-each-vcluster', namespace: 'argocd' }),
         shared({ ingress: { enabled: true, host: 'each-vcluster.example.com' } }),
         shared(database('each-vcluster')),
         { overrides: { controlPlane: database('kine') } },
