@@ -1,27 +1,22 @@
 import type { Config } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { isLink } from '../base/routing/link-fragment.ts'
+import type { DraftResult } from '../base/state/drafts.ts'
 import { notify } from '../base/state/notices.ts'
 import { untouchedLink } from '../base/routing/received-link.ts'
 import { onAddress } from '../base/routing/route.ts'
-import {
-  draftAddressKey,
-  draftKey,
-  readInTab,
-  readStored,
-  store,
-  storeInTab,
-  type WriteResult,
-} from '../base/state/storage.ts'
+import { draftAddressKey, draftKey, readInTab, readStored, store, storeInTab } from '../base/state/storage.ts'
 import { setResumed } from '../base/state/resumed.ts'
 import { current, whenState } from '../base/state/store.ts'
 import { saveTabState } from '../base/state/tab-state.ts'
 import { uniqueId } from '../base/components/unique-id.ts'
 import { keepSaving } from './keep-saving.ts'
 
-const lost: Readonly<Record<Exclude<WriteResult, 'kept'>, () => string>> = {
+const lost: Readonly<Record<Exclude<DraftResult, 'kept'>, () => string>> = {
   blocked: () =>
     t`This work is not saved: your browser allows no drafts. Share or download it before you close the tab.`,
+  unreadable: () =>
+    t`This work is not saved: it exceeds the limits of a draft. Download it before you reload or close the tab.`,
   full: () =>
     t`This work is not saved: your browser has no space for a draft. Delete old drafts, or share or download it before you close the tab.`,
 }
@@ -47,8 +42,8 @@ export function keepDrafts(id: string, isAhead: boolean, signal: AbortSignal): v
   draft = id
   let saved: Config | null = isAhead ? null : current().config
   let lookedAt: Config | null = null
-  let last: WriteResult = 'kept'
-  let save: ((id: string, config: Config) => WriteResult) | null = null
+  let last: DraftResult = 'kept'
+  let save: ((id: string, config: Config) => DraftResult) | null = null
   // Wait until the page is ready, but not after the first change: the user may leave right after it.
   void whenState(({ ready, config }) => ready || config !== saved)
     .then(() => import('../base/state/drafts.ts'))

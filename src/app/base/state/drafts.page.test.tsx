@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import { apply, type Config, defaultConfig, toStoredConfig } from '../../../core/index.ts'
-import { draftOf, maxDrafts, recentDrafts, saveDraft } from './drafts.ts'
+import { apply, type Config, defaultConfig, type Json, toStoredConfig } from '../../../core/index.ts'
+import { draftOf, maxDrafts, readOwnConfig, recentDrafts, saveDraft } from './drafts.ts'
 import { draftKey } from './storage.ts'
 
 const named = (name: string): Config => apply(defaultConfig, { release: { name } })
@@ -10,6 +10,21 @@ const ids = (): readonly string[] => recentDrafts().map(({ id }) => id)
 beforeEach(() => {
   vi.unstubAllGlobals()
   localStorage.clear()
+})
+
+test('123 kB of manifests in a running release survive a reload, and have a draft', () => {
+  const values = { experimental: { deploy: { vcluster: { manifests: '# a comment\n'.repeat(10_250) } } } }
+  const cluster = { ...defaultConfig.cluster, previous: { chart: defaultConfig.chart, values } }
+  const config = { ...defaultConfig, overrides: values, cluster }
+  expect(readOwnConfig(JSON.parse(JSON.stringify(toStoredConfig(config))) as Json)).toEqual(config)
+  saveDraft('large', config)
+  expect(draftOf('large')?.config.overrides).toEqual(values)
+})
+
+test('work beyond the limits is reported, and leaves the last draft', () => {
+  saveDraft('tab', named('before'))
+  expect(saveDraft('tab', named('a'.repeat(254)))).toBe('unreadable')
+  expect(draftOf('tab')?.config.release.name).toBe('before')
 })
 
 test('full storage deletes no draft', () => {

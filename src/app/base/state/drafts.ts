@@ -77,13 +77,17 @@ export function removeDraft(id: string): void {
   removeStored(draftAddressKey(id))
 }
 
+/** `unreadable` if the work exceeds the limits of a draft. */
+export type DraftResult = WriteResult | 'unreadable'
+
 /** Saves the work of a tab without its secrets. If that fails, all drafts stay as they are. */
-export function saveDraft(id: string, config: Config): WriteResult {
+export function saveDraft(id: string, config: Config): DraftResult {
   if (isSameConfig(config, newConfig)) {
     removeDraft(id)
     return 'kept'
   }
   const text = JSON.stringify({ saved: Date.now(), config: toStoredConfig(redactConfig(config).config) })
+  if (!readDraft(id, text)) return 'unreadable'
   const written = store(draftKey(id), text)
   if (written === 'kept' && storedKeys(draftPrefix).length > maxDrafts) {
     const others = recentDrafts().filter((draft) => draft.id !== id)

@@ -5,10 +5,12 @@ import type { Json, JsonObject } from '../../text/json.ts'
 import { platformSchema, readStoredHost } from './host-schema.ts'
 import { fromStoredConfig } from './stored-keys.ts'
 
-const limits = { depth: 40, nodes: 20_000, key: 1000, text: 100_000 }
+const linkLimits = { depth: 40, nodes: 20_000, key: 1000, text: 100_000 }
+/** A draft holds as much as a file that the page opens. */
+const draftLimits = { depth: 100, nodes: 200_000, key: 1_048_576, text: 1_048_576 }
 
 /** Whether a JSON tree is within the limits for external input, and has no key that could reach a prototype. */
-function isBounded(root: Json): boolean {
+function isBounded(root: Json, limits: typeof linkLimits): boolean {
   let nodes = 0
   const visit = (value: Json, depth: number): boolean => {
     if (++nodes > limits.nodes || depth > limits.depth) return false
@@ -22,9 +24,13 @@ function isBounded(root: Json): boolean {
   return visit(root, 0)
 }
 
-const values = z.custom<JsonObject>(
-  (value) => typeof value === 'object' && value !== null && !Array.isArray(value) && isBounded(value),
-)
+const valuesWithin = (limits: typeof linkLimits) =>
+  z.custom<JsonObject>(
+    (value) =>
+      typeof value === 'object' && value !== null && !Array.isArray(value) && isBounded(value, limits),
+  )
+const values = valuesWithin(linkLimits)
+const draftValues = valuesWithin(draftLimits)
 /** A supported minor version, or a package by version and digest. */
 const chart = z.string().check(z.regex(/^\d{1,3}\.\d{1,4}(?:[\w.+-]{1,100}@[0-9a-f]{16})?$/))
 const count = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
@@ -96,7 +102,7 @@ const mutes = z.pipe(
 )
 /** IDs of checks and questions, from any version of the wizard. */
 const ticks = z.array(z.string().check(z.maxLength(400))).check(z.maxLength(200))
-const text = z.string().check(z.maxLength(1_048_576))
+const text = z.string().check(z.maxLength(draftLimits.text))
 
 const id = z.string().check(z.regex(/^[a-z][a-z0-9-]{0,63}$/))
 const start = z.strictObject({
@@ -109,8 +115,8 @@ const start = z.strictObject({
 const aside = z.strictObject({
   choice: z.string().check(z.maxLength(200)),
   answer: z.string().check(z.maxLength(200)),
-  plain: values,
-  wanted: values,
+  plain: draftValues,
+  wanted: draftValues,
   facts: z.optional(z.pick(cluster, { nodes: true, zones: true, tool: true })),
   isVerbatim: z.optional(z.literal(true)),
 })
@@ -120,7 +126,7 @@ const mark = z.strictObject({ path, value: z.union([text, z.number()]) })
 
 /** Drafts include the user's own installation file; links never do, because their recipients do not own it. */
 const clusterWithFile = z.extend(cluster, {
-  previous: z.nullable(z.strictObject({ ...previous, file: z.optional(text) })),
+  previous: z.nullable(z.strictObject({ ...previous, values: draftValues, file: z.optional(text) })),
 })
 
 /** A draft: strict and bounded, with typed fields. Fields that the first drafts did not have are optional. */
@@ -129,7 +135,7 @@ const configSchema = z.strictObject({
   release,
   cluster: clusterWithFile,
   host: z.optional(z.unknown()),
-  overrides: values,
+  overrides: draftValues,
   text: z.prefault(text, ''),
   unread: z.prefault(z.nullable(text), null),
   mutes: z.prefault(mutes, {}),
