@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import type { Route } from '@playwright/test'
 import { expect, test } from './page.ts'
 
@@ -78,11 +79,41 @@ test(
     await expect(replicas).toHaveValue('4')
     await replicas.fill('5')
     await wizard.tab(/^Manifests/)
-    await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.38\.[^]*replicas: 4/)
     await expect(replicas).toHaveValue('5')
     isOpen = true
     for (const route of stopped) await route.continue()
     await expect.poll(() => wizard.outputText()).toMatch(/chart: vcluster-0\.25\.[^]*replicas: 5/)
     wizard.complaints.length = 0
+  },
+)
+
+test(
+  'Copy, Download and Share wait for a version that is loading',
+  { tag: '@network' },
+  async ({ wizard, page }) => {
+    const clipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText())
+    const clickWhileLoading = async (version: string, name: RegExp): Promise<void> => {
+      const stopped: Route[] = []
+      let isOpen = false
+      await page.route(fileOf(version), (route) => (isOpen ? route.continue() : void stopped.push(route)))
+      await page.getByRole('combobox', { name: 'vCluster version' }).selectOption(version)
+      await page.getByRole('button', { name }).first().click()
+      // Long enough for a button that does not wait to finish.
+      await page.waitForTimeout(1000)
+      expect(stopped).not.toEqual([])
+      isOpen = true
+      for (const route of stopped) await route.continue()
+    }
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await wizard.openSmall('distro')
+    await wizard.whole()
+
+    const [file] = await Promise.all([page.waitForEvent('download'), clickWhileLoading('0.30', /^Download/)])
+    expect(await readFile(await file.path(), 'utf8')).toContain('vCluster 0.30')
+    await clickWhileLoading('0.27', /^Copy/)
+    await expect.poll(clipboard).toContain('vCluster 0.27')
+    await clickWhileLoading('0.24', /^Share$/)
+    await expect(page.getByRole('dialog', { name: /copied/i })).toBeVisible()
+    await expect(page.getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(await clipboard())
   },
 )

@@ -11,7 +11,7 @@ import { notify } from './base/state/notices.ts'
 import { setResumed } from './base/state/resumed.ts'
 import { openTab } from './base/state/output-view.ts'
 import { draftAddressKey, draftKey, draftPrefix, readStored, storedKeys } from './base/state/storage.ts'
-import { startEngine, whenReady } from './base/state/store.ts'
+import { startEngine, whenState } from './base/state/store.ts'
 import { newConfig } from './base/state/support.ts'
 import { readTabState } from './base/state/tab-state.ts'
 import { identifyTab, keepDrafts } from './drafts/keep-drafts.ts'
@@ -107,7 +107,7 @@ export async function startSession(): Promise<() => void> {
   keepTabState(end.signal)
   openTab(currentEntry()?.tab ?? 'values')
   window.addEventListener('hashchange', onPaste, { signal: end.signal })
-  void whenReady()
+  void whenState(({ ready }) => ready)
     .then(yieldToMain)
     .then(() => import('./share/keep-address.ts'))
     .then(({ keepAddress }) => keepAddress(end.signal))

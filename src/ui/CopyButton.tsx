@@ -1,12 +1,13 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { Button, type ButtonProps } from './Button.tsx'
 import styles from './CopyButton.module.css'
 import { copyNames, copyText } from './messages.ts'
+import { isLoading, whenLoaded } from './pending-loads.ts'
 import { StatusRegion, VisuallyHidden } from './Text.tsx'
 import { keepClick, writeClipboard } from './write-clipboard.ts'
 
 interface CopyButtonProps {
-  /** Called on click, so that the text is only created when needed. */
+  /** Called after a click, once nothing is loading. */
   readonly text: () => string | Promise<string>
   /** Follows the word "Copy" for screen readers: `values.yaml`. */
   readonly what?: string
@@ -20,10 +21,27 @@ interface CopyButtonProps {
 
 type Outcome = 'idle' | 'copied' | 'failed'
 
+/** Returns a function that waits for all loads, and gives the props of that time. It rejects if the button is gone by then. */
+function useLoadedProps<Props>(props: Props): () => Promise<Props> {
+  const latest = useRef<Props | null>(null)
+  useLayoutEffect(() => {
+    latest.current = props
+    return () => {
+      latest.current = null
+    }
+  })
+  return async () => {
+    await whenLoaded()
+    if (latest.current === null) throw new Error('The text is no longer shown')
+    return latest.current
+  }
+}
+
 /** Copies a text and confirms it for a moment. */
 export function CopyButton(props: CopyButtonProps): React.JSX.Element {
   const { text, what, variant, size = 'small', label = copyText.idle(), disabled } = props
   const [outcome, setOutcome] = useState<Outcome>('idle')
+  const loadedProps = useLoadedProps(props)
   useEffect(() => {
     if (outcome === 'idle') return undefined
     const timer = setTimeout(() => setOutcome('idle'), 2500)
@@ -31,7 +49,8 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
   }, [outcome])
   const copy = (event: React.MouseEvent): void => {
     keepClick(event)
-    writeClipboard(text()).then(
+    // The write starts during the click, even if its text comes later.
+    writeClipboard(isLoading() ? loadedProps().then((loaded) => loaded.text()) : text()).then(
       () => setOutcome('copied'),
       () => setOutcome('failed'),
     )
@@ -70,13 +89,19 @@ export function download(name: string, data: BlobPart, type = 'application/yaml'
 
 interface DownloadButtonProps extends Omit<ButtonProps, 'onClick'> {
   readonly fileName: string
-  /** Called on click. */
+  /** Called after a click, once nothing is loading. */
   readonly text: () => string
 }
 
 /** Saves a text as a file without a server. */
 export function DownloadButton({ fileName, text, ...rest }: DownloadButtonProps): React.JSX.Element {
-  return <Button icon="download" {...rest} onClick={() => download(fileName, text())} />
+  const loadedProps = useLoadedProps({ fileName, text })
+  const save = async (): Promise<void> => {
+    // The page reports a failed load itself.
+    const loaded = await loadedProps().catch(() => null)
+    if (loaded) download(loaded.fileName, loaded.text())
+  }
+  return <Button icon="download" {...rest} onClick={() => void save()} />
 }
 
 /** Commands to run together, and the expected output. */

@@ -6,7 +6,7 @@ import { Panel } from '../../ui/Panel.tsx'
 import { isHardened } from '../../wizard/steps/isolation/hardening.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
-import { useWizard, whenReady } from '../base/state/store.ts'
+import { useWizard, whenState } from '../base/state/store.ts'
 import styles from './StepPage.module.css'
 import { RichText } from '../../ui/Text.tsx'
 import { openField } from '../base/routing/open-field.ts'
@@ -54,7 +54,9 @@ export function Hardening(): React.JSX.Element {
         {/* The size of the quota depends on the rendered pods. */}
         <Button
           aria-describedby={`${id} ${id}-help`}
-          onClick={() => void whenReady().then(() => dispatchAnswer(control, isApplied ? 'off' : 'on'))}
+          onClick={() =>
+            void whenState(({ ready }) => ready).then(() => dispatchAnswer(control, isApplied ? 'off' : 'on'))
+          }
         >
           {isApplied ? messages.takeBack() : messages.apply()}
         </Button>

@@ -1,4 +1,4 @@
-import { useDeferredValue, useEffect, useMemo } from 'react'
+import { useEffect, useMemo } from 'react'
 import {
   type RunbookBlock,
   type RunbookSection,
@@ -7,6 +7,7 @@ import {
 } from '../../core/operate/runbook/runbook.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock, CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
+import { useDeferredOutput } from '../../ui/pending-loads.ts'
 import { copyNames } from '../../ui/messages.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -132,7 +133,7 @@ function NoRunbook({ reason }: { readonly reason: string }): React.JSX.Element {
 /** Instructions from the first check to removal, with the actual names of the release. */
 export default function RunbookPage(): React.JSX.Element {
   // Deferred so that typing stays responsive: a runbook is long.
-  const { ready, config, catalog, view } = useDeferredValue(useShownCluster('first', (all) => all))
+  const { ready, config, catalog, view } = useDeferredOutput(useShownCluster('first', (all) => all))
   // Names are known only after the templates are loaded.
   const book = useMemo(
     () => (ready ? runbookOf({ config, catalog, view }) : null),

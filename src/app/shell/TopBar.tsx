@@ -5,6 +5,7 @@ import { Button, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Menu, type MenuItem } from '../../ui/Menu.tsx'
 import { Kbd } from '../../ui/Text.tsx'
+import { whenLoaded } from '../../ui/pending-loads.ts'
 import { keepClick, writeClipboard } from '../../ui/write-clipboard.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { reloadPage } from '../base/loading/load-failure.ts'
@@ -152,12 +153,16 @@ function switchLanguage(id: LanguageId): void {
 /** Safari copies only during the click, so that starts before the link is there. A link that fails leaves the clipboard as it is. */
 function share(event: React.MouseEvent<HTMLButtonElement>): void {
   keepClick(event)
-  const address = import('../share/make-link.ts').then(({ oneClickLink }) => oneClickLink())
+  const loaded = whenLoaded()
+  const address = Promise.all([import('../share/make-link.ts'), loaded]).then(([{ oneClickLink }]) =>
+    oneClickLink(),
+  )
   const isCopied = writeClipboard(address).then(
     () => true,
     () => false,
   )
-  openDialog({ name: 'share', isCopied })
+  const showNote = (): void => openDialog({ name: 'share', isCopied })
+  loaded.then(showNote, showNote)
 }
 
 /** The three things that people come for. */

@@ -10,6 +10,7 @@ import {
 } from '../../../core/index.ts'
 import type { PackedFile } from '../../../core/chart/package/open-package.ts'
 import { languageId, t, type LanguageId } from '../../../i18n/index.ts'
+import { trackLoad } from '../../../ui/pending-loads.ts'
 import { type StartWorker, WorkerClient } from './worker-client.ts'
 
 export type PackageSource = Uint8Array | readonly PackedFile[]
@@ -118,7 +119,7 @@ function remoteChart(catalog: Catalog, askChart: AskChart, onAnswer: () => void)
       return
     }
     asked = request.key
-    void askChart(request).then((reply) => receive(request, reply))
+    void trackLoad(askChart(request).then((reply) => receive(request, reply)))
   }
   const receive = (request: RenderRequest, reply: PackageReply | null): void => {
     const stopped: RenderResult = { ok: false, kind: 'render', message: tooLong() }

@@ -8,6 +8,7 @@ import {
   type LoadedChart,
   type Patch,
 } from '../../../core/index.ts'
+import { trackLoad } from '../../../ui/pending-loads.ts'
 import { type Action, type Answer, controlId } from '../../../wizard/actions/action.ts'
 import type { Charts } from '../../../wizard/actions/choice.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
@@ -107,7 +108,7 @@ function finish(turn: Turn, [config, steps]: ReturnType<typeof outcomeOf>, catal
 /** Waits for a load. If it fails, the turn is dropped. */
 async function waitFor<Result>(turn: Turn, load: Promise<Result>): Promise<Result | null> {
   useWaiting.setState(turns, true)
-  return load.catch((error: unknown) => {
+  return trackLoad(load).catch((error: unknown) => {
     reportLoadFailure(error)
     turns = turns.filter((one) => one !== turn)
     return null

@@ -1,18 +1,8 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { defaultConfig } from '../../../core/index.ts'
-import {
-  dispatch,
-  dispatchAnswer,
-  dispatchEdit,
-  isBehind,
-  loadActions,
-  redo,
-  start,
-  undo,
-} from './dispatch.ts'
-import { current, startEngine, whenState } from './store.ts'
+import { dispatch, dispatchAnswer, dispatchEdit, loadActions, redo, start, undo } from './dispatch.ts'
+import { current, startEngine, whenReady } from './store.ts'
 
-const arrived = (): Promise<void> => vi.waitFor(() => expect(isBehind()).toBe(false), { timeout: 20_000 })
 const shown = (): readonly string[] => [current().config.chart, current().config.release.name]
 
 beforeEach(async () => {
@@ -24,28 +14,37 @@ test('actions wait their turn while a chart loads, and each is an undo step', as
   dispatchAnswer('chart', '0.24')
   dispatch({ type: 'name', name: 'team-a' })
   expect(shown()).toEqual(['0.38', 'my-vcluster'])
-  await arrived()
+  await whenReady()
   expect([...shown(), current().catalog.minor, current().ready]).toEqual(['0.24', 'team-a', '0.24', true])
   undo()
   expect(shown()).toEqual(['0.24', 'my-vcluster'])
   undo()
   redo()
   redo()
-  await arrived()
+  await whenReady()
   expect(shown()).toEqual(['0.24', 'team-a'])
 })
 
 test('undo takes back a change of version that is still loading', async () => {
   dispatchAnswer('chart', '0.26')
   undo()
-  await arrived()
+  await whenReady()
   expect(shown()).toEqual(['0.38', 'my-vcluster'])
+})
+
+test('waiting fails if an answer cannot be loaded, and works again afterwards', async () => {
+  const log = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => log.mockRestore())
+  dispatch({ type: 'verbatim', patch: { chart: '0.1' } })
+  await expect(whenReady()).rejects.toThrow('not offered')
+  await whenReady()
+  expect(current().config.chart).toBe('0.38')
 })
 
 test('only the last of several waiting answers counts', async () => {
   dispatchAnswer('distro', 'k3s')
   dispatchAnswer('distro', 'k8s')
-  await arrived()
+  await whenReady()
   expect([current().config, current().past]).toEqual([defaultConfig, []])
 })
 
@@ -53,7 +52,7 @@ test('does not show values for a new version with another one', async () => {
   const text = 'controlPlane: {}\n'
   dispatch({ type: 'verbatim', patch: { chart: '0.24', text } })
   expect(current().config.text).toBe(defaultConfig.text)
-  await arrived()
+  await whenReady()
   expect(current().config).toMatchObject({ chart: '0.24', text })
 })
 
@@ -71,7 +70,7 @@ test('shows the file of an edit in a field first, and its findings after the fra
   typeReplicas(3)
   expect(current().view.valuesYaml).toContain('replicas: 3')
   expect(current().view.findings).toBe(view.findings)
-  await whenState(({ complete }) => complete === null)
+  await whenReady()
   expect(current().view.findings.map(({ severity }) => severity)).toContain('error')
   expect(current().before).toBe(view)
 })

@@ -1,5 +1,6 @@
 import { useDeferredValue, useMemo } from 'react'
-import { current, firstState, type WizardState, wizardStore } from './writer.ts'
+import { isLoading, whenLoaded } from '../../../ui/pending-loads.ts'
+import { current, engineStart, firstState, type WizardState, wizardStore } from './writer.ts'
 
 // Components read the state with this module, and change it with `dispatch.ts`.
 export { current, pageEnvironment, setTeam, startEngine, viewAt, type WizardState } from './writer.ts'
@@ -64,5 +65,11 @@ export function whenState(isMet: (state: WizardState) => boolean): Promise<void>
   })
 }
 
-/** Resolves once findings and manifests are available. */
-export const whenReady = (): Promise<void> => whenState(({ ready }) => ready)
+/** Resolves once the state has every answer, with its findings and manifests. Rejects if a load fails, which the page has then reported. */
+export async function whenReady(): Promise<void> {
+  do {
+    await whenLoaded()
+    if (!current().ready) await engineStart
+    await whenState(({ ready, complete }) => ready && complete === null)
+  } while (isLoading())
+}

@@ -11,6 +11,7 @@ import {
 } from '../../../core/index.ts'
 import type * as Deriving from '../../../core/derive.ts'
 import type { TeamCheck } from '../../../core/checks/team/index.ts'
+import { trackLoad } from '../../../ui/pending-loads.ts'
 import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
 import { afterFrame, runTimeSliced, yieldToMain } from '../loading/first-paint.tsx'
@@ -140,8 +141,13 @@ export function loadChartsOf(config: Config): Promise<() => Catalog> | null {
   return loadEngine(config).then((loaded) => () => (engine = loaded).version.catalog)
 }
 
+/** The latest start of the engine. It stays rejected if that failed. */
+export let engineStart = Promise.resolve()
+
 /** Loads findings and outputs in small tasks that let input through. Call it once the form is visible. */
-export async function startEngine(): Promise<void> {
+export const startEngine = (): Promise<void> => (engineStart = trackLoad(loadAndDerive()))
+
+async function loadAndDerive(): Promise<void> {
   const loaded = await loadEngine(current().config)
   if (!engine) await runTimeSliced(loaded.warmUp(current().config, loaded.version))
   // Another version was selected in the meantime and has loaded its own engine.
