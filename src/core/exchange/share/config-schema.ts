@@ -121,7 +121,7 @@ const aside = z.strictObject({
   isVerbatim: z.optional(z.literal(true)),
 })
 
-const path = z.array(z.string().check(z.maxLength(limits.key))).check(z.maxLength(limits.depth))
+const path = z.array(z.string().check(z.maxLength(linkLimits.key))).check(z.maxLength(linkLimits.depth))
 const mark = z.strictObject({ path, value: z.union([text, z.number()]) })
 
 /** Drafts include the user's own installation file; links never do, because their recipients do not own it. */
