@@ -156,6 +156,7 @@ const layers: readonly {
       'core/cluster/topology',
       'core/cluster/needs',
       'core/cluster/failures',
+      'core/cluster/secrets',
       'core/chart/facts',
       'core/exchange/targets',
     ],

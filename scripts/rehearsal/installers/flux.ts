@@ -1,7 +1,7 @@
 import { deepStrictEqual, equal, match } from 'node:assert/strict'
 import { parse, parseAllDocuments } from 'yaml'
 import { fleetNamespace } from '../../../src/core/cluster/assumptions/fleet.ts'
-import { fluxTarget } from '../../../src/core/exchange/targets/gitops.ts'
+import { delivered } from '../../../src/wizard/delivery/deliver.fixture.ts'
 import type { Config } from '../../../src/core/index.ts'
 import { firstVisit } from '../../../src/wizard/actions/wander.fixture.ts'
 import type { Checkout, InstallerScenarios } from './checkout.ts'
@@ -10,7 +10,7 @@ import {
   availableForm,
   proxiedForm,
   exactVersion,
-  filesForOne,
+  followSteps,
   filesForTeams,
   formFor,
   newerChart,
@@ -72,27 +72,27 @@ export const fluxScenarios: InstallerScenarios = {
       newName('added'),
     ]
     const teams = [other, upgraded, removed]
-    const output = filesForTeams(proxiedForm, 'flux', teams)
-    write(output.files)
+    const form = withPassword(proxiedForm, 'controlPlane.backingStore.etcd.deploy')
     await installDefinitions(checkout)
-    await sh(printedCommands(output))
+    await followSteps(checkout, filesForTeams(form, 'flux', teams))
     const { path } = (parse(read('vclusters/sync.yaml')) as { spec: { path: string } }).spec
     const build = () => sh(`flux build kustomization vclusters --path=${path}`)
     const before = await build()
     await applyBuilt(checkout, before)
-    for (const name of teams) await assertRelease(checkout, proxiedForm, name, 'vcluster')
+    for (const name of teams) await assertRelease(checkout, form, name, 'vcluster')
     for (const object of parseAllDocuments(before).filter((one) => one.has('kind')))
       equal(object.getIn(['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/prune']), 'disabled')
 
     const fileOf = (name: string) => `${path}/${name}/kustomization.yaml`
     match(read(fileOf(other)), /^ +values:/m)
     write([{ name: fileOf(added), text: read(fileOf(other)).replaceAll(other, added) }])
+    await sh(`sed s/${other}/${added}/g do-not-commit/secrets.yaml | kubectl apply --filename=-`)
     raiseVersion(fileOf(upgraded))
     await sh(`rm -r ${path}/${removed}`)
     const after = await build()
     await applyBuilt(checkout, after)
-    await assertRelease(checkout, proxiedForm, added, 'vcluster')
-    await assertRelease(checkout, proxiedForm, upgraded, 'vcluster', newerChart)
+    await assertRelease(checkout, form, added, 'vcluster')
+    await assertRelease(checkout, form, upgraded, 'vcluster', newerChart)
     const ofOther = (built: string) => built.split(/^---\n/m).filter((one) => one.includes(other))
     deepStrictEqual(ofOther(after), ofOther(before))
   },
@@ -104,12 +104,14 @@ export const fluxScenarios: InstallerScenarios = {
     // Inline values, then values in a ConfigMap and a Secret.
     for (const form of [firstVisit(), withPassword(availableForm)]) {
       const name = newName('single')
+      const delivery = delivered(formFor(form, name), 'flux')
       write(
-        filesForOne(formFor(form, name), fluxTarget).map((file) => ({
+        delivery.files.map((file) => ({
           name: `${name}/${file.name}`,
           text: file.text,
         })),
       )
+      await sh(`cd ${name}\n${printedCommands(delivery, ['secrets'])}\nrm -rf do-not-commit`)
       await applyBuilt(
         checkout,
         await sh(

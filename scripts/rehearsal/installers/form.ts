@@ -1,9 +1,5 @@
 import { deepStrictEqual } from 'node:assert/strict'
-import type { FleetOutput } from '../../../src/core/exchange/fleet/writer.ts'
-import type { Target, TargetFile } from '../../../src/core/exchange/targets/target.ts'
-import { redact } from '../../../src/core/cluster/secrets/redact.ts'
 import type { Config, Fleet } from '../../../src/core/index.ts'
-import { fleetOutput } from '../../../src/wizard/actions/fleet.fixture.ts'
 import {
   acted,
   charts,
@@ -14,6 +10,10 @@ import {
   viewOf,
 } from '../../../src/wizard/actions/wander.fixture.ts'
 import { proxyAddress } from '../../../src/wizard/steps/start/proxy.ts'
+import { scriptText } from '../../../src/core/text/shell/script.ts'
+import { delivered } from '../../../src/wizard/delivery/deliver.fixture.ts'
+import type { Delivery } from '../../../src/wizard/delivery/deliver.ts'
+import type { Checkout } from './checkout.ts'
 
 export const [olderChart, newerChart] = ['0.35', '0.36'] as const
 export const exactVersion = (chart: string): string => charts.catalogOf(chart).chartVersion
@@ -38,33 +38,28 @@ export const proxiedForm = clicked(
 
 export const formFor = (config: Config, name: string): Config => acted(config, { type: 'name', name })
 
+/** The default download of the page. */
 export const filesForTeams = (
   config: Config,
   target: string,
   names: readonly string[],
   kind: Fleet['kind'] = 'several',
-): FleetOutput => fleetOutput(config, target, { kind, names, repository: '' })
+): Delivery => delivered(config, target, { fleet: { kind, names, repository: '' } })
 
-export const printedCommands = ({ steps }: FleetOutput): string =>
-  steps.flatMap(({ commands }) => commands).join('\n')
+export const printedCommands = ({ steps }: Delivery, ids = ['install']): string =>
+  steps.flatMap(({ id, script }) => (ids.includes(id) ? scriptText(script) : [])).join('\n')
 
-/** With secrets in a file of their own. */
-export function filesForOne(config: Config, target: Target): readonly TargetFile[] {
-  const view = viewOf(config)
-  const catalog = charts.catalogOf(config.chart)
-  const result = target.files({
-    config,
-    catalog,
-    view,
-    secrets: redact(view.minimal),
-    options: { ociChart: null },
-  })
-  if (!result.ok) throw new Error(result.message)
-  return result.files
+/** Unpacks a download in a new repository, and follows its steps. Git must not get the password, even if everything is added later. */
+export async function followSteps({ write, sh }: Checkout, delivery: Delivery): Promise<void> {
+  write(delivery.files)
+  await sh(`git init --bare ../origin; git init; git remote add origin ../origin
+git config push.default current; git config user.name rehearsal; git config user.email rehearsal@example.com`)
+  await sh(printedCommands(delivery, ['secrets', 'commit', 'install']))
+  await sh('git add --all; git grep --cached --quiet controlPlane; ! git grep --cached w0rd')
 }
 
-export const withPassword = (config: Config): Config =>
-  typed(config, 'controlPlane.statefulSet.env', [{ name: 'DB_PASSWORD', value: 'pa$$w0rd-${x}' }])
+export const withPassword = (config: Config, component = 'controlPlane'): Config =>
+  typed(config, `${component}.statefulSet.env`, [{ name: 'DB_PASSWORD', value: 'pa$$w0rd-${x}' }])
 
 /** Compares with what the form gives under that name. In a namespace with one release, a selector for any release is one for its name. */
 export function assertFormValues(values: unknown, config: Config, name: string): void {

@@ -14,6 +14,7 @@ import {
   releaseKinds,
   rememberObjects,
   revisionsOf,
+  threeTeamsWithPassword,
   kindsInUse,
 } from './host.ts'
 
@@ -82,6 +83,8 @@ export const helmScenarios: InstallerScenarios = {
     await firstStillRuns()
     await thirdIsUntouched()
   },
+
+  password: threeTeamsWithPassword('helm'),
 
   async 'first-member'({ client, newName, publish, write, sh }) {
     const name = newName('team')

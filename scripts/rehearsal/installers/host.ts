@@ -1,4 +1,4 @@
-import { deepStrictEqual, equal } from 'node:assert/strict'
+import { deepStrictEqual, equal, rejects } from 'node:assert/strict'
 import { gunzipSync } from 'node:zlib'
 import type { StatefulSet } from 'kubernetes-types/apps/v1.js'
 import type { ResourceQuota, Secret } from 'kubernetes-types/core/v1.js'
@@ -6,7 +6,16 @@ import { fleetNamespace } from '../../../src/core/cluster/assumptions/fleet.ts'
 import type { Config, JsonObject } from '../../../src/core/index.ts'
 import type { LabClient } from '../../drills/simulator/client.ts'
 import { waitFor } from '../programs.ts'
-import { assertFormValues, exactVersion } from './form.ts'
+import type { Checkout } from './checkout.ts'
+import {
+  assertFormValues,
+  filesForTeams,
+  followSteps,
+  printedCommands,
+  sqliteForm,
+  withPassword,
+  exactVersion,
+} from './form.ts'
 
 interface Revision {
   readonly version: number
@@ -57,6 +66,20 @@ export async function assertInstalled(
     })
   }
 }
+
+/** A run without the private folder, as in a colleague's clone, must fail instead of removing the password. */
+export const threeTeamsWithPassword =
+  (target: string) =>
+  async (checkout: Checkout): Promise<void> => {
+    const { client, newName, publish, sh } = checkout
+    const [form, teams] = [withPassword(sqliteForm), ['a', 'b', 'c'].map(newName)]
+    const delivery = filesForTeams(form, target, teams)
+    await publish(form, teams)
+    await followSteps(checkout, delivery)
+    await sh(printedCommands(delivery))
+    await rejects(sh(`rm -r do-not-commit\n${printedCommands(delivery)}`), /secrets.values.yaml/)
+    await assertInstalled(client, form, teams)
+  }
 
 export const claimKinds = ['persistentvolumeclaims']
 export const kindsInUse = [...claimKinds, 'pods', 'services', 'statefulsets']

@@ -1,14 +1,13 @@
 import { deepStrictEqual, ok, rejects } from 'node:assert/strict'
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
-import type { FleetOutput } from '../../../src/core/exchange/fleet/writer.ts'
+import type { Delivery } from '../../../src/wizard/delivery/deliver.ts'
 import { terraformOverride } from '../../../src/core/exchange/targets/first-member.ts'
-import { terraform } from '../../../src/core/exchange/targets/terraform.ts'
+import { delivered } from '../../../src/wizard/delivery/deliver.fixture.ts'
 import { findProgram } from '../programs.ts'
 import type { Checkout, InstallerScenarios } from './checkout.ts'
 import {
   embeddedForm,
-  filesForOne,
   filesForTeams,
   formFor,
   newerChart,
@@ -25,6 +24,7 @@ import {
   releaseKinds,
   rememberObjects,
   revisionsOf,
+  threeTeamsWithPassword,
 } from './host.ts'
 
 /** Makes `terraform` run this program, with providers only from the folder. */
@@ -57,7 +57,7 @@ export function prepareTerraform(
 }
 
 /** The command at the end of a note. */
-function notedCommand({ notes }: FleetOutput, verb: string, name: string): string {
+function notedCommand({ notes }: Delivery, verb: string, name: string): string {
   const command = notes.map((note) => note.split(': ').at(-1)).find((end) => end?.includes(` ${verb} `))
   ok(command, `no note has a command with "${verb}"`)
   return command.replaceAll('NAME', name)
@@ -99,6 +99,8 @@ export const terraformScenarios: InstallerScenarios = {
     await othersAreUntouched()
   },
 
+  password: threeTeamsWithPassword('terraform'),
+
   async 'failed-install'({ client, newName, publish, write, sh }) {
     const name = newName('team')
     const output = filesForTeams(sqliteForm, 'terraform', [name])
@@ -114,7 +116,7 @@ export const terraformScenarios: InstallerScenarios = {
   async single({ client, newName, publish, write, raiseVersion, sh }) {
     const name = newName('single')
     const config = withPassword(formFor(embeddedForm, name))
-    const files = filesForOne(config, terraform)
+    const { files } = delivered(config, 'terraform')
     const valuesFiles = files.filter(({ language }) => language === 'yaml').map((file) => file.name)
     await publish(config, [name])
     write(files)

@@ -5,7 +5,7 @@ import type { TargetFile } from '../../core/exchange/targets/targets.ts'
 import { fileStem } from '../base/text/describe-config.ts'
 import { notify } from '../base/state/notices.ts'
 import { current } from '../base/state/store.ts'
-import { saveZip } from '../export/pack.ts'
+import { saveZip } from '../export/save-zip.ts'
 import { messages } from './messages.ts'
 
 const toolOf = ({ cluster }: Config): Installer['tool'] => cluster.previous?.installer?.tool ?? 'helm'

@@ -1,20 +1,23 @@
-import { useId, useState } from 'react'
-import { secretPlaceholder } from '../../core/exchange/share/index.ts'
+import { useId } from 'react'
+import { formatPath } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
-import type { Parcel, SecretChoice } from '../base/state/open-dialog.ts'
+import type { Delivery } from '../../wizard/delivery/deliver.ts'
+import type { Parcel } from '../../wizard/delivery/request.ts'
+import { NotASecret } from '../base/components/NotASecret.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
-import { useWizard } from '../base/state/store.ts'
+import { describeReason } from '../base/text/secret-reason.ts'
 import { chooseExport, useChoices } from './choices.ts'
+import { chooseSecrets, useDelivery } from './delivery.ts'
 import { messages } from './messages.ts'
-import { pack, shareLink } from './pack.ts'
+import { saveDelivery } from './save.ts'
 import styles from './SaveDialog.module.css'
-import { type FoundSecret, secretsOf } from './secrets.ts'
 
-/** Selects whether files contain the share link. `isTooLong`: the configuration does not fit into a link. */
-export function LinkSwitch({ isTooLong }: { readonly isTooLong: boolean }): React.JSX.Element {
+/** Selects whether files contain the share link. */
+export function LinkSwitch(): React.JSX.Element {
   const { isLinked } = useChoices()
+  const isTooLong = useDelivery('tool').request.link === null && isLinked
   return (
     <label className={styles['line']}>
       <input
@@ -31,10 +34,7 @@ export function LinkSwitch({ isTooLong }: { readonly isTooLong: boolean }): Reac
 }
 
 interface SecretsChoiceProps {
-  readonly found: readonly FoundSecret[]
-  readonly options: readonly SecretChoice[]
-  readonly value: SecretChoice
-  readonly onChange: (choice: SecretChoice) => void
+  readonly delivery: Delivery
   /** Explains only the selected option. */
   readonly isBrief?: boolean
 }
@@ -42,82 +42,78 @@ interface SecretsChoiceProps {
 /** A longer list would push the options out of view. */
 const listed = 4
 
-const titleOf = (choice: SecretChoice): string => messages.choiceTitle[choice]()
-const descriptionOf = (choice: SecretChoice): string => messages.choiceDescription[choice](secretPlaceholder)
-
 /** Lists the secrets that were found and asks how to handle them. */
-export function SecretsChoice(props: SecretsChoiceProps): React.JSX.Element {
-  const { found, options, value, onChange, isBrief = false } = props
+export function SecretsChoice({ delivery, isBrief = false }: SecretsChoiceProps): React.JSX.Element | null {
+  const { found, choices, choice } = delivery
   const id = useId()
+  if (choices.length === 0) return null
   return (
     <fieldset className={styles['group']}>
-      <legend>{messages.secretsFound(found.length)}</legend>
-      <Places found={found} />
+      <legend>{messages.secretsFound(found.inValues.length + Number(found.isInText))}</legend>
+      <Places {...found} />
       <div className={isBrief ? styles['row'] : undefined}>
-        {options.map((option) => (
+        {choices.map((option) => (
           <div key={option} className={styles['option']}>
             <input
               id={`${id}-${option}`}
               type="radio"
               name={id}
               value={option}
-              checked={option === value}
-              onChange={() => onChange(option)}
+              checked={option === choice}
+              onChange={() => chooseSecrets(delivery, option)}
               aria-describedby={isBrief ? undefined : `${id}-${option}-about`}
             />
-            <label htmlFor={`${id}-${option}`}>{titleOf(option)}</label>
-            {!isBrief && <small id={`${id}-${option}-about`}>{descriptionOf(option)}</small>}
+            <label htmlFor={`${id}-${option}`}>{messages.choiceTitle[option]()}</label>
+            {!isBrief && <small id={`${id}-${option}-about`}>{messages.choiceDescription[option]()}</small>}
           </div>
         ))}
       </div>
-      {isBrief && <p className={styles['about']}>{descriptionOf(value)}</p>}
+      {isBrief && <p className={styles['about']}>{messages.choiceDescription[choice]()}</p>}
     </fieldset>
   )
 }
 
-function Places({ found }: Pick<SecretsChoiceProps, 'found'>): React.JSX.Element {
-  return (
-    <ul className={styles['places']}>
-      {found.slice(0, listed).map(({ place, reason }) => (
-        <li key={place}>
-          <code>{place}</code> ({reason})
-        </li>
-      ))}
-      {found.length > listed && <li>{messages.morePlaces(found.length - listed)}</li>}
-    </ul>
-  )
+const Places = ({ inValues, isInText }: Delivery['found']): React.JSX.Element => (
+  <ul className={styles['places']}>
+    {inValues.slice(0, listed).map(({ path, reason }) => (
+      <li key={formatPath(path)}>
+        <code>{formatPath(path)}</code> ({describeReason(reason)}) <NotASecret path={path} />
+      </li>
+    ))}
+    {inValues.length > listed && <li>{messages.morePlaces(inValues.length - listed)}</li>}
+    {isInText && <li>{messages.inText()}</li>}
+  </ul>
+)
+
+function fileList({ files }: Delivery): string {
+  const names = files
+    .slice(0, listed)
+    .map(({ name }) => name)
+    .join(', ')
+  return files.length > listed ? `${names} ${messages.morePlaces(files.length - listed)}` : names
 }
 
 interface SaveDialogProps {
   readonly parcel: Parcel
-  /** What the steps to install expect. */
-  readonly secrets: SecretChoice | undefined
   readonly onClose: () => void
 }
 
-/** Asks how to handle secrets before saving a file. The answer applies to that file only. */
-export default function SaveDialog({ parcel, secrets, onClose }: SaveDialogProps): React.JSX.Element {
-  const config = useWizard((state) => state.config)
-  const view = useWizard((state) => state.view)
-  const { isLinked } = useChoices()
-  const { found, choices } = secretsOf(parcel, { config, view })
-  const [choice, setChoice] = useState<SecretChoice>(
-    choices.find((one) => one === secrets) ?? choices[0] ?? 'hidden',
-  )
-  const isOwn = parcel === 'tool' && config.cluster.previous?.file !== undefined
-  const takesLink = parcel !== 'manifests' && parcel !== 'text' && !isOwn
-  const isZip = choice === 'apart' && parcel !== 'everything'
+/** Asks before saving files with errors, and once about secrets. */
+export default function SaveDialog({ parcel, onClose }: SaveDialogProps): React.JSX.Element {
+  const delivery = useDelivery(parcel)
+  const { config } = delivery.request
+  const isZip = delivery.files.length > 1 && !delivery.own && parcel !== 'everything'
   const { state, title, detail, tone } = useReadiness()
   const isBroken = state === 'refused' || state === 'broken'
   const save = (): void => {
-    void pack(parcel, choice)
+    void saveDelivery(parcel)
     onClose()
   }
   const actions = (
     <>
       <Button onClick={onClose}>{messages.cancel()}</Button>
       <Button variant={isBroken ? 'plain' : 'primary'} icon="download" onClick={save}>
-        {isZip ? messages.saveAsZip() : isBroken ? messages.anyway() : messages.save()}
+        {isBroken ? messages.anyway() : isZip ? messages.saveAsZip() : messages.save()}
       </Button>
     </>
   )
@@ -132,11 +128,8 @@ export default function SaveDialog({ parcel, secrets, onClose }: SaveDialogProps
             </p>
           </div>
         )}
-        {found.length > 0 && (
-          <SecretsChoice found={found} options={choices} value={choice} onChange={setChoice} />
-        )}
-        {isZip && <p className={styles['hint']}>{messages.zipHolds()}</p>}
-        {takesLink && <LinkSwitch isTooLong={isLinked && shareLink(config) === null} />}
+        <SecretsChoice delivery={delivery} />
+        {isZip && <p className={styles['hint']}>{messages.zipHolds(fileList(delivery))}</p>}
       </div>
     </Dialog>
   )

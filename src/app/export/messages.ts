@@ -1,12 +1,11 @@
+import { secretPlaceholder } from '../../core/exchange/share/index.ts'
+import { privateFolder, type TargetFile } from '../../core/exchange/targets/targets.ts'
 import { t } from '../../i18n/index.ts'
 
 /** Messages of the exports and the secrets dialog. */
 export const messages = {
-  noManifests: (reason: string) => t`There are no manifests: ${reason}`,
-  valuesElsewhere: () => t`Your file reads its values from another source. Copy those of values.yaml there.`,
-  versionElsewhere: (version: string) =>
-    t`Set version ${version} in the chart source that your file refers to.`,
-
+  download: ([first, ...others]: readonly TargetFile[]) =>
+    first && others.length === 0 ? t`Download ${first.name}` : t`Download ${others.length + 1} files`,
   save: () => t`Save`,
 
   link: () => t`Add a link as a comment at the top`,
@@ -14,7 +13,6 @@ export const messages = {
 
   saveTitle: {
     text: () => t`Save values.yaml`,
-    values: () => t`Save values.yaml`,
     manifests: () => t`Save all manifests`,
     tool: () => t`Save the files`,
     everything: () => t`Save everything`,
@@ -27,20 +25,19 @@ export const messages = {
   },
   cancel: () => t`Cancel`,
   saveAsZip: () => t`Save as zip`,
-  zipHolds: () => t`The zip contains values.yaml, secrets.values.yaml and the Helm command that uses both.`,
+  zipHolds: (names: string) => t`The zip contains ${names}.`,
 
   secretsFound: (count: number) => (count === 1 ? t`1 secret found` : t`${count} secrets found`),
   morePlaces: (count: number) => t`and ${count} more`,
+  inText: () => t`in a comment, or in text that is not valid yet`,
   choiceTitle: {
     hidden: () => t`Leave secrets out`,
-    apart: () => t`Put secrets in a separate file`,
+    apart: () => t`Keep secrets out of Git`,
     included: () => t`Include secrets`,
   },
   choiceDescription: {
-    hidden: (placeholder: string) =>
-      t`${placeholder} takes their place. The wizard reports an error until you replace it.`,
-    apart: () =>
-      t`Helm, Flux and Terraform read it along with the other files. Other tools get placeholders.`,
-    included: () => t`The files contain them in plain text.`,
+    hidden: () => t`${secretPlaceholder} takes their place. Replace it before you install.`,
+    apart: () => t`They go into the folder ${privateFolder}, which Git ignores.`,
+    included: () => t`The files contain them in plain text. If you commit them, they are in Git.`,
   },
 }

@@ -1,8 +1,11 @@
 import { screen, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { decodeLink, defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
+import { useSecretAnswers } from './delivery.ts'
+
+beforeEach(() => useSecretAnswers.setState({}, true))
 
 const password = 'hunter2secret'
 const dataSource = `postgres://vc:${password}@db.example:5432/vc`
@@ -25,19 +28,6 @@ async function fromMenu({ user }: TestPage, item: string): Promise<void> {
   if (!screen.queryByRole('button', { name: item }))
     await user.click(await screen.findByRole('button', { name: /^Options and notes/ }))
   await user.click(screen.getByRole('button', { name: item }))
-}
-
-/** Clicks the main button, answers the question about secrets, and saves. */
-async function saveValues({ user }: TestPage, choice: string): Promise<File> {
-  const foot = within(screen.getByRole('main'))
-  const [button] = await foot.findAllByRole('button', { name: 'Download values.yaml' })
-  if (!button) throw new Error('No button')
-  await user.click(button)
-  const question = within(await screen.findByRole('dialog', { name: 'Save values.yaml' }))
-  await user.click(question.getByRole('radio', { name: choice }))
-  return savedBy(() =>
-    user.click(question.getByRole('button', { name: /^(Save|Save as zip|Download anyway)$/ })),
-  )
 }
 
 test('saves everything as one zip with a README, identical each time', async () => {
@@ -72,29 +62,35 @@ test('the link in a file has no free text, so deleting a value from the file rem
   }
 })
 
-test('asks about secrets every time the values file is saved', async () => {
-  const page = await openSteps(withSecret)
-  const hidden = await saveValues(page, 'Leave secrets out')
-  expect(hidden.name).toBe('values.yaml')
-  const text = await hidden.text()
-  expect(text).toContain('REPLACE-ME')
-  expect(text).not.toContain(password)
-  const whole = await (await saveValues(page, 'Include secrets')).text()
-  expect(whole).toContain(password)
-  expect(whole).not.toContain('REPLACE-ME')
+test('asks about secrets once, names the files that it saves, and Install shows the same', async () => {
+  const { user } = await openSteps(withSecret)
+  const output = within(screen.getByRole('region', { name: 'Output' }))
+  const main = within(screen.getByRole('main'))
+  await main.findAllByRole('button', { name: 'Download 3 files' })
+  const download = () => user.click(output.getByRole('button', { name: 'Download values.yaml' }))
+  await download()
+  const dialog = await screen.findByRole('dialog', { name: 'Save values.yaml' })
+  const promise = dialog.textContent
+  const save = within(dialog).getByRole('button', { name: /^(Save as zip|Download anyway)$/ })
+  const files = await unzipped(await savedBy(() => user.click(save)))
+  for (const name of Object.keys(files)) expect(promise).toContain(name)
+  expect(Object.keys(files).filter((name) => files[name]?.includes(password))).toEqual([
+    'do-not-commit/secrets.values.yaml',
+  ])
+  expect(await unzipped(await savedBy(download))).toEqual(files)
 
-  const files = await unzipped(await saveValues(page, 'Put secrets in a separate file'))
-  expect(Object.keys(files)).toEqual(['helm-install.sh', 'secrets.values.yaml', 'values.yaml'])
-  expect(files['helm-install.sh']).toMatch(/--values=values\.yaml[\s\\]+--values=secrets\.values\.yaml/)
-  expect(files['values.yaml']).not.toContain(password)
-  expect(files['secrets.values.yaml']).toContain(password)
+  await user.click(main.getByRole('radio', { name: 'Leave secrets out' }))
+  main.getByRole('heading', { name: 'Fill in the secrets' })
+  expect(await (await savedBy(download)).text()).toContain('REPLACE-ME')
+  await user.click(main.getByRole('button', { name: /^Not a secret/ }))
+  expect(await (await savedBy(download)).text()).toContain(password)
 })
 
 test('asks before saving all manifests, and hides passwords in their Secrets', async () => {
   const page = await openSteps(withSecret)
   await fromMenu(page, 'All manifests in one file')
   const question = within(await screen.findByRole('dialog', { name: 'Save all manifests' }))
-  expect(question.getAllByRole('radio')).toHaveLength(2)
+  await page.user.click(question.getByRole('radio', { name: 'Leave secrets out' }))
   const save = question.getByRole('button', { name: /^(Save|Download anyway)$/ })
   const text = await (await savedBy(() => page.user.click(save))).text()
   expect(text).toContain('kind: Secret')

@@ -1,15 +1,57 @@
-import { readiness } from '../../core/index.ts'
-import { openDialog, type Parcel, type SecretChoice } from '../base/state/open-dialog.ts'
+import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import { fleetOf, readiness } from '../../core/index.ts'
+import { download } from '../../ui/CopyButton.tsx'
+import type { DeliveryRequest, Parcel } from '../../wizard/delivery/request.ts'
+import { notify } from '../base/state/notices.ts'
+import { openDialog } from '../base/state/open-dialog.ts'
 import { current, whenReady } from '../base/state/store.ts'
-import { pack } from './pack.ts'
-import { secretsOf } from './secrets.ts'
+import { fileStem } from '../base/text/describe-config.ts'
+import { chooseSecrets, currentDelivery } from './delivery.ts'
+import { saveZip } from './save-zip.ts'
 
-/** Saves immediately if the file works and contains no secrets. Otherwise asks first, every time, and suggests `secrets`. */
-export async function save(parcel: Parcel, secrets?: SecretChoice): Promise<void> {
-  await whenReady()
-  const { config, view } = current()
-  const { state } = readiness(view, config)
-  const isBroken = state === 'refused' || state === 'broken'
-  if (!isBroken && secretsOf(parcel, current()).found.length === 0) return pack(parcel, 'included')
-  openDialog({ name: 'save', parcel, secrets })
+/** Asks first if the file has errors, or secrets that the user has not decided about. `isChoiceShown`: the page shows that question already. */
+export async function save(parcel: Parcel, { isChoiceShown = false } = {}): Promise<void> {
+  try {
+    await whenReady()
+  } catch {
+    // The page has reported what failed to load.
+    return
+  }
+  const { state } = readiness(current().view, current().config)
+  const { choices, choice, question, request } = currentDelivery(parcel)
+  const isDecided = choices.length === 0 || isChoiceShown || request.answers[question] === choice
+  if (isDecided && state !== 'refused' && state !== 'broken') return saveDelivery(parcel)
+  openDialog({ name: 'save', parcel })
+}
+
+/** Saves a single file directly, and several as a zip. */
+export async function saveDelivery(parcel: Parcel): Promise<void> {
+  const delivery = currentDelivery(parcel)
+  const { request, problem } = delivery
+  if (problem !== null) return notify({ tone: 'error', text: problem })
+  chooseSecrets(delivery, delivery.choice)
+  const { files, todo } = (await delivery.own) ?? { files: delivery.files, todo: [] }
+  if (todo.length > 0) notify({ tone: 'error', text: todo.join(' ') })
+  const [first, second] = files
+  if (parcel === 'everything') return saveZip(`${stemOf(request)}.zip`, await withRunbook(request, files))
+  if (!first || second) return saveZip(`${stemOf(request)}.zip`, files)
+  download(parcel === 'manifests' ? `${stemOf(request)}.yaml` : first.name, first.text)
+}
+
+function stemOf(request: DeliveryRequest): string {
+  const { config, parcel, target } = request
+  if (parcel === 'tool' && fleetOf(config.cluster)) return 'vclusters'
+  return (
+    fileStem(request) +
+    { tool: `-${target}`, text: '-values', manifests: '-manifests', everything: '' }[parcel]
+  )
+}
+
+/** The code of the runbook loads on demand. */
+async function withRunbook(
+  request: DeliveryRequest,
+  files: readonly TargetFile[],
+): Promise<readonly TargetFile[]> {
+  const { runbookFiles } = await import('../runbook/runbook-files.ts')
+  return [...files, ...runbookFiles(request)]
 }

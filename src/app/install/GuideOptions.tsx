@@ -1,11 +1,9 @@
-import { useId, useMemo, useState } from 'react'
+import { useId, useState } from 'react'
 import { isDeploymentMode } from '../../core/exchange/targets/targets.ts'
 import { Button } from '../../ui/Button.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { Fold } from '../../ui/Group.tsx'
-import { useWizard } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
-import { shareLink } from '../export/pack.ts'
 import { save } from '../export/save.ts'
 import { LinkSwitch } from '../export/SaveDialog.tsx'
 import styles from './Install.module.css'
@@ -19,9 +17,6 @@ interface GuideOptionsProps {
 /** What to know about the selected tool, options for its files, and other files to save. */
 export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.Element {
   const [isOpen, setOpen] = useState(false)
-  const { isLinked } = useChoices()
-  const config = useWizard((state) => state.config)
-  const isTooLong = useMemo(() => isLinked && shareLink(config) === null, [config, isLinked])
   return (
     <Fold
       title={messages.options()}
@@ -38,7 +33,7 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
           </ul>
         )}
         {target === 'flux' && <OciChart />}
-        <LinkSwitch isTooLong={isTooLong} />
+        <LinkSwitch />
         <div className={styles['others']}>
           {!isDeploymentMode(target) && (
             <Button size="small" icon="download" onClick={() => void save('manifests')}>

@@ -17,7 +17,7 @@ import { useStepTitle } from '../base/text/step-title.ts'
 import { current, useDeepSelector, useWizard } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { SecretsChoice } from '../export/SaveDialog.tsx'
-import { fromValues, useSecrets } from '../export/use-secrets.ts'
+import { useDelivery } from '../export/delivery.ts'
 import { GuideOptions } from './GuideOptions.tsx'
 import { FleetRepository, HowMany } from './HowMany.tsx'
 import styles from './Install.module.css'
@@ -27,7 +27,6 @@ import { messages } from './messages.ts'
 import { MissingPrograms } from './MissingPrograms.tsx'
 import { NoBackups } from './NoBackups.tsx'
 import { SeeAlso } from './SeeAlso.tsx'
-import { useGuide } from './use-guide.ts'
 
 const UpgradePane = lazyWithPreload(() => import('../changes/UpgradePane.tsx'))
 
@@ -48,6 +47,7 @@ export default function Install(): React.JSX.Element {
       {!isRunning && isReady && <Faults />}
       <OpenValues />
       {isRunning && <ClassesToCreate />}
+      {isRunning && isReady && <SecretsToApply target={target} />}
       {/* Without the chart's templates, the steps would be wrong. */}
       {isRunning ? <UpgradePane /> : isReady ? <Guide target={target} /> : busy}
       {isRunning && <SeeAlso />}
@@ -111,11 +111,22 @@ function ClassesToCreate(): React.JSX.Element | null {
   )
 }
 
+/** What the secrets need before the plan of a running virtual cluster. */
+function SecretsToApply({ target }: { readonly target: string }): React.JSX.Element {
+  const delivery = useDelivery('tool')
+  return (
+    <>
+      <SecretsChoice delivery={delivery} isBrief />
+      {delivery.steps.length > 0 && !delivery.own && <InstallSteps guide={delivery} target={target} />}
+    </>
+  )
+}
+
 const marks = { link: (words: string) => <a href="#findings">{words}</a> }
 
 function Guide({ target }: { readonly target: string }): React.JSX.Element {
-  const secrets = useSecrets()
-  const guide = useGuide(secrets)
+  const delivery = useDelivery('tool')
+  const { problem } = delivery
   const isFleet = useWizard(({ config }) => fleetOf(config.cluster) !== null)
   const isKind = useWizard(({ config }) => config.cluster.platform === 'kind')
   // On this computer, the programs and the host cluster may not exist yet, so they come first.
@@ -129,32 +140,24 @@ function Guide({ target }: { readonly target: string }): React.JSX.Element {
         {isFleet && target === 'argocd' && <FleetRepository />}
         <NoBackups />
       </Panel>
-      {(isFleet || !fromValues.includes(target)) && secrets.found.length > 0 && (
-        <SecretsChoice
-          found={secrets.found}
-          options={secrets.choices}
-          value={secrets.choice}
-          onChange={secrets.choose}
-          isBrief
-        />
-      )}
+      <SecretsChoice delivery={delivery} isBrief />
       {isLocal && <Panel className={styles['choices']}>{programs}</Panel>}
-      {typeof guide === 'string' && isFleet ? (
-        <p className={styles['lead']}>{guide}</p>
-      ) : typeof guide === 'string' ? (
+      {problem !== null && isFleet ? (
+        <p className={styles['lead']}>{problem}</p>
+      ) : problem !== null ? (
         <section className={styles['none']} aria-label={messages.whyNoFiles()}>
           <h2>{messages.noFiles()}</h2>
-          <p>{guide}</p>
+          <p>{problem}</p>
           <p>
             <RichText text={messages.findingsHelp()} marks={marks} />
           </p>
         </section>
       ) : (
-        <InstallSteps guide={guide} target={target} />
+        <InstallSteps guide={delivery} target={target} />
       )}
       <SeeAlso>
         {!isLocal && programs}
-        <GuideOptions target={target} notes={typeof guide === 'string' ? [] : guide.notes} />
+        <GuideOptions target={target} notes={delivery.notes} />
       </SeeAlso>
     </>
   )

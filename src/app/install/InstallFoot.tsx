@@ -2,36 +2,31 @@ import { scriptText } from '../../core/exchange/targets/targets.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
-import { useWizard } from '../base/state/store.ts'
-import { saveMain } from '../export/save-main.ts'
+import { useDelivery } from '../export/delivery.ts'
+import { messages as exportMessages } from '../export/messages.ts'
+import { save } from '../export/save.ts'
 import { mainStep } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
-import { useSecrets } from '../export/use-secrets.ts'
-import { useGuide } from './use-guide.ts'
 
 /** The action of the last step, at the foot of the page: copy the install command, or save what it needs. */
 export default function InstallFoot(): React.JSX.Element {
-  const isRunning = useWizard((state) => state.config.cluster.previous !== null)
-  const secrets = useSecrets()
-  const guide = useGuide(secrets)
-  const save = (): void => saveMain(isRunning ? undefined : secrets.choice)
-  const variant = useReadiness().isInstallable ? 'primary' : 'plain'
-  if (isRunning || typeof guide === 'string')
+  const delivery = useDelivery('tool')
+  const { steps, files, own, problem, request } = delivery
+  const isRunning = request.config.cluster.previous !== null
+  const variant = useReadiness().isInstallable && !isRunning ? 'primary' : 'plain'
+  // Commands that read files mean nothing without them.
+  if (isRunning || problem !== null || steps.some(({ readsFiles }) => readsFiles))
     return (
-      <Button icon="download" onClick={save}>
-        {messages.downloadFiles()}
+      <Button
+        variant={variant}
+        icon="download"
+        disabled={problem !== null}
+        onClick={() => void save('tool', { isChoiceShown: true })}
+      >
+        {own || problem !== null ? messages.downloadFiles() : exportMessages.download(files)}
       </Button>
     )
-  const { steps, files, inFile } = guide
-  const step = mainStep(guide)
-  const [file, ...more] = files
-  // The files of these tools contain the values; their commands mean nothing without them.
-  if (steps.some(({ id, readsFiles }) => id !== 'see' && readsFiles) && inFile === null)
-    return (
-      <Button variant={variant} icon="download" onClick={save}>
-        {file && more.length === 0 ? messages.download(file.name) : messages.downloadFiles()}
-      </Button>
-    )
+  const step = mainStep(delivery)
   return (
     <CopyButton
       text={() => (step ? scriptText(step.script) : '')}

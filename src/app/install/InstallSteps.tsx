@@ -1,4 +1,9 @@
-import { type InstallStep, isDeploymentMode, type TargetFile } from '../../core/exchange/targets/targets.ts'
+import {
+  type InstallStep,
+  isDeploymentMode,
+  isPrivate,
+  type TargetFile,
+} from '../../core/exchange/targets/targets.ts'
 import { languageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
@@ -6,11 +11,12 @@ import { CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
+import { messages as exportMessages } from '../export/messages.ts'
 import { save } from '../export/save.ts'
 import styles from './InstallSteps.module.css'
 import { messages, shellNames } from './messages.ts'
 import { StepBody } from './StepBody.tsx'
-import type { InstallGuide } from './use-guide.ts'
+import type { InstallGuide } from '../../wizard/delivery/guides.ts'
 import { WithoutLicence } from './WithoutLicence.tsx'
 import { baseName } from '../../core/index.ts'
 
@@ -27,6 +33,10 @@ interface InstallStepsProps {
 export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.Element {
   const { steps, files, inFile } = guide
   const first = steps.find(({ readsFiles }) => readsFiles)
+  const stepOf = ({ name }: TargetFile) =>
+    steps.find(
+      ({ id, readsFiles }) => readsFiles && id !== 'fill-in' && (id === 'secrets') === isPrivate(name),
+    )
   const main = mainStep(guide)
   const { shell } = useChoices()
   const hasHost = !isDeploymentMode(target)
@@ -49,7 +59,8 @@ export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.El
           {step === first && inFile && (
             <p>{inFile === 'secret' ? messages.secretFile() : messages.valuesFile()}</p>
           )}
-          {step === first && (inFile ? <ValuesFiles files={files} /> : <Files files={files} />)}
+          {step === first && inFile && <ValuesFiles files={files} />}
+          {!inFile && <Files files={files.filter((file) => stepOf(file) === step)} />}
           <StepBody step={step} needsBash={step.script.shell !== shell && !isLinux} />
           {step.id === 'licence' && hasHost && <WithoutLicence />}
           {step === main && <p>{hasHost ? messages.immutable() : messages.immutableWithoutHost()}</p>}
@@ -77,13 +88,12 @@ function ShellChoice(): React.JSX.Element {
   )
 }
 
-/** Asks how to handle secrets before it saves the values. */
 const ValuesFiles = ({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element => (
   <p className={styles['file']}>
     <Icon name="file" />
     <code>{files.map(({ name }) => name).join(', ')}</code>
-    <Button size="small" icon="download" onClick={() => void save('values')}>
-      {messages.download('values.yaml')}
+    <Button size="small" icon="download" onClick={() => void save('tool', { isChoiceShown: true })}>
+      {exportMessages.download(files)}
     </Button>
   </p>
 )

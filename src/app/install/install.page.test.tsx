@@ -5,17 +5,9 @@ import { toolFileName } from '../base/text/tool-file-name.ts'
 import { chooseExport } from '../export/choices.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
 
-const password = 'hunter2secret'
-const dataSource = `postgres://vc:${password}@db.example:5432/vc`
 const named: Config = {
   ...defaultConfig,
   release: { name: 'team-a', namespace: 'vcluster-team-a', isUpgrade: false },
-}
-const withSecret: Config = {
-  ...named,
-  overrides: {
-    controlPlane: { backingStore: { database: { external: { enabled: true, dataSource } } } },
-  },
 }
 
 beforeEach(() => chooseExport({ target: null, shell: 'posix', isLinked: true, ociChart: '' }))
@@ -108,27 +100,6 @@ test('names a value that only the user knows, and leads to its field', async () 
   expect(steps().textContent).not.toContain('my-host.com')
   await user.click(within(notice).getByRole('button'))
   await screen.findByRole('heading', { level: 1, name: 'Access' })
-})
-
-test('a command never contains a password, and a file for the repository only if the user includes it', async () => {
-  const page = await openInstall(withSecret)
-  for (const [tool] of tools) {
-    await choice(page, tool)
-    const holders = [...screen.getByRole('main').querySelectorAll('pre')].filter((text) =>
-      text.textContent.includes(password),
-    )
-    // Some tools get a file of its own with the secrets.
-    for (const text of holders)
-      expect(text.closest('details')?.querySelector('summary')?.textContent).toContain('secret')
-  }
-  await choice(page, 'Helm')
-  expect(steps().textContent).toContain('--values=values.yaml')
-  expect(steps().textContent).toContain('history of your shell')
-  await choice(page, 'Argo CD')
-  expect(steps().textContent).toContain('REPLACE-ME')
-  expect(steps().textContent).not.toContain('git commit')
-  await page.user.click(screen.getByRole('radio', { name: 'Include secrets' }))
-  expect(steps().textContent).toContain(password)
 })
 
 test.each([

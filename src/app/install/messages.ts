@@ -23,7 +23,6 @@ export const messages = {
   installWith: () => t`Install with`,
   more: () => t`More`,
   moreTools: () => t`More tools`,
-  noSuchTarget: () => t`Unknown target.`,
   shell: () => t`Shell`,
   needsBash: () => t`PowerShell cannot run these commands: use WSL or Git Bash.`,
   valueLines: (count: number) => t`${count} lines of values`,
@@ -34,9 +33,7 @@ export const messages = {
   download: (name: string) => t`Download ${name}`,
   downloadFiles: () => t`Download the files`,
   moreFiles: (count: number) =>
-    count === 1
-      ? t`1 more file: “Download the files” saves all of them.`
-      : t`${count} more files: “Download the files” saves all of them.`,
+    count === 1 ? t`1 more file is in the download.` : t`${count} more files are in the download.`,
 
   system: () => t`Operating system`,
   localCluster: () => t`A Kubernetes cluster on this computer; Docker must run`,

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
-import type { Parcel } from '../base/state/open-dialog.ts'
+import type { Parcel } from '../../wizard/delivery/request.ts'
 import { actionMessages as messages } from './messages.ts'
 
 type Text = (() => string) | null

@@ -1,16 +1,18 @@
-import { useMemo } from 'react'
-import { useToolFile } from '../export/tool-file.ts'
+import { use, useDeferredValue, useMemo } from 'react'
+import { useDelivery } from '../export/delivery.ts'
 import styles from './ValuesPane.module.css'
 import { useOffer } from './FileActions.tsx'
-import { messages } from './messages.ts'
 import { TextPane } from './TextPane.tsx'
 
 /** The file for Argo CD, Flux or Terraform, read-only. */
 export default function ToolPane(): React.JSX.Element {
-  const file = useToolFile()
-  const text = file?.text
+  const delivery = useDelivery('tool')
+  // The user's own file stays in sight while it is rewritten, but cannot be copied.
+  const own = useDeferredValue(delivery.own)
+  const [file] = (own ? use(own) : delivery).files
+  const text = own === delivery.own ? file?.text : undefined
   useOffer(useMemo(() => (text === undefined ? null : () => text), [text]))
-  if (!file) return <p className={styles['note']}>{messages.nothingToShow()}</p>
+  if (!file) return <p className={styles['note']}>{delivery.problem}</p>
   return (
     <TextPane label={file.name} text={file.text} syntax={file.language === 'yaml' ? 'yaml' : 'plaintext'} />
   )

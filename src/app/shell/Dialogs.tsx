@@ -27,7 +27,7 @@ export function Dialogs(): React.JSX.Element {
       {open?.name === 'chart' && <ChartDialog differences={open.differences} onClose={close} />}
       {open?.name === 'host' && <HostDialog onClose={close} />}
       {open?.name === 'running' && <HostDialog onClose={close} isForClusters />}
-      {open?.name === 'save' && <SaveDialog parcel={open.parcel} secrets={open.secrets} onClose={close} />}
+      {open?.name === 'save' && <SaveDialog parcel={open.parcel} onClose={close} />}
       {open?.name === 'share' && <ShareNote isCopied={open.isCopied} onClose={close} />}
       {open?.name === 'shortcuts' && <ShortcutsDialog onClose={close} />}
       {open?.name === 'team' && <TeamDialog onClose={close} />}

@@ -17,7 +17,7 @@ export const describeConfig = ({ release, chart, overrides }: Config): string =>
   t`${release.name} in ${release.namespace}, chart ${chart}, ${countSettings(overrides)}`
 
 /** Base name for downloads: the release name without characters that file systems reject. */
-export const fileStem = ({ config } = current()): string =>
+export const fileStem = ({ config }: { readonly config: Config } = current()): string =>
   config.release.name.replaceAll(/[^\w.-]+/g, '-') || 'vcluster'
 
 /** Describes the host cluster in one line: `EKS · 1.35 · 3 nodes / 3 zones`. */

@@ -5,6 +5,8 @@ import { commandText } from '../../text/shell/command.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { chartSource } from '../targets/commands.ts'
 import { ownChartFolder } from '../targets/own-registry.ts'
+import { privateFile, privateFolder } from '../targets/private-files.ts'
+import type { TargetFile } from '../targets/target.ts'
 import { withFirstMemberNote } from './cluster-files.ts'
 import {
   fleetFile,
@@ -12,6 +14,7 @@ import {
   type FleetInput,
   type FleetStep,
   type FleetWriter,
+  nameToken,
   repositoryUrl,
 } from './writer.ts'
 
@@ -56,12 +59,28 @@ export const applicationSetText = (name: string, spec: JsonObject): string =>
     spec: { goTemplate: true, goTemplateOptions: ['missingkey=error'], ...spec },
   })
 
-export const applyApplicationSet = (note: string): FleetStep => ({
+/** Argo CD reads no values from Secrets. The ApplicationSet is applied by hand, so it can contain them and stay out of Git. */
+export const applicationSetFile = ({ secretFor }: FleetInput, text: string): TargetFile =>
+  secretFor
+    ? privateFile(`${privateFolder}/applicationset.yaml`, text)
+    : fleetFile('applicationset.yaml', text)
+
+export const applyApplicationSet = ({ name }: TargetFile, note: string): FleetStep => ({
   id: 'install',
   title: t`Apply the ApplicationSet`,
   note,
-  commands: [commandText('kubectl apply', ['--filename', `${fleetFolder}/applicationset.yaml`])],
+  commands: [commandText('kubectl apply', ['--filename', name])],
 })
+
+const nameOfFile = '.path.filename | trimSuffix ".yaml"'
+
+/** The template for the values of one Application. Secret values are JSON in a Go string, and those of its file take precedence. */
+function ownValues({ secretFor }: FleetInput): string {
+  if (!secretFor) return '{{ toYaml .overrides }}'
+  const literal = JSON.stringify(JSON.stringify(secretFor(nameToken)))
+  return `{{- $secrets := ${literal} | replace "${nameToken}" (${nameOfFile}) | mustFromJson }}
+{{- merge .overrides $secrets | toYaml }}`
+}
 
 /**
  * One Application for each file. With `preserveResourcesOnDeletion`, they get no finalizer, so deleting one deletes nothing else. Source:
@@ -75,14 +94,16 @@ export const severalForArgo: FleetWriter = (input) => {
     files: [{ path: `${fleetFolder}/clusters/*.yaml` }],
   }
   const template = applicationTemplate(input, {
-    name: '{{ .path.filename | trimSuffix ".yaml" }}',
+    name: `{{ ${nameOfFile} }}`,
     version: '{{ .version }}',
-    values: '{{ toYaml .overrides }}',
+    values: ownValues(input),
     syncPolicy: { syncOptions: ['CreateNamespace=true'] },
   })
   const spec = { generators: [{ git }], syncPolicy: { preserveResourcesOnDeletion: true }, template }
   const sync = commandText('argocd app sync', ...fleet.names.map(fleetNamespace))
+  const applicationSet = applicationSetFile(input, applicationSetText('vclusters', spec))
   const apply = applyApplicationSet(
+    applicationSet,
     withFirstMemberNote(
       input,
       'overrides',
@@ -91,7 +112,7 @@ export const severalForArgo: FleetWriter = (input) => {
   )
   return {
     files: [
-      fleetFile('applicationset.yaml', applicationSetText('vclusters', spec)),
+      applicationSet,
       fleetFile('values.yaml', sharedText),
       ...fleet.names.map((name) =>
         fleetFile(`clusters/${name}.yaml`, dumpYaml({ version: chartVersion, overrides: ownFor(name) })),

@@ -1,28 +1,47 @@
 import { t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { get } from '../../text/values/tree.ts'
+import { equals, get } from '../../text/values/tree.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { startsWithOneMember } from '../targets/first-member.ts'
+import { privateFile, privateFolder, secretValuesFile } from '../targets/private-files.ts'
 import type { TargetFile } from '../targets/target.ts'
 import { fleetFile, type FleetInput } from './writer.ts'
 
 /** The version is in a comment, because the chart rejects unknown keys and the file must remain a values file. */
 export const versionComment = '# Chart version: '
 
-/** The shared values, and a values file for each name. Helm, the vCluster CLI and Terraform read the same files. */
-export const fleetValuesFiles = ({
-  fleet,
-  chartVersion,
-  sharedText,
-  ownFor,
-}: FleetInput): readonly TargetFile[] => [
-  fleetFile('values.yaml', sharedText),
-  ...fleet.names.map((name) => {
-    const own = ownFor(name)
-    const values = Object.keys(own).length > 0 ? dumpYaml(own) : ''
-    return fleetFile(`clusters/${name}.yaml`, `${versionComment}${chartVersion}\n${values}`)
-  }),
-]
+/** The shared values, a values file for each name, and the secret values. Helm, the vCluster CLI and Terraform read the same files. */
+export function fleetValuesFiles(input: FleetInput): readonly TargetFile[] {
+  const { fleet, chartVersion, sharedText, ownFor, secretFor } = input
+  const secrets = new Map(
+    secretFor && fleet.names.map((name) => [secretFileOf(input, name), secretFor(name)]),
+  )
+  return [
+    fleetFile('values.yaml', sharedText),
+    ...fleet.names.map((name) => {
+      const own = ownFor(name)
+      const values = Object.keys(own).length > 0 ? dumpYaml(own) : ''
+      return fleetFile(`clusters/${name}.yaml`, `${versionComment}${chartVersion}\n${values}`)
+    }),
+    ...Array.from(secrets, ([file, values]) => privateFile(file, dumpYaml(values))),
+  ]
+}
+
+/** All virtual clusters share one file, unless its values contain the name, as a connection string does. */
+const secretFileOf = ({ secretFor }: FleetInput, name: string): string =>
+  equals(secretFor?.('a'), secretFor?.('b')) ? secretValuesFile : `${privateFolder}/${name}.values.yaml`
+
+/** The file with the secret values as seen from the fleet's folder, if there is one. The name may be an expression of the tool. */
+export const secretFilesFor = (input: FleetInput, name: string): readonly string[] =>
+  input.secretFor ? [`../${secretFileOf(input, name)}`] : []
+
+/** How to add a virtual cluster to these files. */
+export function addLaterNote(input: FleetInput): string {
+  const note = t`To add a virtual cluster later, add a file. Deleting a file keeps its data.`
+  return secretFileOf(input, 'NAME') === secretValuesFile
+    ? note
+    : `${note} ${t`Each also needs its own file in ${privateFolder}.`}`
+}
 
 /** Reads the values and not the manifests, because the files are also written for values that do not render yet. */
 export const sharesEtcdMembers = ({ shared }: FleetInput): boolean =>

@@ -5,7 +5,8 @@ import { commandText } from '../../text/shell/command.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { chartSource } from '../targets/commands.ts'
 import { ownChartFolder } from '../targets/own-registry.ts'
-import { yamlDocuments } from '../targets/target.ts'
+import { privateFile, secretObjectsFile } from '../targets/private-files.ts'
+import { type TargetFile, yamlDocuments } from '../targets/target.ts'
 import { withFirstMemberNote } from './cluster-files.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from './writer.ts'
 
@@ -21,17 +22,36 @@ const kept = {
   'kustomize.toolkit.fluxcd.io/substitute': 'disabled',
 }
 
-function baseObjects({ config }: FleetInput): readonly JsonObject[] {
+const secretName = 'vcluster-secret-values'
+const watched = { 'reconcile.fluxcd.io/watch': 'Enabled' }
+
+/** The Secrets are created before Flux runs, so they bring their namespaces. */
+function secretFiles({ fleet, secretFor }: FleetInput): readonly TargetFile[] {
+  if (!secretFor) return []
+  const objects = fleet.names.flatMap((name): readonly JsonObject[] => [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: fleetNamespace(name) } },
+    {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secretName, namespace: fleetNamespace(name), labels: watched, annotations: kept },
+      stringData: { 'values.yaml': dumpYaml(secretFor(name)) },
+    },
+  ])
+  return [privateFile(secretObjectsFile, yamlDocuments(objects))]
+}
+
+function baseObjects({ config, secretFor }: FleetInput): readonly JsonObject[] {
   const folder = ownChartFolder(config)
   const source = folder ? { type: 'oci', url: folder } : { interval: '1h', url: chartSource.repository }
   const chart = { spec: { chart: chartSource.chart, sourceRef: { kind: 'HelmRepository', ...metadata } } }
+  const valuesFrom = [
+    { kind: 'ConfigMap', name: 'vcluster-values' },
+    ...(secretFor ? [{ kind: 'Secret', name: secretName }] : []),
+  ]
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata },
     { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: source },
-    {
-      ...helmRelease,
-      spec: { interval: '10m', chart, valuesFrom: [{ kind: 'ConfigMap', name: 'vcluster-values' }] },
-    },
+    { ...helmRelease, spec: { interval: '10m', chart, valuesFrom } },
   ]
 }
 
@@ -59,7 +79,7 @@ export const severalForFlux: FleetWriter = (input) => {
       {
         name: 'vcluster-values',
         files: ['values.yaml'],
-        options: { disableNameSuffixHash: true, labels: { 'reconcile.fluxcd.io/watch': 'Enabled' } },
+        options: { disableNameSuffixHash: true, labels: watched },
       },
     ],
   })
@@ -74,6 +94,7 @@ export const severalForFlux: FleetWriter = (input) => {
       sourceRef: { kind: 'GitRepository', name: 'flux-system' },
     },
   })
+  const addLater = t`To add a virtual cluster later, copy a folder and change the name in its file. Deleting a folder keeps its data.`
   return {
     files: [
       fleetFile('sync.yaml', sync),
@@ -81,6 +102,7 @@ export const severalForFlux: FleetWriter = (input) => {
       fleetFile('base/release.yaml', yamlDocuments(baseObjects(input))),
       fleetFile('base/kustomization.yaml', base),
       ...fleet.names.map((name) => fleetFile(`clusters/${name}/kustomization.yaml`, overlay(input, name))),
+      ...secretFiles(input),
     ],
     steps: [
       {
@@ -89,7 +111,7 @@ export const severalForFlux: FleetWriter = (input) => {
         note: withFirstMemberNote(
           input,
           'spec.values',
-          t`To add a virtual cluster later, copy a folder and change the name in its file. Deleting a folder keeps its data.`,
+          input.secretFor ? `${addLater} ${t`Each also needs its own Secret.`}` : addLater,
         ),
         commands: [commandText('kubectl apply', ['--filename', `${fleetFolder}/sync.yaml`])],
       },

@@ -2,14 +2,16 @@ import { t } from '../../../i18n/index.ts'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { Config, Fleet } from '../../config.ts'
 import { reviseText } from '../../revise-text.ts'
-import type { JsonObject } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
+import { withIgnoreFile } from '../targets/private-files.ts'
+import { splitSecrets } from '../targets/split-secrets.ts'
 import { severalForArgo } from './argo.ts'
 import { severalForFlux } from './flux.ts'
 import { severalForCli, severalForHelm } from './loop.ts'
 import { pullRequestsForArgo } from './pull-request-argo.ts'
 import { pullRequestWorkflow } from './pull-request-workflow.ts'
-import { splitValues } from './split.ts'
+import { memberValues, splitValues } from './split.ts'
 import { severalForTerraform } from './terraform.ts'
 import type { FleetOutput, FleetWriter } from './writer.ts'
 
@@ -42,17 +44,22 @@ export interface WantedFleet {
   readonly text: string
   /** The values that the form gives under the name of `probe`. */
   readonly probed: JsonObject
+  /** The settings that go into private files. */
+  readonly secretPaths?: readonly Path[]
 }
 
 /** The files of a fleet for a target, or why there are none. */
 export function writeFleet(
   target: string,
-  { fleet, config, catalog, text, probed }: WantedFleet,
+  { fleet, config, catalog: { chartVersion }, text, probed, secretPaths = [] }: WantedFleet,
 ): FleetOutput | string {
   const write = writers[fleet.kind][target]
   if (!write) return t`This tool cannot follow pull requests. Choose Argo CD, Helm or the vCluster CLI.`
   if (fleet.kind === 'several' && fleet.names.length === 0) return t`Enter at least one name.`
-  const split = splitValues(probed)
+  const { plain, secret } = splitSecrets(probed, secretPaths)
+  const secretFor = secretPaths.length > 0 ? (name: string) => memberValues(secret, name) : null
+  const split = splitValues(plain)
   const sharedText = Object.keys(split.shared).length > 0 ? reviseText(text, split.shared, {}) : dumpYaml({})
-  return write({ ...split, fleet, config, chartVersion: catalog.chartVersion, sharedText })
+  const output = write({ ...split, secretFor, fleet, config, chartVersion, sharedText })
+  return { ...output, files: withIgnoreFile(output.files) }
 }

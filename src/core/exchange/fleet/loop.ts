@@ -4,14 +4,21 @@ import { commandText, expanded, inlineCommand, variable } from '../../text/shell
 import { chartParts, helmDriver, notConnected, valuesFiles } from '../targets/commands.ts'
 import { replicasOption } from '../targets/first-member.ts'
 import { placed } from '../targets/own-registry.ts'
-import { fleetValuesFiles, sharesEtcdMembers, versionComment } from './cluster-files.ts'
+import {
+  addLaterNote,
+  fleetValuesFiles,
+  secretFilesFor,
+  sharesEtcdMembers,
+  versionComment,
+} from './cluster-files.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetOutput, type FleetWriter } from './writer.ts'
 
 const name = expanded('$name')
 const inNamespace = ['--namespace', expanded(fleetNamespace('$name'))] as const
 /** With an empty version, both tools would choose one themselves. */
 const version = variable('version')
-const values = valuesFiles('values.yaml', expanded('$file'))
+const values = (input: FleetInput) =>
+  valuesFiles('values.yaml', ...secretFilesFor(input, '$name').map(expanded), expanded('$file'))
 
 const indented = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ')
 
@@ -66,7 +73,7 @@ done
       {
         id: 'install',
         title: t`Run the script`,
-        note: t`To add a virtual cluster later, add a file. Deleting a file keeps its data.`,
+        note: addLaterNote(input),
         commands: [commandText('sh', `${fleetFolder}/apply.sh`)],
       },
     ],
@@ -76,13 +83,19 @@ done
 
 export const severalForHelm: FleetWriter = (input) => {
   const chart = chartParts(placed(input.config, { chartVersion: version }))
-  const options = [inNamespace, ['--create-namespace'], ...values, ['--reset-values']] as const
+  const options = [inNamespace, ['--create-namespace'], ...values(input), ['--reset-values']] as const
   return withLoop(commandText('helm upgrade --install', name, ...chart, ...options), input, [])
 }
 
 /** With `--upgrade`, the CLI also creates a missing virtual cluster (loft-sh/vcluster pkg/cli/create_helm.go). */
 export const severalForCli: FleetWriter = (input) => {
-  const options = [['--chart-version', version], ...values, ['--upgrade'], notConnected, helmDriver] as const
+  const options = [
+    ['--chart-version', version],
+    ...values(input),
+    ['--upgrade'],
+    notConnected,
+    helmDriver,
+  ] as const
   const minor = input.chartVersion.split('.', 2).join('.')
   return withLoop(commandText('vcluster create', name, inNamespace, ...options), input, [
     t`Use CLI version ${minor}, because the CLI checks the values against the settings of its own version.`,

@@ -2,9 +2,10 @@ import { t } from '../../../i18n/index.ts'
 import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { commandText } from '../../text/shell/command.ts'
+import { mergeValues } from '../../text/values/coalesce.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { connectCommand } from '../targets/commands.ts'
-import { applicationSetText, applicationTemplate, applyApplicationSet } from './argo.ts'
+import { applicationSetFile, applicationSetText, applicationTemplate, applyApplicationSet } from './argo.ts'
 import { unattendedMemberNotes } from './cluster-files.ts'
 import { probe, withName } from './split.ts'
 import { fleetFile, fleetFolder, type FleetWriter, repositoryUrl } from './writer.ts'
@@ -39,13 +40,14 @@ function github(url: string): JsonObject {
  * StatefulSet, so the Namespace is one of the objects of the Application. Kustomize renames it.
  */
 export const pullRequestsForArgo: FleetWriter = (input) => {
-  const { fleet, chartVersion, sharedText, ownFor } = input
+  const { fleet, chartVersion, sharedText, ownFor, secretFor } = input
+  const values = mergeValues(secretFor?.(probe.name) ?? {}, ownFor(probe.name))
   const generator = github(repositoryUrl(fleet))
   const template = applicationTemplate(input, {
     name,
     version: chartVersion,
     // Braces in the user's values are not templates of the ApplicationSet.
-    values: withName(dumpYaml(ownFor(probe.name)).replaceAll('{{', '{{ "{{" }}'), name),
+    values: withName(dumpYaml(values).replaceAll('{{', '{{ "{{" }}'), name),
     syncPolicy: { automated: { prune: true } },
     objects: { path: `${fleetFolder}/namespace`, kustomize: { namespace: fleetNamespace(name) } },
   })
@@ -56,9 +58,13 @@ export const pullRequestsForArgo: FleetWriter = (input) => {
     kind: 'Kustomization',
     resources: ['namespace.yaml'],
   }
+  const applicationSet = applicationSetFile(
+    input,
+    labelComment + applicationSetText('vcluster-pull-requests', spec),
+  )
   return {
     files: [
-      fleetFile('applicationset.yaml', labelComment + applicationSetText('vcluster-pull-requests', spec)),
+      applicationSet,
       fleetFile('values.yaml', sharedText),
       fleetFile('namespace/kustomization.yaml', dumpYaml(kustomization)),
       fleetFile('namespace/namespace.yaml', dumpYaml(namespace)),
@@ -78,6 +84,7 @@ export const pullRequestsForArgo: FleetWriter = (input) => {
         ],
       },
       applyApplicationSet(
+        applicationSet,
         t`The label “${label}” gives a pull request a virtual cluster with the values of the default branch, even if it comes from a fork. Anyone with triage access can add it: do not let a bot do so. Closing the pull request or removing the label deletes the namespace and its volumes.`,
       ),
       {

@@ -5,9 +5,10 @@ import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { chartParts, helmDriver, notConnected, valuesFiles } from '../targets/commands.ts'
 import { getPrograms } from '../targets/get-programs.ts'
 import { ownChartFolder } from '../targets/own-registry.ts'
+import { actionsSecret, privateFile, secretValuesFile } from '../targets/private-files.ts'
 import { unattendedMemberNotes } from './cluster-files.ts'
 import { probe, withName } from './split.ts'
-import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from './writer.ts'
+import { fleetFile, fleetFolder, type FleetInput, type FleetWriter, nameToken } from './writer.ts'
 
 /** The only part of a pull request that reaches a name or a command. Its author chooses all others. */
 const name = 'pr-${{ github.event.pull_request.number }}'
@@ -63,20 +64,41 @@ function createText(
   )
 }
 
-/** Values that contain the name pass through a variable, so that the shell does not interpret them. */
-function createFields(tool: 'helm' | 'vcluster', input: FleetInput): string {
-  const shared = `${fleetFolder}/values.yaml`
-  const own = input.ownFor(probe.name)
-  if (Object.keys(own).length === 0) return `run: ${block(createText(tool, input, valuesFiles(shared)))}`
+/** A values file that the job writes from a variable, so that the shell does not interpret its text. */
+interface WrittenValues {
+  readonly env: string
+  readonly print: string
+  readonly file: string
+}
+
+/** GitHub gives an empty text for a secret that does not exist. */
+const secretValues: WrittenValues = {
+  env: `SECRET_VALUES: \${{ secrets.${actionsSecret} }}`,
+  print: `: "\${SECRET_VALUES:?}"\nprintf '%s\\n' "$SECRET_VALUES" | sed "s/${nameToken}/$NAME/g"`,
+  file: '$RUNNER_TEMP/secrets.yaml',
+}
+
+function ownValues({ ownFor }: FleetInput): readonly WrittenValues[] {
+  const own = ownFor(probe.name)
+  if (Object.keys(own).length === 0) return []
   // GitHub would evaluate an expression in the user's values.
-  const text = withName(
-    dumpYaml(own).replaceAll('${{', () => "${{ '${{' }}"),
-    name,
-  )
-  const create = createText(tool, input, valuesFiles(shared, expanded('$RUNNER_TEMP/own.yaml')))
+  const text = dumpYaml(own).replaceAll('${{', () => "${{ '${{' }}")
+  const env = `OWN_VALUES: ${block(withName(text, name), 12)}`
+  return [{ env, print: `printf '%s' "$OWN_VALUES"`, file: '$RUNNER_TEMP/own.yaml' }]
+}
+
+function createFields(tool: 'helm' | 'vcluster', input: FleetInput): string {
+  const written = [...(input.secretFor ? [secretValues] : []), ...ownValues(input)]
+  const values = valuesFiles(`${fleetFolder}/values.yaml`, ...written.map(({ file }) => expanded(file)))
+  const script = [
+    ...written.map(({ print, file }) => `${print} > "${file}"`),
+    createText(tool, input, values),
+  ]
+  const run = `run: ${block(script.join('\n'))}`
+  if (written.length === 0) return run
   return `env:
-          OWN_VALUES: ${block(text, 12)}
-        run: ${block(`printf '%s' "$OWN_VALUES" > "$RUNNER_TEMP/own.yaml"\n${create}`)}`
+          ${written.map(({ env }) => env).join('\n          ')}
+        ${run}`
 }
 
 /** The release goes first, because it has objects outside the namespace. The namespace takes the volume claims with it. */
@@ -150,6 +172,7 @@ export const pullRequestWorkflow =
     files: [
       { name: '.github/workflows/vcluster.yaml', text: workflow(tool, input), language: 'yaml' },
       fleetFile('values.yaml', input.sharedText),
+      ...(input.secretFor ? [privateFile(secretValuesFile, dumpYaml(input.secretFor(nameToken)))] : []),
     ],
     steps: [
       {

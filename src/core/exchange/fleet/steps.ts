@@ -3,6 +3,7 @@ import type { Fleet } from '../../config.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { scriptOf, scriptText, type Shell } from '../../text/shell/script.ts'
 import type { ChecklistRow, InstallStep } from '../targets/install-step.ts'
+import { isPrivate } from '../targets/private-files.ts'
 import { probe, withName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
 
@@ -78,7 +79,11 @@ export function fleetSteps(
     commands: [
       commandText(
         'git add',
-        ...new Set(files.map(({ name }) => (name.startsWith('.') ? name : (name.split('/')[0] ?? name)))),
+        ...new Set(
+          files
+            .filter(({ name }) => !isPrivate(name))
+            .map(({ name }) => (name.startsWith('.') ? name : (name.split('/')[0] ?? name))),
+        ),
       ),
       commandText('git commit', ['--message', 'Add virtual clusters']),
       commandText('git push'),

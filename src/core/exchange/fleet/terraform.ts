@@ -6,7 +6,13 @@ import { chartSource } from '../targets/commands.ts'
 import { hclQuote, valuesArgument } from '../targets/hcl-quote.ts'
 import { ownChartFolder } from '../targets/own-registry.ts'
 import { failedInstallNote, terraformRequirements } from '../targets/terraform.ts'
-import { fleetValuesFiles, sharesEtcdMembers, versionComment } from './cluster-files.ts'
+import {
+  addLaterNote,
+  fleetValuesFiles,
+  secretFilesFor,
+  sharesEtcdMembers,
+  versionComment,
+} from './cluster-files.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from './writer.ts'
 
 const ownFile = 'clusters/${each.key}.yaml'
@@ -15,13 +21,13 @@ const ownFile = 'clusters/${each.key}.yaml'
  * `prevent_destroy` also protects an instance whose key is gone, as long as the block remains (Terraform manual, "lifecycle").
  * `file-loops.ts` reads this form of `for_each`.
  */
-const mainText = ({ config }: FleetInput): string => `${terraformRequirements}
+const mainText = (input: FleetInput): string => `${terraformRequirements}
 
 resource "helm_release" "vcluster" {
   for_each = toset([for name in fileset("\${path.module}/clusters", "*.yaml") : trimsuffix(name, ".yaml")])
 
   name             = each.key
-  repository       = ${hclQuote(ownChartFolder(config) ?? chartSource.repository)}
+  repository       = ${hclQuote(ownChartFolder(input.config) ?? chartSource.repository)}
   chart            = ${hclQuote(chartSource.chart)}
   version          = regex("${versionComment}(\\\\S+)", file("\${path.module}/${ownFile}"))[0]
   namespace        = "${fleetNamespace('${each.key}')}"
@@ -29,7 +35,7 @@ resource "helm_release" "vcluster" {
   reset_values     = true
 
   values = [
-${['values.yaml', ownFile].map(valuesArgument).join('\n')}
+${['values.yaml', ...secretFilesFor(input, '${each.key}'), ownFile].map(valuesArgument).join('\n')}
   ]
 
   # Deleting a file must not uninstall its virtual cluster.
@@ -39,20 +45,27 @@ ${['values.yaml', ownFile].map(valuesArgument).join('\n')}
 }
 `
 
+/** The state has the secret values in plain text, and is in the folder that the user commits. */
+const ignoredState = fleetFile('.gitignore', '.terraform/\n*.tfstate*\n', 'text')
+
 export const severalForTerraform: FleetWriter = (input) => {
   const terraform = `terraform -chdir=${fleetFolder}`
   const [address, namespace] = ['helm_release.vcluster["NAME"]', fleetNamespace('NAME')]
   const forget = inlineCommand(`${terraform} state rm`, address)
   const uninstall = inlineCommand('helm uninstall', 'NAME', ['--namespace', namespace])
   return {
-    files: [fleetFile('main.tf', mainText(input), 'hcl'), ...fleetValuesFiles(input)],
+    files: [
+      fleetFile('main.tf', mainText(input), 'hcl'),
+      ...fleetValuesFiles(input),
+      ...(input.secretFor ? [ignoredState] : []),
+    ],
     steps: [
       {
         id: 'install',
         title: t`Apply the Terraform configuration`,
         note: sharesEtcdMembers(input)
           ? t`Several etcd members that start at the same time may form separate clusters. Set ${paths.replicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
-          : t`To add a virtual cluster later, add a file. Deleting a file keeps its data.`,
+          : addLaterNote(input),
         commands: [commandText(`${terraform} init`), commandText(`${terraform} apply`)],
       },
     ],

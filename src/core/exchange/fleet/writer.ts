@@ -1,4 +1,5 @@
 import type { Config, Fleet } from '../../config.ts'
+import type { JsonObject } from '../../text/json.ts'
 import type { TargetFile } from '../targets/target.ts'
 import type { SplitValues } from './split.ts'
 
@@ -11,7 +12,12 @@ export interface FleetInput extends SplitValues {
   readonly chartVersion: string
   /** The shared values, with the comments of the user. */
   readonly sharedText: string
+  /** The values of one virtual cluster that must stay out of Git; null if there are none. */
+  readonly secretFor: ((name: string) => JsonObject) | null
 }
+
+/** Stands for the name in secret values that a tool fills in for each virtual cluster. */
+export const nameToken = '__VCLUSTER_NAME__'
 
 /** A step that a tool needs once the files are in the repository. */
 export interface FleetStep {

@@ -52,7 +52,7 @@ test('merges secrets from a separate file', async () => {
   const input = await targetInput({ release, overrides, split: true })
   if (!flux) throw new Error('no such target')
   const files = madeFiles(flux, input)
-  expect(files['secret-values.yaml']).toContain('very-secret')
+  expect(files['do-not-commit/secrets.yaml']).toContain('very-secret')
   const read = await importText(Object.values(files).join('---\n'))
   expect(read.ok && coalesce(input.catalog.defaults, read.values)).toEqual(
     coalesce(input.catalog.defaults, overrides),

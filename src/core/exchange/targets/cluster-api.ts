@@ -5,7 +5,6 @@ import { get } from '../../text/values/tree.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { chartSource } from './commands.ts'
 import {
-  inlineSecretNotes,
   namespaceObject,
   neverEmpty,
   releaseNotes,
@@ -65,7 +64,6 @@ export const clusterApi: Target = {
       files: [{ name: objectFile(input.config.release), text: yamlDocuments(objects), language: 'yaml' }],
       notes: [
         ...releaseNotes(input),
-        ...inlineSecretNotes(input),
         t`Requires version 0.2.0 or later of the provider: ${inlineCommand('clusterctl init', ['--infrastructure', 'vcluster'])}. It installs into the cluster in which it runs.`,
         t`kubectl warns that cluster.x-k8s.io/v1beta1 is deprecated, but provider 0.2 supports no other version. Cluster API may remove it in 2027: check for a new provider release before you upgrade Cluster API.`,
         ...(privateNodes

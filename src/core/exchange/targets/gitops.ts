@@ -5,9 +5,9 @@ import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { chartSource } from './commands.ts'
 import { applicationOf, type OwningObject, owningObject } from './owner.ts'
 import { ownChartFolder } from './own-registry.ts'
+import { privateFile, secretObjectsFile } from './private-files.ts'
 import {
   hasNull,
-  inlineSecretNotes,
   releaseNotes,
   type Target,
   targetValues,
@@ -60,7 +60,6 @@ export const argocd: Target = {
       files: [{ name: objectFile(owner), text: dumpYaml(application), language: 'yaml' }],
       notes: [
         ...releaseNotes(input),
-        ...inlineSecretNotes(input),
         t`The Application uses the namespace argocd and the project default, and installs into the cluster in which Argo CD runs. Adapt it to your setup.`,
         ...(folder
           ? [t`Argo CD must know the registry ${folder}: add it as a Helm repository with OCI enabled.`]
@@ -188,7 +187,12 @@ export const fluxTarget: Target = {
       helmRelease(input, source.reference, values.fields),
     ].map(asWritten)
     const secretFile: readonly TargetFile[] = values.secret
-      ? [{ name: 'secret-values.yaml', text: yamlDocuments([asWritten(values.secret)]), language: 'yaml' }]
+      ? [
+          privateFile(
+            secretObjectsFile,
+            yamlDocuments([...namespaceObject(config.release), asWritten(values.secret)]),
+          ),
+        ]
       : []
     const isLiteral = [...objects, ...(values.secret ? [values.secret] : [])].some(hasVariable)
     return {
@@ -204,11 +208,6 @@ export const fluxTarget: Target = {
         ...(values.configMap
           ? [
               t`One value is null and would be lost when the HelmRelease is applied again, so the values are stored as text in a ConfigMap. Changes to it take effect at the next interval.`,
-            ]
-          : []),
-        ...(values.secret
-          ? [
-              t`secret-values.yaml contains a Secret in plain text: encrypt it before you commit it, or create the Secret manually.`,
             ]
           : []),
         ...(config.release.isUpgrade

@@ -1,3 +1,5 @@
+import { isPrivate } from './private-files.ts'
+
 const named: Readonly<Record<string, string>> = {
   '"': '\\"',
   '\\': '\\\\',
@@ -26,5 +28,5 @@ export function hclQuote(text: string): string {
 /** Reads a values file next to `main.tf`; plans do not show a secret one under `values`. */
 export function valuesArgument(name: string): string {
   const file = `file("\${path.module}/${name}")`
-  return `    ${name.startsWith('secrets.') ? `sensitive(${file})` : file},`
+  return `    ${isPrivate(name) ? `sensitive(${file})` : file},`
 }

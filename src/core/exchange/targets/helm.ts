@@ -29,7 +29,7 @@ export const helmTarget: Target = {
     return {
       ok: true,
       files: [{ name: 'helm-install.sh', text, language: 'shell' }, ...values.files],
-      notes: [...releaseNotes(input), ...values.notes],
+      notes: releaseNotes(input),
     }
   },
 }
@@ -43,10 +43,7 @@ export const valuesFile: Target = {
   get description() {
     return t`Your settings as a values file, for any tool that runs Helm.`
   },
-  files(input) {
-    const { files, notes } = targetValues(input)
-    return { ok: true, files, notes: [...releaseNotes(input), ...notes] }
-  },
+  files: (input) => ({ ok: true, files: targetValues(input).files, notes: releaseNotes(input) }),
 }
 
 /** For an upgrade to the chart defaults: the CLI cannot pass `--reset-values` to Helm. */
@@ -68,7 +65,6 @@ export const platformTarget: Target = {
       files: [{ name: 'platform-create.sh', text, language: 'shell' }, ...values.files],
       notes: [
         ...releaseNotes(input),
-        ...values.notes,
         t`Log in first, with vcluster platform login. If you have several projects, the CLI asks for one.`,
       ],
     }
@@ -97,7 +93,6 @@ export const vclusterCli: Target = {
       ],
       notes: [
         ...releaseNotes(input),
-        ...values.notes,
         t`Use CLI version ${catalog.minor}, because the CLI checks the values against the settings of its own version.`,
         t`The CLI switches your kubeconfig to the new virtual cluster; use --connect=false to keep it unchanged.`,
         t`The CLI adds its own values, such as a NodePort Service on a local cluster. If it is logged in to a platform, it adds the virtual cluster there (prevent this with --add=false).`,

@@ -5,11 +5,10 @@ import { machinesOf } from '../../cluster/assumptions/machines.ts'
 import { usesFips } from '../../cluster/topology/fips.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
 import { minorOf } from '../../text/formats/minor.ts'
-import { dumpYaml } from '../../text/values/write-yaml.ts'
 import type { InstalledChart } from './commands.ts'
 import { dockerSteps, keepFile } from './docker.ts'
 import { settingsFile, standaloneSteps } from './standalone.ts'
-import { inlineSecretNotes, type Target, type TargetFile, type TargetInput, targetValues } from './target.ts'
+import { type Target, type TargetInput, targetValues } from './target.ts'
 import { upgradeCommand } from './tools.ts'
 import type { HostlessStep } from './hostless-step.ts'
 
@@ -42,8 +41,7 @@ function filesFor(
   note: string,
 ): ReturnType<Target['files']> {
   const { config, catalog, view } = input
-  const { files, secret, whole } = targetValues(input)
-  const values: TargetFile = secret ? { ...files[0], text: dumpYaml(whole) } : files[0]
+  const [values] = targetValues({ ...input, secrets: null }).files
   const commands = config.release.isUpgrade
     ? upgradeCommand({ tool: deploymentMode }, config.release, catalog, values.name, config.overrides)
     : hostlessInstallSteps(deploymentMode, config, catalog, values.name).find(({ id }) => id === 'install')
@@ -52,11 +50,7 @@ function filesFor(
   return {
     ok: true,
     files: [{ name: script, text: `${commands?.text ?? ''}\n`, language: 'shell' }, values],
-    notes: [
-      ...(rejection ? [t`vCluster rejects these values: ${rejection.message}`] : []),
-      ...inlineSecretNotes(input),
-      note,
-    ],
+    notes: [...(rejection ? [t`vCluster rejects these values: ${rejection.message}`] : []), note],
   }
 }
 

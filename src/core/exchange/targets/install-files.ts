@@ -245,7 +245,9 @@ export function installStages(
       ].join('\n'),
       note: [
         t`The other members join: ${members.count} pods are ready.`,
-        ...(target === 'argocd' || target === 'flux' ? [t`Commit the file only after this step.`] : []),
+        ...(target === 'argocd' || target === 'flux'
+          ? [t`If you commit the file, do so only after this step.`]
+          : []),
       ].join(' '),
     },
   ]

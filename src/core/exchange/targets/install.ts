@@ -19,6 +19,7 @@ import type { ValuesDelivery } from './given-values.ts'
 import { connects, type InstallPlace, installStages, type InstallStage } from './install-files.ts'
 import { checkStep, needsNamespace, prepareStep } from './host-steps.ts'
 import { type InstallStep, plainStep } from './install-step.ts'
+import { isPrivate } from './private-files.ts'
 import { joinWorker, saveSettings } from './standalone.ts'
 import { isDeploymentMode, hostlessInstallSteps } from './hostless-install.ts'
 
@@ -173,7 +174,7 @@ function licenceStep(
 
 /** Saves the files in the user's repository. */
 function commitStep(wanted: WantedInstallation, shell: Shell): InstallStep {
-  const { files } = wanted
+  const files = wanted.files.filter((name) => !isPrivate(name))
   const step = plainStep(
     {
       id: 'commit',

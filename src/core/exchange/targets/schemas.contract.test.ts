@@ -101,7 +101,10 @@ describe('Flux', () => {
     const files = madeFiles(fluxTarget, await targetInput({ overrides: withSecret, split: true }))
     expect(judge(files['my-vcluster.yaml'] ?? '').flatMap(([, errors]) => errors)).toEqual([])
     expect(files['my-vcluster.yaml']).not.toContain('s3cret')
-    expect(judge(files['secret-values.yaml'] ?? '')).toEqual([['Secret', []]])
+    expect(judge(files['do-not-commit/secrets.yaml'] ?? '')).toEqual([
+      ['Namespace', []],
+      ['Secret', []],
+    ])
   })
 })
 

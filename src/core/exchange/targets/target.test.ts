@@ -9,8 +9,6 @@ import { defaultConfig } from '../../config.ts'
 import { yamlOptions } from '../../text/go/read-yaml.ts'
 import { type Json, type JsonObject } from '../../text/json.ts'
 import { partialView } from '../../derive-values.ts'
-import { redact } from '../../cluster/secrets/redact.ts'
-import { coalesce } from '../../text/values/coalesce.ts'
 import { anyTree } from '../../text/values/tree.arbitrary.ts'
 import { get } from '../../text/values/tree.ts'
 import { valuesYaml } from '../../text/values/write-yaml.ts'
@@ -106,57 +104,6 @@ test('a null is never where Argo CD or Flux would drop it', async () => {
   expect(get(release ?? {}, ['spec', 'values'])).toBeUndefined()
   const plain = await targetInput({ overrides: { logging: { encoding: 'json' } } })
   expect(madeFiles(argocd, plain)['my-vcluster.yaml']).toContain('valuesObject')
-})
-
-describe('separate secrets', () => {
-  const overrides: JsonObject = {
-    controlPlane: {
-      backingStore: {
-        database: { external: { enabled: true, dataSource: 'mysql://u:s3cret@tcp(db:3306)/vc' } },
-      },
-      statefulSet: {
-        env: [
-          { name: 'API_TOKEN', value: 's3cret' },
-          { name: 'LEVEL', value: 'info' },
-        ],
-      },
-    },
-  }
-
-  test('both files together contain all values, and only one has the secrets', async () => {
-    const input = await targetInput({ overrides, split: true })
-    const files = madeFiles(valuesFile, input)
-    expect(files['values.yaml']).not.toContain('s3cret')
-    expect(coalesce(asHelm(files['values.yaml']), asHelm(files['secrets.values.yaml']))).toEqual(overrides)
-  })
-
-  test('a HelmRelease and its Secret together contain all values', async () => {
-    const files = madeFiles(fluxTarget, await targetInput({ overrides, split: true }))
-    const plain = get(ofKind(files['my-vcluster.yaml'], 'HelmRelease') ?? {}, [
-      'spec',
-      'values',
-    ]) as JsonObject
-    const secret = ofKind(files['secret-values.yaml'], 'Secret')
-    const text = get(secret ?? {}, ['stringData', 'values.yaml']) as string
-    expect(coalesce(plain, asHelm(text))).toEqual(overrides)
-  })
-
-  test.each([argocd, clusterApi])('$title gets placeholders and lists their paths', async (target) => {
-    const input = await targetInput({ overrides, split: true })
-    const text = Object.values(madeFiles(target, input)).join('')
-    expect(text).not.toContain('s3cret')
-    expect(text).toContain('REPLACE-ME')
-    const result = target.files(input)
-    expect(result.ok && result.notes.join('\n')).toContain(
-      'controlPlane.backingStore.database.external.dataSource',
-    )
-  })
-
-  test('without secrets, there is no second file', async () => {
-    const input = await targetInput({ overrides: { logging: { encoding: 'json' } }, split: true })
-    expect(redact(input.view.minimal).omitted).toEqual([])
-    expect(Object.keys(madeFiles(valuesFile, input))).toEqual(['values.yaml'])
-  })
 })
 
 describe('the text of the values file', () => {

@@ -4,24 +4,20 @@ import type { Config, Release } from '../../config.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import type { View } from '../../derive-values.ts'
 import type { Redacted } from '../../cluster/secrets/redact.ts'
+import { reviseText } from '../../revise-text.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { newMembers } from './first-member.ts'
+import { privateFile, secretValuesFile } from './private-files.ts'
 import { splitSecrets } from './split-secrets.ts'
+import type { TargetFile } from './target-file.ts'
+
+export type { TargetFile }
 
 /** Whether the value contains a null. */
 export function hasNull(value: Json): boolean {
   if (value === null) return true
   return typeof value === 'object' && Object.values(value).some(hasNull)
-}
-
-/** What to do if a tool takes its values from a single object, so that secrets cannot be separate. */
-export function inlineSecretNotes({ secrets }: TargetInput): readonly string[] {
-  if (secrets === null || secrets.omitted.length === 0) return []
-  const places = secrets.omitted.map(({ path }) => path.join('.')).join(', ')
-  return [
-    t`There is no separate file for secrets here, so they are replaced by placeholders: ${places}. Fill them in where the object is applied, or use Secrets that the chart reads.`,
-  ]
 }
 
 /** The release's namespace as an object, for a first install; none for an upgrade, where the namespace exists and may belong to others. */
@@ -80,9 +76,8 @@ export interface TargetValues {
   readonly plain: JsonObject
   /** The content of `secrets.values.yaml`; null if there is no such file. */
   readonly secret: JsonObject | null
-  /** All values in one tree, for tools without a second file; separate secrets are replaced by placeholders. */
+  /** All values in one tree, for tools without a second file. */
   readonly whole: JsonObject
-  readonly notes: readonly string[]
 }
 
 const noValues = (): string => `# ${t`No changes from the chart defaults.`}\n`
@@ -92,8 +87,6 @@ const yamlFile = (name: string, text: string): TargetFile => ({
   text: text.trim() === '' ? noValues() : text,
   language: 'yaml',
 })
-
-const fileText = (values: JsonObject): string => (Object.keys(values).length === 0 ? '' : dumpYaml(values))
 
 /**
  * The values, with an empty section if there are none: an upgrade without any values keeps the old ones (helm/helm pkg/action/upgrade.go,
@@ -135,28 +128,16 @@ export const nestValuesText = (text: string, below: Path): string =>
 
 function ownValues(input: TargetInput): TargetValues {
   const { secrets, view, valuesText = view.valuesYaml } = input
-  if (secrets === null || secrets.omitted.length === 0) {
-    const plain = treeOf(valuesText, input)
-    return { files: [yamlFile('values.yaml', valuesText)], plain, secret: null, whole: plain, notes: [] }
-  }
-  const paths = secrets.omitted.map(({ path }) => path)
-  const { plain, secret } = splitSecrets(treeOf(view.valuesYaml, input), paths)
-  const apart = t`Keep secrets.values.yaml out of version control, or encrypt it. It contains the whole list if any item in it is secret.`
-  const comments = t`Comments from the values editor are omitted, because the secrets were removed from the text.`
-  return {
-    files: [yamlFile('values.yaml', fileText(plain)), yamlFile('secrets.values.yaml', fileText(secret))],
-    plain,
-    secret,
-    whole: secrets.values,
-    notes: valuesText.includes('#') ? [apart, comments] : [apart],
-  }
-}
-
-/** A file to copy or download; the name may include folders, with `/`. */
-export interface TargetFile {
-  readonly name: string
-  readonly text: string
-  readonly language: 'yaml' | 'hcl' | 'shell' | 'markdown'
+  const whole = treeOf(valuesText, input)
+  const paths = secrets?.omitted.map(({ path }) => path) ?? []
+  if (paths.length === 0)
+    return { files: [yamlFile('values.yaml', valuesText)], plain: whole, secret: null, whole }
+  const { plain, secret } = splitSecrets(whole, paths)
+  const files = [
+    yamlFile('values.yaml', reviseText(valuesText, plain, {})),
+    privateFile(secretValuesFile, dumpYaml(secret)),
+  ] as const
+  return { files, plain, secret, whole }
 }
 
 /** The input of a target. */
@@ -167,8 +148,8 @@ export interface TargetInput {
   readonly view: Pick<View, 'minimal' | 'valuesYaml' | 'manifests' | 'rejections'>
   /** The user's own values file with comments, if there is one; must represent the same values as the view. */
   readonly valuesText?: string
-  /** The result of `redact(view.minimal)` if secrets go to a separate file; null keeps them in place. */
-  readonly secrets: Redacted | null
+  /** The settings that go into private files; null keeps them in place. */
+  readonly secrets: Pick<Redacted, 'omitted'> | null
   readonly options: {
     /** The chart's address in an OCI registry (`oci://host/path/vcluster`); null uses the public chart repository. Flux only. */
     readonly ociChart: string | null

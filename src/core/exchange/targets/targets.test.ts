@@ -27,7 +27,7 @@ test('the bundle contains each file once and starts with a README', async () => 
 
 test('file names are safe in any archive', async () => {
   for (const { name } of bundle(await targetInput({ overrides: secret, split: true })))
-    expect(name).toMatch(/^(?:[a-z-]+\/)*[A-Za-z0-9][\w.-]*\.(?:md|sh|yaml|tf)$/)
+    expect(name).toMatch(/^(?:[a-z-]+\/)*(?:\.gitignore|[A-Za-z0-9][\w.-]*\.(?:md|sh|yaml|tf))$/)
 })
 
 test('the README lists every folder and what is missing', async () => {
@@ -40,13 +40,6 @@ test('a release name cannot inject Markdown into the README', async () => {
   const name = '<b>x</b>\n# Title [a](http://b) `c`'
   const [readme] = bundle(await targetInput({ release: { name } }))
   expect(readme?.text).not.toMatch(/<b>|^# Title|(?<!\\)\[a/m)
-})
-
-test('separated secrets are only in their own files and the rendered Secret', async () => {
-  const holders = bundle(await targetInput({ overrides: secret, split: true }))
-    .filter(({ text }) => text.includes('s3cret'))
-    .map(({ name }) => name)
-  expect(holders).toEqual(['secrets.values.yaml', 'flux/secret-values.yaml', 'terraform/secrets.values.yaml'])
 })
 
 test('every target has its own ID and files', async () => {

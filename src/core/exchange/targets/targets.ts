@@ -4,7 +4,8 @@ import { clusterApi } from './cluster-api.ts'
 import { argocd, fluxTarget } from './gitops.ts'
 import { helmTarget, platformTarget, vclusterCli, valuesFile } from './helm.ts'
 import { kustomize, manifestFiles, manifestsTarget } from './manifests.ts'
-import type { TargetFile, TargetInput, Target } from './target.ts'
+import { isPrivate, privateFile, privateFolder, withIgnoreFile } from './private-files.ts'
+import type { TargetFile, TargetInput, Target, TargetResult } from './target.ts'
 import { terraform } from './terraform.ts'
 import { docker, standaloneTarget } from './hostless-install.ts'
 export { remediesFor } from './check-host.ts'
@@ -12,6 +13,8 @@ export { deployIntoStep } from './deploy-into.ts'
 export { isDeploymentMode } from './hostless-install.ts'
 export { installSteps } from './install.ts'
 export type { ChecklistRow, InstallStep } from './install-step.ts'
+export { isPrivate, privateFolder } from './private-files.ts'
+export { fillInStep, secretsStep } from './secret-steps.ts'
 export { giveValues } from './given-values.ts'
 export { scriptOf, scriptText, type Script, type Shell } from '../../text/shell/script.ts'
 export { createLocalCluster, getPrograms, programsFor, programTitles, type System } from './get-programs.ts'
@@ -116,7 +119,7 @@ export function bundle(input: TargetInput): readonly TargetFile[] {
     ? [{ target: { standalone: standaloneTarget, docker }[deploymentMode], folder: '' }]
     : parts
   const sections: Section[] = fitting.map(({ target, folder }) => {
-    const result = target.files(input)
+    const result = targetFiles(target.id, input)
     if (!result.ok) return { ...target, files: [], notes: [], missing: result.message }
     const files = result.files.map((file) => inFolder(file, folder))
     return { ...target, files, notes: result.notes, missing: null }
@@ -143,6 +146,17 @@ export const targets: readonly Target[] = [
   standaloneTarget,
   docker,
 ]
+
+/** The files of a target. If it cannot read secrets from a file of their own, all its files are private. */
+export function targetFiles(id: string, input: TargetInput): TargetResult {
+  const result = targets.find((target) => target.id === id)?.files(input)
+  if (!result) return { ok: false, message: t`Unknown target.` }
+  if (!result.ok || !input.secrets?.omitted.length) return result
+  const files = result.files.some(({ name }) => isPrivate(name))
+    ? result.files
+    : result.files.map(({ name, text }) => privateFile(`${privateFolder}/${name}`, text))
+  return { ...result, files: withIgnoreFile(files) }
+}
 
 /** Entry point of the targets: files and commands for installation tools. Loaded only for exports. */
 export { toolOf } from './tools.ts'

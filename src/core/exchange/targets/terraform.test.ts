@@ -28,7 +28,7 @@ test('plans do not show secret values', async () => {
     split: true,
   })
   expect(madeFiles(terraform, input)['main.tf']).toContain(
-    'sensitive(file("${path.module}/secrets.values.yaml")),',
+    'sensitive(file("${path.module}/do-not-commit/secrets.values.yaml")),',
   )
 })
 

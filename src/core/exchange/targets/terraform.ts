@@ -65,7 +65,6 @@ export const terraform: Target = {
       files: [{ name: terraformFile, text, language: 'hcl' }, ...values.files],
       notes: [
         ...releaseNotes(input),
-        ...values.notes,
         t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
         isUpgrade
           ? t`If Terraform does not manage the release yet, import it first: ${adopt}`

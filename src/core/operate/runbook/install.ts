@@ -7,6 +7,8 @@ import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { connectCommand, toolNames } from '../../exchange/targets/commands.ts'
 import { type PlatformConnection, platformConnection } from '../../exchange/targets/connect-platform.ts'
 import { dnsStep } from '../../exchange/targets/dns-record.ts'
+import { redact } from '../../cluster/secrets/index.ts'
+import { privateFolder } from '../../exchange/targets/private-files.ts'
 import { connects, installStages, usualFiles } from '../../exchange/targets/install-files.ts'
 import { targetFor, terraformFile } from '../../exchange/targets/tool-targets.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
@@ -149,6 +151,15 @@ export const platformBlocks = (
   write.command(commands),
 ]
 
+/** The commands of the runbook read a single file, but the download may have the secrets in a second one. */
+export function privateFilesWarning({ config }: RunbookFacts): readonly RunbookBlock[] {
+  if (redact(config.overrides, config.notSecret).omitted.length === 0) return []
+  const text = ['helm', 'vcluster', 'platform'].includes(installerOf(config).tool)
+    ? t`If your secrets are in the folder ${privateFolder}, pass their file with a second --values. Without it, the virtual cluster runs without these settings.`
+    : t`The values contain secrets. Never commit a file from the folder ${privateFolder}: Install, in the wizard, has the step that applies it.`
+  return [write.warning(text)]
+}
+
 /** The first installation; null if the release exists already. */
 export const installSection: SectionWriter = (facts) => {
   const { config, catalog, view } = facts
@@ -174,6 +185,7 @@ export const installSection: SectionWriter = (facts) => {
     id: 'install',
     title: t`Install`,
     blocks: [
+      ...privateFilesWarning(facts),
       write.text(
         names === 'values.yaml'
           ? t`Save this configuration as values.yaml in the current directory. Other versions of the chart may not support all of its keys.`

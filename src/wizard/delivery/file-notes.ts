@@ -1,21 +1,19 @@
 import { secretPlaceholder } from '../../core/exchange/share/index.ts'
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import { privateFolder, type TargetFile } from '../../core/exchange/targets/targets.ts'
+import { formatPath } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { SecretChoice } from '../base/state/open-dialog.ts'
-import type { FoundSecret } from './secrets.ts'
+import type { FoundSecrets, SecretChoice } from './secrets.ts'
 
 interface ReadmeEnd {
   readonly link: string | null
-  readonly found: readonly FoundSecret[]
+  readonly found: Pick<FoundSecrets, 'inValues'>
   readonly choice: SecretChoice
-  /** Whether the bundle contains `RUNBOOK.md`. */
-  readonly hasRunbook: boolean
 }
 
 export const secretSentences: Readonly<Record<SecretChoice, () => string>> = {
   hidden: () => t`Detected secrets were left out. Replace every ${secretPlaceholder} before you install.`,
   apart: () =>
-    t`Detected secrets are in separate files. For tools that cannot read those, replace every ${secretPlaceholder} before you install.`,
+    t`Files with secrets are in the folders ${privateFolder}, which Git ignores. Apply the Kubernetes objects in them yourself, before the other files.`,
   included: () =>
     t`These files contain secrets in plain text. Keep them out of version control, or encrypt them.`,
 }
@@ -24,8 +22,8 @@ export const secretSentences: Readonly<Record<SecretChoice, () => string>> = {
 const code = (text: string): string => `\`${text.replaceAll(/[`\s]+/g, ' ')}\``
 
 function secretsText({ found, choice }: ReadmeEnd): string {
-  if (found.length === 0) return ''
-  const places = found.map(({ place, reason }) => `- ${code(place)} (${reason})\n`).join('')
+  if (found.inValues.length === 0) return ''
+  const places = found.inValues.map(({ path }) => `- ${code(formatPath(path))}\n`).join('')
   return `\n${t`## Secrets`}\n\n${secretSentences[choice]()}\n\n${places}`
 }
 
@@ -34,16 +32,19 @@ const linkText = ({ link }: ReadmeEnd): string =>
     ? ''
     : `\n${t`## Edit this configuration`}\n\n${t`[Open this configuration in the wizard](${link})`}\n`
 
-const runbookText = ({ hasRunbook }: ReadmeEnd): string =>
-  hasRunbook
-    ? `\n${t`## Runbook`}\n\n${t`RUNBOOK.md explains how to install, verify, back up and upgrade, with the names from this configuration.`}\n`
-    : ''
-
-/** Adds notes about the runbook, secrets and the share link to the README of a bundle. Other files are returned unchanged. */
+/** Adds notes about secrets and the share link to the README of a bundle. Other files are returned unchanged. */
 export function finishReadme(file: TargetFile, end: ReadmeEnd): TargetFile {
   if (file.language !== 'markdown') return file
-  const rest = runbookText(end) + secretsText(end) + linkText(end)
+  const rest = secretsText(end) + linkText(end)
   return rest === '' ? file : { ...file, text: file.text + rest }
+}
+
+/** For a running virtual cluster, whose existing main file must not lose its other content. */
+export function withWarning(files: readonly TargetFile[]): readonly TargetFile[] {
+  const [main, ...others] = files
+  if (!main || main.name === 'values.yaml') return files
+  const warning = t`If you already have this file, copy only the version and values: yours may contain more.`
+  return [{ ...main, text: `# ${warning}\n${main.text}` }, ...others]
 }
 
 /**
@@ -55,7 +56,7 @@ const mark = '\ufeff'
 
 /** Adds the link as a comment at the top, or replaces an earlier one. Formats in which comments would be visible are left unchanged. */
 export function withLink(file: TargetFile, link: string | null): TargetFile {
-  if (link === null || file.language === 'markdown') return file
+  if (link === null || file.language === 'markdown' || file.language === 'text') return file
   const start = file.text.startsWith(mark) ? mark : ''
   const end = file.text.includes('\r\n') ? '\r\n' : '\n'
   const body = file.text.slice(start.length).replace(earlier, '')

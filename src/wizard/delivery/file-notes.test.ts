@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import type { TargetFile } from '../../core/exchange/targets/targets.ts'
-import { page } from '../../i18n/de/index.ts'
+import { page, rest } from '../../i18n/de/index.ts'
 import { setLanguage } from '../../i18n/index.ts'
 import { finishReadme, withLink } from './file-notes.ts'
 
@@ -13,7 +13,7 @@ const file = (text: string, language: TargetFile['language'] = 'yaml'): TargetFi
 const linked = (text: string): string => withLink(file(text), link).text
 
 const english = { id: 'en', translations: {} } as const
-const german = { id: 'de', translations: page } as const
+const german = { id: 'de', translations: { ...page, ...(await rest()) } } as const
 afterEach(() => setLanguage(english))
 
 test.each(['yaml', 'hcl', 'shell'] as const)(
@@ -59,32 +59,11 @@ test('keeps a leading byte order mark and the line endings', () =>
   expect(linked('\ufeffa: 1\r\n')).toMatch(/^\ufeff# .*\r\n# .*\r\na: 1\r\n$/))
 
 const readme = { name: 'README.md', text: '# Virtual cluster\n', language: 'markdown' } as const
-const found = [{ place: 'a["`b`"].password', reason: 'name says secret', isValue: true }]
 
-test('explains placeholders and how to edit the configuration', () => {
-  const { text } = finishReadme(readme, {
-    link: 'https://wizard.example/#2.a',
-    found,
-    choice: 'hidden',
-    hasRunbook: false,
-  })
+test('the README names the secrets as text, and has the link', () => {
+  const found = { inValues: [{ path: ['a', '`b`', 'password'], reason: 'name says secret' }] } as const
+  const { text } = finishReadme(readme, { link, found, choice: 'hidden' })
   expect(text).toContain('REPLACE-ME')
-  expect(text).toContain('- `a[" b "].password` (name says secret)\n')
-  expect(text).toContain('(https://wizard.example/#2.a)')
-})
-
-test('warns about secrets in plain text', () =>
-  expect(finishReadme(readme, { link: null, found, choice: 'included', hasRunbook: false }).text).toMatch(
-    /plain text/,
-  ))
-
-test('mentions the runbook', () => {
-  const { text } = finishReadme(readme, { link: null, found: [], choice: 'hidden', hasRunbook: true })
-  expect(text).toContain('RUNBOOK.md')
-})
-
-test('leaves the README and other files unchanged without secrets and link', () => {
-  expect(finishReadme(readme, { link: null, found: [], choice: 'hidden', hasRunbook: false })).toBe(readme)
-  const other = { name: 'a.yaml', text: 'a: 1\n', language: 'yaml' } as const
-  expect(finishReadme(other, { link: 'x', found, choice: 'hidden', hasRunbook: false })).toBe(other)
+  expect(text).toMatch(/^- `a[^`]+password`$/m)
+  expect(text).toContain(`(${link})`)
 })

@@ -1,0 +1,57 @@
+import { create } from 'zustand'
+import { shallow } from 'zustand/shallow'
+import { type Config, defaultConfig, encodeAddress } from '../../core/index.ts'
+import { deliver, type Delivery } from '../../wizard/delivery/deliver.ts'
+import type { BoundChart, DeliveryRequest, Parcel } from '../../wizard/delivery/request.ts'
+import { hasOwnFile, type OwnFiles, ownFiles } from '../../wizard/delivery/own-file.ts'
+import type { SecretChoice } from '../../wizard/delivery/secrets.ts'
+import { tryAction } from '../base/state/dispatch.ts'
+import { shownCluster } from '../base/state/shown-cluster.ts'
+import { current, useWizard, viewAt } from '../base/state/store.ts'
+import { exportChoices, useChoices } from './choices.ts'
+
+/** The choices about secrets of this visit, which are never saved. */
+export const useSecretAnswers = create<DeliveryRequest['answers']>()(() => ({}))
+
+export const chooseSecrets = ({ question }: Delivery, choice: SecretChoice): void =>
+  useSecretAnswers.setState({ [question]: choice })
+
+/** The link for files. Nobody sees what it contains, so it names the settings with free text and leaves them out. Null if it is too long. */
+function shareLink(config: Config): string | null {
+  const fragment = encodeAddress(config, defaultConfig)
+  return fragment !== null ? `${location.origin}${location.pathname}#${fragment}` : null
+}
+
+const chart: BoundChart = { derive: viewAt, perform: (config, action) => tryAction(action, config) }
+
+export interface PageDelivery extends Delivery {
+  readonly request: DeliveryRequest
+  /** Takes the place of `files` if the user opened the file of a tool. */
+  readonly own: Promise<OwnFiles> | null
+}
+
+/** The step, its foot and the tab show the same delivery. */
+const latest = new Map<Parcel, PageDelivery>()
+
+/** The result of `deliver` for the present state of the page. */
+export function currentDelivery(parcel: Parcel): PageDelivery {
+  const { config, catalog, view } =
+    parcel === 'tool' ? current() : shownCluster(parcel === 'text' ? 'all' : 'first')
+  const { isLinked, ...options } = exportChoices()
+  const link = isLinked ? shareLink(current().config) : null
+  const request = { ...options, config, catalog, view, parcel, link, answers: useSecretAnswers.getState() }
+  const known = latest.get(parcel)
+  if (known && shallow(known.request, request)) return known
+  const delivery = deliver(request, chart)
+  const next = { ...delivery, request, own: hasOwnFile(request) ? ownFiles(request, delivery, chart) : null }
+  latest.set(parcel, next)
+  return next
+}
+
+/** The same, as a hook. */
+export function useDelivery(parcel: Parcel): PageDelivery {
+  useWizard((state) => state)
+  useChoices()
+  useSecretAnswers()
+  return currentDelivery(parcel)
+}

@@ -1,0 +1,8 @@
+import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import { download } from '../../ui/CopyButton.tsx'
+
+/** Saves files as a zip. The zip library is loaded on first use. */
+export async function saveZip(name: string, files: readonly TargetFile[]): Promise<void> {
+  const { zipFiles } = await import('./zip-files.ts')
+  download(name, zipFiles(files), 'application/zip')
+}

@@ -1,0 +1,25 @@
+import { apply, type Config, type Fleet, toolFor } from '../../core/index.ts'
+import { acted, charts, viewOf } from '../actions/wander.fixture.ts'
+import { deliver, type Delivery } from './deliver.ts'
+import type { Parcel } from './request.ts'
+import type { SecretChoice } from './secrets.ts'
+
+interface Wanted {
+  readonly fleet?: Fleet
+  readonly choice?: SecretChoice | undefined
+  readonly parcel?: Parcel
+}
+
+/** What the page offers; without a choice, its default. */
+export function delivered(
+  form: Config,
+  target: string,
+  { fleet, choice, parcel = 'tool' }: Wanted = {},
+): Delivery {
+  const config = apply(form, { cluster: { tool: toolFor(target), fleet } })
+  const options = { parcel, target, shell: 'posix', ociChart: '', link: null, answers: {} } as const
+  const request = { ...options, config, catalog: charts.catalogOf(config.chart), view: viewOf(config) }
+  const chart = { derive: viewOf, perform: acted }
+  const usual = deliver(request, chart)
+  return choice ? deliver({ ...request, answers: { [usual.question]: choice } }, chart) : usual
+}

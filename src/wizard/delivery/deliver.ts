@@ -1,0 +1,101 @@
+import { secretPlaceholder } from '../../core/exchange/share/index.ts'
+import {
+  bundle,
+  fillInStep,
+  type InstallStep,
+  secretsStep,
+  type TargetFile,
+  targetFiles,
+  type TargetInput,
+} from '../../core/exchange/targets/targets.ts'
+import { fleetOf } from '../../core/index.ts'
+import { finishReadme, withLink } from './file-notes.ts'
+import { fleetGuide, type InstallGuide, noGuide, singleGuide } from './guides.ts'
+import type { BoundChart, DeliveryRequest } from './request.ts'
+import { findSecrets, type FoundSecrets, isForGit, type SecretChoice, secretChoices } from './secrets.ts'
+
+export interface Delivery extends InstallGuide {
+  readonly found: FoundSecrets
+  /** Empty without secrets. */
+  readonly choices: readonly SecretChoice[]
+  readonly choice: SecretChoice
+  /** Changes with the places of the secrets and with the default: including a password for Docker is no consent to commit it. */
+  readonly question: string
+}
+
+/** Decides everything that leaves the page. The tabs, Install, the dialog and the zip only show the result. */
+export function deliver(request: DeliveryRequest, chart: BoundChart): Delivery {
+  const { config, view, target, parcel, answers } = request
+  const found = findSecrets(config, view)
+  const isInvalid = parcel === 'text' && config.invalidText !== null
+  const choices = secretChoices(config, target, isInvalid ? { ...found, inValues: [] } : found)
+  const question = JSON.stringify([choices[0], found.inValues.map(({ path }) => path)])
+  const choice = choices.find((offered) => offered === answers[question]) ?? choices[0] ?? 'included'
+  const decision = { found, choices, choice, question }
+  const input = inputFor(request, decision, chart)
+  return { ...decision, ...contents(request, input, decision, chart) }
+}
+
+type Decision = Pick<Delivery, 'found' | 'choices' | 'choice'>
+
+/** The values with the choice applied. */
+function inputFor(
+  request: DeliveryRequest,
+  { found, choices, choice }: Decision,
+  chart: BoundChart,
+): TargetInput {
+  const { config, catalog, view, parcel, target, ociChart } = request
+  const input = { config, catalog, view, secrets: null, options: { ociChart: ociChart || null } }
+  if (choice === 'included') return input
+  const secrets = { omitted: found.inValues }
+  // The real values, with the comments of the redacted file.
+  if (choice === 'apart')
+    return { ...input, secrets, view: chart.derive({ ...config, text: found.redacted.text }) }
+  // Placeholders are in private files too, or filling them in would commit the secrets.
+  const isApart = parcel === 'tool' && isForGit(config, target) && choices.includes('apart')
+  return {
+    ...input,
+    config: found.redacted,
+    view: chart.derive(found.redacted),
+    secrets: isApart ? secrets : null,
+  }
+}
+
+function contents(
+  request: DeliveryRequest,
+  input: TargetInput,
+  decision: Decision,
+  chart: BoundChart,
+): InstallGuide {
+  const { config, parcel, target, shell, link } = request
+  const { found, choice } = decision
+  const { invalidText } = input.config
+  if (parcel === 'text' && invalidText !== null)
+    return onlyFiles([{ name: 'values.yaml', text: invalidText, language: 'yaml' }])
+  if (parcel === 'everything')
+    return onlyFiles(bundle(input).map((file) => finishReadme(withLink(file, link), { link, found, choice })))
+  if (parcel !== 'tool') {
+    const result = targetFiles(parcel === 'text' ? 'values' : 'manifests', input)
+    return result.ok ? onlyFiles(result.files) : noGuide(result.message)
+  }
+  const fleet = fleetOf(config.cluster)
+  const hasSecrets = found.inValues.length > 0 || (found.isInText && choice === 'included')
+  const guide = fleet ? fleetGuide(fleet, request, input, chart) : singleGuide(request, input, hasSecrets)
+  const installation = { target, shell, kind: fleet?.kind ?? 'one', files: guide.files }
+  const isLeftOut = choice === 'hidden' && found.inValues.length > 0
+  const added = [
+    ...(isLeftOut ? fillInStep(installation, secretPlaceholder) : []),
+    ...secretsStep(installation),
+  ]
+  return { ...guide, steps: beforeFilesAreRead(guide.steps, added) }
+}
+
+const onlyFiles = (files: readonly TargetFile[]): InstallGuide => ({ ...noGuide(null), files })
+
+function beforeFilesAreRead(
+  steps: readonly InstallStep[],
+  added: readonly InstallStep[],
+): readonly InstallStep[] {
+  const first = steps.findIndex(({ readsFiles }) => readsFiles)
+  return steps.toSpliced(Math.max(first, 0), 0, ...added)
+}

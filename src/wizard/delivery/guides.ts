@@ -1,0 +1,105 @@
+import { fleetSteps, probe, withProbe, writeFleet } from '../../core/exchange/fleet/index.ts'
+import {
+  deployIntoStep,
+  giveValues,
+  type InstallStep,
+  installSteps,
+  isPrivate,
+  privateFolder,
+  type TargetFile,
+  targetFiles,
+  type TargetInput,
+  targetValues,
+} from '../../core/exchange/targets/targets.ts'
+import type { Fleet } from '../../core/index.ts'
+import { setUps } from '../set-ups/index.ts'
+import type { BoundChart, DeliveryRequest } from './request.ts'
+import { withLink, withWarning } from './file-notes.ts'
+
+/** Files, and how to install them. */
+export interface InstallGuide {
+  /** The main file first. */
+  readonly files: readonly TargetFile[]
+  readonly steps: readonly InstallStep[]
+  readonly notes: readonly string[]
+  /** Why the command does not contain the values. */
+  readonly inFile: 'secret' | 'unsuitable' | null
+  /** Why there are no files. */
+  readonly problem: string | null
+}
+
+export const noGuide = (problem: string | null): InstallGuide => ({
+  files: [],
+  steps: [],
+  notes: [],
+  inFile: null,
+  problem,
+})
+
+/** Several virtual clusters, or one for each pull request. */
+export function fleetGuide(
+  fleet: Fleet,
+  { target, shell }: DeliveryRequest,
+  { config, catalog, view, secrets }: TargetInput,
+  chart: BoundChart,
+): InstallGuide {
+  const renamed = chart.perform(config, { type: 'edit', patch: { release: probe } })
+  const output = writeFleet(target, {
+    fleet,
+    config,
+    catalog,
+    text: view.valuesYaml,
+    probed: chart.derive(renamed).minimal,
+    secretPaths: secrets?.omitted.map(({ path }) => path) ?? [],
+  })
+  if (typeof output === 'string') return noGuide(output)
+  const member = { ...renamed, overrides: withProbe(renamed.overrides) }
+  const wanted = {
+    ...chart.derive(member),
+    config: member,
+    chart: catalog,
+    files: ['values.yaml'],
+    hasSecrets: false,
+    setUps,
+    // Terraform rejects a name that is in use.
+    isOneOfSeveral: fleet.kind === 'several' && target !== 'terraform',
+  }
+  // The steps around the installation are the same for all tools, except for the last.
+  const around = [...installSteps('helm', wanted, shell), ...deployIntoStep(target, wanted, shell)]
+  return { ...noGuide(null), ...output, steps: fleetSteps(fleet, output, around, shell) }
+}
+
+/** One virtual cluster. If it is running, its plan has the steps. */
+export function singleGuide(
+  { config, catalog, view, target, shell, link }: DeliveryRequest,
+  input: TargetInput,
+  hasSecrets: boolean,
+): InstallGuide {
+  const result = targetFiles(target, input)
+  if (!result.ok) return noGuide(result.message)
+  const files = result.files
+    .filter(({ language }) => language !== 'shell')
+    .map((file) => withLink(file, link))
+  const guide = { ...noGuide(null), files, notes: result.notes }
+  if (config.cluster.previous) return { ...guide, files: withWarning(files) }
+  const reader = target === 'standalone' ? 'helm' : target === 'helm' || target === 'vcluster' ? target : null
+  const delivery = reader && giveValues(reader, targetValues(input), hasSecrets)
+  const isSplit = input.secrets !== null && files.some(({ name }) => !isPrivate(name))
+  const wanted = {
+    ...view,
+    config,
+    chart: catalog,
+    files: namesToInstall(target, files),
+    hasSecrets: hasSecrets && !isSplit,
+    setUps,
+    ...(delivery && { delivery }),
+  }
+  return { ...guide, steps: installSteps(target, wanted, shell), inFile: delivery?.inFile ?? null }
+}
+
+/** The files as the commands name them after `secretsStep`, which applies the Secrets of Flux, or enters the folder that has all files. */
+function namesToInstall(target: string, files: readonly TargetFile[]): readonly string[] {
+  const names = files.filter(({ language }) => language !== 'text').map(({ name }) => name)
+  if (names.every(isPrivate)) return names.map((name) => name.replace(`${privateFolder}/`, ''))
+  return target === 'flux' ? names.filter((name) => !isPrivate(name)) : names
+}

@@ -1,0 +1,32 @@
+import type { Shell } from '../../core/exchange/targets/targets.ts'
+import type { Catalog, Config, View } from '../../core/index.ts'
+import type { Action } from '../actions/action.ts'
+import type { SecretChoice } from './secrets.ts'
+
+/**
+ * `tool`: the files and steps for the selected tool. `text`: the values file of the editor, valid or not. `manifests`: all objects in one
+ * file. `everything`: the files for all tools.
+ */
+export type Parcel = 'tool' | 'text' | 'manifests' | 'everything'
+
+/** What the user asks for. The config has the number of virtual clusters. */
+export interface DeliveryRequest {
+  readonly config: Config
+  readonly catalog: Catalog
+  readonly view: View
+  readonly parcel: Parcel
+  readonly target: string
+  readonly shell: Shell
+  /** The chart's address in an OCI registry, for Flux; empty for the public repository. */
+  readonly ociChart: string
+  /** Becomes a comment in the files. */
+  readonly link: string | null
+  /** The user's choices about secrets, by `Delivery.question`. */
+  readonly answers: Readonly<Record<string, SecretChoice>>
+}
+
+/** `derive` and `perform`, bound to the loaded chart. */
+export interface BoundChart {
+  readonly derive: (config: Config) => View
+  readonly perform: (config: Config, action: Action) => Config
+}

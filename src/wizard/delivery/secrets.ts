@@ -1,0 +1,58 @@
+import { type Omission, redact, redactConfig } from '../../core/exchange/share/index.ts'
+import {
+  type Config,
+  deploymentModeOf,
+  equals,
+  fleetOf,
+  get,
+  reviseText,
+  type View,
+} from '../../core/index.ts'
+
+/** `apart`: in files that Git ignores. `hidden`: replaced by placeholders. `included`: left in place. */
+export type SecretChoice = 'apart' | 'hidden' | 'included'
+
+/** The secrets of a config. */
+export interface FoundSecrets {
+  readonly inValues: readonly Omission[]
+  /** Whether a comment has one, or the editor's text while it is not valid. */
+  readonly isInText: boolean
+  /** The config with placeholders. */
+  readonly redacted: Config
+}
+
+export function findSecrets(config: Config, view: Pick<View, 'minimal' | 'valuesYaml'>): FoundSecrets {
+  const redacted = redactConfig({ ...config, text: view.valuesYaml }).config
+  // Both texts then have the same values, so only their comments can differ.
+  const [before, after] = [view.valuesYaml, redacted.text].map((text) =>
+    reviseText(text, redacted.overrides, {}),
+  )
+  return {
+    inValues: redact(view.minimal, config.notSecret).omitted,
+    isInText: before !== after || redacted.invalidText !== config.invalidText,
+    redacted,
+  }
+}
+
+/** Whether the steps commit the files of a target. */
+export const isForGit = (config: Config, target: string): boolean =>
+  fleetOf(config.cluster) !== null || ['argocd', 'flux', 'terraform'].includes(target)
+
+/** These have the values in base64, where nobody can replace a placeholder. */
+const renderedTargets = ['manifests', 'manifest-files', 'kustomize']
+
+/** The choices that lead to a working installation, the default first; none without secrets. */
+export function secretChoices(config: Config, target: string, found: FoundSecrets): readonly SecretChoice[] {
+  const { previous } = config.cluster
+  if (found.inValues.length === 0) return found.isInText ? ['hidden', 'included'] : []
+  // The user's own file keeps the secrets that it has, but a new one must not reach Git unasked.
+  if (previous?.file !== undefined && isForGit(config, target)) {
+    const hasNew = found.inValues.some(
+      ({ path }) => !equals(get(config.overrides, path), get(previous.values, path)),
+    )
+    return hasNew ? ['hidden', 'included'] : ['included', 'hidden']
+  }
+  // The commands of a plan, Standalone and Docker read a single file, which no step commits.
+  if (deploymentModeOf(config) || (previous && !isForGit(config, target))) return ['included', 'hidden']
+  return renderedTargets.includes(target) ? ['apart', 'included'] : ['apart', 'hidden', 'included']
+}
