@@ -94,6 +94,12 @@ export const defects = {
     fixedIn: ['0.25.2'],
     source: 'pull request 2945',
   },
+  // A restart renews nothing, so the certificates expire after a year unless `vcluster certs rotate` runs.
+  'certificates-not-renewed': {
+    since: '0.26.0',
+    fixedIn: ['0.31.3', '0.32.2', '0.33.0'],
+    source: 'pkg/certs/ensure.go@v0.32.1',
+  },
   'service-type-change': { fixedIn: ['0.28.0'], source: 'commit 7d2bcf18d' },
   'netpol-api-blocked': { since: '0.31.0', fixedIn: ['0.33.2'], source: 'pull request 3765' },
   'numeric-name': { fixedIn: ['0.33.0'], source: 'pull request 3592' },
