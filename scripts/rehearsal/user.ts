@@ -17,6 +17,8 @@ export async function followBlocks(
   let backup: string | undefined
   let failure: string | undefined
   for (const block of blocks) {
+    // No workloads run here, so there is no volume to reuse or release.
+    if (block.includes("VOLUME='VOLUME'")) continue
     const name = chosenBackup ?? backup ?? 'NAME'
     const member = block.includes("MEMBER='POD'") ? newestMember(terminal.lastOutput()) : 'POD'
     const filled = block

@@ -192,7 +192,10 @@ describe('in a shell', () => {
     )
     // Before 0.30, and the Docker driver, which restores into a second cluster.
     expect(
-      unverified.filter((lines) => !/^vcluster restore \S+ NAME --namespace=\S+$/.test(lines.join('\n'))),
+      unverified.filter(
+        (lines) =>
+          lines.some(isVerifying) || !/^vcluster restore \S+ NAME --namespace=\S+$/m.test(lines.join('\n')),
+      ),
     ).toEqual([])
   })
 
@@ -214,10 +217,15 @@ describe('in a shell', () => {
     expect(results.at(-1)?.map(lineOf)).toEqual(['helm version'])
     const wentOn = trials.flatMap(({ line, text }, index) => {
       const lines = (results[index] ?? []).map(lineOf)
-      const cleanUp = /^ *trap '(kubectl \w+)/m.exec(text)?.[1] ?? 'rm -rf'
+      const cleanUp = /^ *trap '[^']*/m.exec(text)?.[0].match(/kubectl \w+/g) ?? ['rm -rf']
       const later = lines.slice(lines.findIndex((one) => one.startsWith(line)) + 1)
       return later
-        .filter((one) => isChanging(one) && !one.startsWith(cleanUp) && !one.startsWith('rm -rf ./work.'))
+        .filter(
+          (one) =>
+            isChanging(one) &&
+            !cleanUp.some((verb) => one.startsWith(verb)) &&
+            !one.startsWith('rm -rf ./work.'),
+        )
         .map((one) => `${line} -> ${one}`)
     })
     expect(wentOn).toEqual([])

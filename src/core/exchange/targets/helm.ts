@@ -94,7 +94,6 @@ export const vclusterCli: Target = {
       notes: [
         ...releaseNotes(input),
         t`Use CLI version ${catalog.minor}, because the CLI checks the values against the settings of its own version.`,
-        t`The CLI switches your kubeconfig to the new virtual cluster; use --connect=false to keep it unchanged.`,
         t`The CLI adds its own values, such as a NodePort Service on a local cluster. If it is logged in to a platform, it adds the virtual cluster there (prevent this with --add=false).`,
       ],
     }

@@ -244,7 +244,12 @@ function seeStep(target: string, wanted: WantedInstallation, shell: Shell): Inst
 
 const connectStep = ({ config }: WantedInstallation, shell: Shell): InstallStep =>
   plainStep(
-    { id: 'connect', title: t`Connect`, result: t`kubectl then uses the virtual cluster` },
+    {
+      id: 'connect',
+      title: t`Connect`,
+      result: t`kubectl then uses the virtual cluster`,
+      note: t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`,
+    },
     [connectCommand(config).text],
     shell,
   )

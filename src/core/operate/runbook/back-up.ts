@@ -3,13 +3,14 @@ import { type BackupMethod, backupMethodOf } from '../../cluster/topology/backup
 import { recordNamespace, toolOf } from '../../exchange/targets/tools.ts'
 import { procedure } from '../../text/shell/compose.ts'
 import { withPause, ownedInstallerOf } from './installers.ts'
-import { flagAt, type RunbookFacts } from './runbook-context.ts'
+import { flagAt, type RunbookFacts, runtimeNames } from './runbook-context.ts'
 import { checkScheduledBackups, fetchScheduledBackup } from './stores/backup-job.ts'
 import { databaseProcedures } from './stores/database.ts'
 import { etcdProcedures } from './stores/etcd.ts'
 import { type BackupProcedures, saveBeside } from './stores/procedure.ts'
 import { snapshotProcedures } from './stores/snapshots.ts'
 import { volumeProcedures } from './stores/volumes.ts'
+import { reuseOrReleaseVolumes } from './stores/workload-volumes.ts'
 import { callsIn, helmForRelease, type RunbookBlock, type SectionWriter, write } from './write.ts'
 
 /**
@@ -71,6 +72,13 @@ export function backUpData(facts: RunbookFacts): readonly RunbookBlock[] {
         ]
       : []),
     write.text(t`Volumes of workloads are not part of this backup.`),
+    ...(facts.distro === 'k8s'
+      ? [
+          write.text(
+            t`Also keep a private copy of the Secret ${runtimeNames(facts).certificates}. If it is lost with the namespace, existing kubeconfigs and tokens stop working.`,
+          ),
+        ]
+      : []),
   ]
 }
 
@@ -86,15 +94,12 @@ export function restoreData(facts: RunbookFacts): readonly RunbookBlock[] {
         t`Private nodes are part of the data. Delete those that no longer exist with kubectl delete node. To rejoin those that were added later, end the join command with: sh -s -- --force-join`,
       ),
     ]
-  // Measured with vCluster 0.36.1: the syncer deletes what the store lacks, and bound claims never get another volume.
   return [
     write.warning(
-      t`Volume claims of workloads that were created after the backup will be deleted. To keep their data, set the reclaim policy of their volumes to Retain first.`,
+      t`Volume claims of workloads that are not in the backup will be deleted. To keep their data, the restore first sets their volumes to Retain, which needs permission to read and patch PersistentVolumes.`,
     ),
     ...blocks,
-    write.text(
-      t`If the control plane ever started with an empty store, recreate the claims of workloads, and pods without a controller.`,
-    ),
+    ...reuseOrReleaseVolumes(facts),
   ]
 }
 

@@ -24,6 +24,11 @@ function findLeader(facts: RunbookFacts): readonly Command[] {
   ]
 }
 
+export const deleteLeader = (facts: RunbookFacts): readonly Command[] => [
+  ...findLeader(facts),
+  kubectl(facts, 'delete', expanded('pod/$leader')),
+]
+
 function controlPlaneBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
   const { controlPlane, topology } = facts
   const { replicas, kind } = controlPlane
@@ -35,7 +40,7 @@ function controlPlaneBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
       t`The control plane survives the loss of ${survives} of ${replicas} replicas. During the test, watch its API from a second terminal: run kubectl get --raw=/readyz repeatedly with the kubeconfig of the virtual cluster.`,
     ),
     write.command(
-      [...findLeader(facts), kubectl(facts, 'delete', expanded('pod/$leader'))],
+      deleteLeader(facts),
       kind === 'StatefulSet'
         ? t`The API keeps responding through the other replicas. Within about ${seconds} seconds, a replica becomes leader. The pod comes back with the same name and may reclaim the Lease before that.`
         : t`The API keeps responding through the other replicas. Within about ${seconds} seconds, a replica becomes leader.`,

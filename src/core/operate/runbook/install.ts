@@ -130,7 +130,11 @@ export const connect: SectionWriter = (facts) => {
     title: t`Connect`,
     blocks: [
       write.command(
-        [connectCommand(facts.config), command('kubectl get', 'namespaces')],
+        connectCommand(facts.config),
+        t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`,
+      ),
+      write.command(
+        command('kubectl get', 'namespaces'),
         t`The namespaces of the virtual cluster. kubectl now uses the virtual cluster; vcluster disconnect switches back. All other commands in this runbook are for the host cluster.`,
       ),
       ...dnsCheck(facts),

@@ -1,4 +1,6 @@
 import { t } from '../../../i18n/index.ts'
+import { hasDefect } from '../../chart/facts/defects.ts'
+import { volumeOf } from '../../cluster/topology/workloads.ts'
 import { effectSummary } from '../../cluster/changes/effect.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
 import { storeName } from '../../cluster/topology/stores.ts'
@@ -7,6 +9,7 @@ import type { Json, Path } from '../../text/json.ts'
 import { command, type Command, expanded } from '../../text/shell/command.ts'
 import { fillIn } from '../../text/shell/compose.ts'
 import { formatPath, get } from '../../text/values/tree.ts'
+import { deleteLeader } from './fail-over.ts'
 import { type RunbookFacts, flagAt } from './runbook-context.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
 
@@ -98,6 +101,38 @@ const renewsSince: Readonly<Record<number, number>> = { 31: 3, 32: 2, 33: 2 }
 const renewsCertificates = ({ minor, catalog }: RunbookFacts): boolean =>
   minor >= 34 || Number(catalog.chartVersion.split('.')[2]?.split('-')[0]) >= (renewsSince[minor] ?? Infinity)
 
+const isRenewedAtStart = ({ catalog }: RunbookFacts): boolean =>
+  !hasDefect(catalog.chartVersion, 'certificates-not-renewed')
+
+function validity(facts: RunbookFacts): string {
+  if (renewsCertificates(facts))
+    return t`The certificates of the control plane are valid for one year. It renews them automatically while it runs.`
+  return isRenewedAtStart(facts)
+    ? t`The certificates of the control plane are valid for one year and renewed only when its pod starts. Restart it before they expire, or the API rejects all clients.`
+    : t`The certificates of the control plane are valid for one year, and a restart of this version does not renew them. Rotate them before they expire, or the API rejects all clients.`
+}
+
+/** The effects of a rotation were measured with 0.36.1. */
+function renewal(facts: RunbookFacts): RunbookBlock {
+  const { etcd, data, minor, controlPlane } = facts
+  const storage = data ?? (etcd && volumeOf(etcd, 'data'))
+  if (storage?.kind === 'emptyDir')
+    return write.warning(
+      t`The data is in an emptyDir: a restart or a rotation of the certificates deletes all workloads and their volume claims.`,
+    )
+  if (minor >= 27)
+    return write.command(
+      certs(facts, 'rotate'),
+      t`All pods of the control plane and its etcd restart together, so the API is briefly unavailable. Existing kubeconfigs work until their own certificate expires.`,
+    )
+  return isRenewedAtStart(facts)
+    ? write.command(
+        kubectl(facts, 'rollout restart', controlPlane.ref),
+        t`Certificates close to expiry are renewed when the control plane starts.`,
+      )
+    : write.warning(t`Upgrade first: rotating certificates needs vCluster 0.27 or later.`)
+}
+
 /**
  * How to check and renew the certificates of the control plane. Sources: loft-sh/vcluster cmd/vclusterctl/cmd/certs since 0.27,
  * pkg/certs/watcher.go.
@@ -106,25 +141,11 @@ export const certificates: SectionWriter = (facts) => ({
   id: 'certificates',
   title: t`Certificates`,
   blocks: [
-    write.text(
-      renewsCertificates(facts)
-        ? t`The certificates of the control plane are valid for one year. It renews them automatically while it runs.`
-        : t`The certificates of the control plane are valid for one year and renewed only when its pod starts. Restart it before they expire, or the API rejects all clients.`,
-    ),
+    write.text(validity(facts)),
     ...(facts.minor >= 27
-      ? [
-          write.command(certs(facts, 'check'), t`Each certificate with its expiry date.`),
-          write.command(
-            certs(facts, 'rotate'),
-            t`The control plane restarts with new certificates. Kubeconfigs with client certificates must be fetched again.`,
-          ),
-        ]
-      : [
-          write.command(
-            kubectl(facts, 'rollout restart', facts.controlPlane.ref),
-            t`Certificates close to expiry are renewed when the control plane starts.`,
-          ),
-        ]),
+      ? [write.command(certs(facts, 'check'), t`Each certificate with its expiry date.`)]
+      : []),
+    renewal(facts),
   ],
 })
 
@@ -149,9 +170,23 @@ const deadNode = (): readonly RunbookBlock[] => [
   ),
 ]
 
+/** Measured with 0.36.1, in 2 of 5 runs: its etcd client has no keepalive, so it waits until TCP gives up. */
+function hangingLeader(facts: RunbookFacts): readonly RunbookBlock[] {
+  const { etcd, controlPlane } = facts
+  if (!etcd || etcd.replicas < 3) return []
+  return [
+    write.lead(
+      t`The leader can hang on an etcd member of a dead node for about 16 minutes, and stay Ready. If the API responds but new pods do not reach the host cluster after 2 minutes, restart the leader:`,
+    ),
+    write.command(
+      controlPlane.replicas > 1 ? deleteLeader(facts) : kubectl(facts, 'rollout restart', controlPlane.ref),
+    ),
+  ]
+}
+
 /** Failures and their effects, with the same answers as in the diagram. */
-export const failures: SectionWriter = ({ config, view }) => {
-  const installation = installationOf(config, view)
+export const failures: SectionWriter = (facts) => {
+  const installation = installationOf(facts.config, facts.view)
   if (!installation) return null
   const rows = failureTable(installation)
   const titles = rows[0]?.answers.map(({ title }) => title) ?? []
@@ -170,6 +205,7 @@ export const failures: SectionWriter = ({ config, view }) => {
       ...(installation.workloads.some(({ isStateful }) => isStateful) || !installation.hasOwnNodes
         ? deadNode()
         : []),
+      ...hangingLeader(facts),
     ],
   }
 }

@@ -45,6 +45,9 @@ const cases: readonly (readonly [name: string, chart: string, patch: Patch])[] =
 /** Resource types that the chart only refers to. */
 const referred = ['storageclass', 'secret', 'pvc']
 
+/** Labels that the control plane or a restore sets. */
+const runtimeLabel = /^(?:k8s-app|vcluster.loft.sh\/managed-by|vcluster-wizard\/kept-for)=/
+
 /** References in a kubectl call to objects that do not exist. */
 function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>): readonly string[] {
   const known = knownNames(input)
@@ -72,7 +75,7 @@ function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>
     ...(namespace === undefined || [input.config.release.namespace, 'kube-system'].includes(namespace)
       ? []
       : [namespace]),
-    ...selector.filter((label) => !known.labels.has(label) && !label.startsWith('k8s-app=')),
+    ...selector.filter((label) => !known.labels.has(label) && !runtimeLabel.test(label)),
     ...files.filter((file) => !known.folders.some((folder) => file.startsWith(`${folder}/`))),
   ]
 }

@@ -161,8 +161,18 @@ const certificates = async (chart: string): Promise<string> =>
 test('certificate commands depend on the version', async () => {
   expect(await certificates('0.36')).toContain('vcluster certs check my-vcluster')
   expect(await certificates('0.27')).toContain('vcluster certs rotate my-vcluster')
-  expect(await certificates('0.26')).toContain('rollout restart')
+  expect(await certificates('0.26')).toBe('')
+  expect(await certificates('0.25')).toContain('rollout restart')
+  expect(JSON.stringify(await blocksOf('certificates', '0.30'))).toContain('does not renew')
 })
+
+test.each(['SQLite in an emptyDir', 'deployed etcd without claims'])(
+  '%s gets no rotation, which would delete its data',
+  async (name) => {
+    const blocks = await blocksOf('certificates', '0.36', { overrides: of(name) })
+    expect(commandsIn(blocks)).toEqual([expect.stringContaining('certs check')])
+  },
+)
 
 test('an Ingress explains TLS passthrough', async () => {
   const ingress = { controlPlane: { ingress: { enabled: true, host: 'vc.example.com' } } }

@@ -11,13 +11,27 @@ import { kubectl, type SectionWriter, toolBlocks, write } from './write.ts'
 const inside = ({ config }: RunbookFacts, ...words: readonly string[]): Command =>
   connectCommand(config, inner('kubectl', ...words))
 
+/** Meets the Pod Security Standard "restricted", which the virtual cluster or the host cluster may enforce. */
+const securityContext = {
+  runAsNonRoot: true,
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  seccompProfile: { type: 'RuntimeDefault' },
+}
+
+const restrictedNginx = [
+  '--image=nginxinc/nginx-unprivileged',
+  '--override-type=strategic',
+  `--overrides=${JSON.stringify({ spec: { containers: [{ name: 'hello', securityContext }] } })}`,
+]
+
 /** A pod in the virtual cluster, and where it runs. */
 export const firstPod: SectionWriter = (facts) => ({
   id: 'first-pod',
   title: t`First pod`,
   blocks: [
     write.command(
-      [inside(facts, 'run', 'hello', '--image=nginx'), inside(facts, 'get', 'pods')],
+      [inside(facts, 'run', 'hello', ...restrictedNginx), inside(facts, 'get', 'pods')],
       t`The pod is Running within a minute. Your own manifests and Helm charts work in the same way.`,
     ),
     // Pods on private nodes are not synced.

@@ -16,8 +16,8 @@ import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
 import { hostlessInstallSteps } from '../../exchange/targets/hostless-install.ts'
 import { procedure, verbatim } from '../../text/shell/compose.ts'
 import type { RunbookInput } from './runbook-context.ts'
-import { chooseBackup, nameBackup, newBackup, printBackup } from './stores/procedure.ts'
-import { restoreSnapshot, type Snapshots, takeSnapshot } from './stores/snapshots.ts'
+import { chooseBackup, chosenBackup, nameBackup, newBackup, printBackup } from './stores/procedure.ts'
+import { isSnapshotCompleted, type Snapshots, takeSnapshot } from './stores/snapshots.ts'
 import { type RunbookBlock, type RunbookSection, toolBlocks, write } from './write.ts'
 
 /** A cluster without a host cluster, and its version. */
@@ -48,6 +48,7 @@ function install({ config, catalog, machines }: OnMachines): readonly RunbookSec
 const standaloneSnapshots = (name: string): Snapshots => ({
   name,
   hasStatus: true,
+  showFailure: verbatim(logCommand('standalone', name), 'nothing'),
   run: (verb, url) => command(`vcluster ${verb}`, ['--standalone'], url),
 })
 
@@ -86,6 +87,7 @@ export function restoreBlocks(cluster: OnMachines): readonly RunbookBlock[] {
         t`A second cluster with the state of the snapshot.`,
       ),
     ]
+  const snapshots = standaloneSnapshots(name)
   return [
     write.warning(t`A restore replaces everything that has changed since the snapshot.`),
     ...(machines.controlPlanes > 1
@@ -95,8 +97,12 @@ export function restoreBlocks(cluster: OnMachines): readonly RunbookBlock[] {
           ),
         ]
       : []),
-    ...restoreSnapshot(
-      standaloneSnapshots(name),
+    write.warning(
+      t`The service starts again even if the restore fails, perhaps with an empty store. Back up the volumes of workloads first.`,
+    ),
+    chooseBackup(),
+    write.command(
+      procedure(isSnapshotCompleted(snapshots, chosenBackup), snapshots.run('restore', chosenBackup)),
       t`It stops the service, restores and starts it. If DNS fails afterwards, restart the service once more.`,
     ),
   ]

@@ -58,18 +58,17 @@ export interface CommandPlace {
   readonly context?: string | undefined
 }
 
-/** A kubectl command in the namespace of the release. */
-export const kubectl = (
-  { config, context }: CommandPlace,
+/** A kubectl command for the host cluster, without a namespace. */
+export const clusterKubectl = (
+  { context }: CommandPlace,
   verb: string,
   ...parts: readonly CommandPart[]
 ): Command =>
-  command(
-    `kubectl ${verb}`,
-    ...parts,
-    ['--namespace', config.release.namespace],
-    ...(context === undefined ? [] : [['--context', context] as const]),
-  )
+  command(`kubectl ${verb}`, ...parts, ...(context === undefined ? [] : [['--context', context] as const]))
+
+/** A kubectl command in the namespace of the release. */
+export const kubectl = (place: CommandPlace, verb: string, ...parts: readonly CommandPart[]): Command =>
+  clusterKubectl(place, verb, ...parts, ['--namespace', place.config.release.namespace])
 
 /** A section of the runbook. Its ID is unique and stable. */
 export interface RunbookSection {

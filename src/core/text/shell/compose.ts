@@ -61,6 +61,10 @@ export const procedure = (...commands: readonly Command[]): Command =>
 export const forEach = (name: string, words: readonly string[], ...commands: readonly Command[]): Command =>
   shellCode`for ${name} in ${{ shell: words.map(shellQuote).join(' ') }}; do${indented(commands)}done`
 
+/** A loop over the words in a variable. zsh splits only the output of a command. */
+export const forEachWord = (name: string, list: string, ...commands: readonly Command[]): Command =>
+  shellCode`for ${name} in $(echo "$${list}"); do${indented(commands)}done`
+
 /** Repeats a command within a procedure until it succeeds, and fails after 10 minutes. */
 export const waitUntil = (condition: Command): Command =>
   commandLines(

@@ -45,7 +45,9 @@ function obstacle(...[config, view]: Given): string | null {
   if (deploymentModeOf(config)) return t`Scheduled snapshots need a host cluster.`
   if (before('0.26')(config, view)) return t`Scheduled snapshots need vCluster 0.26 or later.`
   const { licence } = config.cluster
-  return licence === 'none' || licence === 'free' ? t`Scheduled snapshots need a paid licence.` : null
+  return licence === 'none' || licence === 'free'
+    ? t`The scheduler of vCluster Platform needs a paid licence.`
+    : null
 }
 
 const advice: Readonly<Record<BackupMethod, () => string>> = {

@@ -103,13 +103,22 @@ test.each([
   ['0.34', ['snapshot create shop URL --driver=helm', 'snapshot get shop URL']],
 ])('a snapshot of %s uses the commands of that CLI', async (chart, expected) => {
   const url = 'oci://REGISTRY/REPOSITORY:shop-20270110-030000 --namespace=team'
-  expect((await callsOf({}, chart)).replaceAll(url, 'URL').match(/(?<=^vcluster ).*/gm)).toEqual(expected)
+  const calls = (await callsOf({}, chart)).replaceAll(url, 'URL').match(/(?<=^vcluster ).*/gm)
+  expect([...new Set(calls)]).toEqual(expected)
 })
 
-test('a snapshot that never completes is not announced', async () => {
+test('the name of a snapshot goes before the options of its address', async () => {
+  const [, take = ''] = (await chaptersOf({})).backUp.commands
+  const { out } = newMachine().run(take, { SNAPSHOTS: 's3://backups/a?region=eu&url=aHR0cA==' })
+  expect(out).toContain('Backup: s3://backups/a:shop-20270110-030000?region=eu&url=aHR0cA==\n')
+})
+
+test('a failed snapshot is not announced, and shows its reason at once', async () => {
   const { script } = (await chaptersOf({})).backUp
   expect(newMachine().run(script).out).toMatch(/Backup: oci.*\nValues:/)
-  expect(newMachine().run(script, { DATA: 'noise' })).toMatchObject({ ok: false, out: '' })
+  const { ok, out, calls } = newMachine().run(script, { DATA: 'noise' })
+  expect([ok, out]).toEqual([false, 'No snapshot found\n'])
+  expect(calls.at(-1)).toContain('reason=SnapshotRequestFailed')
 })
 
 test.each([

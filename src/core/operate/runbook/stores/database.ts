@@ -24,7 +24,7 @@ import {
   restoreByHand,
   runAgain,
   startWorkload,
-  stopWorkload,
+  stopForRestore,
   withWorkFolder,
   workFile,
 } from './procedure.ts'
@@ -137,7 +137,7 @@ export const databaseProcedures: BackupProcedures = {
     const { verify, load } = engines[database.engine]
     const commands = [
       ...verify(chosenBackup),
-      ...stopWorkload(facts, facts.controlPlane),
+      ...stopForRestore(facts),
       load(database),
       ...startWorkload(facts, facts.controlPlane),
     ]

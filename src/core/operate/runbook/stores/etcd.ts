@@ -36,6 +36,7 @@ import {
   restoreByHand,
   runAgain,
   startWorkload,
+  stopForRestore,
   stopWorkload,
   withWorkFolder,
   workFile,
@@ -183,7 +184,7 @@ function restoreMembers(facts: RunbookFacts, etcd: NamedWorkload): readonly Runb
     write.command(
       withWorkFolder(
         forEach('member', etcd.pods, unpack(etcd)),
-        ...stopWorkload(facts, facts.controlPlane),
+        ...stopForRestore(facts),
         ...stopWorkload(facts, etcd),
         ...install(facts, etcd, volume.template, folder),
         ...startWorkload(facts, etcd),

@@ -13,12 +13,13 @@ import {
 import { assign, fillIn, onExit, procedure, shellCode } from '../../../text/shell/compose.ts'
 import type { NamedWorkload, RunbookFacts } from '../runbook-context.ts'
 import { type CommandPlace, kubectl, type RunbookBlock, write } from '../write.ts'
+import { retainWorkloadVolumes } from './workload-volumes.ts'
 
 /** How the data of a store is saved and brought back. Both can run again, also after a failure half-way. */
 export interface BackupProcedures {
   /** @param extra commands that save more, after the data */
   readonly backUp: (facts: RunbookFacts, extra: readonly Command[]) => readonly RunbookBlock[]
-  /** Verifies the backup before it stops anything, and starts the control plane only if all went well. */
+  /** Checks the backup and retains the volumes of workloads before it stops anything. If the data is not restored, the control plane ends up stopped. */
   readonly restore: (facts: RunbookFacts) => readonly RunbookBlock[]
 }
 
@@ -31,7 +32,7 @@ export const chooseBackup = (): RunbookBlock =>
 /** The name that a backup writes. It has the time in it, so it is never that of an earlier one. */
 export const newBackup = expanded('$backup')
 
-export const nameBackup = (start: Word, end = ''): Command =>
+export const nameBackup = (start: Word, end: Word = ''): Command =>
   assign('backup', joined(start, expanded('$(date +%Y%m%d-%H%M%S)'), ...(end === '' ? [] : [end])))
 
 export const printBackup = shellCode`echo "Backup: $backup"`
@@ -85,6 +86,11 @@ export const stopWorkload = (place: CommandPlace, workload: NamedWorkload): read
   waitForNoPods(place, workload),
 ]
 
+export const stopForRestore = (facts: RunbookFacts): readonly Command[] => [
+  ...retainWorkloadVolumes(facts),
+  ...stopWorkload(facts, facts.controlPlane),
+]
+
 export const startWorkload = (place: CommandPlace, workload: NamedWorkload): readonly Command[] => [
   scaleTo(place, workload, workload.replicas),
   waitForRollout(place, workload),
@@ -102,7 +108,7 @@ export function jsonWord(object: Json, ...variables: readonly Word[]): Word {
 /** For a store whose commands are not known here. */
 export const restoreByHand = (facts: RunbookFacts, how: RunbookBlock): readonly RunbookBlock[] => [
   write.lead(t`Make sure that the backup is complete, then stop the control plane:`),
-  write.command(stopWorkload(facts, facts.controlPlane)),
+  write.command(procedure(...stopForRestore(facts))),
   how,
   write.lead(
     t`Start the control plane only if the restore had no error. With an empty store, it deletes all workloads:`,

@@ -36,7 +36,7 @@ describe('a restore of deployed etcd', () => {
     expect(scaled(calls)).toEqual(['shop=0', 'shop-etcd=0', 'shop-etcd=3', 'shop=3'])
     const verbs = calls.flatMap((call) => /^kubectl (\w+)/.exec(call)?.[1] ?? [])
     expect(verbs.join(' ')).toMatch(
-      /^(scale wait ){2}(delete run wait exec cp exec ){3}delete scale rollout exec scale rollout$/,
+      /^get (scale wait ){2}(delete run wait exec cp exec ){3}delete scale rollout exec scale rollout$/,
     )
     expect(calls.join('\n')).toContain('etcdctl endpoint health --cluster')
     expect(calls.filter((call) => /^kubectl delete(?!.* --ignore-not-found)/.test(call))).toEqual([])
@@ -57,7 +57,9 @@ describe('a restore of deployed etcd', () => {
   test('does not start the control plane after an error, and loses nothing when it runs again', async () => {
     const { script } = (await chaptersOf('deployed etcd')).restore
     const { calls } = machineWith(before).run(script, { NOW: '1' })
-    for (const FAILING of new Set(calls.filter((call) => /^(?:cd|mv|etcdctl|kubectl cp) /.test(call)))) {
+    for (const FAILING of new Set<string>(
+      calls.filter((call) => /^(?:cd|mv|etcdctl|kubectl cp) /.test(call)),
+    )) {
       const machine = machineWith(before)
       expect(scaled(machine.run(script, { FAILING, NOW: '1' }).calls), `after ${FAILING}`).not.toContain(
         'shop=3',

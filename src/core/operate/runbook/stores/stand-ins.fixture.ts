@@ -38,7 +38,7 @@ export const storePrograms = {
       create) [ "$2" = job ] || real cat ;;
     esac`,
   helm: `[ "$1 $2" = 'get values' ] && [ "$(option --output "$@")" = yaml ] && echo 'sync: {}'`,
-  vcluster: `[ "$2" != get ] || if [ "\${DATA:-data}" = data ]; then echo Completed; else echo Failed; fi`,
+  vcluster: `[ "$2" != get ] || if [ "\${DATA:-data}" = data ]; then echo Completed; else echo No snapshot found; fi`,
   pg_dump: `[ "$(option --format "$@")" = custom ] && printf '%s' "\${DATA:-data}" > "$(option --file "$@")"`,
   pg_restore: `for last_ do :; done; grep -q ^data "$last_" && case "$*" in *--dbname=*) real cp "$last_" database ;; esac`,
   mysqldump: `echo "\${DATA:-data}"; [ -n "\${DATA:-}" ] || echo '-- Dump completed'`,
@@ -58,7 +58,9 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
     const words = blocks.map((block) =>
       block.kind === 'command' ? block.note : 'text' in block && block.text,
     )
-    return { commands: commandsIn(blocks), script: commandsIn(blocks).join('\n'), words: words.join('\n') }
+    // The reader decides about the retained volumes later.
+    const commands = commandsIn(blocks).filter((text) => !/^(?:kubectl get pv |VOLUME=)/.test(text))
+    return { commands, script: commands.join('\n'), words: words.join('\n') }
   }
   return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore') }
 }

@@ -15,6 +15,7 @@ import {
   runAgain,
   scaleTo,
   startWorkload,
+  stopForRestore,
   stopWorkload,
 } from './procedure.ts'
 
@@ -109,7 +110,7 @@ export const volumeProcedures: BackupProcedures = {
       write.command(
         procedure(
           forEach('claim', claims, waitUntilReady(facts, '$BACKUP')),
-          ...stopWorkload(facts, controlPlane),
+          ...stopForRestore(facts),
           forEach(
             'claim',
             claims,

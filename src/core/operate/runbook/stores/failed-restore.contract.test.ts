@@ -1,0 +1,88 @@
+import { describe, expect, test } from 'vitest'
+import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
+import { chaptersOf, storePrograms } from './stand-ins.fixture.ts'
+
+/**
+ * The CLI as observed with 0.36.1: it recreates a lost claim without labels, fails on such a claim, and starts the control plane even after
+ * an error. The empty store then costs the volume of a workload. From the source: before 0.34, it only finds a stopped cluster that is paused.
+ */
+const programs = {
+  kubectl: `
+    case "$*" in
+      'get pvc --selector=vcluster.loft.sh/managed-by=shop --namespace=team '*) echo orders ;;
+      'get pv orders '*) cat policy ;;
+      'patch pv orders '*'"Retain"'*) printf Retain > policy ;;
+      'get pvc/data-shop-0 '*) cat claim ;;
+      'patch pvc/data-shop-0 '*'{"app":"vcluster","release":"shop"}'*) [ -s claim ] && printf labelled > claim ;;
+      'get statefulset/shop '*) cat replicas ;;
+      annotate*) option loft.sh/paused "$@" > paused ;;
+      scale*) option --replicas "$@" > replicas ;;
+    esac`,
+  vcluster: `
+    [ "$CHART $(cat replicas paused)" != '0.33 0' ] || return 1
+    if [ "$1" = snapshot ]; then echo Completed; return; fi
+    if [ "$(cat claim)" = bare ]; then printf 0 > replicas; return 1; fi
+    [ -s claim ] || printf bare > claim
+    printf 1 > replicas
+    [ -n "$CUT" ] || return 0
+    [ "$(cat policy)" = Retain ] || rm orders
+    return 1`,
+}
+
+describe.each(['0.33', '0.36'])('after the volume of SQLite was lost on %s', (CHART) => {
+  async function afterFailure() {
+    const { script } = (await chaptersOf({}, CHART)).restore
+    const lost = { orders: 'data', policy: 'Delete', claim: '', replicas: '0', paused: '' }
+    const machine = scratchMachine(lost, programs)
+    expect(machine.run(script, { CHART, CUT: 'yes' }).ok).toBe(false)
+    return { machine, script }
+  }
+
+  test('a failed restore keeps the data of workloads, and stops the control plane', async () => {
+    const { machine } = await afterFailure()
+    expect(machine.files()).toMatchObject({ orders: 'data', claim: 'bare', replicas: '0', paused: '' })
+  })
+
+  test('the second try works', async () => {
+    const { machine, script } = await afterFailure()
+    expect(machine.run(script, { CHART, CUT: '' }).ok).toBe(true)
+    expect(machine.files()).toMatchObject({ orders: 'data', replicas: '1', paused: '' })
+  })
+})
+
+const withTwoVolumes = () =>
+  scratchMachine(
+    { NAME: 'data' },
+    {
+      ...storePrograms,
+      kubectl: `case "$*" in 'get namespaces '*) echo synced ;; 'get pvc '*) echo kept orders ;; 'get pv kept '*) echo Retain ;; esac`,
+    },
+  )
+
+test.each([
+  ['embedded SQLite', '0.36'],
+  ['embedded SQLite', '0.23'],
+  ['deployed etcd', '0.36'],
+  ['external etcd', '0.36'],
+  ['PostgreSQL', '0.36'],
+])(
+  'a restore of %s on %s stops nothing unless the volumes of workloads are retained',
+  async (store, chart) => {
+    const { script } = (await chaptersOf(store, chart)).restore
+    const { calls } = withTwoVolumes().run(script)
+    expect(calls.join('\n').match(/patch pv \w+(?=.*Retain)/g)).toEqual(['patch pv orders'])
+    for (const FAILING of calls.filter((call) => /^kubectl \w+ pvc? /.test(call)))
+      expect(withTwoVolumes().run(script, { FAILING }).calls.join()).not.toMatch(
+        /replicas=0|vcluster restore/,
+      )
+  },
+)
+
+test('a restore also retains the volumes in synced namespaces', async () => {
+  const namespaces = { enabled: true, mappings: { byName: { orders: 'synced' } } }
+  const { script } = (await chaptersOf(nestedValues({ 'sync.toHost.namespaces': namespaces }))).restore
+  expect(withTwoVolumes().run(script).calls.join()).toMatch(
+    /managed-by=team-x-shop .*get pvc --namespace=synced .*patch pv orders .*vcluster restore/,
+  )
+})

@@ -1,0 +1,98 @@
+import { t } from '../../../../i18n/index.ts'
+import type { Json } from '../../../text/json.ts'
+import { type Command, expanded, type Option, type Word } from '../../../text/shell/command.ts'
+import { assign, fillIn, forEachWord, shellCode } from '../../../text/shell/compose.ts'
+import { flagAt, type RunbookFacts, runtimeNames, safeName } from '../runbook-context.ts'
+import { clusterKubectl, type RunbookBlock, write } from '../write.ts'
+
+// Measured with vCluster 0.36.1: within a minute of its start, the syncer deletes each claim that the store lacks.
+
+/** Marks the volumes whose reclaim policy was Delete. */
+const keptLabel = 'vcluster-wizard/kept-for'
+
+const ownerName = ({ config: { release } }: RunbookFacts): string =>
+  safeName(release.namespace, 'x', release.name)
+
+const managedBy = (owner: string): Option => ['--selector', `vcluster.loft.sh/managed-by=${owner}`]
+const jsonPath = (path: string): Option => ['--output', `jsonpath={${path}}`]
+
+const patchVolume = (
+  facts: RunbookFacts,
+  volume: Word,
+  patch: Json,
+  ...options: readonly Option[]
+): Command => clusterKubectl(facts, 'patch', 'pv', volume, ...options, ['--patch', JSON.stringify(patch)])
+
+const withPolicy = (policy: 'Retain' | 'Delete', owner: string | null): Json => ({
+  metadata: { labels: { [keptLabel]: owner } },
+  spec: { persistentVolumeReclaimPolicy: policy },
+})
+
+function retainVolumesOf(facts: RunbookFacts, ...claims: readonly Option[]): readonly Command[] {
+  const volume = expanded('$volume')
+  const bound = jsonPath('.items[?(@.status.phase=="Bound")].spec.volumeName')
+  const policy = jsonPath('.spec.persistentVolumeReclaimPolicy')
+  const retain = patchVolume(facts, volume, withPolicy('Retain', ownerName(facts)))
+  return [
+    assign('volumes', clusterKubectl(facts, 'get', 'pvc', ...claims, bound)),
+    forEachWord(
+      'volume',
+      'volumes',
+      assign('policy', clusterKubectl(facts, 'get', 'pv', volume, policy)),
+      shellCode`test "$policy" = Retain || ${retain}`,
+    ),
+  ]
+}
+
+/** Within a procedure, makes the volumes of workloads outlive their claims. With private nodes, the host cluster has none. */
+export function retainWorkloadVolumes(facts: RunbookFacts): readonly Command[] {
+  if (flagAt(facts, ['privateNodes', 'enabled'])) return []
+  // The Lease is in the namespace of the workloads.
+  const namespace: Option = ['--namespace', runtimeNames(facts).leaseNamespace]
+  const inOwnNamespace = retainVolumesOf(facts, managedBy(facts.config.release.name), namespace)
+  const hasMoreNamespaces =
+    flagAt(facts, ['sync', 'toHost', 'namespaces', 'enabled']) ||
+    flagAt(facts, ['experimental', 'multiNamespaceMode', 'enabled'])
+  if (!hasMoreNamespaces) return inOwnNamespace
+  const names = jsonPath('.items[*].metadata.name')
+  return [
+    ...inOwnNamespace,
+    assign('namespaces', clusterKubectl(facts, 'get', 'namespaces', managedBy(ownerName(facts)), names)),
+    forEachWord(
+      'namespace',
+      'namespaces',
+      ...retainVolumesOf(facts, ['--namespace', expanded('$namespace')]),
+    ),
+  ]
+}
+
+/** The volume stays reserved for a claim with the same name. The test protects one that is in use. */
+const forNewClaim: Json = [
+  { op: 'test', path: '/status/phase', value: 'Released' },
+  { op: 'remove', path: '/spec/claimRef/uid' },
+]
+
+/** What to do with the retained volumes after a restore. The reader names each one, because only they know which data is needed. */
+export function reuseOrReleaseVolumes(facts: RunbookFacts): readonly RunbookBlock[] {
+  const change = (patch: Json, ...options: readonly Option[]) => [
+    fillIn('VOLUME', 'VOLUME'),
+    patchVolume(facts, expanded('$VOLUME'), patch, ...options),
+  ]
+  return [
+    write.lead(t`Two minutes after a successful restore, list the volumes that were set to Retain:`),
+    write.command(
+      clusterKubectl(facts, 'get', 'pv', ['--selector', `${keptLabel}=${ownerName(facts)}`]),
+      t`Bound: still in use. Released: the claim is gone, but the data is there.`,
+    ),
+    write.lead(t`To reuse a Released volume, replace VOLUME with its name:`),
+    write.command(
+      change(forNewClaim, ['--type', 'json']),
+      t`Then delete any leftover of its claim in the virtual cluster, and recreate it with the same name, class and size.`,
+    ),
+    write.lead(t`Finally, set each volume back to Delete. For a Released one, this deletes its data:`),
+    write.command(change(withPolicy('Delete', null))),
+    write.text(
+      t`Claims that were deleted after the backup return as Pending, or not at all: delete and recreate them. Also recreate missing pods without a controller.`,
+    ),
+  ]
+}
