@@ -1,5 +1,6 @@
 import { t } from '../../i18n/index.ts'
-import { dataOf, type State, workloadsOfState } from '../../core/cluster/changes/state.ts'
+import { dataLocationOf } from '../../core/cluster/changes/index.ts'
+import { type State, storeWorkloadOf } from '../../core/cluster/changes/state.ts'
 import { storeOf } from '../../core/cluster/changes/stores.ts'
 import type { Installer } from '../../core/config.ts'
 import { type ImportedRelease, objectsOf } from '../../core/exchange/import/index.ts'
@@ -95,12 +96,11 @@ function dataText(running: State, changes: readonly IdentityChange[]): string {
   const store = storeOf(running)
   if (store === 'external-etcd' || store === 'external-database')
     return t`The data stays in the external store. Two virtual clusters must never use it at the same time.`
-  const { controlPlane, etcd } = workloadsOfState(running)
-  const storeWorkload = store === 'deployed-etcd' ? etcd : controlPlane
-  const data = dataOf(storeWorkload)
-  if (data === 'pod' || (data === 'claim' && read.text(storeWorkload?.object, retention) === 'Delete'))
+  const storeWorkload = storeWorkloadOf(running)
+  const data = dataLocationOf(storeWorkload).kind
+  if (data === 'emptyDir' || (data === 'claims' && read.text(storeWorkload?.object, retention) === 'Delete'))
     return t`The data is deleted with the old release. The new virtual cluster starts empty.`
-  if (data !== 'claim') return t`The data stays on your own volume, if that outlives the pod.`
+  if (data !== 'claims') return t`The data stays on your own volume, if that outlives the pod.`
   return changes.some(({ field }) => locationFields.has(field))
     ? t`The new virtual cluster starts empty. The old data stays on its volume until the claim or the namespace is deleted.`
     : t`The volume with the data of the control plane is kept and used again. The volumes of workloads can be lost.`

@@ -52,9 +52,12 @@ const otherFlags: readonly OptionRow[] = [
   { first: 36, names: 'tls-curve-preferences' },
 ]
 
+/** The help of the API server hides these, but it accepts them. Source: kubernetes/kubernetes pull request 130162. */
+const cloudFlags: OptionRow = { last: 32, names: 'cloud-config cloud-provider' }
+
 /** Flags without their dashes, by the key of the component in the values. */
 export const componentOptions = {
-  apiServer: onDemand(flagTable, ({ rows }) => [...otherFlags, ...rows['kube-apiserver']]),
+  apiServer: onDemand(flagTable, ({ rows }) => [...otherFlags, cloudFlags, ...rows['kube-apiserver']]),
   controllerManager: onDemand(flagTable, ({ rows }) => [...otherFlags, ...rows['kube-controller-manager']]),
   scheduler: onDemand(flagTable, ({ rows }) => [...otherFlags, ...rows['kube-scheduler']]),
 }

@@ -1,4 +1,7 @@
 import { t } from '../../../i18n/index.ts'
+import { competesForVolume } from '../../cluster/topology/availability.ts'
+import { type DataLocation, dataLocationOf, isInControlPlane } from '../../cluster/topology/data-location.ts'
+import { type Workload, workloadOf } from '../../cluster/topology/workloads.ts'
 import { claimsToName } from '../../cluster/topology/missing-values.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
@@ -17,6 +20,20 @@ const useClaim = [editFix.unset(paths.dataVolume), editFix.set(paths.volumeClaim
 const keepVolume = (values: JsonObject): Fix =>
   fix.confirm(t`Keep it, with 1 replica`, ...oneReplicaEdits(values))
 
+const renderedControlPlane = ({ rendering, topology, release }: RuleContext): Workload | undefined =>
+  rendering?.objects
+    .filter(({ kind }) => kind === topology.kind)
+    .map((object) => workloadOf(object))
+    .find(({ name }) => name === release.name)
+
+/** Where the control plane keeps its files. If the chart does not render, only the lack of any volume is known. */
+export function controlPlaneData(context: RuleContext): DataLocation | null {
+  const controlPlane = renderedControlPlane(context)
+  if (controlPlane) return dataLocationOf(controlPlane)
+  return context.topology.data === 'emptyDir' ? { kind: 'emptyDir' } : null
+}
+
+const onNode: JsonArray = [{ name: 'data', hostPath: { path: '/srv/vcluster' } }]
 const existing: JsonArray = [{ name: 'data', persistentVolumeClaim: { claimName: 'my-existing-claim' } }]
 function mounted(dataVolume: JsonArray, enabled: Json = false, rest: JsonObject = {}, replicas = 1): Example {
   const persistence = { volumeClaim: { enabled }, dataVolume }
@@ -181,13 +198,34 @@ export const dataVolume: readonly Rule[] = [
     why: 'A Deployment keeps the old pod until the new one is ready. On another node, the new one cannot mount the volume; on the same node, both write to one database. Scale to 0 before an upgrade, or let a StatefulSet adopt the volume.',
     docs: [statefulSet],
     check(context) {
-      const { topology } = context
-      if (topology.data !== 'volume' || topology.kind !== 'Deployment' || topology.replicas !== 1) return []
-      if (!volumesOf(context).some((volume) => claimName(volume) !== '')) return []
+      const controlPlane = renderedControlPlane(context)
+      if (!controlPlane || !competesForVolume(controlPlane, context.topology.store)) return []
       const message = t`An upgrade starts the new pod while the old one still uses the volume.`
       return [{ paths: [paths.dataVolume], message }]
     },
-    examples: { bad: [mounted(existing)], good: [mounted([{ name: 'data', emptyDir: {} }]), {}] },
+    examples: {
+      bad: [{ ...mounted(existing), chart: '0.30' }, mounted(existing, false, onEtcd)],
+      good: [mounted([{ name: 'data', emptyDir: {} }]), { ...mounted(existing), chart: '0.38' }, {}],
+    },
+  },
+  {
+    id: 'datavolume-host-path',
+    severity: 'warning',
+    needs: 'store',
+    title: 'The data is lost if the pod changes its node',
+    why: 'A hostPath is another directory on each node. With an empty store, vCluster deletes all workloads.',
+    docs: ['https://kubernetes.io/docs/concepts/storage/volumes/#hostpath'],
+    check(context) {
+      if (!isInControlPlane(context.topology.store) || context.cluster.nodes === 1) return []
+      const data = controlPlaneData(context)
+      if (data?.kind !== 'hostPath' || data.node !== null) return []
+      const message = t`The data is in a hostPath, but the pod is not tied to one node. Select that node with kubernetes.io/hostname in the node selector.`
+      return [{ paths: [paths.dataVolume], message }]
+    },
+    examples: {
+      bad: [mounted(onNode), mounted(onNode, false, onEmbedded)],
+      good: [mounted(onNode, false, onEtcd), { ...mounted(onNode), cluster: { nodes: 1 } }],
+    },
   },
   {
     id: 'embedded-shared-datavolume',

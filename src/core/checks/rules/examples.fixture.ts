@@ -85,7 +85,10 @@ const ofObjects = new Set(
 function needsRender({ overrides, release, cluster, host }: Config): boolean {
   if (cluster.previous || host) return true
   if (ofObjects.has(JSON.stringify(overrides))) return true
-  return /:null|\{\{ fail /.test(JSON.stringify(overrides)) || (release.name + release.namespace).length >= 57
+  return (
+    /:null|"dataVolume"|\{\{ fail /.test(JSON.stringify(overrides)) ||
+    (release.name + release.namespace).length >= 57
+  )
 }
 
 /** The effective values without untouched sections. These are always valid, and checking them is slow. */

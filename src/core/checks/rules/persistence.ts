@@ -4,7 +4,8 @@ import { storeName } from '../../cluster/topology/stores.ts'
 import { claimsOf } from '../../cluster/topology/volumes.ts'
 import type { JsonArray, JsonObject, Json } from '../../text/json.ts'
 import { read, pathOf, get } from '../../text/values/tree.ts'
-import type { Example, Rule } from './rule.ts'
+import { controlPlaneData } from './data-volume.ts'
+import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
 const docs = [
@@ -79,6 +80,9 @@ export const claimTemplates: readonly Rule[] = [
 const enabled = paths.volumeClaimEnabled
 const persistenceHelpers = 'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1'
 const toAuto = editFix.set(enabled, 'auto')
+const toClaim = ({ topology }: RuleContext) =>
+  topology.data === 'volume' ? [toAuto, editFix.unset(paths.dataVolume)] : [toAuto]
+const isInPod = (context: RuleContext): boolean => controlPlaneData(context)?.kind === 'emptyDir'
 
 function claimed(value: Json, etcd: 'deploy' | 'embedded' | null = null): Example {
   return {
@@ -100,12 +104,14 @@ export const persistenceRules: readonly Rule[] = [
     title: 'Embedded etcd has no persistent storage',
     why: 'A replaced pod loses its etcd member, which cannot rejoin by itself. In 0.20, the members do not even find each other.',
     docs: [persistenceHelpers, 'loft-sh/vcluster PR 2158'],
-    check({ topology, values }) {
-      const word = read.word(values, enabled)
-      const hasTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
-      if (topology.store !== 'embedded-etcd' || word === 'true' || word === 'auto' || hasTemplates) return []
+    check(context) {
+      const { topology, values } = context
+      if (topology.store !== 'embedded-etcd' || read.list(values, paths.volumeClaimTemplates).length > 0)
+        return []
+      if (topology.kind === 'StatefulSet' && !isInPod(context)) return []
       const message = t`Embedded etcd has no persistent volume, so its data is lost with its pods.`
-      return [{ paths: [enabled], message, fix: fix.safe(t`Use a persistent volume`, toAuto) }]
+      const offer = topology.data === 'volume' ? fix.confirm : fix.safe
+      return [{ paths: [enabled], message, fix: offer(t`Use a persistent volume`, ...toClaim(context)) }]
     },
     examples: {
       bad: [
@@ -123,13 +129,13 @@ export const persistenceRules: readonly Rule[] = [
     title: 'The volume determines the kind of workload',
     why: 'With its own volume, the control plane is a StatefulSet, otherwise a Deployment. "auto" creates a volume for SQLite and embedded etcd; other stores keep all data outside the pod.',
     docs: [persistenceHelpers],
-    check({ topology }) {
-      const { kind, store, data } = topology
+    check(context) {
+      const { kind, store, data } = context.topology
       const name = storeName[store]
       const message =
         data === 'claim'
           ? t`With ${name}, the control plane is a ${kind} with its own volume.`
-          : data === 'volume'
+          : data === 'volume' && !isInPod(context)
             ? t`With ${name}, the control plane is a ${kind} with a volume that you provide.`
             : t`With ${name}, the control plane is a ${kind} without a persistent volume.`
       return [{ paths: [], message }]
@@ -159,11 +165,13 @@ export const persistenceRules: readonly Rule[] = [
     title: 'SQLite has no persistent storage',
     why: 'Every change to the values replaces the pod and leaves an empty virtual cluster. That is fine only for disposable clusters.',
     docs: [persistenceHelpers],
-    check({ topology }) {
-      if (topology.store !== 'sqlite' || topology.kind !== 'Deployment' || topology.data === 'volume')
-        return []
+    check(context) {
+      const { store, kind } = context.topology
+      if (store !== 'sqlite' || kind !== 'Deployment' || !isInPod(context)) return []
       const message = t`The SQLite file is stored in the pod: if the pod is replaced, the virtual cluster is empty.`
-      return [{ paths: [enabled], message, fix: fix.confirm(t`Use a persistent volume`, toAuto) }]
+      return [
+        { paths: [enabled], message, fix: fix.confirm(t`Use a persistent volume`, ...toClaim(context)) },
+      ]
     },
     examples: { bad: [claimed(false)], good: [{}, claimed(true), claimed(false, 'deploy')] },
   },

@@ -39,6 +39,7 @@ export const ruleIds = [
   'custom-command',
   'custom-resource-key',
   'datavolume-claim-missing',
+  'datavolume-host-path',
   'datavolume-ignored',
   'datavolume-key-typo',
   'datavolume-name',

@@ -177,9 +177,9 @@ const sources: readonly Source[] = [
   },
   {
     id: 'etcd-downgrade',
-    effects: ['etcd-back'],
-    title: 'etcd would be downgraded',
-    why: 'Unless you enable the downgrade in etcd first, the older version will not start.',
+    effects: ['etcd-back', 'etcd-skips'],
+    title: 'etcd cannot be downgraded or skip a minor version',
+    why: 'etcd reads only the data of its own and the previous minor version. A downgrade must be enabled in etcd first.',
     docs: ['etcd-io/website content/en/docs/v3.6/downgrades/downgrade_3_6.md'],
     bad: [change(deployed, deployed, '0.29', '0.28')],
   },

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { endsWithPod } from '../../cluster/topology/workloads.ts'
 import { knows } from '../../chart/catalog/fields.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { missingSnapshotTarget, snapshotTargets } from '../../cluster/topology/snapshots.ts'
@@ -76,15 +77,13 @@ function urlProblems({ values }: RuleContext, storage: Path, type: string): read
 
 const directory = (path: string): string => (path.endsWith('/') ? path : `${path}/`)
 
-const temporary = ['emptyDir', 'ephemeral', 'secret', 'configMap', 'projected', 'downwardAPI']
-
 /** Whether files in a volume outlive the pod. A name that the pod lacks is taken for a volume claim that the Platform mounts. */
 function isPersistent({ values, topology }: RuleContext, name: string): boolean {
   if (name === 'data' && topology.data === 'claim') return true
   const volume = [paths.dataVolume, paths.addVolumes]
     .flatMap((path) => read.maps(values, path))
     .find((one) => one['name'] === name)
-  if (volume) return !temporary.some((source) => source in volume)
+  if (volume) return !endsWithPod(volume)
   return !['data', 'tmp', 'certs', 'binaries', 'helm-cache'].includes(name)
 }
 

@@ -46,9 +46,13 @@ const kindsByGroup = {
       'keep-kubernetes',
     ),
     'etcd-back': error(() => t`An older etcd cannot read the data.`, 'keep-etcd'),
+    'etcd-skips': error(
+      () => t`etcd may not start if it skips a version: upgrade it one minor version at a time.`,
+      'keep-etcd',
+    ),
     'etcd-second-cluster': error(() => t`The new members form a second, empty cluster.`, 'keep-value'),
     'etcd-members-never-join': error(
-      () => t`The new members never join, and the update hangs.`,
+      () => t`The new members do not join, and the update hangs.`,
       'keep-value',
     ),
     'etcd-quorum-lost': error(() => t`etcd loses its quorum, and the API becomes unavailable.`, 'keep-value'),
@@ -146,17 +150,24 @@ const kindsByGroup = {
       () => t`The new pods exit at startup. An old pod still serves the API.`,
       'roll-back',
     ),
+    'data-left-on-node': warning(
+      () =>
+        t`The data is in a hostPath. If the new pod starts on another node, the store is empty and all workloads are deleted.`,
+      'check-data-node',
+    ),
+    'volume-in-use': warning(
+      () => t`An upgrade starts the new pod while the old one still uses the volume.`,
+      'stop-first',
+    ),
     'api-away': warning(() => t`The API is unavailable for 20 seconds to 2 minutes.`, 'choose-the-time'),
     'service-restarts': warning(() => t`The API is unavailable while the service restarts.`),
-    'services-restart': info(
-      () => t`The machines restart one at a time. With three, the API stays available.`,
-    ),
+    'services-restart': info(() => t`The machines restart one at a time. Each serves no requests meanwhile.`),
     'container-replaced': warning(() => t`The control-plane container is replaced, and gets another port.`),
     'local-volumes-lost': warning(
       () => t`Inferred, not tested: local volumes on the control-plane container are lost.`,
     ),
     'etcd-away': warning(
-      () => t`etcd has only one member: the API is unavailable for 10 to 30 seconds.`,
+      () => t`etcd has fewer than 3 members: the API is unavailable for 10 to 30 seconds.`,
       'choose-the-time',
     ),
     'workload-replaced': warning(
@@ -206,8 +217,9 @@ const kindsByGroup = {
     'kubernetes-skips': warning(() => t`Kubernetes skips a minor version.`, 'keep-kubernetes'),
     'kubernetes-minor': info(() => t`Kubernetes is upgraded by one minor version.`),
     downgrade: warning(() => t`vCluster does not support downgrades. Take a snapshot first.`, 'snapshot'),
-    rolling: info(() => t`The pods restart one at a time, so the API stays available.`),
-    'etcd-rolling': info(() => t`The etcd members restart one at a time, so the API stays available.`),
+    // Only the headline says that the API stays available, because that takes both.
+    rolling: info(() => t`The control-plane pods restart one at a time.`),
+    'etcd-rolling': info(() => t`The etcd members restart one at a time, and keep their quorum.`),
     'two-syncers': info(() => t`Two pods run the syncer for a moment.`),
     'dns-moves': warning(() => t`DNS is unavailable until the control plane responds.`),
     'dns-restarts': info(() => t`CoreDNS restarts.`),

@@ -1,5 +1,8 @@
 import { knows } from '../../chart/catalog/fields.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
+import { competesForVolume, staysAvailable } from '../topology/availability.ts'
+import { dataLocationOf } from '../topology/data-location.ts'
+import type { Store } from '../topology/topology.ts'
 import { bySeverity } from '../topology/severity.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type JsonObject, type Path, isObject } from '../../text/json.ts'
@@ -10,7 +13,6 @@ import type { EffectName } from './effect-kinds.ts'
 import { rejectedEffects } from './fixed-fields.ts'
 import { serviceEffects } from './service.ts'
 import {
-  dataOf,
   isRestarted,
   workloadsOfState,
   workloadReplicas,
@@ -43,35 +45,36 @@ function restartEffects(from: State, to: State, others: readonly ChangeEffect[])
   return [
     ...controlPlaneEffects(before.controlPlane, after.controlPlane, storeOf(to), fatal),
     ...fileEffects(before.controlPlane, after.controlPlane),
-    ...(storeOf(to) === 'deployed-etcd' && isRestarted(before.etcd, after.etcd)
-      ? [effect(workloadReplicas(before.etcd) === 1 ? 'etcd-away' : 'etcd-rolling', [], { part: 'etcd' })]
+    ...(storeOf(to) === 'deployed-etcd' && before.etcd && isRestarted(before.etcd, after.etcd)
+      ? [
+          effect(staysAvailable('etcd', before.etcd, storeOf(to)) ? 'etcd-rolling' : 'etcd-away', [], {
+            part: 'etcd',
+          }),
+        ]
       : []),
   ]
 }
 
-/**
- * A StatefulSet with one replica stops the old pod first, a Deployment starts the new one first (chart/templates/statefulset.yaml of
- * loft-sh/vcluster).
- */
 function controlPlaneEffects(
   before: Workload | null,
   after: Workload | null,
-  store: string,
+  store: Store,
   fatal: readonly ChangeEffect[],
 ): readonly ChangeEffect[] {
   const [was, is] = [workloadReplicas(before), workloadReplicas(after)]
-  if (was === 0 || is === 0) return []
-  const isReplaced = before?.kind !== after?.kind
-  const isLone = after?.kind === 'StatefulSet' && is === 1
+  if (!after || was === 0 || is === 0) return []
+  const isReplaced = before?.kind !== after.kind
+  const isAway = !staysAvailable('controlPlane', after, store)
   if (fatal.length > 0) {
-    const isDown = isReplaced || isLone || fatal.some((one) => stopsOld.includes(one.effect))
+    const isDown = isReplaced || isAway || fatal.some((one) => stopsOld.includes(one.effect))
     return [effect(isDown ? 'api-down' : 'rollout-stuck')]
   }
   if (isReplaced) return [effect('workload-replaced')]
   if (!isRestarted(before, after)) return [effect('no-restart')]
-  const overlaps = after?.kind === 'StatefulSet' ? was === 1 && is > 1 : was === 1 || is === 1
+  const overlaps = after.kind === 'StatefulSet' ? was === 1 && is > 1 : was === 1 || is === 1
   return [
-    effect(isLone ? 'api-away' : 'rolling'),
+    effect(isAway ? 'api-away' : 'rolling'),
+    ...(competesForVolume(after, store) ? [effect('volume-in-use')] : []),
     ...(overlaps && store !== 'sqlite' ? [effect('two-syncers')] : []),
   ]
 }
@@ -87,7 +90,8 @@ const scheduling = (key: string): Path => pathOf(`controlPlane.statefulSet.sched
  */
 function fileEffects(before: Workload | null, after: Workload | null): readonly ChangeEffect[] {
   if (!before || !after || before.replicas === 0 || after.replicas === 0) return []
-  if (dataOf(before) !== 'claim' || dataOf(after) !== 'claim') return []
+  if ([before, after].some((workload) => !['claims', 'claim'].includes(dataLocationOf(workload).kind)))
+    return []
   const [old, current] = [before.pod, after.pod]
   const moved = placement.filter((key) => !equals(old[key] ?? null, current[key] ?? null))
   const isForeign = userOf(old) !== userOf(current) && userOf(current) !== 0

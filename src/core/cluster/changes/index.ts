@@ -28,6 +28,7 @@ export { carry, effectsAlong, type IntermediateUpgrade } from './intermediate.ts
 export { isEtcdTooOld, skipEffects } from './versions.ts'
 export { type State } from './state.ts'
 export { kubernetesEdit } from './kubernetes-upgrade-path.ts'
+export { dataLocationOf } from '../topology/data-location.ts'
 export { partialRunningTick } from '../secrets/left-out.ts'
 export { moveToChart } from '../../chart/catalog/move-to-chart.ts'
 

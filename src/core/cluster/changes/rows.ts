@@ -324,7 +324,14 @@ export function noteOf(group: EffectGroup, effects: readonly ChangeEffect[]): st
 const breaks: readonly (readonly [effects: readonly EffectName[], title: () => string])[] = [
   [['tenant-emptied', 'service-removed'], () => t`One change would delete all workloads`],
   [
-    ['etcd-second-cluster', 'etcd-members-never-join', 'etcd-quorum-lost', 'etcd-dead-voters', 'etcd-back'],
+    [
+      'etcd-second-cluster',
+      'etcd-members-never-join',
+      'etcd-quorum-lost',
+      'etcd-dead-voters',
+      'etcd-back',
+      'etcd-skips',
+    ],
     () => t`One change would break etcd`,
   ],
   [['kubernetes-back'], () => t`One change would break Kubernetes`],
@@ -370,6 +377,7 @@ export function headline(
 
 /** Titles for changes after which something is gone for good, the worst first. They matter more than the restart. */
 const lossTitles: readonly (readonly [effects: readonly EffectName[], title: () => string])[] = [
+  [['data-left-on-node'], () => t`The data is lost if the pod changes its node`],
   [['etcd-too-old-for-36'], () => t`etcd needs an intermediate upgrade`],
   [['paused'], () => t`The control plane stops`],
   [['tenant-pods-recreated'], () => t`All workload pods are recreated`],

@@ -1,8 +1,9 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
+import { isInControlPlane } from '../topology/data-location.ts'
 import type { HelmRejection } from '../../chart/catalog/validate.ts'
 import { type Manifest, renderedBy } from '../../chart/render/chart.ts'
 import type { Topology } from '../topology/topology.ts'
-import { controlPlaneIn, etcdIn, volumeOf, type Workload } from '../topology/workloads.ts'
+import { controlPlaneIn, etcdIn, type Workload } from '../topology/workloads.ts'
 import type { DeploymentMode } from '../topology/without-host.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
@@ -60,12 +61,8 @@ export const isRestarted = (before: Workload | null, after: Workload | null): bo
 
 const templateOf = ({ object }: Workload): JsonObject => read.map(object, ['spec', 'template'])
 
-/**
- * Where the control plane keeps its files: `claim` outlives the pod, `pod` does not, and any other result is the user's own volume as JSON,
- * for comparison.
- */
-export function dataOf(workload: Workload | null): string {
-  const data = workload && volumeOf(workload, 'data')
-  if (data && 'volume' in data) return JSON.stringify(data.volume)
-  return data?.kind === 'claims' ? 'claim' : 'pod'
+/** The workload that contains the store; null if the store is external. */
+export function storeWorkloadOf({ manifests, topology: { store } }: State): Workload | null {
+  if (store === 'deployed-etcd') return etcdIn(manifests)
+  return isInControlPlane(store) ? controlPlaneIn(manifests) : null
 }

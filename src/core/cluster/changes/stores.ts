@@ -1,19 +1,20 @@
 import { databaseOf } from '../topology/data-source.ts'
+import { dataLocationOf, isInControlPlane } from '../topology/data-location.ts'
 import { distroOf } from '../topology/distro.ts'
 import { quorum, storeSwitch } from '../topology/stores.ts'
 import type { Store } from '../topology/topology.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
-import { pathOf, read } from '../../text/values/tree.ts'
+import { equals, pathOf, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, effect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import {
-  dataOf,
   isRestarted,
   minorNumberOf,
   workloadsOfState,
   type State,
   stateValueAt,
+  storeWorkloadOf,
   workloadReplicas,
 } from './state.ts'
 
@@ -66,7 +67,7 @@ const emptied = (to: State, paths: readonly Path[], within?: Path): ChangeEffect
 /** Effects on the stored data. */
 export function storeEffects(from: State, to: State): readonly ChangeEffect[] {
   const [was, is] = [storeOf(from), storeOf(to)]
-  if (was === is) return [...otherPlace(from, to, is), ...(is === 'sqlite' ? fileEffects(from, to) : [])]
+  if (was === is) return [...otherPlace(from, to, is), ...fileEffects(from, to)]
   const paths = [storeSwitch[is], sectionOf(was), pathOf(migrationFlag)]
   if (!isStoreChangeAllowed(from, to)) {
     const isRecorded = hasRecord(from)
@@ -114,15 +115,26 @@ function otherPlace(from: State, to: State, store: Store): readonly ChangeEffect
 
 const persistence = pathOf('controlPlane.statefulSet.persistence')
 
-/** The SQLite file is lost if its volume is added, removed or replaced, or if it is in a pod that is recreated. */
+/** The data is lost if its volume is added, removed or replaced, or if it is in a pod that is recreated. */
 function fileEffects(from: State, to: State): readonly ChangeEffect[] {
-  const [before, after] = [workloadsOfState(from).controlPlane, workloadsOfState(to).controlPlane]
+  const [before, after] = [storeWorkloadOf(from), storeWorkloadOf(to)]
   if (!before || !after) return []
-  const isMoved = dataOf(before) !== dataOf(after)
-  const isLost = isMoved || (dataOf(after) === 'pod' && isRestarted(before, after))
-  return isLost
-    ? [isMoved ? emptied(to, [[...persistence, 'volumeClaim', 'enabled']], persistence) : emptied(to, [])]
-    : []
+  const [was, is] = [dataLocationOf(before), dataLocationOf(after)]
+  if (was.kind === 'hostPath' && is.kind === 'hostPath' && was.path === is.path) {
+    const isSameNode = is.node !== null && is.node === was.node
+    return isRestarted(before, after) && !isSameNode ? [effect('data-left-on-node')] : []
+  }
+  if (equals(was, is)) return is.kind === 'emptyDir' && isRestarted(before, after) ? [emptied(to, [])] : []
+  // etcd remains a StatefulSet, so Kubernetes rejects other claim templates.
+  if (storeOf(to) !== 'sqlite' && !equals(before.claimTemplates, after.claimTemplates)) return []
+  return storeOf(to) === 'deployed-etcd'
+    ? [
+        emptied(
+          to,
+          ['extraArgs', 'persistence'].map((key) => pathOf(`${section}.etcd.deploy.statefulSet.${key}`)),
+        ),
+      ]
+    : [emptied(to, [[...persistence, 'volumeClaim', 'enabled']], persistence)]
 }
 
 export const distroOfState = (state: State): ReturnType<typeof distroOf> =>
@@ -139,7 +151,7 @@ export function distroEffects(from: State, to: State): readonly ChangeEffect[] {
   const isLate = minorNumberOf(to) >= 33
   if (was !== 'k3s' || minorNumberOf(to) < 25)
     return [effect(isLate ? 'distro-unchecked' : 'distro-refused', paths)]
-  const isStateful = ['sqlite', 'embedded-etcd'].includes(storeOf(to))
+  const isStateful = isInControlPlane(storeOf(to))
   return [
     effect(isLate ? 'distro-converted-late' : 'distro-converted', paths),
     ...(isStateful ? [] : [effect('tenant-pods-recreated', paths)]),

@@ -110,9 +110,10 @@ function etcdEffects(from: State, to: State): readonly ChangeEffect[] {
       : []
   }
   const [before, after] = [from, to].map((state) => versionIn(etcdTagOf(state)))
-  if (!before || !after || is !== 'deployed-etcd') return []
+  if (!before || !after) return []
   const part = 'etcd'
   if (after.minor < before.minor) return [effect('etcd-back', etcdImage, { part })]
+  if (after.minor > before.minor + 1) return [effect('etcd-skips', etcdImage, { part })]
   if (before.minor !== 5 || after.minor <= 5 || before.patch >= 26) return []
   const severity = before.patch < 24 ? 'error' : 'warning'
   return [effect('etcd-too-old-for-36', etcdImage, { part, severity })]

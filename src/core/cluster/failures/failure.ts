@@ -22,7 +22,7 @@ import {
 } from './losses.ts'
 import { type BlockedEviction, drainAllNodes } from './moves.ts'
 import { place, type Pod } from './placement.ts'
-import { quorum } from '../topology/stores.ts'
+import { podsNeeded } from '../topology/availability.ts'
 
 /** `partly`: some calls fail. `lost`: the store starts empty, and the workloads are deleted. */
 export interface FailureEffect extends Partial<Recovery> {
@@ -65,8 +65,8 @@ function apiAfter(
   const { store, kube } = installation
   const isEmbedded = store === 'embedded-etcd'
   const waits = [
-    enough(controlPlane, isEmbedded ? quorum(controlPlane.count) : 1),
-    store === 'deployed-etcd' ? enough(etcd, quorum(etcd.count)) : null,
+    enough(controlPlane, podsNeeded({ count: controlPlane.count, holdsData: isEmbedded })),
+    store === 'deployed-etcd' ? enough(etcd, podsNeeded({ count: etcd.count, holdsData: true })) : null,
     'store' in failure ? ({ until: 'store' } as const) : null,
     // The leader exits if it cannot renew its Lease, and 1 of 2 members has no quorum.
     'host' in failure && isEmbedded && controlPlane.count === 2 ? ({ until: 'host' } as const) : null,

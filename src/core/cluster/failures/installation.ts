@@ -1,4 +1,5 @@
 import type { Manifest } from '../../chart/render/chart.ts'
+import { dataLocationOf, isInControlPlane } from '../topology/data-location.ts'
 import { paths } from '../topology/paths.ts'
 import { budgetOf } from '../topology/disruption-budgets.ts'
 import {
@@ -8,7 +9,7 @@ import {
   tolerationOf,
 } from '../topology/placement.ts'
 import { topologyOf } from '../topology/topology.ts'
-import { controlPlaneIn, corednsIn, dnsIn, etcdIn, volumeOf, type Workload } from '../topology/workloads.ts'
+import { controlPlaneIn, corednsIn, dnsIn, etcdIn, type Workload } from '../topology/workloads.ts'
 import { type Config, defaultKubeVersion } from '../../config.ts'
 import { estimates } from '../../chart/facts/failure-times.ts'
 import { platformFacts } from '../../chart/facts/platform.ts'
@@ -50,7 +51,6 @@ export function installationOf(
   const { store } = topologyOf(effective, chart)
   const coredns = corednsIn(effective, minorOf(chart) ?? 0)
   const replicas = [controlPlane, etcd, coredns].map((one) => one?.replicas ?? 0)
-  const isOfControlPlane = store === 'sqlite' || store === 'embedded-etcd'
   const placed = (part: PlacedComponent, workload: Workload, holdsData: boolean): PlacedWorkload => ({
     ...placedAs(part, workload, { cluster, host: host ?? null }, tainted),
     holdsData,
@@ -58,7 +58,7 @@ export function installationOf(
   })
   const workloads = [
     ...(etcd ? [placed('etcd', etcd, store === 'deployed-etcd')] : []),
-    placed('controlPlane', controlPlane, isOfControlPlane),
+    placed('controlPlane', controlPlane, isInControlPlane(store)),
     ...(coredns ? [placed('coredns', coredns, false)] : []),
   ]
   return {
@@ -140,15 +140,16 @@ function diskOf(workload: Workload, known: Pick<Config, 'cluster' | 'host'>): Pl
     const kind = used ? classifyStorageClass(used, platform)?.kind : undefined
     return kind ? reach[kind] : 'zone'
   })
-  const data = volumeOf(workload, 'data')
-  const all = [...claims, ...(data && 'volume' in data ? [reachOfVolume(data.volume)] : [])]
+  const all = [...claims, reachOfOwnVolume(workload, known)]
   return (['node', 'zone', 'any', 'shared'] as const).find((disk) => all.includes(disk)) ?? 'none'
 }
 
-function reachOfVolume(volume: JsonObject): PlacedWorkload['disk'] {
-  const has = (...kinds: readonly string[]): boolean => kinds.some((kind) => Object.hasOwn(volume, kind))
-  if (has('persistentVolumeClaim')) return 'zone'
-  if (has('hostPath')) return 'node'
+function reachOfOwnVolume(workload: Workload, { cluster }: Pick<Config, 'cluster'>): PlacedWorkload['disk'] {
+  const data = dataLocationOf(workload)
+  // A hostPath does not hold its pod on the node.
+  if (data.kind === 'hostPath') return data.node !== null || cluster.nodes === 1 ? 'node' : 'none'
+  if (data.kind !== 'other') return data.kind === 'claim' ? 'zone' : 'none'
+  const has = (...kinds: readonly string[]): boolean => kinds.some((kind) => Object.hasOwn(data.volume, kind))
   if (has('nfs', 'cephfs')) return 'shared'
-  return has('iscsi', 'csi') ? 'any' : 'none'
+  return has('iscsi', 'csi') ? 'any' : 'zone'
 }

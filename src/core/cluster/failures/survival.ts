@@ -2,7 +2,7 @@ import type { Domain, PlacementRule } from '../topology/placement.ts'
 import { outcomeOf } from './failure.ts'
 import type { PlacedInstallation } from './losses.ts'
 import { most, type SchedulableNode, place, type PlacedWorkload, zoneSizes } from './placement.ts'
-import { quorum } from '../topology/stores.ts'
+import { podsNeeded } from '../topology/availability.ts'
 
 /**
  * Whether the API survives the failure of any one node or zone. `always`: rules ensure it. `as placed`: probably, but no rule keeps the
@@ -49,10 +49,6 @@ export const isKeptApart = (
 ): boolean =>
   workload.count - most(lasting(workload, by, nodes), by, nodes) >= podsNeeded(workload) &&
   !waitsForTainted(workload, nodes)
-
-/** The pods of a workload that the API needs. */
-export const podsNeeded = ({ count, holdsData }: Pick<PlacedWorkload, 'count' | 'holdsData'>): number =>
-  holdsData ? quorum(count) : 1
 
 /**
  * Without the constraints that an upgrade of the nodes suspends, because moved pods do not return. Some leave out tainted nodes, and so

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { groupBy } from '../../text/values/group-by.ts'
 import type { PlannedInstallation } from './installation.ts'
 import { packedNodes, type PlacedWorkload, type PodConstraints, type SchedulableNode } from './placement.ts'
-import { podsNeeded } from './survival.ts'
+import { podsNeeded } from '../topology/availability.ts'
 
 /** The same installation in the worst placement that its strict rules allow. Pods that move later go to their probable node. */
 export const atWorst = (installation: PlannedInstallation): PlannedInstallation => ({

@@ -83,6 +83,23 @@ export function avoidsControlPlanes({ pod }: Pick<Workload, 'pod'>): boolean {
   return terms.length > 0 && expressions.every((all) => all.some(isNoControlPlane))
 }
 
+/** The only node that the pods can run on; null if their spec names none, or several. */
+export function pinnedNodeOf({ pod }: Pick<Workload, 'pod'>): string | null {
+  const selected = read.scalar(pod, ['nodeSelector', 'kubernetes.io/hostname'])
+  if (selected !== '') return selected
+  const terms = read.maps(pod, ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms'])
+  const [node, ...others] = new Set(terms.flatMap(nodesNamedBy))
+  return typeof node === 'string' && others.length === 0 ? node : null
+}
+
+/** Null stands for any node. */
+function nodesNamedBy(term: JsonObject): readonly Json[] {
+  const byName = [...read.maps(term, ['matchExpressions']), ...read.maps(term, ['matchFields'])].find(
+    ({ key, operator }) => operator === 'In' && (key === 'kubernetes.io/hostname' || key === 'metadata.name'),
+  )
+  return byName ? read.list(byName, ['values']) : [null]
+}
+
 const isNoControlPlane = ({ key, operator }: JsonObject): boolean =>
   key === controlPlaneLabel && operator === 'DoesNotExist'
 

@@ -25,7 +25,7 @@ export interface Topology {
   /** Control-plane pods. Kubernetes reads a missing value as 1. */
   readonly replicas: number
   readonly etcdReplicas: number
-  /** Volume for `/data` of the control plane: the claim `data-RELEASE-N`, one from `dataVolume`, or an emptyDir. */
+  /** Which setting provides `/data`: a claim template, `dataVolume`, or none. `dataLocationOf` tells whether the data lasts. */
   readonly data: 'claim' | 'volume' | 'emptyDir'
   /** Whether the chart renders the etcd StatefulSet: for deployed etcd, and while embedded etcd migrates from it. */
   readonly etcd: boolean

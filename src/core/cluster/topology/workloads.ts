@@ -123,9 +123,17 @@ export function imageOf(workload: Workload | null, names: readonly string[]): st
 /** Where the files of a volume are: in a claim of each pod, in a claim that exists, in the pod itself, or in another place. */
 export type VolumeStorage =
   | { readonly kind: 'claims'; readonly template: string }
-  | { readonly kind: 'claim'; readonly name: string; readonly volume: JsonObject }
+  | { readonly kind: 'claim'; readonly name: string }
   | { readonly kind: 'emptyDir' }
   | { readonly kind: 'other'; readonly volume: JsonObject }
+
+const temporarySources = ['emptyDir', 'ephemeral', 'secret', 'configMap', 'projected', 'downwardAPI']
+
+/** Whether the files of a volume are deleted with the pod. A volume without a source is an emptyDir. */
+export const endsWithPod = (volume: JsonObject): boolean =>
+  Object.entries(volume).every(
+    ([key, source]) => key === 'name' || source === null || temporarySources.includes(key),
+  )
 
 /** Finds a volume by name, in the claim templates or in the pod; null if there is none. */
 export function volumeOf({ claimTemplates, pod }: Workload, name: string): VolumeStorage | null {
@@ -133,7 +141,7 @@ export function volumeOf({ claimTemplates, pod }: Workload, name: string): Volum
     return { kind: 'claims', template: name }
   const volume = read.maps(pod, ['volumes']).find((one) => one['name'] === name)
   if (!volume) return null
-  if (volume['emptyDir'] !== undefined) return { kind: 'emptyDir' }
+  if (endsWithPod(volume)) return { kind: 'emptyDir' }
   const claim = read.scalar(volume, ['persistentVolumeClaim', 'claimName'])
-  return claim === '' ? { kind: 'other', volume } : { kind: 'claim', name: claim, volume }
+  return claim === '' ? { kind: 'other', volume } : { kind: 'claim', name: claim }
 }

@@ -51,7 +51,7 @@ function baseObjects({ config, secretFor }: FleetInput): readonly JsonObject[] {
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata },
     { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: source },
-    { ...helmRelease, spec: { interval: '10m', chart, valuesFrom } },
+    { ...helmRelease, spec: { interval: '10m', timeout: '10m', chart, valuesFrom } },
   ]
 }
 

@@ -33,6 +33,7 @@ resource "helm_release" "vcluster" {
   namespace        = "${fleetNamespace('${each.key}')}"
   create_namespace = true
   reset_values     = true
+  timeout          = 600
 
   values = [
 ${['values.yaml', ...secretFilesFor(input, '${each.key}'), ownFile].map(valuesArgument).join('\n')}

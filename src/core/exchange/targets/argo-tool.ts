@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Installer, ReleaseOwner } from '../../config.ts'
 import { command, type Command, inputFile, type Word } from '../../text/shell/command.ts'
 import { assign, commandLines, sequence, shellCode } from '../../text/shell/compose.ts'
+import { pruneSteps } from './argo-prune.ts'
 import { argoCommand } from './commands.ts'
 import type { InstallerTool, ToolStep } from './installer-tool.ts'
 import { objectFile } from './tool-targets.ts'
@@ -85,8 +86,24 @@ const ownerMarks = [
   String.raw`annotations.meta\.helm\.sh/release-name`,
 ].map((field) => `{.metadata.${field}}`)
 
+/** With the strategy RollingSync, an ApplicationSet syncs Applications that have no automatic syncs. */
+function findRollingSync({ name, namespace }: ReleaseOwner): readonly Command[] {
+  const read = command(
+    'kubectl get',
+    `applicationset.argoproj.io/${name}`,
+    ['--output', 'jsonpath={.spec.strategy.type}'],
+    ['--namespace', namespace],
+  )
+  return [assign('strategy', read), assign('found', { shell: '"$found${strategy#AllAtOnce}"' })]
+}
+
+const rollingSyncNote = (): string =>
+  t`An ApplicationSet with RollingSync syncs anyway: remove its spec.strategy and the automatic syncs of its template until you have finished.`
+
 /** Fails if automatic syncs are on, a sync is running, or one of the other fields is set. */
-function provePause({ name, namespace }: Installer, fields: readonly string[] = []): readonly Command[] {
+function provePause(installer: Installer, fields: readonly string[] = []): readonly Command[] {
+  const { name, namespace } = installer
+  const set = setOf(installer)
   const output = `jsonpath={.spec.syncPolicy.automated}{.operation}${fields.join('')}`
   const read = command(
     'kubectl get',
@@ -94,7 +111,13 @@ function provePause({ name, namespace }: Installer, fields: readonly string[] = 
     ['--output', output],
     ['--namespace', namespace],
   )
-  return [assign('found', read), shellCode`echo ${{ shell: '"${found:-paused}"' }} && test -z "$found"`]
+  return [
+    assign('found', read),
+    // Since Argo CD 3.1, {"enabled":false,"prune":true} is off as well.
+    assign('found', shellCode`echo "$found" | sed 's/^{[^{}]*"enabled":false[^{}]*}//'`),
+    ...(set ? findRollingSync(set) : []),
+    shellCode`echo ${{ shell: '"${found:-paused}"' }} && test -z "$found"`,
+  ]
 }
 
 function pause(installer: Installer, text: string): ToolStep {
@@ -111,7 +134,10 @@ function pause(installer: Installer, text: string): ToolStep {
     return {
       text,
       commands: [sequence(stop, shellCode`sleep 10`, ...provePause(installer, ownerMarks))],
-      note: t`Continue only if this prints "paused". If it prints the name of an owner, such as an ApplicationSet, turn off automatic syncs in that owner's files and sync it. Then repeat this until only the name is printed.`,
+      note: [
+        t`Continue only if this prints "paused". If it prints the name of an owner, such as an ApplicationSet, turn off automatic syncs in that owner's files and sync it. Then repeat this until only the name is printed.`,
+        rollingSyncNote(),
+      ].join(' '),
     }
   // If valuesObject has a null, an update also replaces the ignored fields (applicationset/utils/createOrUpdate.go).
   const note = t`Continue only if this prints "paused". Repeat it after each commit.`
@@ -125,7 +151,7 @@ function pause(installer: Installer, text: string): ToolStep {
   return {
     text: t`Pause Argo CD in the ApplicationSet ${owner.name}, or it undoes the pause. If it syncs automatically, add ${entry} to its list spec.ignoreApplicationDifferences, and commit and apply only that. Then run`,
     commands: [sequence(...fromGit(installer), stop, ...refreshSet(owner), ...provePause(installer))],
-    note: `${note} ${t`Also pause each other Application that the change reaches.`}`,
+    note: `${note} ${t`Also pause each other Application that the change reaches.`} ${rollingSyncNote()}`,
   }
 }
 
@@ -154,8 +180,11 @@ export const argoTool: InstallerTool = {
     on: resumeOwner,
     check: (installer) => ({
       text: t`Your file has no automatic syncs, but the Application in the cluster may differ.`,
-      commands: provePause(installer),
-      note: t`Continue only if this prints "paused".`,
+      commands: [sequence(...provePause(installer))],
+      note: [
+        t`Continue only if this prints "paused".`,
+        ...(setOf(installer) ? [rollingSyncNote()] : []),
+      ].join(' '),
     }),
     isPause: true,
   },
@@ -181,6 +210,7 @@ export const argoTool: InstallerTool = {
       },
     ]
   },
+  prune: pruneSteps,
   gitOps: {
     pause: (installer) => pause(installer, t`Pause Argo CD, or it undoes the next steps`),
     resume: (installer) => ({

@@ -155,7 +155,7 @@ export const createCommand = (
 export const argoCommand = (
   { name, namespace }: Pick<Installer, 'name' | 'namespace'>,
   verb: string,
-  ...options: readonly (readonly [string, string])[]
+  ...options: readonly (readonly [string] | readonly [string, string])[]
 ): Command =>
   command(
     `argocd app ${verb}`,

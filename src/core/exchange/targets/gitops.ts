@@ -149,7 +149,7 @@ function helmRelease({ config }: TargetInput, chart: JsonObject, values: JsonObj
     apiVersion: 'helm.toolkit.fluxcd.io/v2',
     kind: 'HelmRelease',
     metadata: { name: owner.name, namespace: owner.namespace },
-    spec: { interval: '10m', releaseName: name, ...elsewhere, ...chart, ...values },
+    spec: { interval: '10m', timeout: '10m', releaseName: name, ...elsewhere, ...chart, ...values },
   }
 }
 

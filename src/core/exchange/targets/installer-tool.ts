@@ -1,4 +1,5 @@
 import type { Installer, Release } from '../../config.ts'
+import type { JsonObject } from '../../text/json.ts'
 import type { Command, Word } from '../../text/shell/command.ts'
 import type { InstalledChart } from './commands.ts'
 
@@ -49,6 +50,10 @@ export interface InstallerTool {
     | ((release: Release, chart: InstalledChart, file: Word, ...later: readonly string[]) => Command)
     | undefined
   readonly apply: (changed: ChangedRelease) => readonly ToolStep[]
+  /** Deletes the objects that are no longer rendered, if `apply` leaves them. */
+  readonly prune?: (installer: Installer, obsolete: readonly JsonObject[]) => readonly ToolStep[]
+  /** How to make the tool wait for the pods as long as our own commands do. */
+  readonly timeoutAdvice?: () => string
   /** Removes the release so that the tool does not install it again. Its pods are still terminating afterwards. */
   readonly remove: (installed: InstalledRelease) => readonly ToolStep[]
   /** Which volume claims remain after `remove`, or null if that is unknown; all of them if missing. */

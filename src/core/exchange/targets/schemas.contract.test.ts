@@ -123,7 +123,7 @@ test('Terraform uses only arguments that providers 2 and 3 document identically,
   const body = /resource "helm_release" "vcluster" \{\n([\s\S]*)\n\}\n$/.exec(text)?.[1] ?? ''
   const given = [...body.matchAll(/^ {2}(\w+) += (\S)/gm)].map(([, name = '', first = '']) => [
     name,
-    first === '"' ? 'string' : first === '[' ? 'list' : 'bool',
+    first === '"' ? 'string' : first === '[' ? 'list' : /\d/.test(first) ? 'number' : 'bool',
   ])
   expect(given.length).toBeGreaterThan(5)
   expect(given).toEqual(given.map(([name = '']) => [name, facts.arguments[name]]))

@@ -13,6 +13,7 @@ test('an install reads the values file next to it', async () => {
   namespace        = "vcluster-my-vcluster"
   create_namespace = true
   reset_values     = true
+  timeout          = 600
 
   values = [
     file("\${path.module}/values.yaml"),

@@ -36,6 +36,7 @@ resource "helm_release" "vcluster" {
   namespace        = ${hclQuote(namespace)}
   create_namespace = ${!isUpgrade}
   reset_values     = true
+  timeout          = 600
 
   values = [
 ${files.map((file) => valuesArgument(file.name)).join('\n')}

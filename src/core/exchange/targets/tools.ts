@@ -80,6 +80,8 @@ const fluxCommand = (
 const showCommits = (): Command => command('flux get kustomizations', ['--all-namespaces'])
 
 const flux: InstallerTool = {
+  timeoutAdvice: () =>
+    t`By default, Flux gives up after 5 minutes. Set spec.timeout of the HelmRelease to 10m or more.`,
   // Source: fluxcd/helm-controller docs/spec/v2, "Upgrade remediation".
   automation: {
     setting: 'spec.upgrade.remediation',
@@ -132,6 +134,8 @@ const flux: InstallerTool = {
 }
 
 const terraform: InstallerTool = {
+  timeoutAdvice: () =>
+    t`By default, Terraform gives up after 5 minutes. Set timeout of the helm_release to 600 or more.`,
   // Source: hashicorp/terraform-provider-helm docs/resources/release.md.
   automation: {
     setting: 'atomic = true',

@@ -113,6 +113,11 @@ export const recreated = ({ effects }: Pick<UpgradeContext, 'effects'>): readonl
       ]
     : []
 
+const etcdObjects = ({ view }: RunbookFacts): AppliedChange['obsolete'] =>
+  view.manifests.flatMap(({ source, object }) =>
+    object && source.includes('templates/etcd-') ? [object] : [],
+  )
+
 const migration = 'controlPlane.backingStore.etcd'
 
 /**
@@ -126,6 +131,21 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
       write.command(
         command('kubectl get', 'persistentvolumes', ['--output', zones]),
         t`The new rules must allow nodes in the zones of the volumes. Otherwise, the pod stays Pending.`,
+      ),
+    ],
+  },
+  'check-data-node': {
+    title: () => t`Keep the pod on the node with the data`,
+    blocks: ({ before }) => [
+      write.command(
+        kubectl(
+          before,
+          'get',
+          'pods',
+          ['--selector', `release=${before.config.release.name}`],
+          ['--output', 'wide'],
+        ),
+        t`Select the NODE of the store with kubernetes.io/hostname in the node selector of the new values.`,
       ),
     ],
   },
@@ -221,6 +241,10 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
           ]),
     ],
   },
+  'stop-first': {
+    title: () => t`Stop the control plane, which frees its volume`,
+    blocks: ({ before }) => [write.command(stopWorkload(before, before.controlPlane))],
+  },
   upgrade: {
     title: upgradeTitle,
     blocks: (context) => [
@@ -274,7 +298,13 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
       write.text(
         t`Remove ${`${migration}.embedded.migrateFromDeployedEtcd`} and ${`${migration}.deploy`} from the values. The upgrade deletes the old etcd.`,
       ),
-      ...applyChange({ after: { ...after, etcd: null }, installer, file, isPaused: false }),
+      ...applyChange({
+        after: { ...after, etcd: null },
+        installer,
+        file,
+        isPaused: false,
+        obsolete: etcdObjects(after),
+      }),
     ],
   },
   'delete-old-claims': {

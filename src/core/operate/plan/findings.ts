@@ -46,9 +46,13 @@ function allFindings(input: FindingsInput, state: State): readonly Finding[] {
 const lint = (input: FindingsInput, state: State): readonly Finding[] =>
   allFindings(input, state).filter(({ rule }) => !aboutSupport.has(rule))
 
-/** Paths change when settings move. Defects share one rule, and their first sentence is the same in all versions. */
-const keyOf = ({ rule, severity, message }: Finding): string =>
-  [rule, severity, rule === 'version-defect' ? message.split('. ')[0] : ''].join(' ')
+/** Each defect, flag and feature gate is a fault of its own, which another one in the running values must not hide. */
+const isOneOfMany = ({ rule, severity }: Finding): boolean =>
+  rule === 'version-defect' || (severity === 'error' && /^(?:flag-unknown|feature-gate)/.test(rule))
+
+/** Paths change when settings move, so the first sentence tells the findings of one rule apart. */
+const keyOf = (finding: Finding): string =>
+  [finding.rule, finding.severity, isOneOfMany(finding) ? finding.message.split('. ')[0] : ''].join(' ')
 
 /** The findings of a state that none of the others has. */
 export function findingsAdded(

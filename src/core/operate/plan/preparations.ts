@@ -6,6 +6,7 @@ import { lacksClusterRole } from '../../cluster/needs/permissions.ts'
 import { mirroredImages } from '../../cluster/topology/images.ts'
 import { argoCommand } from '../../exchange/targets/commands.ts'
 import { mirrorCommands } from '../../exchange/targets/own-registry.ts'
+import { toolOf } from '../../exchange/targets/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command } from '../../text/shell/command.ts'
 import { verbatim } from '../../text/shell/compose.ts'
@@ -31,6 +32,7 @@ import {
   shownState,
   withValues,
 } from './input.ts'
+import { knownDefects } from './known-defects.ts'
 import { permissionsStep } from './permissions.ts'
 import { checkWithoutHost } from './without-host.ts'
 
@@ -70,6 +72,7 @@ function checkStep(input: PlanInput): PlanStep {
   const { catalog } = input.from
   const version = input.isOld ? t`0.19 or earlier` : (catalog.own?.version ?? catalog.chartVersion)
   const running = planFacts(input, input.from)
+  const { timeoutAdvice } = toolOf(input.installer)
   return {
     id: 'check',
     title: t`Check what runs`,
@@ -77,6 +80,8 @@ function checkStep(input: PlanInput): PlanStep {
       ...placeholderBlocks(input),
       ...nameFileBlocks(input),
       ...(running ? releaseBlocks(input, running, version) : checkWithoutHost(input, version)),
+      ...(timeoutAdvice ? [write.text(timeoutAdvice())] : []),
+      ...knownDefects(input),
     ],
   }
 }

@@ -4,6 +4,7 @@ import { minorNumberOf } from '../../cluster/changes/state.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
 import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
+import { obsoleteObjects } from '../../exchange/targets/argo-prune.ts'
 import { platformConnection } from '../../exchange/targets/connect-platform.ts'
 import { toolOf } from '../../exchange/targets/tools.ts'
 import { equals, formatPath } from '../../text/values/tree.ts'
@@ -47,6 +48,7 @@ const unlikeGit: ReadonlySet<StepName> = new Set([
   'expand-claims',
   'orphan-statefulset',
   'orphan-service',
+  'stop-first',
 ])
 
 /** The steps of all upgrades in order, each from what must be prepared to what is cleaned up. */
@@ -202,6 +204,7 @@ function changeSteps(
     installer,
     file,
     rollback,
+    obsolete: obsoleteObjects(before.view.manifests, after.view.manifests),
     isPaused: firstByHand !== undefined,
   }
   return names.flatMap((name) => {
@@ -239,7 +242,7 @@ function licenceStep(input: PlanInput, { from, to }: PlannedUpgrade): readonly P
   return [{ id: 'licence', title: platform.title, blocks }]
 }
 
-/** The warnings that a new version brings, at the first upgrade that has them. */
+/** The warnings that a new version brings, at the first upgrade that has them. Only an upgrade of Kubernetes alone has uncorrected errors. */
 function findingSteps(
   input: PlanInput,
   upgrade: PlannedUpgrade,
@@ -247,10 +250,15 @@ function findingSteps(
 ): readonly PlanStep[] {
   if (upgrade.name === '') return []
   const before = [input.from, ...earlier.map(({ to }) => to)]
-  const found = findingsAdded(input, upgrade.to, ...before).filter(({ severity }) => severity === 'warning')
+  const found = findingsAdded(input, upgrade.to, ...before).filter(
+    ({ severity }) => severity === 'warning' || upgrade.edit !== undefined,
+  )
   if (found.length === 0) return []
   const blocks = found.flatMap((finding) => [write.warning(finding.message), ...advice(input, finding)])
-  return [{ id: 'warnings', title: t`Before ${upgrade.name}: resolve its warnings`, blocks }]
+  const title = found.some(({ severity }) => severity === 'error')
+    ? t`Do not upgrade to ${upgrade.name} until these errors are fixed`
+    : t`Before ${upgrade.name}: resolve its warnings`
+  return [{ id: 'warnings', title, blocks }]
 }
 
 function advice(input: PlanInput, { fix, paths: [path] }: Finding): PlanStep['blocks'] {

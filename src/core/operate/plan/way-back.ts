@@ -1,8 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { effectSummary } from '../../cluster/changes/effect.ts'
+import { obsoleteObjects } from '../../exchange/targets/argo-prune.ts'
 import { helmCommand } from '../../exchange/targets/commands.ts'
 import { placed } from '../../exchange/targets/own-registry.ts'
-import { isGitOps } from '../../exchange/targets/tools.ts'
+import { isGitOps, toolOf } from '../../exchange/targets/tools.ts'
 import { expanded, variable, type Word } from '../../text/shell/command.ts'
 import { fillIn } from '../../text/shell/compose.ts'
 import { restoreData } from '../runbook/back-up.ts'
@@ -16,6 +17,7 @@ import {
   type PlanStep,
   shownInstaller,
   shownRelease,
+  shownState,
 } from './input.ts'
 import { applyWithoutHost, restoreWithoutHost } from './without-host.ts'
 import { helmForRelease, type RunbookBlock, write } from '../runbook/write.ts'
@@ -90,8 +92,13 @@ function applyPrevious(
   const version = versionBefore(upgrades)
   const file = takesValues(input) ? variable('VALUES') : runningFile(input)
   const after = planFacts(input, from)
+  const obsolete =
+    toolOf(input.installer).prune &&
+    upgrades.flatMap((upgrade) =>
+      obsoleteObjects(shownState(input, upgrade.to).manifests, shownState(input, upgrade.from).manifests),
+    )
   const commands = after
-    ? toolCommands({ after, installer: shownInstaller(input), isPaused: false, file, version })
+    ? toolCommands({ after, installer: shownInstaller(input), isPaused: false, file, version, obsolete })
     : applyWithoutHost(input, to, from, { file, version })
   const cli = needsCli || usesCli(commands) ? matchingCli(from, version) : []
   const versions = t`The chart was ${versionsBefore(upgrades)}.`

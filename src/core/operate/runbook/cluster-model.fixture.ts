@@ -79,13 +79,17 @@ export function clusterModel(tool: Installer['tool'], running: readonly Manifest
   }
 
   /** Installs, upgrades or removes the release. */
-  function apply(manifests: readonly Manifest[] | null, replicas?: number): void {
+  function apply(
+    manifests: readonly Manifest[] | null,
+    replicas?: number,
+    isPruned = (_ref: string) => true,
+  ): void {
     const next = workloadsIn(manifests ?? [])
     const members = newMembers(manifests ?? [], { isUpgrade: false })
     if (members && pods.size + claims.size === 0 && replicas !== 1)
       faults.push('several members of embedded etcd start together')
     for (const ref of workloads.keys())
-      if (!next.some((workload) => refOf(workload) === ref)) {
+      if (isPruned(ref) && !next.some((workload) => refOf(workload) === ref)) {
         workloads.delete(ref)
         endPods(ref)
       }
@@ -190,8 +194,12 @@ export function clusterModel(tool: Installer['tool'], running: readonly Manifest
     else if (/^flux (?:resume|reconcile)/.test(text)) {
       open.delete('paused tool')
       apply(cluster.wanted)
-    } else if (text.startsWith('terraform apply') || text.startsWith('argocd app sync'))
-      apply(cluster.wanted, hasOneReplica ? 1 : undefined)
+    } else if (text.startsWith('argocd app sync')) {
+      const pruned = args.includes('--prune') ? args.map((arg) => arg.toLowerCase()) : []
+      apply(cluster.wanted, hasOneReplica ? 1 : undefined, (ref) =>
+        pruned.includes(`--resource=apps:${ref.replace('/', ':')}`),
+      )
+    } else if (text.startsWith('terraform apply')) apply(cluster.wanted, hasOneReplica ? 1 : undefined)
     // The file with one replica, for Terraform.
     else if (verb === 'cat' || verb === 'rm') hasOneReplica = verb === 'cat'
     else if (text.startsWith('vcluster connect')) isVirtual = !args.includes('--')

@@ -5,6 +5,7 @@ import type { Config, Installer } from '../../config.ts'
 import { connectCommand } from '../../exchange/targets/commands.ts'
 import { placed } from '../../exchange/targets/own-registry.ts'
 import { installerTools, isUndone, toolOf } from '../../exchange/targets/tools.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { type Command, inner, type Word } from '../../text/shell/command.ts'
 import type { NamedWorkload, RunbookFacts } from './runbook-context.ts'
 import { waitForRollout } from './stores/procedure.ts'
@@ -34,6 +35,8 @@ export interface AppliedChange {
   readonly file?: Word | undefined
   /** The chart version, if a variable has it. */
   readonly version?: Word | undefined
+  /** The objects that are no longer rendered. */
+  readonly obsolete?: readonly JsonObject[] | undefined
 }
 
 /** In the order in which they become ready. */
@@ -55,9 +58,9 @@ interface ToolUpgrade {
 const upgrades: Readonly<Record<Installer['tool'], ToolUpgrade>> = {
   helm: {
     title: () => t`Upgrade`,
-    // `vcluster pause` and `resume` own the replicas afterwards, and Helm 4 respects that (loft-sh/vcluster pkg/lifecycle/lifecycle.go).
+    // Whatever scales a workload owns its replicas afterwards, and Helm 4 respects that (loft-sh/vcluster pkg/lifecycle/lifecycle.go).
     note: () =>
-      t`If Helm 4 reports a conflict with "vcluster", vcluster pause has changed the replicas: add --force-conflicts.`,
+      t`If Helm 4 reports a conflict over .spec.replicas, the workload was scaled manually, paused or restored: add --force-conflicts.`,
   },
   vcluster: { title: () => t`Upgrade` },
   standalone: { title: () => t`Upgrade` },
@@ -98,6 +101,7 @@ export function toolCommands({
   after,
   file,
   version,
+  obsolete = [],
 }: AppliedChange): readonly RunbookBlock[] {
   const chart = placed(after.config, after.catalog)
   const steps = toolOf(installer).apply({
@@ -109,7 +113,10 @@ export function toolCommands({
     isPaused,
     purpose: 'upgrade',
   })
-  return steps.map((step) => write.command(step.commands, step.note ?? upgrades[installer.tool].note?.()))
+  return [
+    ...steps.map((step) => write.command(step.commands, step.note ?? upgrades[installer.tool].note?.())),
+    ...toolBlocks(toolOf(installer).prune?.(installer, obsolete) ?? []),
+  ]
 }
 
 /** The same, then waits for the pods, and asks the API for something that it reads from the store. */

@@ -27,7 +27,7 @@ const stub = (program: string): string => `${program}() {
   esac
   printf '%s\\0' "$#" ${program} "$@" "$input" >&3
   case "${program} $*" in "$failing"*) return 1 ;; esac
-  case "$*" in *'{.operation}'* | *'application-set-refresh}'*) return ;; esac
+  case "$*" in *'{.operation}'* | *'{.spec.strategy.type}'* | *'application-set-refresh}'*) return ;; esac
   printf '%s' '${outputs[program] ?? ''}'
 }`
 

@@ -28,6 +28,7 @@ test.each([
   ['v1.34.0', '--no-such-thing', 'error', 'Kubernetes 1.34 does not know --no-such-thing'],
   ['v1.99.0', '--no-such-thing', 'warning', 'may not start'],
   ['v1.99.0', '--audit-log-pth=-', 'error', 'Did you mean "--audit-log-path"?'],
+  ['v1.36.0', '--cloud-provider=external', 'error', 'was removed in Kubernetes 1.33'],
   ['v1.34.0', '--insecure-port=0', 'error', 'was removed in Kubernetes 1.24'],
   ['v1.34.0', '--node-monitor-period=1s', 'error', 'is a flag of controllerManager'],
 ])('%s with %s', (tag, flag, severity, expected) => {

@@ -35,8 +35,10 @@ function unknownFlags(context: RuleContext): readonly UnknownFlag[] {
       const table = componentOptions[flag.component]()
       const owner = flagComponents.find((other) => !lacks(componentOptions[other](), flag.name, minor))
       const meant = owner ? null : meantBy(table, flag.name, minor)
+      const isRemoved = (minor ?? 0) > (table.byName.get(flag.name)?.last ?? Infinity)
       // No release adds a flag that differs from another in one letter.
-      const isFatal = isCovered(table, minor) || (meant !== null && isCertainTypo(flag.name, meant))
+      const isFatal =
+        isRemoved || isCovered(table, minor) || (meant !== null && isCertainTypo(flag.name, meant))
       return { ...flag, minor, owner, meant, isFatal }
     })
   const fatal = unknown.filter(({ isFatal }) => isFatal)

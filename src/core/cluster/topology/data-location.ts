@@ -1,0 +1,44 @@
+import type { JsonObject } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
+import { readArgs } from './args.ts'
+import { pinnedNodeOf } from './placement.ts'
+import type { Store } from './topology.ts'
+import { volumeOf, type VolumeStorage, type Workload } from './workloads.ts'
+
+/** Whether the pods of the control plane contain the store. */
+export const isInControlPlane = (store: Store): boolean => store === 'sqlite' || store === 'embedded-etcd'
+
+/**
+ * Where the control plane or etcd keeps its data: the one answer for rules, plans and failures. A `hostPath` is another directory on each
+ * node, so a new pod finds the data for certain only if it is tied to a `node`.
+ */
+export type DataLocation =
+  | VolumeStorage
+  | { readonly kind: 'hostPath'; readonly path: string; readonly node: string | null }
+
+export function dataLocationOf(workload: Workload | null): DataLocation {
+  const storage = workload && volumeOf(workload, dataVolumeName(workload.containers[0] ?? {}))
+  if (!workload || !storage) return { kind: 'emptyDir' }
+  const path = storage.kind === 'other' ? read.text(storage.volume, ['hostPath', 'path']) : ''
+  return path === '' ? storage : { kind: 'hostPath', path, node: pinnedNodeOf(workload) }
+}
+
+const asFolder = (path: string): string => (path.endsWith('/') ? path : `${path}/`)
+
+/** The chart mounts "data", but `--data-dir=/fast/etcd` leads to the volume at `/fast`, or to none. */
+function dataVolumeName(container: JsonObject): string {
+  const prefix = '--data-dir='
+  const argument = readArgs(read.list(container, ['command']))
+    .flatMap(({ flag }) => (typeof flag === 'string' ? [flag] : []))
+    .findLast((flag) => flag.startsWith(prefix))
+  if (argument === undefined) return 'data'
+  const [deepest] = read
+    .maps(container, ['volumeMounts'])
+    .map((mount) => ({
+      name: read.scalar(mount, ['name']),
+      folder: asFolder(read.text(mount, ['mountPath'])),
+    }))
+    .filter(({ folder }) => asFolder(argument).startsWith(prefix + folder))
+    .toSorted((a, b) => b.folder.length - a.folder.length)
+  return deepest?.name ?? ''
+}

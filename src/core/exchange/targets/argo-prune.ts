@@ -1,0 +1,78 @@
+import { t } from '../../../i18n/index.ts'
+import type { Manifest } from '../../chart/render/chart.ts'
+import type { Installer } from '../../config.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { command } from '../../text/shell/command.ts'
+import { sequence } from '../../text/shell/compose.ts'
+import { read } from '../../text/values/tree.ts'
+import { argoCommand } from './commands.ts'
+import type { ToolStep } from './installer-tool.ts'
+
+/** An object as Argo CD names it: `apps:Deployment:a`, `:Service:a`. */
+function resourceOf(object: JsonObject): string {
+  const group = read.text(object, ['apiVersion']).split('/').at(-2) ?? ''
+  return [group, read.text(object, ['kind']), read.scalar(object, ['metadata', 'name'])].join(':')
+}
+
+const idOf = (object: JsonObject): string =>
+  `${resourceOf(object)} ${read.scalar(object, ['metadata', 'namespace'])}`
+
+/** The objects that are no longer rendered after a change. Helm deletes them, but a sync of Argo CD does not. */
+export function obsoleteObjects(
+  before: readonly Manifest[],
+  after: readonly Manifest[],
+): readonly JsonObject[] {
+  const wanted = new Set(after.map(({ object }) => object && idOf(object)))
+  return before.flatMap(({ object }) => (object && !wanted.has(idOf(object)) ? [object] : []))
+}
+
+const kindsWithData = /^(?:PersistentVolume(?:Claim)?|VolumeSnapshot|Namespace|CustomResourceDefinition)$/
+
+/** Argo CD reads `*` and empty fields as wildcards, and `!` as "all others". */
+const singleResource = /^[\w.-]*:\w+:[\w.-]+$/
+
+const isPrunable = (object: JsonObject): boolean =>
+  singleResource.test(resourceOf(object)) &&
+  !kindsWithData.test(read.text(object, ['kind'])) &&
+  read.text(object, ['metadata', 'annotations', 'helm.sh/resource-policy']) !== 'keep'
+
+const resourcesOf = (objects: readonly JsonObject[]): readonly string[] => [
+  ...new Set(objects.map(resourceOf)),
+]
+
+/** Kubernetes would delete the claims together with such a StatefulSet. */
+const ownsClaims = (object: JsonObject): boolean =>
+  read.text(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) === 'Delete'
+
+/** A sync that leaves objects behind exits with an error, so only its phase shows that it worked (argoproj/argo-cd cmd/argocd/commands/app.go). */
+function pruneStep(installer: Installer, objects: readonly JsonObject[]): ToolStep {
+  const synced = command(
+    'kubectl wait',
+    `application.argoproj.io/${installer.name}`,
+    ['--for', 'jsonpath={.status.operationState.phase}=Succeeded'],
+    ['--timeout', '5s'],
+    ['--namespace', installer.namespace],
+  )
+  const selection = resourcesOf(objects).map((resource) => ['--resource', resource] as const)
+  const owners = resourcesOf(objects.filter(ownsClaims))
+  return {
+    text: [
+      ...owners.map(
+        (owner) => t`${owner} has the retention policy Delete, so its volumes are deleted with it.`,
+      ),
+      t`If the sync ends with "resources require pruning", delete the objects that are no longer rendered at once:`,
+    ].join(' '),
+    commands: [sequence(synced, argoCommand(installer, 'sync', ['--prune'], ...selection))],
+  }
+}
+
+/** Prunes objects by name, and lists those that the user must decide on. */
+export function pruneSteps(installer: Installer, objects: readonly JsonObject[]): readonly ToolStep[] {
+  const pruned = objects.filter(isPrunable)
+  const kept = resourcesOf(objects.filter((object) => !isPrunable(object)))
+  const text = t`No longer rendered, but not pruned by this plan: ${kept.join(', ')}. A sync that prunes everything deletes them with their data.`
+  return [
+    ...(pruned.length > 0 ? [pruneStep(installer, pruned)] : []),
+    ...(kept.length > 0 ? [{ text, commands: [] }] : []),
+  ]
+}
