@@ -110,6 +110,25 @@ describe('lint FOLDER', () => {
 })
 
 describe('lint FOLDER --fix --write', () => {
+  const wrapped = {
+    'repo/up.sh': 'helm install shop ./vcluster -f live.yaml -n shop\n',
+    'repo/live.yaml':
+      'vcluster:\n  controlPlane:\n    backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}\n',
+  }
+
+  it('writes below the key of the wrapper chart that a script installs', async () => {
+    const chart = '{name: ours, version: 1.0.0, dependencies: [{name: vcluster, version: 0.36.1}]}'
+    const { files } = await fix({ ...wrapped, 'repo/vcluster/Chart.yaml': chart })
+    expect(files['repo/live.yaml']).toMatch(/^ {2}experimental:/m)
+  })
+
+  it('neither saves nor reports a fix that has no effect', async () => {
+    const { files, err } = await fix(wrapped)
+    expect(files).toEqual(wrapped)
+    expect(err).toContain('was not changed')
+    expect(err).not.toMatch(/^fixed/m)
+  })
+
   it.each([
     ['the base of overlays', overlays(misspelt)],
     ['a patch in an overlay', overlays(fine, patch(misspelt))],

@@ -47,13 +47,14 @@ export async function repairRepository(
 ): Promise<ExitCode> {
   const edits = new Map<YamlBlock, BlockEdit>()
   const skipped = new Set<string>()
-  const expected = new Map(clusters.map((one) => [one.label, planEdits(one, edits, skipped)]))
+  const planned = clusters.map((cluster) => ({ ...cluster, ...planEdits(cluster, edits, skipped) }))
   const texts = editedTexts(edits)
   for (let round = 1; texts.size > 0; round++) {
     const after = await valuesAfter(files, texts)
-    const wrong = clusters.filter(({ label, config }) =>
-      [expected.get(label), config.overrides].every((values) => !equals(values, after.get(label))),
-    )
+    const wrong = planned.filter(({ label, config, expected, edited }) => {
+      const isFixed = edited.some((file) => texts.has(file))
+      return !equals(isFixed ? expected : config.overrides, after.get(label))
+    })
     if (wrong.length === 0) break
     const involved = wrong.flatMap(({ found }) => valueSourcesOf(found).map(({ file }) => file))
     for (const file of round < maxRounds ? involved : [...texts.keys()])
@@ -68,12 +69,12 @@ export async function repairRepository(
   return skipped.size > 0 ? 2 : 0
 }
 
-/** Adds the fixes of a virtual cluster to `edits`, or to `skipped`, and returns its values after them. */
+/** Adds the fixes of a virtual cluster to `edits`, or to `skipped`, and returns its values after them and the files with them. */
 function planEdits(
   { label, found, config: start, applied }: ClusterFixes,
   edits: Map<YamlBlock, BlockEdit>,
   skipped: Set<string>,
-): JsonObject {
+): { readonly expected: JsonObject; readonly edited: readonly NamedFile[] } {
   const own = new Map<YamlBlock, BlockEdit>()
   let config = start
   for (const finding of applied) {
@@ -101,7 +102,7 @@ function planEdits(
       fixes: new Set([...(other?.fixes ?? []), ...edit.fixes]),
     })
   }
-  return config.overrides
+  return { expected: config.overrides, edited: [...own.values()].map(({ file }) => file) }
 }
 
 /** The source of the value that a finding is about, else of its nearest ancestor, else of any value. */

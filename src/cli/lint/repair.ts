@@ -59,13 +59,17 @@ export function applySafeFixes(asked: Fixable, options: ListOptions): ReturnType
     catalogOf: () => version.catalog,
     manifestsOf: (config: Config) => manifestsFor(config, version),
   }
-  return fixAll(
+  const fixed = fixAll(
     verdict.config,
     (next) => deriveKnown(next, version, known, unknown),
     (finding) => printed.has(subjectOf(finding)),
     (config, patch) => perform({ ...config, start: noStart }, { type: 'fix', patch }, charts),
   )
+  const remaining = new Set(fixed.findings.map(identityOf))
+  return { ...fixed, applied: fixed.applied.filter((finding) => !remaining.has(identityOf(finding))) }
 }
+
+const identityOf = ({ rule, paths, message }: Finding): string => JSON.stringify([rule, paths, message])
 
 /** The settings that were changed, one in each line. Their values may be secret. */
 export const changesText = (changes: readonly PathChange[]): string =>

@@ -1,6 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { installsVcluster } from './about-vcluster.ts'
 import { copiedVersion } from './argo/repository-chart.ts'
+import { clustersOfChart } from './argo/wrapper-charts.ts'
 import { coveredFiles, otherKinds } from './covered-files.ts'
 import { findClusters } from './find-clusters.ts'
 import { clusterFiles, type FoundCluster, type Unevaluated } from './found-cluster.ts'
@@ -8,6 +9,7 @@ import { relevantGaps } from './gaps.ts'
 import { isKustomizationFile, pathsNamedBy, reachable } from './named-paths.ts'
 import { openRepository, type Repository } from './read-folder.ts'
 import { isTemplate } from './templates.ts'
+import type { TracedMap } from './traced.ts'
 import type { UnreadFile } from './unread-files.ts'
 
 export { joinPath } from './read-folder.ts'
@@ -44,6 +46,8 @@ export interface EvaluatedRepository {
   readonly hasUsedPeer: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
   readonly isChartCopy: (path: string) => boolean
+  /** The virtual clusters that a wrapper chart installs with these values. */
+  readonly inChart: (folder: string, values: TracedMap) => readonly FoundCluster[]
   /** Whether the repository says what is installed. */
   readonly hasStructure: boolean
   /** Whether a file contains only what is evaluated here, so that nobody has to look at it alone. */
@@ -79,6 +83,7 @@ export function evaluateRepository(
     isInGap: (path) => open.has(path),
     isChartCopy: (path) =>
       /(?:^|\/)Chart\.yaml$/.test(path) && copiedVersion(repository, folderOf(path)) !== null,
+    inChart: (folder, values) => clustersOfChart(repository, folder, values),
     hasStructure,
     covers: coveredFiles(repository, { used, applied, open }),
   }

@@ -57,7 +57,7 @@ export function withInstallers(
   }
   const files = new Set<string>()
   const covers = (path: string): boolean => files.has(path) || repository.covers(path)
-  const clusters = new Map<string, FoundCluster>()
+  const clusters = new Map<string, readonly FoundCluster[]>()
   const likely = likelyFiles(texts)
   const all = [...findInstallations(texts), ...findInGuides(texts)].flatMap((installation) =>
     pathsOf(installation, texts, likely).map((paths) => ({ installation, paths })),
@@ -83,10 +83,22 @@ export function withInstallers(
     const isVersionComputed = linesOf(file)
       .slice(line, lastLine + 1)
       .some((text) => computedVersion.test(text))
-    clusters.set(key, clusterOfInstallation(installation, joined, findWord, isVersionComputed))
+    const cluster = clusterOfInstallation(installation, joined, findWord, isVersionComputed)
+    const wrapped = chartFolders(installation)
+      .filter((folder) => texts.has(joinPath(folder, 'Chart.yaml')))
+      .slice(0, 1)
+      .flatMap((folder) => repository.inChart(folder, cluster.values))
+      .map(({ version, versionRange, values }) => ({ ...cluster, version, versionRange, values }))
+    clusters.set(key, wrapped.length > 0 ? wrapped : [cluster])
   }
-  return { ...repository, clusters: [...repository.clusters, ...clusters.values()], covers }
+  return { ...repository, clusters: [repository.clusters, ...clusters.values()].flat(), covers }
 }
+
+/** Where the chart may be, unless it comes from a Helm repository. */
+const chartFolders = ({ release: { chart, kind }, own, call }: InstallationInFile): readonly string[] =>
+  chart.name?.includes('/') && !chart.repository
+    ? candidatePaths(chart.name, { file: own.file, caller: (call ?? own).file }, kind === 'command')
+    : []
 
 interface JoinedValues extends Pick<JoinedFile, 'values'> {
   readonly files: readonly JoinedFile[]

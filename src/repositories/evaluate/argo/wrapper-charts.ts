@@ -1,6 +1,6 @@
 import { type FoundCluster, versionFields } from '../found-cluster.ts'
 import { joinPath, type Repository, TooMuchWork } from '../read-folder.ts'
-import { textIn, tracedMap } from '../traced.ts'
+import { textIn, type TracedMap, tracedMap } from '../traced.ts'
 import { NotEvaluated } from './not-evaluated.ts'
 import { containedClusters, localCharts, openRepositoryChart } from './repository-chart.ts'
 import { folderOf } from '../../../core/text/basics.ts'
@@ -16,7 +16,7 @@ export function findWrapperCharts(
 ): readonly FoundCluster[] {
   return topCharts(repository)
     .filter((folder) => !installed.has(folder))
-    .flatMap((folder) => clustersOf(repository, folder))
+    .flatMap((folder) => clustersOfChart(repository, folder))
 }
 
 /** The folders of the charts that no other chart contains. */
@@ -28,12 +28,16 @@ export function topCharts(repository: Repository): readonly string[] {
   return folders.filter((folder) => !contained.has(folder))
 }
 
-function clustersOf(repository: Repository, folder: string): readonly FoundCluster[] {
+export function clustersOfChart(
+  repository: Repository,
+  folder: string,
+  overrides?: TracedMap,
+): readonly FoundCluster[] {
   const file = joinPath(folder, 'Chart.yaml')
   const name = textIn(repository.documents(file)[0], ['name'])
   if (!name) return []
   try {
-    const chart = openRepositoryChart(repository, folder, tracedMap({ file, line: 1 }))
+    const chart = openRepositoryChart(repository, folder, overrides ?? tracedMap({ file, line: 1 }))
     return containedClusters(chart, repository).map(({ version, values }) => ({
       tool: 'helm',
       name,
