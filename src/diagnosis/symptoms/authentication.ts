@@ -22,14 +22,11 @@ export const authenticationSymptoms: readonly Symptom[] = [
           'Never delete the Secret $VC-certs: it also holds the certificate authority, without which every kubeconfig and every pod loses access.',
         steps: [
           {
-            text: 'From vCluster 0.27 on, renew the certificates. The control plane restarts.',
-            commands: ['vcluster certs rotate $VC --namespace=$NS'],
+            text: 'On 0.26, upgrade to 0.27 first. A restart renews certificates only from 0.31.3, 0.32.2 and 0.33.0 on.',
           },
           {
-            text: 'Before 0.27, restart the control plane, which renews expired certificates when it starts.',
-            commands: [
-              'kubectl rollout restart statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
-            ],
+            text: 'Renew the certificates. The control plane and etcd restart: without persistent storage, this deletes all workloads and their volume claims.',
+            commands: ['vcluster certs rotate $VC --namespace=$NS'],
           },
           {
             text: 'Connect again, because your kubeconfig has expired as well.',

@@ -63,6 +63,28 @@ export const backupToolSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: a second `vcluster restore` with the CLI 0.36.1.
+  {
+    id: 'restore-claim-unlabelled',
+    stage: 'backup',
+    seen: [/persistentvolumeclaims \\?"data-[\w.-]+-0\\?" already exists/],
+    needsLine: /restor|fatal/i,
+    means: 'The vCluster CLI did not find the existing volume claim, and left the control plane stopped.',
+    causes: [
+      {
+        title: 'An earlier restore created the volume claim without labels',
+        check: 'kubectl get pvc --show-labels --namespace=$NS',
+        never:
+          'Do not start the control plane on an empty volume: it deletes the volume claims of all workloads.',
+        steps: [
+          {
+            text: 'Label the volume claim, then repeat the restore as described in the runbook.',
+            commands: ['kubectl label pvc/data-$VC-0 app=vcluster release=$VC --namespace=$NS'],
+          },
+        ],
+      },
+    ],
+  },
   // Source: etcdctl 3.6.
   {
     id: 'etcdctl-without-restore',

@@ -18,17 +18,12 @@ export const cliSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'vCluster is older than 0.27',
-        proof: 'certificate has expired|\\bEXPIRED\\b',
         check: 'kubectl logs --selector=app=vcluster,release=$VC --tail=20 --namespace=$NS',
         expected: 'The log names expired certificates.',
         steps: [
           {
-            text: 'Before 0.27, the control plane renews expired certificates when it starts: restart it.',
-            commands: [
-              'kubectl rollout restart statefulsets,deployments --selector=app=vcluster,release=$VC --namespace=$NS',
-            ],
+            text: 'Upgrade to 0.27 or later, which can check and renew them. A restart does not renew them.',
           },
-          { text: 'Then plan the upgrade to 0.27 or later, which can check and renew them.' },
         ],
       },
     ],

@@ -145,7 +145,8 @@ export const etcdSymptoms: readonly Symptom[] = [
         proof: '\\bis healthy\\b',
         rule: 'storageclass-network-file',
         check: 'etcdctl endpoint health --cluster',
-        expected: 'The answer shows whether a majority of the members is healthy.',
+        expected:
+          'The answer shows whether a majority of the members is healthy. If no member can start, only a restore helps.',
         never: 'Do not delete the volume while it may hold the last copy.',
         steps: [
           {
@@ -161,6 +162,17 @@ export const etcdSymptoms: readonly Symptom[] = [
             runbook: 'restore',
           },
         ],
+      },
+      {
+        title: 'The only etcd member is damaged, so it needs a restore',
+        also: [/container not found \("etcd"\)|-etcd +0\/1\b/],
+        unless: [/-etcd-[1-9]\b|-etcd +\d\/[2-9]/],
+        when: [['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', 'is', 1]],
+        proof: '$ETCD +0/1\\b',
+        check: 'kubectl get statefulset/$ETCD --namespace=$NS',
+        expected: 'READY is 0/1.',
+        never: 'Do not delete the volume while it may hold the last copy.',
+        steps: [{ text: 'Keep a copy of the volume, then restore the latest backup.', runbook: 'restore' }],
       },
     ],
   },

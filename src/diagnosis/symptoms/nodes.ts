@@ -59,6 +59,21 @@ export const nodeSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: kubernetes-sigs/karpenter, the events of its terminator.
+  {
+    id: 'evicted-by-autoscaler',
+    stage: 'container',
+    isGeneral: true,
+    seen: [/\bEvicted pod\b/],
+    means: 'The pod was evicted because its node is being drained.',
+    causes: [
+      {
+        title: 'An autoscaler such as Karpenter removes or replaces the node',
+        check: 'kubectl get poddisruptionbudgets --namespace=$NS',
+        expected: 'Without a disruption budget, a drain can evict several replicas at once.',
+      },
+    ],
+  },
   // Source: pkg/kubelet/eviction.
   {
     id: 'evicted',
@@ -70,7 +85,7 @@ export const nodeSymptoms: readonly Symptom[] = [
       /(ephemeral|[Ee]mptyDir).*usage exceeds/,
       /exceeded its local ephemeral storage limit/,
       /Usage of EmptyDir volume "[^"]+" exceeds the limit/,
-      /\bEvicted\b/,
+      /\bEvicted\b(?! pod\b|.{0,300} Evicted pod\b)/,
     ],
     means: 'The kubelet evicted the pod, because the node or the pod ran out of disk or memory.',
     causes: [

@@ -59,7 +59,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
             edits: true,
           },
           {
-            text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod: the next step recreates them.',
+            text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod. Repeat the last two commands for each other member whose claim is Pending: the next step recreates them.',
             commands: [
               'kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS',
               'kubectl delete pvc/$PVC --wait=false --namespace=$NS',
@@ -112,7 +112,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
             edits: true,
           },
           {
-            text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod: the next step recreates them.',
+            text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod. Repeat the last two commands for each other member whose claim is Pending: the next step recreates them.',
             commands: [
               'kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS',
               'kubectl delete pvc/$PVC --wait=false --namespace=$NS',
