@@ -94,7 +94,7 @@ export const defects = {
     fixedIn: ['0.25.2'],
     source: 'pull request 2945',
   },
-  // A restart renews nothing, so the certificates expire after a year unless `vcluster certs rotate` runs.
+  // A restart renews nothing, so the certificates expire after a year unless `vcluster certs rotate` runs. Before 0.26, they last ten years.
   'certificates-not-renewed': {
     since: '0.26.0',
     fixedIn: ['0.31.3', '0.32.2', '0.33.0'],
@@ -106,6 +106,18 @@ export const defects = {
   'etcd-leases': { fixedIn: ['0.35.0'], source: 'pull request 3965' },
   'snapshot-tagging': { fixedIn: ['0.35.0'], source: 'pull request 3947' },
   'pods-never-ready': { fixedIn: ['0.35.3', '0.36.1'], source: 'issue 3578' },
+  // Fixed a day after 0.37.0. That 0.37.1 has the fix is inferred from this date.
+  'metrics-server-restart': {
+    since: '0.37.0',
+    fixedIn: ['0.37.1'],
+    source: 'commit 33a99045',
+    warning: {
+      title: 'With the metrics server integration, this release crashes after every restart',
+      workaround: 'Use a later patch release, or disable the integration.',
+      path: 'integrations.metricsServer.enabled',
+      applies: (setting) => setting('integrations.metricsServer.enabled') === true,
+    },
+  },
 } as const satisfies Readonly<Record<string, Defect>>
 
 export type DefectId = keyof typeof defects

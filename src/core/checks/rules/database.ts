@@ -42,11 +42,18 @@ export const databaseSecurity: readonly Rule[] = [
         ? [
             {
               paths: [paths.externalDatabaseEnabled],
-              message: t`You are responsible for backups and failover of the database.`,
+              // Source: k3s-io/docs pull request 403.
+              message:
+                externalSource(context)?.scheme === 'mysql'
+                  ? t`You are responsible for backups and failover of the database. Use a single primary: auto_increment_increment must be 1, which Galera changes by default.`
+                  : t`You are responsible for backups and failover of the database.`,
             },
           ]
         : [],
-    examples: { bad: [withDatabase(withPassword)], good: [{}] },
+    examples: {
+      bad: [withDatabase(withPassword), withDatabase({ dataSource: 'mysql://vc@tcp(db:3306)/a' })],
+      good: [{}],
+    },
   },
   {
     id: 'db-connections',

@@ -1,5 +1,5 @@
 import { t, translate } from '../../../i18n/index.ts'
-import { defects, defectsOf, fixesAfter } from '../../chart/facts/defects.ts'
+import { defects, defectsOf, fixesAfter, hasDefect } from '../../chart/facts/defects.ts'
 import { pathOf } from '../../text/values/tree.ts'
 import type { Problem, Rule } from './rule.ts'
 import { editList, fix } from './fixes.ts'
@@ -48,4 +48,26 @@ export const versionDefect: Rule = {
       { chart: '0.23', cluster: { kubeVersion: '1.33' }, overrides: { serviceCIDR: '10.43.0.0/16' } },
     ],
   },
+}
+
+const notRenewed = defects['certificates-not-renewed']
+
+/** Not part of `version-defect`, which plans also report for versions that run only for minutes. */
+export const certificatesNotRenewed: Rule = {
+  id: 'certificates-not-renewed',
+  deploymentModes: ['standalone', 'docker'],
+  severity: 'warning',
+  versions: { from: '0.26', to: '0.32' },
+  title: 'Certificates expire after a year',
+  why: 'Certificates created by 0.26 or later are valid for one year. When they expire, the API stops.',
+  docs: [`loft-sh/vcluster ${notRenewed.source}`],
+  check({ catalog: { chartVersion } }) {
+    if (!hasDefect(chartVersion, 'certificates-not-renewed')) return []
+    const message = withFixedIn(
+      t`This release does not renew its certificates, even at a restart. Upgrade, or run vcluster certs rotate (from 0.27 on) before they expire.`,
+      ...fixesAfter(chartVersion, notRenewed),
+    )
+    return [{ paths: [], field: 'chart', message }]
+  },
+  examples: { bad: [{ chart: '0.26' }, { chart: '0.30' }], good: [{ chart: '0.31' }] },
 }

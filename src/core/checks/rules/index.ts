@@ -18,7 +18,7 @@ import { dataVolume } from './data-volume.ts'
 import { databaseSecurity, databaseTls } from './database.ts'
 import { etcdDeployment, etcdImage, etcdNoPdb } from './etcd-deployment.ts'
 import { embeddedEtcd, etcdReplicas } from './etcd-replicas.ts'
-import { versionDefect } from './defects.ts'
+import { certificatesNotRenewed, versionDefect } from './defects.ts'
 import { disabledFields } from './disabled-fields.ts'
 import { dnsForwarding } from './dns-forwarding.ts'
 import { existingObjects } from './existing-objects.ts'
@@ -228,6 +228,7 @@ export const rules: readonly Rule[] = [
   valueKeyRemoved,
   valueToFillIn,
   versionDefect,
+  certificatesNotRenewed,
   ...support,
   patchTooOld,
   ...volumeMountRules,

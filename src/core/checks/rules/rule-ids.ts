@@ -16,6 +16,7 @@ export const ruleIds = [
   'basic-sync-off',
   'binaries-volume',
   'central-admission',
+  'certificates-not-renewed',
   'chart-cannot-install',
   'chart-refuses',
   'chart-repo-repeats-name',
