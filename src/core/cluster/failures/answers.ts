@@ -144,6 +144,25 @@ function shareOf({ workloads }: PlannedInstallation, { back }: FailureOutcome): 
   return dead.length === 1 ? counts()[controlPlane.count] : undefined
 }
 
+/**
+ * Whether the control plane survives, but may be connected to an etcd member on a silent node. Its etcd client has no keepalive. Measured
+ * with vCluster 0.36.1: 50 to 70% of writes failed, once all for 46 s. In 2 of 5 runs the leader stopped syncing, once for 16 minutes.
+ */
+export const mayHangOnEtcd = (
+  { workloads, store }: PlannedInstallation,
+  failure: Failure,
+  { api, back }: FailureOutcome,
+): boolean =>
+  ('nodes' in failure || 'removed' in failure) &&
+  store === 'deployed-etcd' &&
+  api.state === 'partly' &&
+  workloads.some(({ part, name }) => part === 'etcd' && Object.keys(back).some((pod) => isPodOf(name, pod)))
+
+const withHang = ({ text }: Words): Words => ({
+  text: t`${text}. If the leader hangs on the failed etcd member, none start for about 16 minutes`,
+  short: t`late, may hang`,
+})
+
 const isPodOf = (workload: string, pod: string): boolean =>
   pod.startsWith(`${workload}-`) && /^\d+$/.test(pod.slice(workload.length + 1))
 
@@ -162,18 +181,20 @@ export function answersTo(
   // An upgrade drains one node at a time.
   const gone = isDrained ? 1 : nodesOff(given).length
   const { api, sync, dns, workloads } = outcome
+  const mayHang = mayHangOnEtcd(installation, given, outcome)
   const all: readonly FailureAnswer[] = [
     {
       about: 'api',
       title: t`API`,
       tone: tones[api.state],
       ...apiWords(api, gone, shareOf(installation, outcome)),
+      ...(mayHang && { text: t`Many requests fail ${howLong(api, gone)}, at times all of them` }),
     },
     {
       about: 'sync',
       title: t`New pods`,
       tone: isLate(sync) ? 'warning' : tones[sync.state],
-      ...syncWords(sync, gone),
+      ...(mayHang ? withHang(syncWords(sync, gone)) : syncWords(sync, gone)),
     },
     { about: 'dns', title: t`DNS`, tone: tones[dns.state], ...dnsWords(dns, gone) },
     {

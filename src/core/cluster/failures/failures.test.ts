@@ -221,6 +221,14 @@ describe('what to do', () => {
       'kubectl scale statefulset/NAME --replicas=0 --namespace=team-a',
     ))
 
+  test('the leader may hang on a silent etcd member, but not on a drained one', () => {
+    const installation = plan(deployed(3, 3), { nodes: 3 })
+    const said = (failure: Failure) =>
+      JSON.stringify([answersTo(installation, failure), toDoAfter(installation, failure, {})])
+    expect(said({ nodes: ['1'] })).toMatch(/at times all.*16 minutes.*get leases/)
+    expect(said({ drain: '1' })).not.toMatch(/16 minutes|get leases/)
+  })
+
   test('a lost node is taken out of service', () => {
     const [, giveUp] = steps({}, { nodes: ['1'] })
     expect(giveUp?.command).toContain('node.kubernetes.io/out-of-service=nodeshutdown:NoExecute')

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { inlineCommand } from '../../text/shell/command.ts'
 import type { Release } from '../../config.ts'
 import { afterDrain, afterUpgrade, type ToDo } from './after-drain.ts'
-import { spanText } from './answers.ts'
+import { mayHangOnEtcd, spanText } from './answers.ts'
 import { evictionsFrom } from './evictions.ts'
 import { outcomeOf } from './failure.ts'
 import { type Failure, nodesOff } from './losses.ts'
@@ -26,8 +26,19 @@ export function toDoAfter(
   if ('drain' in failure) return afterDrain(installation, failure, stuck.length > 0)
   // Workloads with a volume wait on a silent node, even if the control plane recovers automatically.
   const hasWaiting = 'nodes' in failure && failure.nodes.length > 0 && !installation.hasOwnNodes
-  return stuck.length > 0 || hasWaiting ? afterLostNodes(installation, failure, stuck) : []
+  return [
+    ...(stuck.length > 0 || hasWaiting ? afterLostNodes(installation, failure, stuck) : []),
+    ...(mayHangOnEtcd(installation, failure, outcomeOf(installation, failure))
+      ? [replaceLeader(namespace)]
+      : []),
+  ]
 }
+
+/** With vCluster 0.36.1, syncing resumed after 84 seconds. The out-of-service taint did not help. */
+const replaceLeader = (namespace: string): ToDo => ({
+  text: t`If no new pods start after 3 minutes, delete the leading control-plane pod, even if it is Ready. With several replicas, HOLDER starts with its name:`,
+  command: inlineCommand('kubectl get', 'leases', ['--namespace', namespace]),
+})
 
 function afterLostDisks(
   installation: PlannedInstallation,
