@@ -150,7 +150,9 @@ async function play(
   })
   const { effective } = viewOf(config)
   const port = await freePort()
-  await startApi(port, mountFiles(config))
+  // Outside a container, process 1 belongs to the machine.
+  const flags = mountFiles(config).map((flag) => flag.replace('/proc/1/', '/proc/self/'))
+  await startApi(port, flags)
 
   const workloads = charts.manifestsOf(config).filter(({ object }) => get(object ?? {}, ['spec', 'template']))
   writeFileSync(at('pods.yaml'), manifestsYaml(workloads))

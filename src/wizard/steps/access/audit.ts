@@ -1,7 +1,7 @@
-import { apiFileCheck, apiFiles, apiFlag, type JsonObject } from '../../../core/index.ts'
+import { apiFileCheck, apiFiles, apiFlag, deploymentModeOf, type JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isOn, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceEntry, FieldGroup } from '../../form/step.ts'
+import type { ChoiceEntry, ChoiceInput, FieldGroup } from '../../form/step.ts'
 import { editsTo } from '../../form/switch.ts'
 import { withoutOwned } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
@@ -32,13 +32,32 @@ function answerIn(values: JsonObject): 'off' | 'metadata' | 'own' {
   return valueAt(values, annotation) === metadataPolicy ? 'metadata' : 'own'
 }
 
-function withAnswer(values: JsonObject, answer: string): JsonObject {
+/** vCluster rewrites the output of the API server, which breaks its JSON. This is the container's own output. Tested with 0.36.1. */
+const containerOutput = '/proc/1/fd/1'
+
+/** Whether others than root may open it depends on the container runtime. If they may not, the API server does not start. */
+function logPathFor({ config, view }: ChoiceInput): string {
+  const isRoot =
+    valueAt(view.effective, 'controlPlane.statefulSet.security.containerSecurityContext.runAsUser') === 0
+  return isRoot && !deploymentModeOf(config) ? containerOutput : '-'
+}
+
+/** A pipe cannot be rotated, so its size limit is out of reach. */
+const withLogPath = (values: JsonObject, path: string): JsonObject =>
+  withFlag(
+    withFlag(values, '--audit-log-path', path),
+    '--audit-log-maxsize',
+    path === containerOutput ? '1000000000' : '',
+  )
+
+function withAnswer(input: ChoiceInput, answer: string): JsonObject {
+  const values = input.config.overrides
   if (answer === 'off') return withoutOwned(values, auditLog)
   const plain = withoutOwned(values, { settings: [annotation], items: apiFileItems(file) })
   const hasBackend = ['--audit-log-path', '--audit-webhook-config-file'].some((name) =>
     hasFlagLike(plain, name),
   )
-  const logged = hasBackend ? plain : withFlag(plain, '--audit-log-path', '-')
+  const logged = hasBackend ? plain : withLogPath(plain, logPathFor(input))
   return answer === 'own'
     ? withApiFile(logged, file)
     : withValue(withApiFile(logged, file, fromAnnotation), annotation, metadataPolicy)
@@ -55,13 +74,21 @@ const question: ChoiceEntry = {
     { value: 'own', title: t`Custom policy` },
   ],
   read: ({ view }) => answerIn(view.effective),
-  write: (input, answer) => editsTo(input, withAnswer(input.config.overrides, answer)),
+  write: (input, answer) => editsTo(input, withAnswer(input, answer)),
 }
 
 export const auditLog: SetUp = {
   question,
   settings: [annotation],
   items: apiFileItems(file, '--audit-'),
+  needs: (before, after) => {
+    const { overrides } = after.config
+    if (!apiFlag(overrides, file.flag).includes(file.name)) return overrides
+    const [from, to] = [logPathFor(before), logPathFor(after)]
+    return from !== to && apiFlag(overrides, '--audit-log-path') === from
+      ? withLogPath(overrides, to)
+      : overrides
+  },
   host: apiFileCheck(file),
 }
 
@@ -82,11 +109,15 @@ export const auditGroup: FieldGroup = {
         if (answerIn(effective) === 'off') return null
         const isOurs =
           valueAt(effective, annotation) === undefined && apiFlag(effective, file.flag).includes(file.name)
+        const path = apiFlag(effective, '--audit-log-path')
+        const isRewritten = ['-', '/dev/stdout'].includes(path)
         return [
           ...(isOurs ? [t`Save your policy as ${file.key} for Install.`] : []),
-          ['-', '/dev/stdout'].includes(apiFlag(effective, '--audit-log-path'))
+          isRewritten || path === containerOutput
             ? t`Events are in the control plane’s log, with the user as impersonatedUser.`
             : t`Events name the user as impersonatedUser.`,
+          ...(isRewritten ? [t`vCluster rewrites them, so many are not valid JSON.`] : []),
+          t`Rejected tokens and the real user behind --as are missing.`,
           ...(isOn('privateNodes.enabled')(config, view)
             ? []
             : [t`kubectl exec, logs and port-forward bypass it.`]),

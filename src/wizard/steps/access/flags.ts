@@ -25,6 +25,7 @@ export const volumeOrder = [apiFiles.auditPolicy.name, apiFiles.issuerCa.name]
 const order = [
   apiFiles.auditPolicy.flag,
   '--audit-log-path',
+  '--audit-log-maxsize',
   '--oidc-issuer-url',
   '--oidc-client-id',
   '--oidc-username-claim',

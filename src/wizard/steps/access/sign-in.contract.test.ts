@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { installSteps } from '../../../core/exchange/targets/install.ts'
 import { type Config, defaultConfig, type JsonObject, minors } from '../../../core/index.ts'
 import { scriptText } from '../../../core/text/shell/script.ts'
-import { valueAt } from '../../form/conditions.ts'
-import { clicked, controlsOf, faultsOf, firstVisit, viewOf } from '../../actions/wander.fixture.ts'
+import { valueAt, withValue } from '../../form/conditions.ts'
+import { clicked, controlsOf, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { setUps } from '../../set-ups/index.ts'
 import { administrators } from './administrators.ts'
 import { apiServerArgs } from './flags.ts'
@@ -42,6 +42,21 @@ test('the order does not matter, and each leaves the other alone', () => {
   expect(clicked(signedIn(start), 'oidc: off', 'audit-log: own', 'oidc: on').overrides).toEqual(
     both.overrides,
   )
+})
+
+test('audit events bypass the logger of vCluster only as root', () => {
+  const flagsOf = (config: Config) => (valueAt(config.overrides, apiServerArgs) as string[]).slice(1)
+  const nonRoot = (config: Config) =>
+    typed(config, 'controlPlane.statefulSet.security.containerSecurityContext.runAsUser', 1000)
+  const on = clicked(firstVisit(), 'audit-log: metadata')
+  expect(flagsOf(on)).toEqual(['--audit-log-path=/proc/1/fd/1', '--audit-log-maxsize=1000000000'])
+  for (const config of [nonRoot(on), clicked(nonRoot(firstVisit()), 'audit-log: metadata')])
+    expect(flagsOf(config)).toEqual(['--audit-log-path=-'])
+  const saved = {
+    ...on,
+    overrides: withValue(on.overrides, apiServerArgs, valueAt(nonRoot(on).overrides, apiServerArgs)),
+  }
+  expect(flagsOf(clicked(saved, 'store: sqlite'))).toEqual(['--audit-log-path=-'])
 })
 
 const handWritten = (...extraArgs: readonly string[]): JsonObject => ({
