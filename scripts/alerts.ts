@@ -13,7 +13,7 @@ import { valueAt } from '../src/wizard/form/conditions.ts'
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 const daily = clicked(firstVisit(), 'alerts: on', 'etcd-backups: volume')
 const halfHourly = (valueAt(daily.overrides, manifests) as string).replace('0 3 * * *', '*/30 * * * *')
-const three = typed(typed(daily, manifests, halfHourly), 'controlPlane.serviceMonitor.enabled', true)
+const three = typed(daily, manifests, halfHourly)
 const five = clicked(three, 'failures: two')
 const embedded = clicked(three, 'store: embedded-etcd')
 const sqlite = clicked(three, 'store: sqlite')
@@ -64,6 +64,16 @@ const scenarios: readonly (readonly [title: string, Config, State, firing: strin
   ['volume of SQLite', sqlite, { free: 19 }, 'VolumeFillingUp'],
   ['size of deployed etcd', three, { size: 1.8e9 }, 'EtcdNearSizeLimit'],
   ['size of embedded etcd', embedded, { size: 1.8e9 }, 'EtcdNearSizeLimit'],
+  ['size in the oldest chart', oldest, { size: 1.8e9 }, 'EtcdNearSizeLimit'],
+  ['size not scraped', three, { size: null }, 'EtcdSizeUnknown'],
+  ['no size while down', three, { size: null, ready: 0 }, 'ControlPlaneDown'],
+  ['no volume metrics', three, { free: null }, 'VolumeUsageUnknown'],
+  [
+    'no volume claim',
+    typed(sqlite, 'controlPlane.statefulSet.persistence.volumeClaim.enabled', false),
+    { free: null },
+    '',
+  ],
   ['raised size limit', roomy, { size: 3.4e9 }, ''],
   ['near a raised size limit', roomy, { size: 3.5e9 }, 'EtcdNearSizeLimit'],
   ['one failed backup, then a slow one', three, { backup: '0x80 4800x40' }, ''],
@@ -104,7 +114,7 @@ function seriesOf(config: Config, state: State) {
       }),
       series(`persistentvolumeclaim="data-${one}-0"`, {
         kubelet_volume_stats_available_bytes: now.free,
-        kubelet_volume_stats_capacity_bytes: 100,
+        kubelet_volume_stats_capacity_bytes: now.free === null ? null : 100,
       }),
     ]),
     ...names('CronJob').map((one) =>
@@ -115,11 +125,8 @@ function seriesOf(config: Config, state: State) {
     ),
     series(`pod="${dnsPod}",condition="true"`, { kube_pod_status_ready: now.dns }),
     series(`pod="${dnsPod}",condition="false"`, { kube_pod_status_ready: now.dns === 0 ? 1 : null }),
-    series(
-      `service="${name}"`,
-      config === embedded
-        ? { etcd_mvcc_db_total_size_in_bytes: now.size, etcd_server_quota_backend_bytes: 2 ** 31 }
-        : { apiserver_storage_size_bytes: now.size },
+    ...names('ServiceMonitor').map(() =>
+      series(`service="${name}"`, { apiserver_storage_size_bytes: now.size }),
     ),
   ].flat()
 }

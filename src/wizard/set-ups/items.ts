@@ -42,7 +42,7 @@ export function replaceItems(
 }
 
 /** The manifests of set-ups stand in this order, whichever came first. */
-const kindOrder = ['PodDisruptionBudget', 'CronJob', 'PrometheusRule']
+const kindOrder = ['PodDisruptionBudget', 'CronJob', 'PrometheusRule', 'ServiceMonitor']
 
 /** The values with an item in a list; without entries, it is removed. Items with a key in `order` keep that order. */
 export function withItem(

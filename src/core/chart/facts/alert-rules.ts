@@ -17,7 +17,7 @@ interface Alert {
   readonly expr: string
   /** Longer than the same state lasts in an upgrade. */
   readonly wait: string
-  readonly severity: 'warning' | 'critical'
+  readonly severity: 'info' | 'warning' | 'critical'
   readonly summary: string
 }
 
@@ -27,6 +27,7 @@ const series = (metric: string, labels: string): string => `${metric}{namespace=
 const controlPlane = (ofSet: string, ofDeployment: string): string =>
   `${series(`kube_statefulset_${ofSet}`, 'statefulset="{{ $name }}"')} or ${series(`kube_deployment_${ofDeployment}`, 'deployment="{{ $name }}"')}`
 const wanted = controlPlane('replicas', 'spec_replicas')
+const ready = `max(${controlPlane('status_replicas_ready', 'status_replicas_available')})`
 
 /** `vcluster pause` always scales the control plane to 0, but etcd only beside a Deployment (pkg/lifecycle/lifecycle.go@v0.36.1). */
 const unlessPaused = (expr: string): string => `${expr}\n        and on() max(${wanted}) > 0`
@@ -37,6 +38,9 @@ const backup = (metric: string): string =>
 const volume = (metric: string): string =>
   `max by (persistentvolumeclaim) (${series(`kubelet_volume_stats_${metric}_bytes`, 'persistentvolumeclaim=~"{{ $claims }}"')})`
 const scraped = (metric: string): string => `max(${series(metric, 'service="{{ $name }}"')})`
+const etcdSize = scraped('apiserver_storage_size_bytes')
+
+const missingWhileReady = (expr: string): string => `absent(${expr})\n        and on() ${ready} > 0`
 
 /** vCluster cuts a long pod name after at least 11 characters of the release, and adds a hash. */
 const dnsPods =
@@ -58,7 +62,7 @@ const alerts = {
     summary: 'kube-state-metrics reports no control plane, so the other alerts cannot fire.',
   },
   VClusterControlPlaneDown: {
-    expr: unlessPaused(`max(${controlPlane('status_replicas_ready', 'status_replicas_available')}) == 0`),
+    expr: unlessPaused(`${ready} == 0`),
     wait: '5m',
     severity: 'critical',
     summary: 'No control-plane pod is ready.',
@@ -86,17 +90,31 @@ const alerts = {
     summary: 'Fewer than {{ $quorum }} of {{ $members }} etcd members are ready.',
   },
   VClusterVolumeFillingUp: {
-    when: 'not (or $store.database.external.enabled ($store.etcd.external).enabled)',
+    when: '$claims',
     expr: unlessPaused(`1 - ${volume('available')} / ${volume('capacity')} > 0.8`),
     wait: '15m',
     severity: 'warning',
     summary: `A volume of the backing store is ${percentage} full.`,
   },
-  // The chart scrapes embedded etcd since 0.34. It never scrapes deployed etcd, whose size the API server reports.
+  VClusterVolumeUsageUnknown: {
+    when: '$claims',
+    expr: missingWhileReady(volume('capacity')),
+    wait: '30m',
+    severity: 'info',
+    summary: 'No kubelet reports the usage of the volumes, so a full one goes unnoticed.',
+  },
+  VClusterEtcdSizeUnknown: {
+    when: '$hasEtcd',
+    expr: missingWhileReady(etcdSize),
+    wait: '30m',
+    severity: 'warning',
+    summary: 'Prometheus does not get the size of etcd, so a full etcd goes unnoticed.',
+  },
+  // Only embedded etcd reports its limit, through the chart's ServiceMonitor since 0.34.
   VClusterEtcdNearSizeLimit: {
-    when: 'and $hasEtcd $cp.serviceMonitor.enabled (or $deployed (semverCompare ">=0.34.0-0" .Chart.Version))',
+    when: '$hasEtcd',
     expr: unlessPaused(
-      `{{ if $deployed }}${scraped('apiserver_storage_size_bytes')} / {{ $sizeLimit }}{{ else }}${scraped('etcd_mvcc_db_total_size_in_bytes')} / ${scraped('etcd_server_quota_backend_bytes')}{{ end }} > 0.8`,
+      `${etcdSize} / (${scraped('etcd_server_quota_backend_bytes')} or vector({{ $sizeLimit }})) > 0.8`,
     ),
     wait: '15m',
     severity: 'warning',
@@ -141,7 +159,7 @@ export const areAlertLabels = (labels: string): boolean =>
       all.findIndex(([other]) => other === key) === index,
   )
 
-function labelsLine(labels: string): string {
+export function labelsLine(labels: string): string {
   const pairs = pairsOf(labels).map((pair) => pair.map((word) => JSON.stringify(word)).join(': '))
   return `  labels: {${pairs.join(', ')}}`
 }
@@ -168,9 +186,11 @@ spec:
   {{- $hasEtcd := or (and $deployed $pods.enabled) $store.etcd.embedded.enabled }}
   {{- $members := int $pods.highAvailability.replicas }}
   {{- $quorum := add1 (div $members 2) }}
-  {{- $sizeLimit := list $pods.env $pods.extraArgs | toJson | lower | regexFind ".*quota.backend.bytes[^0-9]{1,11}[0-9]+" | regexFind "[1-9][0-9]*$" | default "2147483648" }}
+  {{- $sizeLimit := list $pods.env $pods.extraArgs (or $deployed $store.etcd.embedded.extraArgs) | toJson | lower | regexFind ".*quota.backend.bytes[^0-9]{1,11}[0-9]+" | regexFind "[1-9][0-9]*$" | default "2147483648" }}
   {{- $claims := print "data-" $name "(-etcd)?-[0-9]+" }}
-  {{- range $pods.persistence.dataVolume }}{{ with .persistentVolumeClaim }}{{ $claims = .claimName }}{{ end }}{{ end }}
+  {{- if and (eq (toString $pods.persistence.volumeClaim.enabled) "false") (not $pods.persistence.volumeClaimTemplates) }}{{ $claims = "" }}{{ end }}
+  {{- range $pods.persistence.dataVolume }}{{ $claims = (.persistentVolumeClaim).claimName }}{{ end }}
+  {{- if or $store.database.external.enabled ($store.etcd.external).enabled }}{{ $claims = "" }}{{ end }}
   {{- $dnsElsewhere := or $cp.coredns.embedded $cp.coredns.overwriteManifests (.Values.privateNodes).enabled (.Values.sync.toHost.namespaces).enabled (.Values.experimental.multiNamespaceMode).enabled }}
   groups:
   - name: vcluster

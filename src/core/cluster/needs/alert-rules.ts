@@ -19,7 +19,7 @@ export function backupPeriodOf(values: JsonObject): number {
 }
 
 const selectors =
-  'custom-columns=NAME:.metadata.name,RULES:.spec.ruleSelector,NAMESPACES:.spec.ruleNamespaceSelector'
+  'custom-columns=NAME:.metadata.name,RULES:.spec.ruleSelector,MONITORS:.spec.serviceMonitorSelector,NAMESPACES:.spec.ruleNamespaceSelector'
 
 /** Prometheus ignores a rule that it does not select, without an error. The check for the CRD follows from the rendered object. */
 export const alertChecks: ForFeature<HostCheck> = (values, { release }) => {
@@ -34,7 +34,7 @@ export const alertChecks: ForFeature<HostCheck> = (values, { release }) => {
         ['--all-namespaces'],
         ['--output', selectors],
       ),
-      expected: t`RULES should match these labels, and NAMESPACES this namespace; “map[]” matches all. If not, change the labels of the alerts or the selectors of Prometheus.`,
+      expected: t`RULES and MONITORS should match these labels, and NAMESPACES this namespace; “map[]” matches all. If not, change the labels of the alerts or the selectors of Prometheus.`,
     },
     {
       ...softwareCheck(

@@ -3,6 +3,9 @@ import {
   areAlertLabels,
   isAlertRules,
   readAlertRules,
+  usualAlertLabels,
+  withAlertLabels,
+  withBackupPeriod,
 } from '../../chart/facts/alert-rules.ts'
 import {
   backupForms,
@@ -12,6 +15,8 @@ import {
   readBackupJob,
 } from '../../chart/facts/backup-job.ts'
 import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
+import { isSizeMonitor, sizeMonitorManifest } from '../../chart/facts/size-monitor.ts'
+import { sha256 } from '../../text/go/encodings.ts'
 import { cronRejection } from '../../text/formats/cron.ts'
 import { isSecretName } from './names.ts'
 import { isUneditedOldJob } from '../../chart/facts/old-backup-job.ts'
@@ -29,11 +34,18 @@ function isWrittenJob(manifest: string): boolean {
   )
 }
 
+/** The PrometheusRule of 1.2.0, which people have saved. */
+const isOldAlerts = (manifest: string, labels: string): boolean =>
+  manifest === withAlertLabels(manifest, labels) &&
+  sha256(withBackupPeriod(withAlertLabels(manifest, usualAlertLabels), 0)).startsWith('8347b49af9178771')
+
 function isWrittenAlerts(manifest: string): boolean {
-  if (!isAlertRules(manifest)) return false
+  if (!isAlertRules(manifest) && !isSizeMonitor(manifest)) return false
   const settings = readAlertRules(manifest)
   return (
-    manifest === alertRulesManifest(settings) &&
+    (manifest === alertRulesManifest(settings) ||
+      manifest === sizeMonitorManifest(settings.labels) ||
+      isOldAlerts(manifest, settings.labels)) &&
     areAlertLabels(settings.labels) &&
     !settings.labels.split(',').some((label) => isSecretName(label.replace(/=.*/, '')))
   )

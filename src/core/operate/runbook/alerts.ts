@@ -48,7 +48,16 @@ const responses: Readonly<Record<AlertName, (facts: RunbookFacts) => readonly Ru
   ],
   VClusterVolumeFillingUp: () => [
     write.text(t`The backing store will stop when its volume is full. To expand it, see "${t`Scale`}".`),
-    write.text(t`This alert needs a volume claim whose driver reports its usage. hostPath volumes do not.`),
+  ],
+  VClusterVolumeUsageUnknown: () => [
+    write.text(
+      t`Check that Prometheus scrapes the kubelets. If the volume's driver reports no usage, as with hostPath, watch the disk of the node and silence this alert.`,
+    ),
+  ],
+  VClusterEtcdSizeUnknown: ({ config }) => [
+    write.text(
+      t`Look for ${config.release.name}-etcd-size on the Targets page of Prometheus. If it is missing, Prometheus does not select this ServiceMonitor; if it is down, check the network policies. The metric needs Kubernetes 1.28 or later.`,
+    ),
   ],
   VClusterEtcdNearSizeLimit: () => [
     write.text(
@@ -82,6 +91,13 @@ export function alertSections(facts: RunbookFacts): readonly RunbookSection[] {
       t`Check that the Rules page of Prometheus lists the alerts below. None fires while the virtual cluster is paused, or after its namespace is deleted.`,
     ),
     ...(absent.length > 0 ? [write.text(t`Not available with these settings: ${absent.join(', ')}.`)] : []),
+    ...(rendered.has('VClusterEtcdQuorumLost') && !rendered.has('VClusterEtcdSizeUnknown')
+      ? [
+          write.warning(
+            t`These alerts may miss a full etcd. Delete the PrometheusRule in the editor, then switch the alerts on again.`,
+          ),
+        ]
+      : []),
     ...(period === settings.backupPeriod
       ? []
       : [write.warning(t`The alerts do not match the backup schedule. Set $backupPeriod to ${period}.`)]),

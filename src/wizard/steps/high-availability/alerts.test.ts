@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { splitByPlace } from '../../../core/cluster/secrets/by-place.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
@@ -44,7 +45,10 @@ describe('alerts', () => {
       const config = clicked(full, `chart: ${chart}`, `store: ${store}`)
       expect(findingsOf(config)).toEqual(findingsOf(clicked(config, 'alerts: off')))
       const named = JSON.stringify(objectOf(config, 'PrometheusRule')).match(/(?<=Section )\w+/g)
-      expect(named).toHaveLength(store === 'sqlite' ? 4 : 7)
+      expect(named).toHaveLength(store === 'sqlite' ? 5 : 10)
+      expect(get(objectOf(config, 'ServiceMonitor'), ['metadata', 'labels', 'prometheus'])).toBe(
+        store === 'sqlite' ? undefined : 'k8s',
+      )
       expect(sectionsOf(config).flatMap(({ title }) => (title.startsWith('VCluster') ? title : []))).toEqual(
         named,
       )
@@ -87,12 +91,21 @@ describe('alerts', () => {
     expect(['a', 'a=b=c', 'a=b,a=c', 'a={{ b }}', 'a=b,'].filter(areAlertLabels)).toEqual([])
   })
 
+  test('of 1.2.0 are recognised, and stay as they are', () => {
+    const text = readFileSync(`${import.meta.dirname}/alerts-1.2.0.txt`, 'utf8')
+    const old = typed(firstVisit(), manifests, text)
+    expect(valueAt(clicked(old, 'alerts: off', 'alerts: on').overrides, manifests)).toBe(text)
+    expect(splitByPlace(old).missing).toEqual([])
+    expect(JSON.stringify(sectionsOf(old))).toContain('may miss a full etcd')
+  })
+
   test('survive in links and in the address bar', () => {
     for (const config of [on, full]) {
       expect(redact(config.overrides).omitted).toEqual([])
       expect(splitByPlace(config).missing).toEqual([])
     }
     const edited = typed(on, manifests, `${valueAt(on.overrides, manifests) as string}# hunter2\n`)
+    expect(redact(edited.overrides).omitted).toEqual([])
     for (const config of [edited, fill(on, 'Rule labels', 'password=hunter2')])
       expect(splitByPlace(config).missing).toEqual([manifests])
   })

@@ -6,7 +6,9 @@ import {
   backupPeriodOf,
   deploymentModeOf,
   isAlertRules,
+  isSizeMonitor,
   type Json,
+  sizeMonitorManifest,
   usualAlertLabels,
   withAlertLabels,
   withBackupPeriod,
@@ -20,14 +22,15 @@ import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
-const isRules = ({ entries: [text] }: Item): boolean => typeof text === 'string' && isAlertRules(text)
-const owned: Ownership = { items: { [manifests]: isRules } }
+const isForAlerts = (text: string): boolean => isAlertRules(text) || isSizeMonitor(text)
+const isOwned = ({ entries: [text] }: Item): boolean => typeof text === 'string' && isForAlerts(text)
+const owned: Ownership = { items: { [manifests]: isOwned } }
 
 const withChangedRules = (whole: Json | undefined, change: (manifest: string) => string): Json | undefined =>
   typeof whole === 'string'
     ? whole
         .split(/^(?=---)/m)
-        .map((text) => (isAlertRules(text) ? change(text) : text))
+        .map((text) => (isForAlerts(text) ? change(text) : text))
         .join('')
     : whole
 
@@ -37,7 +40,8 @@ const alertSwitch = switchEntry(
     paths: [manifests],
     title: 'Prometheus alerts',
     help: 'For the control plane, DNS, etcd, volumes and backups.',
-    needs: 'The host cluster needs the Prometheus Operator.',
+    needs:
+      'The host cluster needs the Prometheus Operator. The quorum alerts count ready pods, so they miss an etcd member that runs but is cut off.',
   },
   (_, { effective }) => alertSettingsOf(effective) !== null,
   (input, isOn) => {
@@ -48,18 +52,23 @@ const alertSwitch = switchEntry(
       ({ choice, answer, plain }) =>
         choice === 'alerts' && answer === 'on' && alertSettingsOf(plain)?.backupPeriod !== backupPeriod,
     )
-    const fresh = alertRulesManifest({ labels: usualAlertLabels, backupPeriod })
-    const item = [valueAt(aside?.wanted ?? {}, manifests), fresh]
-      .flatMap((text) => itemsOf(manifests, text))
-      .find(isRules)
-    return editsTo(input, isOn && item ? withItem(rest, manifests, item) : rest)
+    const saved = itemsOf(manifests, valueAt(aside?.wanted ?? {}, manifests)).filter(isOwned)
+    const fresh = [
+      alertRulesManifest({ labels: usualAlertLabels, backupPeriod }),
+      sizeMonitorManifest(usualAlertLabels),
+    ]
+    const items = saved.length > 0 ? saved : fresh.flatMap((text) => itemsOf(manifests, text))
+    return editsTo(
+      input,
+      isOn ? items.reduce((values, item) => withItem(values, manifests, item), rest) : rest,
+    )
   },
 )
 
 const labelsField: FieldEntry = {
   path: manifests,
   title: 'Rule labels',
-  help: 'Must match the ruleSelector of your Prometheus.',
+  help: 'Prometheus must select rules and ServiceMonitors by them.',
   example: 'release=monitoring',
   when: alertSwitch.isActive,
   lens: {
