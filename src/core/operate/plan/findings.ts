@@ -61,7 +61,10 @@ export function findingsAdded(
   ...others: readonly State[]
 ): readonly Finding[] {
   const known = new Set(others.flatMap((other) => lint(input, other)).map(keyOf))
-  return lint(input, state).filter((finding) => !known.has(keyOf(finding)))
+  const isTarget = state.catalog.minor === input.to.catalog.minor
+  return lint(input, state).filter(
+    (finding) => !known.has(keyOf(finding)) && (isTarget || finding.rule !== 'certificates-not-renewed'),
+  )
 }
 
 /** If the new values already answer a finding, their setting applies from the version on that needs it. */
