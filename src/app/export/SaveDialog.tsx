@@ -46,7 +46,7 @@ const listed = 4
 export function SecretsChoice({ delivery, isBrief = false }: SecretsChoiceProps): React.JSX.Element | null {
   const { found, choices, choice } = delivery
   const id = useId()
-  if (choices.length === 0) return null
+  if (choices.length === 0) return found.redacted.notSecret ? <Places {...found} /> : null
   return (
     <fieldset className={styles['group']}>
       <legend>{messages.secretsFound(found.inValues.length + Number(found.isInText))}</legend>
@@ -73,7 +73,7 @@ export function SecretsChoice({ delivery, isBrief = false }: SecretsChoiceProps)
   )
 }
 
-const Places = ({ inValues, isInText }: Delivery['found']): React.JSX.Element => (
+const Places = ({ inValues, isInText, redacted }: Delivery['found']): React.JSX.Element => (
   <ul className={styles['places']}>
     {inValues.slice(0, listed).map(({ path, reason }) => (
       <li key={formatPath(path)}>
@@ -81,6 +81,11 @@ const Places = ({ inValues, isInText }: Delivery['found']): React.JSX.Element =>
       </li>
     ))}
     {inValues.length > listed && <li>{messages.morePlaces(inValues.length - listed)}</li>}
+    {redacted.notSecret?.map(({ path }) => (
+      <li key={formatPath(path)}>
+        <code>{formatPath(path)}</code> <NotASecret path={path} />
+      </li>
+    ))}
     {isInText && <li>{messages.inText()}</li>}
   </ul>
 )

@@ -84,6 +84,8 @@ test('asks about secrets once, names the files that it saves, and Install shows 
   expect(await (await savedBy(download)).text()).toContain('REPLACE-ME')
   await user.click(main.getByRole('button', { name: /^Not a secret/ }))
   expect(await (await savedBy(download)).text()).toContain(password)
+  await user.click(main.getByRole('button', { name: /^Treat as a secret/ }))
+  main.getByRole('radio', { name: 'Keep secrets out of Git' })
 })
 
 test('asks before saving all manifests, and hides passwords in their Secrets', async () => {

@@ -9,6 +9,8 @@ import { messages } from './messages.ts'
 const optional = new Set(['deploy', 'backup-trial'])
 const neverFolded = new Set(['secrets', 'commit', 'install', 'join'])
 const maxLines = 12
+/** Long lines wrap. */
+const maxLength = 600
 
 interface StepBodyProps {
   readonly step: InstallStep
@@ -33,7 +35,9 @@ export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element 
         {note}
       </Folded>
     )
-  const isFolded = step.checklist !== undefined || (lines > maxLines && !neverFolded.has(step.id))
+  const isFolded =
+    step.checklist !== undefined ||
+    ((lines > maxLines || text.length > maxLength) && !neverFolded.has(step.id))
   const title = step.checklist ? t`All commands at once` : t`Show the commands (${lines} lines)`
   return (
     <>

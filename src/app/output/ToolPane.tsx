@@ -1,4 +1,5 @@
-import { use, useDeferredValue, useMemo } from 'react'
+import { use, useMemo } from 'react'
+import { useDeferredOutput } from '../../ui/pending-loads.ts'
 import { useDelivery } from '../export/delivery.ts'
 import styles from './ValuesPane.module.css'
 import { useOffer } from './FileActions.tsx'
@@ -7,10 +8,10 @@ import { TextPane } from './TextPane.tsx'
 /** The file for Argo CD, Flux or Terraform, read-only. */
 export default function ToolPane(): React.JSX.Element {
   const delivery = useDelivery('tool')
-  // The user's own file stays in sight while it is rewritten, but cannot be copied.
-  const own = useDeferredValue(delivery.own)
+  // The user's own file stays in sight while it is rewritten.
+  const own = useDeferredOutput(delivery.own)
   const [file] = (own ? use(own) : delivery).files
-  const text = own === delivery.own ? file?.text : undefined
+  const text = file?.text
   useOffer(useMemo(() => (text === undefined ? null : () => text), [text]))
   if (!file) return <p className={styles['note']}>{delivery.problem}</p>
   return (

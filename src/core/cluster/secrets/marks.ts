@@ -1,14 +1,10 @@
 import type { Config, NotSecret } from '../../config.ts'
-import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
-
-function childOf(parent: Json | undefined, key: string): Json | undefined {
-  if (Array.isArray(parent)) return (parent as JsonArray)[Number(key)]
-  return isObject(parent) && Object.hasOwn(parent, key) ? parent[key] : undefined
-}
+import type { JsonObject, Path } from '../../text/json.ts'
+import { get } from '../../text/values/tree.ts'
 
 /** The mark "Not a secret" for the text or number at a path; null if there is none. */
 export function markAt(values: JsonObject, path: Path): NotSecret | null {
-  const value = path.reduce<Json | undefined>(childOf, values)
+  const value = get(values, path)
   return typeof value === 'string' || typeof value === 'number' ? { path, value } : null
 }
 
