@@ -104,7 +104,10 @@ const renewsCertificates = ({ minor, catalog }: RunbookFacts): boolean =>
 const isRenewedAtStart = ({ catalog }: RunbookFacts): boolean =>
   !hasDefect(catalog.chartVersion, 'certificates-not-renewed')
 
+const lastsTenYears = ({ minor, distro }: RunbookFacts): boolean => minor < 26 && distro === 'k8s'
+
 function validity(facts: RunbookFacts): string {
+  if (lastsTenYears(facts)) return t`The certificates that this version creates are valid for ten years.`
   if (renewsCertificates(facts))
     return t`The certificates of the control plane are valid for one year. It renews them automatically while it runs.`
   return isRenewedAtStart(facts)
@@ -145,7 +148,7 @@ export const certificates: SectionWriter = (facts) => ({
     ...(facts.minor >= 27
       ? [write.command(certs(facts, 'check'), t`Each certificate with its expiry date.`)]
       : []),
-    renewal(facts),
+    ...(lastsTenYears(facts) ? [] : [renewal(facts)]),
   ],
 })
 

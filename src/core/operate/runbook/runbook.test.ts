@@ -162,7 +162,7 @@ test('certificate commands depend on the version', async () => {
   expect(await certificates('0.36')).toContain('vcluster certs check my-vcluster')
   expect(await certificates('0.27')).toContain('vcluster certs rotate my-vcluster')
   expect(await certificates('0.26')).toBe('')
-  expect(await certificates('0.25')).toContain('rollout restart')
+  expect(await certificates('0.25')).toBe('')
   expect(JSON.stringify(await blocksOf('certificates', '0.30'))).toContain('does not renew')
 })
 
