@@ -96,7 +96,7 @@ test('Share leaves the clipboard alone until free text is confirmed by keyboard'
   // Close, the text, the note, Copy link.
   for (const key of ['Tab', 'Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
   await expect(note(page)).toBeVisible()
-  expect(await clipboard()).toMatch(/#2\./)
+  expect(await clipboard()).toMatch(/#5\./)
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeFocused()
 })

@@ -11,7 +11,7 @@ import { current, type WizardState } from '../base/state/store.ts'
 
 interface LinkSource {
   readonly config: Config
-  readonly view: Pick<WizardState['view'], 'accepted'>
+  readonly view: Pick<WizardState['view'], 'accepted' | 'valuesYaml'>
 }
 
 /** What the sender adds to the link. */
@@ -40,10 +40,10 @@ function withAccepted({ config, view }: LinkSource): Config {
  */
 const makeLink = (state: LinkSource, { note, hasComments } = defaultChoices): EncodedLink =>
   encodeLink(
-    withAccepted(state),
+    { ...withAccepted(state), text: state.view.valuesYaml },
     defaultConfig,
     {},
-    { note, withComments: hasComments && countComments(state.config) > 0 },
+    { note, withComments: hasComments },
   )
 
 export const addressOf = (fragment: string): string => `${location.origin}${location.pathname}#${fragment}`
@@ -54,7 +54,15 @@ export interface LinkPreview extends EncodedLink, LinkContents {}
 export function previewLink(state: LinkSource, choices = defaultChoices): LinkPreview {
   const link = makeLink(state, choices)
   const omitted = link.omitted.filter(({ path }) => path.length > 1 || path[0] !== 'note')
-  return { ...link, omitted, ...linkContents(link.fragment, state.config) }
+  const { note, freeText } = linkContents(link.fragment, state.config)
+  // The shown file also has comments of the wizard, such as what to fill in.
+  const hasOwnComments = countComments(state.config) > 0
+  return {
+    ...link,
+    omitted,
+    note,
+    freeText: freeText.filter(({ path }) => hasOwnComments || path[0] !== 'comments'),
+  }
 }
 
 /**

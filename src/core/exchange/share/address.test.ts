@@ -3,7 +3,7 @@ import { findMarkedValues } from '../../checks/values-to-fill.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { markMissing } from './address.ts'
-import { codecFor } from './codecs.ts'
+import { writeFragment } from './codecs.ts'
 import { decodeLink, encodeAddress, encodeLink } from './index.ts'
 
 function open(fragment: string | null) {
@@ -68,5 +68,5 @@ test('running values stay incomplete in later addresses and links, also without 
 
 test('text of a stranger is not shown as a missing setting', () => {
   const sparse = { c: '0.36', x: { settings: ['Call this number'], parts: [] } }
-  expect(open(`4.${codecFor(sparse).write(sparse)}`).missing).toEqual({ settings: [], parts: ['unknown'] })
+  expect(open(writeFragment(sparse)).missing).toEqual({ settings: [], parts: ['unknown'] })
 })

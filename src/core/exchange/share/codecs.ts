@@ -3,14 +3,16 @@ import type { Config } from '../../config.ts'
 import { type Json, isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { crc24, fromBase64url, inflate, toBase64url } from './bytes.ts'
 import pieces from './dictionary-2.json'
+import wizardTexts from './passages-5.json'
+import { type PassageCoder, passageCoder } from './passages.ts'
 
 /** Limits of a link: characters of the fragment, and bytes after decompression. */
 export const linkLimits = { fragment: 65_536, inflated: 1_048_576 } as const
 
-/** Parses UTF-8 bytes as JSON, with `around` added before and after; undefined if it is invalid or nested too deeply for the engine. */
-function parseJson(bytes: Uint8Array, around: readonly [string, string] = ['', '']): Json | undefined {
+/** Undefined if the text is invalid, or nested too deeply for the engine. */
+function parseJson(text: string): Json | undefined {
   try {
-    return JSON.parse(around[0] + strFromU8(bytes) + around[1]) as Json
+    return JSON.parse(text) as Json
   } catch {
     // The caller reports the error to the user.
     return undefined
@@ -24,7 +26,7 @@ const codec1: LinkCodec = {
   read: (payload) => {
     const bytes = fromBase64url(payload)
     const inflated = bytes && inflate(bytes, linkLimits.inflated)
-    return inflated ? parseJson(inflated) : undefined
+    return inflated ? parseJson(strFromU8(inflated)) : undefined
   },
 }
 
@@ -61,15 +63,17 @@ function fromParts(parts: Json | undefined, most: number): Json | undefined {
   }
 }
 
+const noPassages: PassageCoder = { shorten: (json) => json, expand: (text) => text }
+
 /**
  * 3 bytes of CRC-24 over the following data: the list `[values, chart, release, cluster, mutes, place]` as JSON without its brackets,
  * compressed with raw deflate and the frozen dictionary. A chart `0.n` is the number n. The values come first, because the dictionary
  * contains their usual start. `most`: the number of parts.
  */
-const codecOfParts = (version: string, most: number): LinkCodec => ({
+const codecOfParts = (version: string, most: number, passages = () => noPassages): LinkCodec => ({
   version,
   write: (sparse) => {
-    const text = JSON.stringify(toParts(sparse)).slice(1, -1)
+    const text = passages().shorten(JSON.stringify(toParts(sparse)).slice(1, -1))
     const packed = deflateSync(strToU8(text), { level: 9, dictionary })
     const check = crc24(packed)
     const bytes = new Uint8Array(checkBytes + packed.length)
@@ -84,7 +88,8 @@ const codecOfParts = (version: string, most: number): LinkCodec => ({
     const packed = bytes.subarray(checkBytes)
     if (crc24(packed) !== ((a << 16) | (b << 8) | c)) return undefined
     const inflated = inflate(packed, linkLimits.inflated, dictionary)
-    return inflated ? fromParts(parseJson(inflated, ['[', ']']), most) : undefined
+    const text = inflated && passages().expand(strFromU8(inflated), linkLimits.inflated)
+    return text === null ? undefined : fromParts(parseJson(`[${text}]`), most)
   },
 })
 
@@ -93,17 +98,28 @@ const codec2 = codecOfParts('2', 6)
 const codec3 = codecOfParts('3', 7)
 /** Adds what an address lacks. Older versions reject such an address, and so cannot show it as complete. */
 const codec4 = codecOfParts('4', 8)
-/** Adds which values are no secrets. */
-const codec5 = codecOfParts('5', 9)
+let passages5: PassageCoder | undefined
+/**
+ * Adds which values are not secrets, and refers to a frozen copy of what the answers of 1.3.0 write. If an answer changes, its new lines
+ * only make the link longer.
+ */
+const codec5 = codecOfParts('5', 9, () => (passages5 ??= passageCoder(wizardTexts.join(''))))
 
 /** All codecs ever used for links. Never remove one. */
 export const linkCodecs: readonly LinkCodec[] = [codec5, codec4, codec3, codec2, codec1]
 
-/** The codec for a new link. */
-export function codecFor({ n, x, s }: SparseConfig): LinkCodec {
-  if (s) return codec5
-  if (x) return codec4
-  return n ? codec3 : codec2
+/** Chats cut or fold longer links. */
+const chatLength = 600
+
+/** The fragment of a new link. It has the oldest codec that can hold it, which older versions can open too, unless that is too long. */
+export function writeFragment(sparse: SparseConfig): string {
+  const write = (codec: LinkCodec): string => `${codec.version}.${codec.write(sparse)}`
+  const { n, x, s } = sparse
+  if (s || n?.['file']) return write(codec5)
+  const compatible = write(x ? codec4 : n ? codec3 : codec2)
+  if (compatible.length <= chatLength) return compatible
+  const short = write(codec5)
+  return short.length < compatible.length / 2 ? short : compatible
 }
 
 /** The place in the wizard that a link opens: IDs of a step and an output tab. */

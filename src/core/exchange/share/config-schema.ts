@@ -149,7 +149,7 @@ const configSchema = z.strictObject({
 const place = z.optional(id)
 
 /** Limits of the notes in a link, in characters. */
-export const noteLimits = { note: 500, file: 32_768 } as const
+export const noteLimits = { note: 500, file: 131_072 } as const
 
 /** What an address can lack besides known settings. */
 export const missingParts = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const

@@ -89,7 +89,7 @@ describe('hostile links are rejected with a reason', () => {
     ['a long note', withNotes(`{"note":"${'x'.repeat(501)}"}`), 'invalid'],
     ['a note that is not text', withNotes('{"note":{"a":1}}'), 'invalid'],
     ['more notes', withNotes('{"note":"a","html":"b"}'), 'invalid'],
-    ['a long file', withNotes(`{"file":"#${'x'.repeat(40_000)}"}`), 'invalid'],
+    ['a long file', withNotes(`{"file":"#${'x'.repeat(140_000)}"}`), 'invalid'],
     ['a file that is a list', withNotes('{"file":"- a"}'), 'invalid'],
     ['an unreadable file', withNotes('{"file":"a: ["}'), 'invalid'],
     ['a prototype key in the file', withNotes('{"file":"__proto__: {polluted: 1}"}'), 'invalid'],

@@ -155,7 +155,7 @@ describe('notes of the sender', () => {
   })
 
   test('use a new format, which older versions report; all other links stay as they were', () => {
-    expect(encodeLink(config, defaultConfig, {}, notes).fragment).toMatch(/^3\./)
+    expect(encodeLink(config, defaultConfig, {}, notes).fragment).toMatch(/^5\./)
     expect(encodeLink(config, defaultConfig, {}, { note: ' ' }).fragment).toMatch(/^2\./)
   })
 
@@ -168,7 +168,7 @@ describe('notes of the sender', () => {
   })
 
   test('are limited: a long note is cut, and a long file loses its comments', () => {
-    const long = { ...config, text: `${text}# ${'x'.repeat(40_000)}\n` }
+    const long = { ...config, text: `${text}# ${'x'.repeat(140_000)}\n` }
     const { fragment, hasComments } = encodeLink(long, defaultConfig, {}, { ...notes, note: 'x'.repeat(900) })
     expect(hasComments).toBe(false)
     expect(open(fragment)).toMatchObject({

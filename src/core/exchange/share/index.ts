@@ -7,7 +7,14 @@ import type { Json, JsonObject } from '../../text/json.ts'
 import { reviseText } from '../../revise-text.ts'
 import { formatPath, equals, get } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { codecFor, linkCodecs, linkLimits, type Base, type LinkPlace, type SparseConfig } from './codecs.ts'
+import {
+  linkCodecs,
+  linkLimits,
+  writeFragment,
+  type Base,
+  type LinkPlace,
+  type SparseConfig,
+} from './codecs.ts'
 import {
   describeMissing,
   knownMissing,
@@ -198,7 +205,7 @@ export interface SenderNotes {
 }
 
 export interface EncodedLink {
-  /** `2.<payload>`, without the `#`; `3.<payload>` with notes; `4.<payload>` from an incomplete address; `5.<payload>` with "Not a secret". */
+  /** `<codec>.<payload>`, without the `#`. */
   readonly fragment: string
   /** Secrets that were replaced by a placeholder. Paths outside the values begin with `cluster`, `mutes` or `note`. */
   readonly omitted: readonly Omission[]
@@ -294,8 +301,7 @@ export function encodeLink(
     ...toSparse(shown, base, place, { ...(note && { note }), ...(file !== null && { file }) }),
     ...(missing && { x: { ...missing } }),
   }
-  const codec = codecFor(sparse)
-  const fragment = `${codec.version}.${codec.write(sparse)}`
+  const fragment = writeFragment(sparse)
   return {
     fragment,
     omitted: [...omitted, ...fromNote],
@@ -308,8 +314,7 @@ export function encodeLink(
 export function encodeAddress(config: Config, base: Base): string | null {
   const { safe, missing } = reduceToAddress(config)
   const sparse = { ...toSparse(withoutSecrets(safe).config, base, {}), ...(missing && { x: { ...missing } }) }
-  const codec = codecFor(sparse)
-  const fragment = `${codec.version}.${codec.write(sparse)}`
+  const fragment = writeFragment(sparse)
   return obstacleOf(sparse, fragment) === null ? fragment : null
 }
 

@@ -7,6 +7,7 @@ import type { Json, JsonObject } from '../../text/json.ts'
 import { linkCodecs } from './codecs.ts'
 import pieces from './dictionary-2.json'
 import { decodeLink } from './index.ts'
+import passages from './passages-5.json'
 
 interface Line {
   readonly id: string
@@ -22,7 +23,7 @@ const linesOf = (codec: string): readonly string[] =>
 
 /** The links recorded when a codec was released. Lines may be added at the end; existing lines and their meaning never change. */
 const frozen = [
-  { codec: '5', lines: 17, hash: 'e7edd3cc9948ce453cca6374ba1f1c831c178554074d9fbe957d657ab79c4225' },
+  { codec: '5', lines: 18, hash: '5377edf399f7bb8b033bc5daed752d616043427f17c52d9ccfea1516513a46ef' },
   { codec: '4', lines: 17, hash: 'fc4b45783ce1c6b0bd791a1ae1a278ec6fa884f4e7c31600939d00a160844a14' },
   { codec: '3', lines: 34, hash: '79d7ccd43fdfb823ad80fd5b6f48c27d9eb0dd8c9edf625dfb4b8dab889d85f2' },
   { codec: '2', lines: 215, hash: '846fa70e232d05e31b4f34a7779cc03388b5c3361a90b3ab55e7079004f71687' },
@@ -31,6 +32,9 @@ const frozen = [
 
 test('the dictionary of codec 2 never changes', () =>
   expect(sha256(pieces.join(''))).toBe('017581c461cae9c0768563c4107c80f2dc7b3d23399315dc4328a85a2058adff'))
+
+test('the passages of codec 5 never change', () =>
+  expect(sha256(passages.join(''))).toBe('37474ec15eab56a926a8111decc35d5fffe77f9cea6fd37d2f9d36baa0a7ff9b'))
 
 test('every codec has recorded links', () =>
   expect(linkCodecs.map(({ version }) => version)).toEqual(frozen.map(({ codec }) => codec)))
@@ -41,8 +45,8 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
 
   test('are unchanged', () => expect(sha256(texts.slice(0, lines).join('\n'))).toBe(hash))
 
-  test('cover all 17 chart versions', () =>
-    expect(new Set(links.map(({ meaning }) => meaning.chart)).size).toBe(17))
+  test('cover at least 17 chart versions', () =>
+    expect(new Set(links.map(({ meaning }) => meaning.chart)).size).toBeGreaterThanOrEqual(17))
 
   // The meaning includes the whole release and host cluster: new defaults for new visitors must not affect old links.
   test('keep their meaning', () => {
@@ -52,8 +56,7 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
       if (!decoded.ok) return true
       const { chart, release, cluster, overrides: values, mutes, notSecret } = decoded.config
       const { place, note, missing } = decoded
-      // Only codec 3 has notes.
-      const notes = codec === '3' ? { note, file: decoded.config.text } : {}
+      const notes = 'file' in meaning ? { note, file: decoded.config.text } : {}
       const opened = { chart, release, cluster, values, mutes, notSecret, place, missing, ...notes }
       return sorted(opened) !== sorted(meaning)
     })
