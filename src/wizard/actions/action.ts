@@ -1,21 +1,10 @@
 import type { Config, Edit, JsonObject, Patch } from '../../core/index.ts'
 import type { ChoiceEntry, ChoiceInput } from '../form/step.ts'
 
-/** The controls that are more than a question of a step. The page names them, because their code loads after the first paint. */
-export type ControlName =
-  | 'platform' // a platform, or nothing
-  | 'mode' // docker, standalone, or nothing for a host cluster
-  | 'preset'
-  | `option.${string}` // on or off
-  | 'chart'
-  | 'distro'
-  | 'store'
-  | 'hardening' // on or off
-  | 'failures' // none, one or two
-
 export interface Answer {
   readonly type: 'answer'
-  readonly control: ControlName | ChoiceEntry
+  /** An entry of a step, or the ID of a question, whose code loads after the first paint. */
+  readonly control: string | ChoiceEntry
   readonly answer: string
 }
 

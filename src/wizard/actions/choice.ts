@@ -34,6 +34,8 @@ export interface FormChoice {
   /** Null if no answer leads back to these values. */
   readonly read: (input: ChoiceInput) => string | null
   readonly write: (input: ChoiceInput, answer: string, charts: Charts) => Config
+  /** The charts that must be loaded for an answer, if the present one is not enough. */
+  readonly chartsFor?: (config: Config, answer: string) => readonly string[]
 }
 
 /** Applies edits. A value that equals its default has no effect, so it is removed. */

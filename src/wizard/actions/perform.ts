@@ -1,42 +1,40 @@
 import { apply, type Config, deploymentModeOf, type Patch, topologyOf, get } from '../../core/index.ts'
 import { replicasPath } from '../form/components.ts'
 import { editAt } from '../form/conditions.ts'
+import { isDependedOn, questionById } from '../questions/index.ts'
 import { backingStoreChoice } from '../steps/backing-store/choice.ts'
-import { answerForChart, answerForDistro, chartsOfAnswer, versionChoice } from '../steps/distro/version.ts'
-import { answerForFailures, failureChoice } from '../steps/high-availability/choice.ts'
-import { optionChoice, presetChoice, teamChoice, toMode, toPlatform } from '../steps/start/choices.ts'
+import { failureChoice } from '../steps/high-availability/choice.ts'
+import { teamChoice } from '../steps/start/choices.ts'
 import { namePatch, withCircumstances } from '../steps/start/circumstances.ts'
 import type { Action, Answer } from './action.ts'
-import { type Charts, entryChoice, inputOf, withEdits } from './choice.ts'
+import { type Charts, entryChoice, type FormChoice, inputOf, withEdits } from './choice.ts'
 import { choose } from './choose.ts'
 import { followNeeds } from './consequences.ts'
-import { answerChoice, isAboutPods, settingChoice } from './rebase.ts'
-import { hardeningChoice } from '../steps/isolation/choice.ts'
+import { answerChoice, settingChoice } from './rebase.ts'
 
 export { setUps } from '../set-ups/index.ts'
 export { isEdited, ownVolumeSize } from '../steps/start/follow.ts'
 export { startAnswers } from '../steps/start/promises.ts'
 
-/** The answer of `versionChoice` that a control stands for. */
-const versions = { chart: answerForChart, distro: answerForDistro }
+/** The choice that remembers an answer, and the name of the answer there. */
+function resolve(config: Config, control: Answer['control'], answer: string): readonly [FormChoice, string] {
+  if (typeof control !== 'string') return [entryChoice(control), answer]
+  const question = questionById(control)
+  const { storedAs } = question
+  return storedAs ? [storedAs.choice, storedAs.answerFor(config, answer)] : [question, answer]
+}
 
-function answered(config: Config, { control, answer }: Omit<Answer, 'type'>, charts: Charts): Config {
-  if (typeof control !== 'string') return answerChoice(config, entryChoice(control), answer, charts)
-  if (control === 'platform') return toPlatform(config, answer, charts)
-  if (control === 'mode') return toMode(config, answer, charts)
-  if (control === 'chart' || control === 'distro')
-    return answerChoice(config, versionChoice, versions[control](config, answer), charts)
-  if (control === 'hardening') return answerChoice(config, hardeningChoice, answer, charts)
-  if (control === 'store') return answerChoice(config, backingStoreChoice, answer, charts)
-  if (control === 'failures')
-    return answerChoice(config, failureChoice, answerForFailures(config, answer), charts)
-  return answerChoice(config, control === 'preset' ? presetChoice : optionChoice(control), answer, charts)
+function giveAnswer(config: Config, control: Answer['control'], answer: string, charts: Charts): Config {
+  const click = typeof control === 'string' && questionById(control).click
+  return click
+    ? click(config, answer, charts)
+    : answerChoice(config, ...resolve(config, control, answer), charts)
 }
 
 /** A patch that names a chart also moves the settings that have other names there. */
 function edited(config: Config, { chart, ...patch }: Patch, charts: Charts): Config {
   const next = followNeeds(config, withCircumstances(config, patch), charts)
-  return chart === undefined ? next : answered(next, { control: 'chart', answer: chart }, charts)
+  return chart === undefined ? next : giveAnswer(next, 'chart', chart, charts)
 }
 
 /**
@@ -68,12 +66,12 @@ function fixed(config: Config, patch: Patch, charts: Charts): Config {
   return edited(stored, hasMore ? { ...patch, edits } : patch, charts)
 }
 
-/** The edits of a field. A switch that decides pods is a choice, so that All settings gives the same results as the steps. */
+/** The edits of a field. A switch that questions depend on is a choice, so that All settings gives the same results as the steps. */
 function entered(config: Config, action: Extract<Action, { type: 'field' }>, charts: Charts): Config {
   const input = inputOf(config, charts)
   const edits = action.edits(input)
   const [edit, other] = edits
-  if (edit && !other && isAboutPods(edit.path.join('.'))) {
+  if (edit && !other && isDependedOn(edit.path.join('.'))) {
     const usual = get(input.catalog.defaults, edit.path)
     const isOn = edit.op === 'set' ? edit.value : usual
     if (
@@ -95,7 +93,7 @@ const patchOf = ({ patch }: Extract<Action, { patch: unknown }>, config: Config)
 export function perform(config: Config, action: Action, charts: Charts): Config {
   switch (action.type) {
     case 'answer':
-      return answered(config, action, charts)
+      return giveAnswer(config, action.control, action.answer, charts)
     case 'team':
       return choose(config, teamChoice(action), 'team', charts)
     case 'name':
@@ -114,11 +112,9 @@ export function perform(config: Config, action: Action, charts: Charts): Config 
 /** The charts that must be loaded before an action is performed. */
 export function chartsFor(config: Config, action: Action): readonly string[] {
   if (action.type === 'answer') {
-    const { control, answer } = action
-    return control === 'chart' || control === 'distro'
-      ? chartsOfAnswer(config, versions[control](config, answer))
-      : []
+    const [choice, answer] = resolve(config, action.control, action.answer)
+    return choice.chartsFor?.(config, answer) ?? []
   }
   const { chart } = action.type === 'edit' || action.type === 'fix' ? patchOf(action, config) : {}
-  return chart === undefined ? [] : chartsOfAnswer(config, answerForChart(config, chart))
+  return chart === undefined ? [] : chartsFor(config, { type: 'answer', control: 'chart', answer: chart })
 }

@@ -4,30 +4,23 @@ import {
   type Config,
   defaultConfig,
   deploymentModeOf,
-  isAtLeast,
   type Json,
   type JsonObject,
   minimise,
   minors,
   type View,
 } from '../../core/index.ts'
-import { accessMethodIn } from '../steps/access/methods.ts'
-import { distroIn, distros, editAt } from '../form/conditions.ts'
-import { hasSchemes, schemeChoice } from '../steps/access/load-balancer.ts'
+import { editAt } from '../form/conditions.ts'
 import { allQuestions } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
-import { allPresets, mainPresets, others } from '../steps/start/presets.ts'
 import type { ChoiceInput, StepEntry, TextEntry } from '../form/step.ts'
-import { failureAnswer, failureAnswers } from '../steps/high-availability/failures.ts'
+import { type Question, questions } from '../questions/index.ts'
+import { entryQuestion } from '../questions/question.ts'
 import { setUps } from '../set-ups/index.ts'
-import { storeIn, stores } from '../steps/backing-store/stores.ts'
-import { startAnswers } from '../steps/start/promises.ts'
 import { syncedEntry, syncedKinds } from '../steps/workloads/synced-kinds.ts'
-import { type Action, type Answer, controlId } from './action.ts'
-import { answersOf, type Charts, entryChoice, inputOf as choiceInputOf } from './choice.ts'
+import { type Action, type Answer } from './action.ts'
+import { type Charts, inputOf as choiceInputOf } from './choice.ts'
 import { perform } from './perform.ts'
-import { hardeningChoice } from '../steps/isolation/choice.ts'
-import { isSyncing } from '../form/field.ts'
 
 const loaded = new Map<string, LoadedChart | null>()
 for (const minor of minors) loaded.set(minor, await loadVersion(minor))
@@ -94,11 +87,15 @@ export interface Control {
   readonly click: (config: Config, answer: string) => Config
 }
 
-const control = (name: Answer['control'], chosen: string | null, answers: readonly string[]): Control => ({
-  name: controlId(name),
-  answers,
-  chosen,
-  click: (config, answer) => acted(config, { type: 'answer', control: name, answer }),
+const controlFor = (
+  question: Question,
+  input: ChoiceInput,
+  control: Answer['control'] = question.id,
+): Control => ({
+  name: question.id,
+  answers: question.isAsked(input) ? question.answers(input).map(({ value }) => value) : [],
+  chosen: question.read(input),
+  click: (config, answer) => acted(config, { type: 'answer', control, answer }),
 })
 
 export function shownEntries({ config, view }: ChoiceInput): readonly StepEntry[] {
@@ -117,54 +114,13 @@ export const clicked = (config: Config, ...clicks: readonly string[]): Config =>
     return one.click(at, answer)
   }, config)
 
-/** Every choice that the steps offer for a config with a host cluster. A new entry of a step is among them by itself. */
+/** The questions and the synced kinds, as they are offered for a config with a host cluster. */
 export function controlsOf(config: Config): readonly Control[] {
   const input = inputOf(config)
-  const { chart, cluster, start, overrides } = config
-  const idsOf = (list: readonly { readonly id: string; readonly from?: string }[]) =>
-    list.filter(({ from = '0.20' }) => isAtLeast(chart, from)).map(({ id }) => id)
-  const hasScheme =
-    accessMethodIn(input.view.effective)?.id === 'load-balancer' && hasSchemes(cluster.platform)
-  const entries = shownEntries(input).flatMap((entry) =>
-    'choice' in entry && entry.choice !== 'distribution' ? entry : [],
-  )
-  const synced = (syncedEntries.get(chart) ?? []).filter(({ when }) => when?.(config, input.view))
-  const { chosen, own } = startAnswers(input)
-  const { from = '0.20' } = allPresets.find(({ id }) => id === start.presetId) ?? {}
+  const synced = syncedEntries.get(config.chart) ?? []
   return [
-    control('platform', cluster.platform ?? '', [
-      'kind',
-      'eks',
-      'gke',
-      'aks',
-      'openshift',
-      'bare-metal',
-      'other',
-    ]),
-    control('preset', chosen, [...idsOf([...mainPresets, ...others]), ...(own === null ? [] : [own])]),
-    ...['offline', 'rootless'].map((id) =>
-      control(`option.${id}`, start.presetOptions.includes(id) ? 'on' : 'off', ['on', 'off']),
-    ),
-    control(
-      'distro',
-      distroIn(overrides),
-      distros.map(({ id }) => id),
-    ),
-    control(
-      'chart',
-      chart,
-      minors.filter((one) => isAtLeast(one, from)),
-    ),
-    control('failures', failureAnswer(input), failureAnswers),
-    control('hardening', hardeningChoice.read(input), isSyncing(config, input.view) ? ['on', 'off'] : []),
-    control('store', storeIn(input.view.effective), idsOf(stores)),
-    ...[...(hasScheme ? [schemeChoice] : []), ...entries, ...synced].map((entry) =>
-      control(
-        entry,
-        entryChoice(entry).read(input),
-        answersOf(entry, input).map(({ value }) => value),
-      ),
-    ),
+    ...questions.map((question) => controlFor(question, input)),
+    ...synced.map((entry) => controlFor(entryQuestion('workloads', entry), input, entry)),
   ].filter(({ answers }) => answers.length > 1 && deploymentModeOf(config) === null)
 }
 

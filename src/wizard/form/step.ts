@@ -117,6 +117,10 @@ export interface ChoiceEntry {
   readonly choice: string
   /** Paths that it edits, most important first. Findings about them are shown here. */
   readonly paths: readonly string[]
+  /** Dotted paths of sections that decide what it writes. Its answers, and those about these sections, are rebased on each other. */
+  readonly dependsOn?: readonly string[]
+  /** Its part of the line in the step list; empty if there is nothing to say. */
+  readonly brief?: (outcome: Outcome) => string
   readonly title: string
   readonly help: string
   readonly answers: (input: ChoiceInput) => readonly ChoiceAnswer[]

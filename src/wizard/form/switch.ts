@@ -10,7 +10,7 @@ import {
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { editAt, isOn, valueAt } from './conditions.ts'
-import type { ChoiceEntry, ChoiceInput, ConfigTest } from './step.ts'
+import type { ChoiceAnswer, ChoiceEntry, ChoiceInput, ConfigTest } from './step.ts'
 
 /** Values by dotted path; undefined removes one. */
 type Values = Readonly<Record<string, Json | undefined>>
@@ -22,11 +22,19 @@ export const editsFor = (values: Values): readonly Edit[] =>
 export const editsTo = ({ config }: ChoiceInput, values: JsonObject): readonly Edit[] =>
   diff(config.overrides, values).map(toEdit)
 
-type SwitchTexts = Pick<ChoiceEntry, 'choice' | 'paths' | 'title' | 'help' | 'needs' | 'when'>
+type SwitchTexts = Pick<
+  ChoiceEntry,
+  'choice' | 'paths' | 'title' | 'help' | 'needs' | 'when' | 'dependsOn' | 'brief'
+>
 
 export interface SwitchEntry extends ChoiceEntry {
   readonly isActive: ConfigTest
 }
+
+export const onOrOff = (): readonly ChoiceAnswer[] => [
+  { value: 'on', title: t`On` },
+  { value: 'off', title: t`Off` },
+]
 
 /** A question with the answers `on` and `off`. */
 export const switchEntry = (
@@ -37,10 +45,7 @@ export const switchEntry = (
   ...texts,
   isSwitch: true,
   isActive,
-  answers: () => [
-    { value: 'on', title: t`On` },
-    { value: 'off', title: t`Off` },
-  ],
+  answers: onOrOff,
   read: ({ config, view }) => (isActive(config, view) ? 'on' : 'off'),
   write: (input, answer) => turn(input, answer === 'on'),
 })

@@ -1,5 +1,4 @@
 import {
-  chartTitle,
   isObject,
   topologyOf,
   type Config,
@@ -7,38 +6,23 @@ import {
   type View,
   deploymentModeOf,
 } from '../../core/index.ts'
-import { installationOf, worstCaseOf, worstSpread } from '../../core/cluster/failures/index.ts'
-import { t, translate } from '../../i18n/index.ts'
+import { installationOf, worstSpread } from '../../core/cluster/failures/index.ts'
+import { t } from '../../i18n/index.ts'
 import { accessText } from './access/methods.ts'
-import { distroIn, platforms, valueAt } from '../form/conditions.ts'
+import { valueAt } from '../form/conditions.ts'
 import { fieldsOf, pages } from './pages.ts'
 import { spreadText, replicasOf, claimsDisks } from '../form/components.ts'
-import { allPresets } from './start/presets.ts'
+import { questions } from '../questions/index.ts'
 import { isolationSummary } from './isolation/step.ts'
 import { workloadsSummary } from './workloads/step.ts'
-import { stores } from './backing-store/stores.ts'
+import { storeText } from './backing-store/choice.ts'
 import { quantityText, textWords } from '../form/words.ts'
-import { startAnswer } from './start/promises.ts'
+import { replicaCounts } from './high-availability/choice.ts'
 
 type ViewReader<Result> = (view: View, config: Config) => Result
 
 const controlPlane = 'controlPlane.statefulSet'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
-
-/** Distro and Kubernetes version: `k8s 1.36`; only the distro if the host cluster decides. */
-function kubernetes(effective: JsonObject): string {
-  const distro = distroIn(effective)
-  const path = `controlPlane.distro.${distro}`
-  const tag =
-    textWords(valueAt(effective, `${path}.version`), '') ||
-    textWords(valueAt(effective, `${path}.image.tag`), '')
-  return [distro, ...(/\d+\.\d+/.exec(tag) ?? [])].join(' ')
-}
-
-const storeOf = (effective: JsonObject, chart: string): string => {
-  const { store } = topologyOf(effective, chart)
-  return translate(stores.find(({ id }) => id === store)?.title ?? store)
-}
 
 /** The control plane, and etcd if it has its own pods. */
 const partsOf = (effective: JsonObject, chart: string): readonly ('controlPlane' | 'etcd')[] =>
@@ -96,50 +80,15 @@ function apartness(view: View, config: Config): ReadonlyMap<string, boolean> {
   return new Map(several.map((workload) => [workload.part, worstSpread(workload, nodes).together <= 1]))
 }
 
-/** `3 replicas, etcd × 3` */
-function replicaCounts({ effective }: View, { chart }: Config): string {
-  const count = replicasOf(effective, 'controlPlane')
-  const replicas = count === 1 ? t`One replica` : t`${count} replicas`
-  return topologyOf(effective, chart).etcd ? `${replicas}, etcd × ${replicasOf(effective, 'etcd')}` : replicas
-}
-
-/** How many nodes may fail in the worst placement. Without manifests, only the replicas are known. */
-function availability(view: View, config: Config): string {
-  const { shortage } = view
-  if (shortage?.needed) return t`${shortage.nodes} of ${shortage.needed} nodes`
-  const installation = installationOf(config, view)
-  if (!installation) return replicaCounts(view, config)
-  const { tone, failures } = worstCaseOf(installation)
-  if (tone === 'error') {
-    const workloads = installation.workloads.filter(({ part }) => part !== 'coredns')
-    return worstCaseOf({ ...installation, workloads }).tone === 'error' ? t`The API is down` : t`DNS is down`
-  }
-  return (
-    [t`No node may fail`, t`One node may fail`, t`Two nodes may fail`][failures] ??
-    t`${failures} nodes may fail`
-  )
-}
-
 const countSet = (step: string, minimal: JsonObject): number => {
   const found = pages.find(({ id }) => id === step)
   const paths = new Set(found ? fieldsOf(found).map(({ path }) => path) : [])
   return [...paths].filter((path) => valueAt(minimal, path) !== undefined).length
 }
 
+/** What the fields of a step add up to. */
 const lines: Readonly<Record<string, ViewReader<string>>> = {
-  start: (view, config) => {
-    const answer = startAnswer({ config, view })
-    const preset = allPresets.find(({ id }) => id === answer)
-    const place = deploymentModeOf(config) ? null : platforms.find(({ id }) => id === config.cluster.platform)
-    return [
-      preset ? translate(preset.title) : t`Your own values`,
-      ...(place ? [translate(place.title)] : []),
-    ].join(', ')
-  },
-  distro: ({ effective }, { chart }) => `${kubernetes(effective)}, vCluster ${chartTitle(chart)}`,
   access: accessText,
-  'backing-store': ({ effective }, { chart }) => storeOf(effective, chart),
-  'high-availability': availability,
   scheduling: placement,
   persistence: disks,
   workloads: workloadsSummary,
@@ -153,11 +102,16 @@ const lines: Readonly<Record<string, ViewReader<string>>> = {
 
 /** A short summary of a step for the step list; empty if there is none. */
 export const summaryOf = (step: string, view: View, config: Config): string =>
-  lines[step]?.(view, config) ?? ''
+  [
+    lines[step]?.(view, config),
+    ...questions.filter((question) => question.step === step).map(({ brief }) => brief?.({ config, view })),
+  ]
+    .filter(Boolean)
+    .join(', ')
 
 /** What tells values apart from the starting points: `SQLite · One replica · 50 Gi, gp3`. */
 export const ownValuesText = (view: View, config: Config): string =>
   [
-    storeOf(view.effective, config.chart),
+    storeText({ config, view }),
     ...(deploymentModeOf(config) ? [] : [replicaCounts(view, config), disks(view, config)]),
   ].join(' · ')

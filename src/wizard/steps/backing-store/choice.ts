@@ -1,10 +1,12 @@
-import { apply, type Config, type Edit, get, isObject, type Store } from '../../../core/index.ts'
+import { apply, type Config, type Edit, get, isObject, type Store, topologyOf } from '../../../core/index.ts'
+import { translate } from '../../../i18n/index.ts'
+import type { Outcome } from '../../form/step.ts'
 import type { FormChoice } from '../../actions/choice.ts'
 import { failureAnswer } from '../high-availability/failures.ts'
 import { withPodsFor } from '../high-availability/pods.ts'
 import { follow } from '../start/follow.ts'
 import { presetInputOf } from '../start/write.ts'
-import { storeIn } from './stores.ts'
+import { storeIn, stores } from './stores.ts'
 import { withStore } from './with-store.ts'
 
 const deploy = 'controlPlane.backingStore.etcd.deploy'.split('.')
@@ -50,4 +52,10 @@ export const backingStoreChoice: FormChoice = {
     // `withStore` provides for one failed node.
     return store !== 'sqlite' && failureAnswer(input) === 'two' ? withPodsFor(next, 2, charts) : next
   },
+}
+
+/** The title of the store that the chart will use. */
+export function storeText({ config, view }: Outcome): string {
+  const { store } = topologyOf(view.effective, config.chart)
+  return translate(stores.find(({ id }) => id === store)?.title ?? store)
 }

@@ -1,6 +1,7 @@
 import { type Config, type Edit, isAtLeast, deploymentModeOf } from '../../../core/index.ts'
-import { distroIn, distros } from '../../form/conditions.ts'
-import type { ChoiceEntry } from '../../form/step.ts'
+import { distroIn, distros, valueAt } from '../../form/conditions.ts'
+import type { ChoiceEntry, Outcome } from '../../form/step.ts'
+import { textWords } from '../../form/words.ts'
 
 /** The distribution. All of them are answers, even if the chart lacks one. */
 export const distribution: ChoiceEntry = {
@@ -24,4 +25,14 @@ export function obstacleTo(chart: string, config: Config): 'downgrade' | 'no-hos
   const { previous } = config.cluster
   const isDowngrade = previous ? !isAtLeast(chart, previous.chart) : config.release.isUpgrade
   return isDowngrade ? 'downgrade' : null
+}
+
+/** Distro and Kubernetes version: `k8s 1.36`; only the distro if the host cluster decides. */
+export function distroText({ view: { effective } }: Outcome): string {
+  const distro = distroIn(effective)
+  const path = `controlPlane.distro.${distro}`
+  const tag =
+    textWords(valueAt(effective, `${path}.version`), '') ||
+    textWords(valueAt(effective, `${path}.image.tag`), '')
+  return [distro, ...(/\d+\.\d+/.exec(tag) ?? [])].join(' ')
 }

@@ -44,6 +44,9 @@ const withoutNewer = (values: JsonObject, from: Catalog, to: Catalog): JsonObjec
 export const versionChoice: FormChoice = {
   id: 'version',
   read: ({ config }) => answerOf(distroIn(config.overrides), config.chart),
+  chartsFor: (config, answer) => [
+    ...new Set([config.chart, ...[partsOf(answer), ...earlierOf(config)].map(({ chart }) => chart)]),
+  ],
   write: (input, answer, { catalogOf }) => {
     const { config, catalog, view } = input
     const { distro, chart } = partsOf(answer)
@@ -72,11 +75,6 @@ export const versionChoice: FormChoice = {
 
 const earlierOf = ({ aside }: Config) =>
   aside.filter(({ choice }) => choice === versionChoice.id).map(({ answer }) => partsOf(answer))
-
-/** The charts whose facts are needed to give this answer. */
-export const chartsOfAnswer = (config: Config, answer: string): readonly string[] => [
-  ...new Set([config.chart, ...[partsOf(answer), ...earlierOf(config)].map(({ chart }) => chart)]),
-]
 
 /** The answer for another chart with the same distribution. */
 export const answerForChart = ({ overrides }: Config, chart: string): string =>

@@ -1,7 +1,10 @@
-import { apply, type Config, type JsonObject, topologyOf } from '../../../core/index.ts'
+import { apply, type Config, type JsonObject, topologyOf, type View } from '../../../core/index.ts'
+import { installationOf, worstCaseOf } from '../../../core/cluster/failures/index.ts'
+import { t } from '../../../i18n/index.ts'
+import type { Outcome } from '../../form/step.ts'
 import { type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
-import { homes } from '../../form/components.ts'
+import { homes, replicasOf } from '../../form/components.ts'
 import { withValue } from '../../form/conditions.ts'
 import { backingStoreChoice } from '../backing-store/choice.ts'
 import { storeIn } from '../backing-store/stores.ts'
@@ -51,4 +54,28 @@ export function answerForFailures({ aside, overrides }: Config, card: string): s
   )
   const store = storeIn(overrides)
   return store === single || (last?.answer === single && store === 'deployed-etcd') ? single : card
+}
+
+/** `3 replicas, etcd × 3` */
+export function replicaCounts({ effective }: View, { chart }: Config): string {
+  const count = replicasOf(effective, 'controlPlane')
+  const replicas = count === 1 ? t`One replica` : t`${count} replicas`
+  return topologyOf(effective, chart).etcd ? `${replicas}, etcd × ${replicasOf(effective, 'etcd')}` : replicas
+}
+
+/** How many nodes may fail in the worst placement. Without manifests, only the replicas are known. */
+export function availabilityText({ config, view }: Outcome): string {
+  const { shortage } = view
+  if (shortage?.needed) return t`${shortage.nodes} of ${shortage.needed} nodes`
+  const installation = installationOf(config, view)
+  if (!installation) return replicaCounts(view, config)
+  const { tone, failures } = worstCaseOf(installation)
+  if (tone === 'error') {
+    const workloads = installation.workloads.filter(({ part }) => part !== 'coredns')
+    return worstCaseOf({ ...installation, workloads }).tone === 'error' ? t`The API is down` : t`DNS is down`
+  }
+  return (
+    [t`No node may fail`, t`One node may fail`, t`Two nodes may fail`][failures] ??
+    t`${failures} nodes may fail`
+  )
 }

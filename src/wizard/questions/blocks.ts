@@ -1,0 +1,173 @@
+import { chartTitle, deploymentModeOf, isAtLeast, minors } from '../../core/index.ts'
+import { t, translate } from '../../i18n/index.ts'
+import { homes, replicasPath } from '../form/components.ts'
+import { distroIn, distros, platforms } from '../form/conditions.ts'
+import { isSyncing } from '../form/field.ts'
+import { imageRegistry } from '../form/images.ts'
+import type { ChoiceAnswer, ConfigTest, Outcome } from '../form/step.ts'
+import { onOrOff } from '../form/switch.ts'
+import { hasSchemes, schemeChoice } from '../steps/access/load-balancer.ts'
+import { accessMethodIn } from '../steps/access/methods.ts'
+import { backingStoreChoice, storeText } from '../steps/backing-store/choice.ts'
+import { stores } from '../steps/backing-store/stores.ts'
+import { distribution, distroText } from '../steps/distro/distribution.ts'
+import { answerForChart, answerForDistro, versionChoice } from '../steps/distro/version.ts'
+import { answerForFailures, availabilityText, failureChoice } from '../steps/high-availability/choice.ts'
+import { failureAnswer } from '../steps/high-availability/failures.ts'
+import { hardeningChoice } from '../steps/isolation/choice.ts'
+import { optionChoice, platformChoice, presetChoice, toMode, toPlatform } from '../steps/start/choices.ts'
+import { allPresets, presetOptions } from '../steps/start/presets.ts'
+import { startAnswer, startAnswers } from '../steps/start/promises.ts'
+import { defineQuestion, entryQuestion, type Question, storedAs } from './question.ts'
+
+type Table = readonly { readonly id: string; readonly title: string; readonly from?: string }[]
+
+/** The rows of a table that the chart has. */
+const answersIn = (table: Table, { config }: Outcome): readonly ChoiceAnswer[] =>
+  table
+    .filter(({ from }) => from === undefined || isAtLeast(config.chart, from))
+    .map(({ id, title }) => ({ value: id, title: translate(title) }))
+
+function titleIn(table: Table, answer: string | null): string {
+  const row = table.find(({ id }) => id === answer)
+  return row ? translate(row.title) : ''
+}
+
+const hasHost: ConfigTest = (config) => deploymentModeOf(config) === null
+const store = 'controlPlane.backingStore'
+const pods = [homes.controlPlane, store, 'controlPlane.coredns']
+
+const optionParts = {
+  offline: { paths: [imageRegistry] },
+  rootless: { paths: [`${homes.controlPlane}.security`, `${homes.etcd}.security`], dependsOn: pods },
+  // Only links and drafts of earlier releases have it.
+  untrusted: { paths: [], answers: () => [] },
+}
+
+/** The questions that have a component of their own in the page, which names them by their ID. */
+export const blockQuestions: readonly Question[] = [
+  defineQuestion({
+    id: 'mode',
+    step: 'start',
+    title: 'Platform',
+    paths: [],
+    when: [(config, view) => !hasHost(config, view)],
+    answers: () => [
+      { value: '', title: t`Host cluster` },
+      { value: 'docker', title: 'Docker' },
+      { value: 'standalone', title: 'Standalone' },
+    ],
+    read: ({ config }) => deploymentModeOf(config) ?? '',
+    write: ({ config }, answer, charts) => toMode(config, answer, charts),
+    click: toMode,
+  }),
+  defineQuestion({
+    ...presetChoice,
+    step: 'start',
+    title: 'Starting point',
+    paths: [],
+    dependsOn: [...pods, 'privateNodes'],
+    answers: (input) => {
+      const mode = deploymentModeOf(input.config)
+      const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === mode)
+      const { own } = startAnswers(input)
+      return [...answersIn(presets, input), ...(own ? [{ value: own, title: t`Your own values` }] : [])]
+    },
+    brief: (input) => titleIn(allPresets, startAnswer(input)) || t`Your own values`,
+  }),
+  defineQuestion({
+    ...platformChoice,
+    step: 'start',
+    title: 'Platform',
+    paths: [],
+    dependsOn: pods,
+    when: [hasHost],
+    answers: (input) => answersIn(platforms, input),
+    click: toPlatform,
+    describe: ({ config }) => titleIn(platforms, config.cluster.platform) || t`not specified`,
+    brief: ({ config, view }) => (hasHost(config, view) ? titleIn(platforms, config.cluster.platform) : ''),
+  }),
+  ...presetOptions.map(({ id, title }) =>
+    defineQuestion({
+      ...optionChoice(`option.${id}`),
+      step: 'start',
+      title,
+      answers: onOrOff,
+      ...optionParts[id],
+    }),
+  ),
+  defineQuestion({
+    id: 'distro',
+    step: 'distro',
+    title: 'Distribution',
+    paths: distribution.paths,
+    dependsOn: pods,
+    answers: (input) => answersIn(distros, input),
+    read: ({ config }) => distroIn(config.overrides),
+    ...storedAs(versionChoice, answerForDistro),
+    brief: distroText,
+  }),
+  defineQuestion({
+    id: 'chart',
+    step: 'distro',
+    title: 'vCluster version',
+    paths: [],
+    dependsOn: pods,
+    answers: ({ config }) => {
+      const { from } = allPresets.find(({ id }) => id === config.start.presetId) ?? {}
+      return minors
+        .filter((minor) => !from || isAtLeast(minor, from))
+        .map((value) => ({ value, title: value }))
+    },
+    read: ({ config }) => config.chart,
+    ...storedAs(versionChoice, answerForChart),
+    describe: ({ config }) => chartTitle(config.chart),
+    brief: ({ config }) => `vCluster ${chartTitle(config.chart)}`,
+  }),
+  defineQuestion({
+    ...backingStoreChoice,
+    step: 'backing-store',
+    title: 'Backing store',
+    paths: stores.map(({ enabled }) => enabled),
+    dependsOn: [homes.controlPlane, store],
+    answers: (input) => answersIn(stores, input),
+    describe: storeText,
+    brief: storeText,
+  }),
+  defineQuestion({
+    id: 'failures',
+    step: 'high-availability',
+    title: 'Nodes that may fail',
+    paths: [replicasPath('controlPlane'), replicasPath('etcd'), replicasPath('coredns')],
+    dependsOn: [...pods, 'controlPlane.advanced.podDisruptionBudget'],
+    when: [hasHost],
+    answers: () => [
+      { value: 'none', title: t`No node may fail` },
+      { value: 'one', title: t`One node may fail` },
+      { value: 'two', title: t`Two nodes may fail` },
+    ],
+    read: failureAnswer,
+    ...storedAs(failureChoice, answerForFailures),
+    describe: availabilityText,
+    brief: availabilityText,
+  }),
+  defineQuestion({
+    ...hardeningChoice,
+    step: 'isolation',
+    title: 'Harden shared nodes',
+    paths: [],
+    dependsOn: [
+      'sync.fromHost.nodes',
+      'networking.advanced.proxyKubelets',
+      'policies.resourceQuota',
+      'policies.podSecurityStandard',
+    ],
+    when: [isSyncing],
+    answers: onOrOff,
+  }),
+]
+
+export const schemeQuestion = entryQuestion('access', { ...schemeChoice, title: 'Load balancer' }, [
+  ({ cluster }, { effective }) =>
+    accessMethodIn(effective)?.id === 'load-balancer' && hasSchemes(cluster.platform),
+])

@@ -1,0 +1,33 @@
+import { distribution } from '../steps/distro/distribution.ts'
+import { pages, questionsOf } from '../steps/pages.ts'
+import { blockQuestions, schemeQuestion } from './blocks.ts'
+import { entryQuestion, type Question } from './question.ts'
+
+export type { Question } from './question.ts'
+
+const entryQuestions = pages.flatMap(({ id, groups }) =>
+  groups
+    .flatMap((group) => [...questionsOf(group)])
+    .flatMap(({ entries, when }) =>
+      // The block `distro` asks for the distribution.
+      entries.flatMap((entry) =>
+        'choice' in entry && entry !== distribution ? entryQuestion(id, entry, when) : [],
+      ),
+    ),
+)
+
+/** All questions, in an order in which they can be answered. */
+export const questions: readonly Question[] = [...blockQuestions, ...entryQuestions, schemeQuestion]
+
+/** Throws for an unknown ID, which is a mistake in the code. */
+export function questionById(id: string): Question {
+  const found = questions.find((question) => question.id === id)
+  if (!found) throw new Error(`No question ${id}`)
+  return found
+}
+
+const dependencies = questions.flatMap(({ dependsOn = [] }) => dependsOn)
+
+/** Whether a question depends on the setting at a dotted path. */
+export const isDependedOn = (path: string): boolean =>
+  dependencies.some((section) => `${path}.`.startsWith(`${section}.`))
