@@ -8,7 +8,11 @@ const { shorten, expand } = passageCoder(JSON.stringify(`\n${line}x,{${line}`))
 test('any JSON returns as it was', () => {
   const piece = fc.oneof(fc.constantFrom(line, 'x,{', '\u00011.1\u0001', '\\n', '\n'), fc.string())
   const json = fc.array(piece).map((pieces) => JSON.stringify(pieces.join('')))
-  fc.assert(fc.property(json, (text) => expect(expand(shorten(text), 9999)).toBe(text)))
+  fc.assert(
+    fc.property(json, (text) => {
+      expect(expand(shorten(text), 9999)).toBe(text)
+    }),
+  )
 })
 
 test.each(['1.99', '-1.1', 'x', '1.1\u0001\u00011.1'])(
