@@ -25,6 +25,12 @@ const layers: readonly {
   },
   { folder: 'core/chart/facts', may: [], packages: [], why: 'facts are plain data' },
   {
+    folder: 'core/chart/generators',
+    may: [],
+    packages: [],
+    why: 'our host manifests depend only on answers',
+  },
+  {
     folder: 'core/text/values',
     may: ['core/text/go'],
     packages: ['js-yaml'],
@@ -50,13 +56,13 @@ const layers: readonly {
   },
   {
     folder: 'core/cluster/topology',
-    may: ['core/chart/render', 'core/chart/facts'],
+    may: ['core/chart/render', 'core/chart/facts', 'core/chart/generators'],
     packages: [],
     why: 'the topology describes the workloads for all checks, and checks nothing itself',
   },
   {
     folder: 'core/cluster/needs',
-    may: ['core/cluster/topology', 'core/cluster/footprint', 'core/chart/facts'],
+    may: ['core/cluster/topology', 'core/cluster/footprint', 'core/chart/facts', 'core/chart/generators'],
     packages: [],
     why: 'requirements for the host cluster are derived from the manifests',
   },
@@ -98,6 +104,7 @@ const layers: readonly {
       'core/cluster/needs',
       'core/chart/catalog',
       'core/chart/facts',
+      'core/chart/generators',
     ],
     packages: [],
     why: 'rules check values, and read the rendered workloads from the topology',
@@ -158,6 +165,7 @@ const layers: readonly {
       'core/cluster/failures',
       'core/cluster/secrets',
       'core/chart/facts',
+      'core/chart/generators',
       'core/exchange/targets',
     ],
     packages: [],
@@ -263,7 +271,7 @@ const layers: readonly {
   },
   {
     folder: 'core/cluster/secrets',
-    may: ['core/chart/catalog', 'core/chart/facts'],
+    may: ['core/chart/catalog', 'core/chart/facts', 'core/chart/generators'],
     packages: [],
     why: 'links, plans and diagnoses share one definition of a secret',
   },

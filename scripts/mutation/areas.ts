@@ -23,7 +23,8 @@ export const areas: Readonly<Record<string, Area>> = {
       ...modules('chart/facts', 'backup-job backup-scripts'),
     ],
     tests: [
-      'chart/facts/backup-job',
+      'chart/generators/backup-job',
+      'chart/generators/backup-settings',
       'cluster/needs/backup-job',
       'operate/runbook/stores/*',
       '../wizard/steps/persistence/etcd-backups',

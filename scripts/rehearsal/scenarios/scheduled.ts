@@ -3,7 +3,7 @@ import {
   type BackupJob,
   backupJobManifest,
   usualBackupJob,
-} from '../../../src/core/chart/facts/backup-job.ts'
+} from '../../../src/core/chart/generators/backup-job.ts'
 import { runbookCase } from '../../../src/core/operate/runbook/runbook-case.fixture.ts'
 import { runbook } from '../../../src/core/operate/runbook/runbook.ts'
 import { setUps } from '../../../src/wizard/set-ups/index.ts'

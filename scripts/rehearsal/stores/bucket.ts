@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs'
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import type { BackupJob } from '../../../src/core/chart/facts/backup-job.ts'
+import type { BackupJob } from '../../../src/core/chart/generators/backup-job.ts'
 import { findProgram, start, waitFor } from '../programs.ts'
 import { freePort } from '../relay.ts'
 

@@ -1,6 +1,12 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { type Config, defaultConfig, type JsonObject } from '../../core/index.ts'
+import {
+  type Config,
+  defaultConfig,
+  type JsonObject,
+  backupJobManifest,
+  usualBackupJob,
+} from '../../core/index.ts'
 import { fieldPlaceOf } from '../../wizard/steps/pages.ts'
 import { current } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
@@ -74,6 +80,15 @@ test('the missing bucket of etcd backups is counted on Persistence', async () =>
   screen.getByText('With etcdctl, for example before an upgrade.')
   await user.click(answer('S3'))
   expect(current().view.openValues.map(({ path }) => fieldPlaceOf(path)?.step)).toEqual(['persistence'])
+})
+
+test('a field says that it cannot change a schedule from a template', async () => {
+  const manifestsTemplate = backupJobManifest({ ...usualBackupJob, schedule: '{{ print `@daily` }}' })
+  const overrides = { controlPlane: deployedEtcd, experimental: { deploy: { host: { manifestsTemplate } } } }
+  const { user } = await open({ overrides })
+  await screen.findByText(/The form cannot change this/)
+  await user.type(screen.getByLabelText('Backup schedule'), '1')
+  expect(written()).toEqual(overrides)
 })
 
 test('the table of stores names the backup, and warns where the store is chosen', async () => {

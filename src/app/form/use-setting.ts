@@ -1,16 +1,16 @@
 import { use, useMemo, useRef } from 'react'
-import { deploymentModeOf, equals, type Field, type Json, type Path } from '../../core/index.ts'
+import { deploymentModeOf, equals, type Field, type Json, type Path, get } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { readField, writeField } from '../../wizard/form/field-value.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { pages, questionsOf } from '../../wizard/steps/pages.ts'
-import { firstIssue, type FormField } from '../base/form/field.ts'
+import { firstIssue, type FormField, parsedBy } from '../base/form/field.ts'
 import { discardInput } from '../base/form/form.ts'
 import { useField } from '../base/form/use-field.ts'
 import { dispatch, isBehind } from '../base/state/dispatch.ts'
-import { current, type WizardState } from '../base/state/store.ts'
+import { current, type WizardState, useWizard } from '../base/state/store.ts'
 import { factsAt } from '../base/text/setting-facts.ts'
 import type { ControlCodec } from './codecs.ts'
 import { fieldName } from './field-name.ts'
@@ -56,9 +56,17 @@ export function settingSource(name: string, path: Path, step: string) {
   return { name, path, step, read, isShown }
 }
 
+const refuse = () =>
+  ({ ok: false, reason: t`The form cannot change this as it is written. Use the editor.` }) as const
+
 /** Form field for a path of the values, or with a lens for a part of the value. */
 export function useValueField<Content>(facts: Field, codec: ControlCodec<Content>, entry: FieldEntry) {
-  const [{ path }, { lens }, { schema }] = [facts, entry, codec]
+  const [{ path }, { lens }] = [facts, entry]
+  const isLocked = useWizard(({ config }) => lens?.isLocked?.(get(config.overrides, path)) ?? false)
+  const schema = useMemo(
+    (): typeof codec.schema => (isLocked ? parsedBy(refuse) : codec.schema),
+    [isLocked, codec.schema],
+  )
   // Flags have a place of their own.
   const place = lens && /^(?:--|[A-Z]+$)/.test(lens.name) ? [...path, lens.name] : path
   const read = (state: WizardState): Json | undefined => readField(entry, facts, state)

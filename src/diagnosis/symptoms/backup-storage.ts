@@ -132,7 +132,7 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: core/chart/facts/backup-job.ts.
+  // Source: core/chart/generators/backup-job.ts.
   {
     id: 'backup-stored-with-warning',
     stage: 'warning',

@@ -5,7 +5,7 @@ import type { Symptom } from './symptom.ts'
  * @checked 2026-12-28
  */
 export const backupToolSymptoms: readonly Symptom[] = [
-  // Source: core/chart/facts/backup-job.ts.
+  // Source: core/chart/generators/backup-job.ts.
   {
     id: 'backup-no-member',
     stage: 'backup',
@@ -23,7 +23,7 @@ export const backupToolSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: etcdutl snapshot/v3_snapshot.go, pg_restore, core/chart/facts/backup-job.ts.
+  // Source: etcdutl snapshot/v3_snapshot.go, pg_restore, core/chart/generators/backup-job.ts.
   {
     id: 'backup-damaged',
     stage: 'backup',

@@ -42,6 +42,8 @@ export interface Lens {
   readonly read: (whole: Json | undefined) => Json | undefined
   /** The whole value with a new part, or undefined if it would be empty. */
   readonly write: (whole: Json | undefined, part: Json | undefined) => Json | undefined
+  /** Whether the part is written in a way that `write` cannot change. The field then says so. */
+  readonly isLocked?: (whole: Json | undefined) => boolean
   /** Why a text is not valid for the part; null if it is. */
   readonly rejection?: (text: string) => string | null
 }

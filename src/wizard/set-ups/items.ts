@@ -1,11 +1,21 @@
-import { get, type Json, type JsonObject, listOf, namedArgs } from '../../core/index.ts'
+import {
+  get,
+  type Json,
+  type JsonObject,
+  listOf,
+  namedArgs,
+  manifestIn,
+  manifestTexts,
+} from '../../core/index.ts'
 import { valueAt, withValue } from '../form/conditions.ts'
 import type { Item, Ownership } from './set-up.ts'
 
 const isManifests = (path: string): boolean => /\.manifests(?:Template)?$/.test(path)
 
-const documentKey = (text: string): string =>
-  [/^kind: *(.*)/m, /^metadata:[^]*?\bname: *(.*)/m].map((key) => key.exec(text)?.[1] ?? text).join('/')
+function documentKey(text: string): string {
+  const { kind, name } = manifestIn(text)
+  return `${kind}/${name || text}`
+}
 
 function entryKey(entry: Json): string {
   const name = get({ entry }, ['entry', 'name'])
@@ -17,9 +27,10 @@ export function itemsOf(path: string, value: Json | undefined): readonly Item[] 
   if (path.endsWith('.extraArgs'))
     return namedArgs(listOf(value)).map(({ name, items }) => ({ key: name, entries: items }))
   if (!isManifests(path)) return listOf(value).map((entry) => ({ key: entryKey(entry), entries: [entry] }))
-  return (typeof value === 'string' ? value.split(/^---(?: .*)?(?:\n|$)/m) : [])
-    .filter((text) => text.trim() !== '')
-    .map((text) => ({ key: documentKey(text), entries: [text.replace(/\n?$/, '\n')] }))
+  return manifestTexts(typeof value === 'string' ? value : '').map((text) => ({
+    key: documentKey(text),
+    entries: [text],
+  }))
 }
 
 /** The opposite of `itemsOf`; undefined without items. */

@@ -4,25 +4,34 @@ import {
   backupForms,
   backupJobManifest,
   usualBackupJob,
-  isBackupJob,
-} from '../../chart/facts/backup-job.ts'
-import { backupJobOf, missingBackupBucket, hostDocuments } from '../../cluster/topology/host-manifests.ts'
+  type BackupSetting,
+} from '../../chart/generators/backup-job.ts'
+import {
+  backupJobOf,
+  missingBackupBucket,
+  hostDocuments,
+  knownBackupSetting,
+} from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { cronRejection } from '../../text/formats/cron.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { Example, Fix, Problem, Rule, RuleContext } from './rule.ts'
 import { programsOf } from '../../chart/facts/image-programs.ts'
-import { editFix, fix } from './fixes.ts'
-import { isOldBackupJob, isUneditedOldJob } from '../../chart/facts/old-backup-job.ts'
+import { changeHostManifest, fix } from './fixes.ts'
+import { isOldBackupJob, isUneditedManifest } from '../../chart/generators/unedited.ts'
+import { isBackupJob, ownSnapshotImage } from '../../chart/generators/backup-settings.ts'
 
 /** Replaces the job by today's, with the same settings. Other edits of the user would be lost. */
 function replacement(values: JsonObject, manifest: string, job: BackupJob): { readonly fix?: Fix } {
   const all = read.text(values, paths.hostManifestsTemplate)
-  if (!all.includes(manifest)) return {}
-  const next = all.replace(manifest.trim(), () => backupJobManifest(job).trim())
-  const kind = isUneditedOldJob(`${manifest.trim()}\n`) ? 'safe' : 'confirm'
-  return { fix: fix[kind](t`Replace the backup job`, editFix.set(paths.hostManifestsTemplate, next)) }
+  const isKnown = (Object.keys(backupForms) as BackupSetting[]).every(
+    (key) => key === 'size' || knownBackupSetting(values, key) !== null,
+  )
+  if (!isKnown || !all.includes(manifest.trim())) return {}
+  const edit = changeHostManifest(values, manifest, backupJobManifest(job))
+  const kind = isUneditedManifest(`${manifest.trim()}\n`) ? 'safe' : 'confirm'
+  return { fix: fix[kind](t`Replace the backup job`, edit) }
 }
 
 /** Whether the image of etcd has the programs that the job calls. */
@@ -31,7 +40,7 @@ function programProblems(values: JsonObject, job: BackupJob): readonly Problem[]
   const ofEtcd = ['repository', 'tag']
     .map((key) => read.scalar(values, [...paths.etcd, 'image', key]))
     .join(':')
-  const image = /- name: snapshot\s+image: ["']?([^\s{"']+)["']?$/m.exec(manifest)?.[1] ?? ofEtcd
+  const image = ownSnapshotImage(manifest) ?? ofEtcd
   const programs = programsOf(image)
   const uncertain = {
     paths: [paths.hostManifestsTemplate],
@@ -70,8 +79,10 @@ function check({ values }: RuleContext): readonly Problem[] {
         message: t`The CronJob backs up deployed etcd, but this virtual cluster has another store.`,
       },
     ]
-  const schedule = job.schedule === '' ? null : cronRejection(job.schedule)
-  const keep = backupForms.keep.test(job.keep) ? null : t`KEEP must be a number from 1 to 9999.`
+  const [cron, count] = [knownBackupSetting(values, 'schedule'), knownBackupSetting(values, 'keep')]
+  const schedule = cron === null ? null : cronRejection(cron)
+  const keep =
+    count === null || backupForms.keep.test(count) ? null : t`KEEP must be a number from 1 to 9999.`
   return [
     ...missingBackupBucket(values).map((path) => ({
       paths: [path],

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { hasHostBudget } from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
+import { budgetManifest } from '../../chart/generators/disruption-budget.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'

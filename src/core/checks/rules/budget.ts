@@ -1,7 +1,7 @@
 import { plural, t } from '../../../i18n/index.ts'
 import { hasHostBudget } from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
+import { budgetManifest } from '../../chart/generators/disruption-budget.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'

@@ -1,4 +1,4 @@
-import { hostDocuments } from '../../cluster/topology/host-manifests.ts'
+import { hostObjectsOfKind } from '../../cluster/topology/host-manifests.ts'
 import { rangeContains } from '../../text/formats/ip.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
@@ -23,7 +23,7 @@ export function egressRulesOf({ values, minor }: RuleContext, side: PolicySide):
 
 /** Whether the manifests for the host cluster contain a NetworkPolicy. */
 const hasOwnNetworkPolicy = (values: JsonObject): boolean =>
-  hostDocuments(values).some((text) => /^\s*kind:\s*["']?NetworkPolicy["']?\s*$/m.test(text))
+  hostObjectsOfKind(values, 'NetworkPolicy').length > 0
 
 /** Whether only the policies of the chart decide. A policy among the host manifests may allow anything. */
 export const isOnlyChartPolicy = ({ values }: RuleContext): boolean =>

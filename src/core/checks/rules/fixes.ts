@@ -11,6 +11,7 @@ import { coalesce } from '../../text/values/coalesce.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
 import { read, get, equals, formatPath, isPrefix, put } from '../../text/values/tree.ts'
 import type { RuleContext, Fix, Finding } from './rule.ts'
+import { withChangedManifests } from '../../text/values/manifest-text.ts'
 
 /** Checking a fix takes as long as its list or file. Further findings of a rule get theirs when these are fixed. */
 export const maxFixes = 100
@@ -59,6 +60,16 @@ export function addHostManifest(values: JsonObject, manifest: string): Edit {
   return editFix.set(
     paths.hostManifestsTemplate,
     configured === '' ? manifest : `${configured}\n---\n${manifest}`,
+  )
+}
+
+/** Puts a text in the place of one of the host manifests. */
+export function changeHostManifest(values: JsonObject, manifest: string, next: string): Edit {
+  const all = read.text(values, paths.hostManifestsTemplate)
+  const isSame = (text: string): boolean => text.trim() === manifest.trim()
+  return editFix.set(
+    paths.hostManifestsTemplate,
+    withChangedManifests(all, isSame, () => next),
   )
 }
 

@@ -7,6 +7,7 @@ import { budgetEffect } from './budget.ts'
 import { certificate } from './certificate.ts'
 import { accessModeRules, claimSize } from './claims.ts'
 import { cloudDisks } from './cloud-disks.ts'
+import { alertsOutdated } from './alerts.ts'
 import { backupJobBroken } from './backup-job.ts'
 import { cloudEgressRules } from './cloud-egress.ts'
 import { componentFlags } from './component-flags.ts'
@@ -176,6 +177,7 @@ export const rules: readonly Rule[] = [
   ...networkPolicyRules,
   ...unreachableRules,
   backupJobBroken,
+  alertsOutdated,
   noProxyIncomplete,
   ...variableRules,
   ...fipsRules,

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { budgetManifest } from '../../chart/facts/disruption-budget.ts'
+import { budgetManifest } from '../../chart/generators/disruption-budget.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import { affinityLists, nodeAntiAffinity } from '../../cluster/topology/anti-affinity.ts'
 import { hasHostBudget, hostBudgetNames } from '../../cluster/topology/host-manifests.ts'

@@ -9,6 +9,7 @@ export const ruleIds = [
   'affinity-shape',
   'airgap-telemetry',
   'aks-automatic-safeguards',
+  'alerts-outdated',
   'antiaffinity-needs-nodes',
   'antiaffinity-surge-deadlock',
   'apiserver-off',

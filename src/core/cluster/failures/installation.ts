@@ -54,7 +54,7 @@ export function installationOf(
   const placed = (part: PlacedComponent, workload: Workload, holdsData: boolean): PlacedWorkload => ({
     ...placedAs(part, workload, { cluster, host: host ?? null }, tainted),
     holdsData,
-    budget: budgetOf(workload, manifests, effective),
+    budget: budgetOf(workload, manifests),
   })
   const workloads = [
     ...(etcd ? [placed('etcd', etcd, store === 'deployed-etcd')] : []),

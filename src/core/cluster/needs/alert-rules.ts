@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
-import { type AlertSettings, isAlertRules, readAlertRules } from '../../chart/facts/alert-rules.ts'
+import { type AlertSettings, isAlertRules, readAlertRules } from '../../chart/generators/alert-rules.ts'
 import { cronPeriod } from '../../text/formats/cron-period.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { backupJobOf, hostDocuments } from '../topology/host-manifests.ts'
+import { backupJobOf, hostDocuments, knownBackupSetting } from '../topology/host-manifests.ts'
 import { type HostCheck, softwareCheck } from './check.ts'
 import type { ForFeature } from './prerequisites.ts'
 
@@ -14,8 +14,10 @@ export function alertSettingsOf(values: JsonObject): AlertSettings | null {
 
 /** In seconds; 0 without scheduled backups. A schedule that never runs counts as daily, so that the alert fires. */
 export function backupPeriodOf(values: JsonObject): number {
-  const job = backupJobOf(values)
-  return job ? (cronPeriod(job.schedule) ?? 86_400) : 0
+  if (!backupJobOf(values)) return 0
+  const schedule = knownBackupSetting(values, 'schedule')
+  // Only the user knows the period of a schedule that a template computes.
+  return (schedule === null ? alertSettingsOf(values)?.backupPeriod : cronPeriod(schedule)) || 86_400
 }
 
 const selectors =

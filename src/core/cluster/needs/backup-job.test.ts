@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type BackupJob, backupJobManifest, usualBackupJob } from '../../chart/facts/backup-job.ts'
+import { type BackupJob, backupJobManifest, usualBackupJob } from '../../chart/generators/backup-job.ts'
 import { defaultConfig } from '../../config.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { backupJobChecks, backupJobSteps } from './backup-job.ts'

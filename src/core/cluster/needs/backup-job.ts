@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { backupClaim, backupCronJob } from '../../chart/facts/backup-job.ts'
+import { backupClaim, backupCronJob } from '../../chart/generators/backup-job.ts'
 import type { Release } from '../../config.ts'
 import { parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'

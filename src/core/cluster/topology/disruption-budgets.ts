@@ -1,7 +1,6 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import type { Json } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { hostBudgets } from './host-manifests.ts'
 import { selects } from './selector.ts'
 import type { Workload } from './workloads.ts'
 
@@ -14,12 +13,8 @@ export interface PodBudget {
 type Limits = Readonly<Record<'minAvailable' | 'maxUnavailable', Json | undefined>>
 
 /** The budget for the pods of a workload; null without one. It is part of the chart, or a host manifest of the values. */
-export function budgetOf(
-  workload: Workload,
-  manifests: readonly Manifest[],
-  effective: JsonObject,
-): PodBudget | null {
-  const { labels, name, replicas } = workload
+export function budgetOf(workload: Workload, manifests: readonly Manifest[]): PodBudget | null {
+  const { labels, replicas } = workload
   for (const { object } of manifests) {
     if (
       object?.['kind'] !== 'PodDisruptionBudget' ||
@@ -32,18 +27,8 @@ export function budgetOf(
       healthy: healthyOf({ minAvailable, maxUnavailable }, replicas),
     }
   }
-  // Host manifests can be templates, so they are read as text.
-  const text = hostBudgets(effective).find((one) => one.match(appLabel)?.[1] === labels['app'])
-  if (text === undefined) return null
-  const limit = (key: string): Json | undefined => {
-    const found = new RegExp(`^\\s*${key}:\\s*["']?(\\d+%?)`, 'm').exec(text)?.[1]
-    return found?.endsWith('%') ? found : found && Number(found)
-  }
-  const limits = { minAvailable: limit('minAvailable'), maxUnavailable: limit('maxUnavailable') }
-  return { name, healthy: healthyOf(limits, replicas) }
+  return null
 }
-
-const appLabel = /^\s*app:\s*["']?([\w-]+)["']?\s*$/m
 
 /** Without a limit, no pod may be evicted. Percentages are rounded up (kubernetes pkg/controller/disruption). */
 function healthyOf({ minAvailable, maxUnavailable }: Limits, replicas: number): number {

@@ -1,49 +1,66 @@
 import {
   backupClaim,
   type BackupJob,
-  isBackupJob,
-  readBackupJob,
   backupForms,
   usualBackupJob,
-} from '../../chart/facts/backup-job.ts'
+  type BackupSetting,
+} from '../../chart/generators/backup-job.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
 import { etcdQuotaOf } from './etcd-quota.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
-import { isOldBackupJob } from '../../chart/facts/old-backup-job.ts'
+import { isOldBackupJob } from '../../chart/generators/unedited.ts'
+import { isBackupJob, isBackupSettingLocked, readBackupJob } from '../../chart/generators/backup-settings.ts'
+import { manifestIn, manifestTexts } from '../../text/values/manifest-text.ts'
+import { selects } from './selector.ts'
 
 /** The host manifests as text, because rules do not render templates. */
 export function hostDocuments(values: JsonObject): readonly string[] {
   return [paths.hostManifests, paths.hostManifestsTemplate].flatMap((path) =>
-    read.text(values, path).split(/^---.*$/m),
+    manifestTexts(read.text(values, path)),
   )
 }
 
-/** The disruption budgets in the host manifests, as text. */
-export const hostBudgets = (values: JsonObject): readonly string[] =>
-  hostDocuments(values).filter((text) => /^\s*kind:\s*["']?PodDisruptionBudget["']?\s*$/m.test(text))
+/** The objects of a kind in the host manifests, also those in a list. */
+export const hostObjectsOfKind = (values: JsonObject, kind: string): readonly JsonObject[] =>
+  hostDocuments(values)
+    .filter((text) => text.includes(kind))
+    .map(manifestIn)
+    .map((manifest): JsonObject => manifest.object ?? { kind: manifest.kind })
+    .flatMap((object) => [object, ...read.maps(object, ['items'])])
+    .filter((object) => object['kind'] === kind)
 
 /** The names of the disruption budgets in the host manifests. It also works for values that do not render. */
 export const hostBudgetNames = (values: JsonObject, release: string): readonly string[] =>
-  hostBudgets(values).map((text) => {
-    const filled = text.replaceAll(/\{\{[^{}]*\}\}/g, (action) => {
+  hostObjectsOfKind(values, 'PodDisruptionBudget').map((budget) =>
+    read.scalar(budget, ['metadata', 'name']).replaceAll(/\{\{[^{}]*\}\}/g, (action) => {
       const suffix = /"(?:%s)?(-[-\w]+)"/.exec(action)?.[1] ?? ''
       return action.includes('.Release.Name') ? `${release}${suffix}` : action
-    })
-    return /[\s{]name: *["']?([-.\w]*)/.exec(filled)?.[1] ?? ''
-  })
+    }),
+  )
 
 /** Whether the host manifests contain a disruption budget for pods with this `app` label. */
 export function hasHostBudget(values: JsonObject, app: 'vcluster' | 'vcluster-etcd'): boolean {
-  const label = new RegExp(`^\\s*app:\\s*["']?${app}["']?\\s*$`, 'm')
-  return hostBudgets(values).some((text) => label.test(text))
+  return hostObjectsOfKind(values, 'PodDisruptionBudget').some((budget) => {
+    // Other labels may depend on the release, so only `app` is compared.
+    const selector = read.map(budget, ['spec', 'selector'])
+    const matchExpressions = read.maps(selector, ['matchExpressions']).filter(({ key }) => key === 'app')
+    const label = read.text(selector, ['matchLabels', 'app'])
+    return (label ? label === app : matchExpressions.length > 0) && selects({ matchExpressions }, { app })
+  })
 }
 
 /** The CronJob that backs up deployed etcd; null if the host manifests do not have it. */
 export function backupJobOf(values: JsonObject): BackupJob | null {
   const manifest = hostDocuments(values).find(isBackupJob)
   return manifest === undefined ? null : readBackupJob(manifest)
+}
+
+/** A setting of the backup job; null without a job, or if the text does not tell it. */
+export function knownBackupSetting(values: JsonObject, setting: BackupSetting): string | null {
+  const manifest = hostDocuments(values).find(isBackupJob)
+  return !manifest || isBackupSettingLocked(manifest, setting) ? null : readBackupJob(manifest)[setting]
 }
 
 /** Room for the backups of a full store, for the next one before the oldest is deleted, and for the file system. 1.1.0 always asked for 10Gi. */
@@ -71,5 +88,7 @@ export function backupClaims(values: JsonObject, release: string): readonly Json
 /** The bucket has no key of its own, so its path ends with the name of its variable. */
 export function missingBackupBucket(values: JsonObject): readonly Path[] {
   const job = backupJobOf(values)
-  return job?.storage === 's3' && job.bucket === '' ? [[...paths.hostManifestsTemplate, 'BUCKET']] : []
+  return job?.storage === 's3' && knownBackupSetting(values, 'bucket') === ''
+    ? [[...paths.hostManifestsTemplate, 'BUCKET']]
+    : []
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { backupJobManifest, usualBackupJob } from '../../chart/facts/backup-job.ts'
+import { backupJobManifest, usualBackupJob } from '../../chart/generators/backup-job.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { quotaShare } from './quota-share.ts'
 

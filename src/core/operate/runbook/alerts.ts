@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import type { AlertName } from '../../chart/facts/alert-rules.ts'
-import { backupCronJob } from '../../chart/facts/backup-job.ts'
+import type { AlertName } from '../../chart/generators/alert-rules.ts'
+import { backupCronJob } from '../../chart/generators/backup-job.ts'
 import { alertSettingsOf, backupPeriodOf } from '../../cluster/needs/alert-rules.ts'
 import { read } from '../../text/values/tree.ts'
 import type { NamedWorkload, RunbookFacts } from './runbook-context.ts'

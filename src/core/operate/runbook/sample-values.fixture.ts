@@ -1,4 +1,4 @@
-import { alertRulesManifest } from '../../chart/facts/alert-rules.ts'
+import { alertRulesManifest } from '../../chart/generators/alert-rules.ts'
 import type { JsonObject } from '../../text/json.ts'
 
 const high = { statefulSet: { highAvailability: { replicas: 3 } } }

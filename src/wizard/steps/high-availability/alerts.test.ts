@@ -2,7 +2,16 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { splitByPlace } from '../../../core/cluster/secrets/by-place.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
-import { alertSettingsOf, areAlertLabels, type Config, get, minors, topologyOf } from '../../../core/index.ts'
+import {
+  alertSettingsOf,
+  areAlertLabels,
+  type Config,
+  get,
+  minors,
+  topologyOf,
+  manifestTexts,
+  isUneditedManifest,
+} from '../../../core/index.ts'
 import { runbook } from '../../../core/operate/runbook/runbook.ts'
 import { endsOf } from '../../../test-depth.setup.ts'
 import {
@@ -16,6 +25,7 @@ import {
   viewOf,
 } from '../../actions/wander.fixture.ts'
 import { valueAt, withValue } from '../../form/conditions.ts'
+import { installationOf } from '../../../core/cluster/failures/installation.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
@@ -91,12 +101,41 @@ describe('alerts', () => {
     expect(['a', 'a=b=c', 'a=b,a=c', 'a={{ b }}', 'a=b,'].filter(areAlertLabels)).toEqual([])
   })
 
-  test('of 1.2.0 are recognised, and stay as they are', () => {
-    const text = readFileSync(`${import.meta.dirname}/alerts-1.2.0.txt`, 'utf8')
+  test('of 1.2.0 are recognised, and stay as they are until their fix is applied', () => {
+    const text = readFileSync(
+      `${import.meta.dirname}/../../../core/chart/generators/alerts-1.2.0.txt`,
+      'utf8',
+    )
     const old = typed(firstVisit(), manifests, text)
     expect(valueAt(clicked(old, 'alerts: off', 'alerts: on').overrides, manifests)).toBe(text)
     expect(splitByPlace(old).missing).toEqual([])
     expect(JSON.stringify(sectionsOf(old))).toContain('may miss a full etcd')
+    const fixOf = (config: Config) =>
+      viewOf(config).findings.find(({ rule }) => rule === 'alerts-outdated')?.fix
+    expect(isUneditedManifest(text.replace('for: 5m', 'for: 9m'))).toBe(false)
+    const fixed = acted(old, { type: 'fix', patch: fixOf(old)?.patch ?? {} })
+    expect(manifestTexts(valueAt(fixed.overrides, manifests) as string).map(isUneditedManifest)).toEqual([
+      true,
+      true,
+    ])
+    expect(get(objectOf(fixed, 'ServiceMonitor'), ['metadata', 'labels'])).toEqual({ team: 'a' })
+  })
+
+  test('and budgets are edited and switched off in any format', () => {
+    const text = (valueAt(on.overrides, manifests) as string)
+      .replaceAll(/^kind: (.*)/gm, '"kind": "$1" # ours')
+      .replaceAll(' {"release": "kube-prometheus-stack"}', ' # selected\n      release: old')
+      .replace(/matchLabels:\n.*\n.*/, 'matchLabels: {release: "{{.Release.Name}}", app: vcluster-etcd}')
+    const config = fill(typed(on, manifests, text), 'Rule labels', 'release=new')
+    expect(valueAt(config.overrides, manifests)).toBe(text.replaceAll('release: old', 'release: new'))
+    expect(findingsOf(config)).toEqual(findingsOf(on))
+    const budgeted = installationOf(config, viewOf(config))?.workloads.filter(({ budget }) => budget)
+    expect(budgeted?.map(({ budget }) => budget?.name)).toEqual([
+      'my-vcluster-etcd',
+      expect.stringContaining('my-vcluster'),
+    ])
+    const off = clicked(config, 'alerts: off', 'disruption-budgets: off')
+    expect(valueAt(off.overrides, manifests)).toBeUndefined()
   })
 
   test('survive in links and in the address bar', () => {

@@ -7,11 +7,13 @@ import {
   deploymentModeOf,
   isAlertRules,
   isSizeMonitor,
-  type Json,
   sizeMonitorManifest,
   usualAlertLabels,
   withAlertLabels,
   withBackupPeriod,
+  withChangedManifests,
+  manifestTexts,
+  areAlertLabelsLocked,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { valueAt, withValue } from '../../form/conditions.ts'
@@ -25,14 +27,6 @@ const manifests = 'experimental.deploy.host.manifestsTemplate'
 const isForAlerts = (text: string): boolean => isAlertRules(text) || isSizeMonitor(text)
 const isOwned = ({ entries: [text] }: Item): boolean => typeof text === 'string' && isForAlerts(text)
 const owned: Ownership = { items: { [manifests]: isOwned } }
-
-const withChangedRules = (whole: Json | undefined, change: (manifest: string) => string): Json | undefined =>
-  typeof whole === 'string'
-    ? whole
-        .split(/^(?=---)/m)
-        .map((text) => (isForAlerts(text) ? change(text) : text))
-        .join('')
-    : whole
 
 const alertSwitch = switchEntry(
   {
@@ -80,9 +74,11 @@ const labelsField: FieldEntry = {
       return labels === usualAlertLabels ? undefined : labels
     },
     write: (whole, part) =>
-      withChangedRules(whole, (text) =>
+      withChangedManifests(whole, isForAlerts, (text) =>
         withAlertLabels(text, typeof part === 'string' && part !== '' ? part : usualAlertLabels),
       ),
+    isLocked: (whole) =>
+      typeof whole !== 'string' || manifestTexts(whole).filter(isForAlerts).some(areAlertLabelsLocked),
     rejection: (text) =>
       areAlertLabels(text) ? null : t`Enter labels such as release=monitoring, separated by commas.`,
   },
@@ -100,7 +96,9 @@ export const prometheusAlerts: SetUp = {
   ...owned,
   needs: (_, { config: { overrides } }) => {
     const whole = valueAt(overrides, manifests)
-    const next = withChangedRules(whole, (text) => withBackupPeriod(text, backupPeriodOf(overrides)))
+    const next = withChangedManifests(whole, isForAlerts, (text) =>
+      withBackupPeriod(text, backupPeriodOf(overrides)),
+    )
     return next === whole ? overrides : withValue(overrides, manifests, next)
   },
   host: alertChecks,

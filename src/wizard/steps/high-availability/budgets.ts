@@ -1,8 +1,14 @@
-import { budgetManifest, isAtLeast, type JsonObject, mergeAll } from '../../../core/index.ts'
+import {
+  budgetManifest,
+  isAtLeast,
+  type JsonObject,
+  mergeAll,
+  isBudgetManifest,
+} from '../../../core/index.ts'
 import { hasEtcdPods, valueAt, withValue } from '../../form/conditions.ts'
 import { editsTo, switchEntry } from '../../form/switch.ts'
 import { itemsOf, withItem, withoutOwned } from '../../set-ups/items.ts'
-import type { Ownership, SetUp } from '../../set-ups/set-up.ts'
+import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 
 const budget = 'controlPlane.advanced.podDisruptionBudget'
 const hostManifests = 'experimental.deploy.host.manifestsTemplate'
@@ -10,8 +16,11 @@ const hostManifests = 'experimental.deploy.host.manifestsTemplate'
 const apps = ['vcluster', 'vcluster-etcd'] as const
 type Budgeted = (typeof apps)[number]
 
+const isBudget = ({ entries: [text] }: Item, app: Budgeted): boolean =>
+  typeof text === 'string' && isBudgetManifest(text, app)
+
 const owned: Ownership = {
-  items: { [hostManifests]: ({ entries }) => apps.some((app) => entries[0] === budgetManifest(app)) },
+  items: { [hostManifests]: (item) => apps.some((app) => isBudget(item, app)) },
 }
 
 /** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
@@ -22,9 +31,7 @@ export const controlPlaneBudget = (chart: string): JsonObject =>
   hasBudgetKey(chart) ? { advanced: { podDisruptionBudget: { enabled: true, maxUnavailable: 1 } } } : {}
 
 const hasManifest = (values: JsonObject, app: Budgeted): boolean =>
-  itemsOf(hostManifests, valueAt(values, hostManifests)).some(
-    ({ entries: [text] }) => typeof text === 'string' && text.includes(budgetManifest(app)),
-  )
+  itemsOf(hostManifests, valueAt(values, hostManifests)).some((item) => isBudget(item, app))
 
 /** Whether the values have the chart's disruption budget, or one that the wizard wrote as a host manifest. */
 export const hasBudgets = (values: JsonObject): boolean =>

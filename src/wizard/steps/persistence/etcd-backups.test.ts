@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import oldJobs from '../../../core/chart/facts/backup-job-1.1.0.fixture.json' with { type: 'json' }
+import oldJobs from '../../../core/chart/generators/backup-job-1.1.0.fixture.json' with { type: 'json' }
 import { splitByPlace } from '../../../core/cluster/secrets/by-place.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
 import { backupJobOf, type Config, get, type Json, listOf, minors } from '../../../core/index.ts'
@@ -166,6 +166,17 @@ describe('scheduled backups of deployed etcd', () => {
     expect(findingOf(fixed)?.severity).toBe(tag === 'hardened' ? 'info' : undefined)
     expect(backupJobOf(fixed.overrides)).toEqual(backupJobOf(old.overrides))
     expect(viewOf(fixed).manifests).toHaveLength(viewOf(old).manifests.length)
+  })
+
+  test.each([
+    ['safe', '"7"', '"30"'],
+    ['confirm', 'backoffLimit: 1', 'backoffLimit: 5'],
+    ['confirm', '{name: "keys"}', '{name: "keys", optional: true}'],
+  ])('of 1.1.0 have a %s fix after %s became %s', (kind, from, to) => {
+    const { findings } = viewOf(
+      typed(clicked(firstVisit(), 'chart: 0.34'), manifests, oldJobs.s3.replace(from, to)),
+    )
+    expect(findings.find(({ rule }) => rule === 'backup-job-broken')?.fix?.kind).toBe(kind)
   })
 
   test('survive in links and in the address bar', () => {

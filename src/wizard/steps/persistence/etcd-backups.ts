@@ -14,28 +14,21 @@ import {
   withBackupSetting,
   withBackupUser,
   backupVolumeSize,
+  withChangedManifests,
+  knownBackupSetting,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { hasEtcdPods, valueAt, withValue } from '../../form/conditions.ts'
 import { field } from '../../form/field.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry } from '../../form/step.ts'
 import { editsTo } from '../../form/switch.ts'
-import { itemsOf, joinItems, withItem, withoutOwned } from '../../set-ups/items.ts'
+import { itemsOf, withItem, withoutOwned } from '../../set-ups/items.ts'
 import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
 const isJob = ({ entries: [text] }: Item): boolean => typeof text === 'string' && isBackupJob(text)
 const owned: Ownership = { items: { [manifests]: isJob } }
-
-/** The manifests with a changed job. */
-function withChangedJob(whole: Json | undefined, change: (manifest: string) => string): Json | undefined {
-  const items = itemsOf(manifests, whole)
-  const changed = items.map((item) =>
-    isJob(item) ? { ...item, entries: (item.entries as string[]).map(change) } : item,
-  )
-  return items.some(isJob) ? joinItems(manifests, changed) : whole
-}
 
 const jobIn = (whole: Json | undefined): BackupJob | null => backupJobOf(withValue({}, manifests, whole))
 
@@ -55,7 +48,8 @@ const storageChoice: ChoiceEntry = {
     const { overrides, cluster } = input.config
     const rest = withoutOwned(overrides, owned)
     if (answer !== 'volume' && answer !== 's3') return editsTo(input, rest)
-    const { schedule, keep } = backupJobOf(overrides) ?? usualBackupJob
+    const schedule = knownBackupSetting(overrides, 'schedule') || usualBackupJob.schedule
+    const keep = knownBackupSetting(overrides, 'keep') || usualBackupJob.keep
     const isOpenShift = cluster.platform === 'openshift'
     const text = backupJobManifest({ ...usualBackupJob, storage: answer, schedule, keep, isOpenShift })
     return editsTo(
@@ -80,12 +74,15 @@ function setting(
       ...(usual !== '' && { usual: isNumber ? Number(usual) : usual }),
       read: (whole) => {
         const text = jobIn(whole)?.[name] ?? usual
-        return text === usual ? undefined : isNumber ? Number(text) : text
+        return text === usual ? undefined : isNumber && backupForms.keep.test(text) ? Number(text) : text
       },
       write: (whole, part) => {
         const text = typeof part === 'string' || typeof part === 'number' ? String(part) : ''
-        return withChangedJob(whole, (manifest) => withBackupSetting(manifest, name, text || usual))
+        return withChangedManifests(whole, isBackupJob, (manifest) =>
+          withBackupSetting(manifest, name, text || usual),
+        )
       },
+      isLocked: (whole) => knownBackupSetting(withValue({}, manifests, whole), name) === null,
       rejection: (text) => (backupForms[name].test(text) && name !== 'schedule' ? null : expected(text)),
     },
   }
@@ -169,7 +166,9 @@ export const etcdBackups: SetUp = {
   requires: hasEtcdPods,
   move: (values, _, to) => {
     const whole = valueAt(values, manifests)
-    const next = withChangedJob(whole, (manifest) => withBackupUser(manifest, to === 'openshift'))
+    const next = withChangedManifests(whole, isBackupJob, (manifest) =>
+      withBackupUser(manifest, to === 'openshift'),
+    )
     return next === whole ? values : withValue(values, manifests, next)
   },
   host: backupJobChecks,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
-import { type BackupJob, backupJobManifest, usualBackupJob } from '../../../chart/facts/backup-job.ts'
+import { type BackupJob, backupJobManifest, usualBackupJob } from '../../../chart/generators/backup-job.ts'
 import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
 import { shellQuote } from '../../../text/shell/command.ts'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { backupApp } from '../../../chart/facts/backup-job.ts'
+import { backupApp } from '../../../chart/generators/backup-job.ts'
 import { backupTrial } from '../../../cluster/needs/backup-job.ts'
 import { backupJobOf } from '../../../cluster/topology/host-manifests.ts'
 import { type Workload, workloadOf } from '../../../cluster/topology/workloads.ts'

@@ -1,6 +1,7 @@
-import { labelsLine } from './alert-rules.ts'
+import { flowLabels } from './alert-rules.ts'
+import { manifestIn } from '../../text/values/manifest-text.ts'
 
-const nameLine = '  name: {{ .Release.Name }}-etcd-size'
+const monitorName = '{{ .Release.Name }}-etcd-size'
 
 /**
  * The ServiceMonitor that gives the alerts the size of etcd, which the API server reports since Kubernetes 1.28. It signs in like the
@@ -11,9 +12,9 @@ export const sizeMonitorManifest = (labels: string): string =>
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-${nameLine}
+  name: ${monitorName}
   namespace: {{ .Release.Namespace | quote }}
-${labelsLine(labels)}
+  labels: ${flowLabels(labels)}
 spec:
   selector:
     matchLabels: {app: vcluster, release: {{ quote .Release.Name }}}
@@ -41,5 +42,7 @@ spec:
 {{- end }}
 `
 
-export const isSizeMonitor = (manifest: string): boolean =>
-  /^kind: ServiceMonitor/m.test(manifest) && manifest.includes(nameLine)
+export function isSizeMonitor(manifest: string): boolean {
+  const { kind, name } = manifestIn(manifest)
+  return kind === 'ServiceMonitor' && name === monitorName
+}

@@ -1,4 +1,6 @@
 import { parseLabelKey, parseLabelValue } from '../../text/formats/names.ts'
+import { isComputedAt, manifestIn, withManifestValue } from '../../text/values/manifest-text.ts'
+import { read } from '../../text/values/tree.ts'
 
 /** What the PrometheusRule cannot read from the values. */
 export interface AlertSettings {
@@ -159,9 +161,9 @@ export const areAlertLabels = (labels: string): boolean =>
       all.findIndex(([other]) => other === key) === index,
   )
 
-export function labelsLine(labels: string): string {
+export function flowLabels(labels: string): string {
   const pairs = pairsOf(labels).map((pair) => pair.map((word) => JSON.stringify(word)).join(': '))
-  return `  labels: {${pairs.join(', ')}}`
+  return `{${pairs.join(', ')}}`
 }
 
 /** The PrometheusRule as a chart template, so that it follows the release, the store and the replicas. */
@@ -171,7 +173,7 @@ kind: PrometheusRule
 metadata:
   name: {{ .Release.Name }}-alerts
   namespace: {{ .Release.Namespace | quote }}
-${labelsLine(labels)}
+  labels: ${flowLabels(labels)}
 spec:
   {{- /* The longest gap between two backups
   in seconds. Change it with the schedule. */}}
@@ -197,27 +199,27 @@ spec:
     rules:${Object.entries(alerts).map(ruleText).join('')}
 `
 
-/** Also matches labels that the user rewrote as a block. */
-const labelsPattern = /^ {2}labels:(.*(?:\n {4}.*)*)/m
-const periodPattern = /(?<=\$backupPeriod := )\d+/
+const labelsPath = ['metadata', 'labels']
+
+/** The period is a variable of the template, so it is not in the object. */
+const periodPattern = /(\{\{-?\s*\$backupPeriod\s*:=\s*)(\d+)/
 
 export const isAlertRules = (manifest: string): boolean =>
-  /^kind: PrometheusRule/m.test(manifest) && periodPattern.test(manifest)
+  periodPattern.test(manifest) && manifestIn(manifest).kind === 'PrometheusRule'
 
-/** The settings in the text of the PrometheusRule, which the user may have edited. */
-export const readAlertRules = (manifest: string): AlertSettings => ({
-  labels: (labelsPattern.exec(manifest)?.[1] ?? '')
-    .replaceAll(/#.*|[{}"' ]/g, '')
-    .trim()
-    .replaceAll(':', '=')
-    .replaceAll(/[,\n]+/g, ','),
-  backupPeriod: Number(periodPattern.exec(manifest)?.[0]),
-})
+/** The settings of the PrometheusRule, which the user may have edited. */
+export function readAlertRules(manifest: string): AlertSettings {
+  const labels = read.map(manifestIn(manifest).object, labelsPath)
+  const pairs = Object.keys(labels).map((key) => `${key}=${read.scalar(labels, [key])}`)
+  return { labels: pairs.join(','), backupPeriod: Number(periodPattern.exec(manifest)?.[2]) }
+}
 
-export const withAlertLabels = (manifest: string, labels: string): string =>
-  labelsPattern.test(manifest)
-    ? manifest.replace(labelsPattern, () => labelsLine(labels))
-    : manifest.replace(/^spec:/m, () => `${labelsLine(labels)}\nspec:`)
+export const areAlertLabelsLocked = (manifest: string): boolean => isComputedAt(manifest, labelsPath)
+
+export function withAlertLabels(manifest: string, labels: string): string {
+  const map = Object.fromEntries(pairsOf(labels).map(([key = '', value = '']) => [key, value]))
+  return withManifestValue(manifest, labelsPath, map, flowLabels(labels))
+}
 
 export const withBackupPeriod = (manifest: string, seconds: number): string =>
-  manifest.replace(periodPattern, String(seconds))
+  manifest.replace(periodPattern, (_, start: string) => `${start}${seconds}`)

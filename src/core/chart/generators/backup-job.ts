@@ -42,20 +42,11 @@ export const backupCronJob = (release: string): string => `${release.slice(0, ma
 
 const variable = (name: string, value: string): string => `{name: ${name}, value: ${JSON.stringify(value)}}`
 
-/** The part of the manifest that has a setting. Each is within one line. */
-const parts = {
-  schedule: (text: string) => `schedule: ${JSON.stringify(text)}`,
-  keep: (text: string) => variable('KEEP', text),
-  // The claim is not among the manifests, so its size is only a comment.
-  size: (text: string) => `}}-backups${text && ` # size: ${text}`}`,
-  bucket: (text: string) => variable('BUCKET', text),
-  endpoint: (text: string) => variable('RCLONE_S3_ENDPOINT', text),
-  region: (text: string) => variable('RCLONE_S3_REGION', text),
-  secret: (text: string) => `envFrom: [${text && `{secretRef: {name: ${JSON.stringify(text)}}}`}]`,
-}
-export type BackupSetting = keyof typeof parts
+export type BackupSetting = Exclude<keyof BackupJob, 'storage' | 'isOpenShift'>
 
-const provider = (endpoint: string): string => variable('RCLONE_S3_PROVIDER', endpoint ? 'Other' : 'AWS')
+export const secretSources = (name: string): string =>
+  `[${name && `{secretRef: {name: ${JSON.stringify(name)}}}`}]`
+export const s3Provider = (endpoint: string): string => (endpoint ? 'Other' : 'AWS')
 const user = (isOpenShift: boolean): string =>
   `runAsNonRoot: true, ${isOpenShift ? '' : 'runAsUser: 65532, fsGroup: 65532, '}seccompProfile`
 
@@ -63,10 +54,10 @@ const script = (text: string): string => text.replaceAll('\n', '\n            ')
 
 /** The upload uses the proxy of the control plane, and never the role of the node. */
 const s3Variables = (job: BackupJob): string => `
-          - ${parts.bucket(job.bucket)}
-          - ${parts.endpoint(job.endpoint)}
-          - ${parts.region(job.region)}
-          - ${provider(job.endpoint)}
+          - ${variable('BUCKET', job.bucket)}
+          - ${variable('RCLONE_S3_ENDPOINT', job.endpoint)}
+          - ${variable('RCLONE_S3_REGION', job.region)}
+          - ${variable('RCLONE_S3_PROVIDER', s3Provider(job.endpoint))}
           - {name: RCLONE_S3_ENV_AUTH, value: "true"}
           - {name: RCLONE_S3_NO_CHECK_BUCKET, value: "true"}
           - {name: RCLONE_CONFIG, value: /dev/null}
@@ -74,7 +65,7 @@ const s3Variables = (job: BackupJob): string => `
           {{- range .Values.controlPlane.statefulSet.env }}{{ if contains "PROXY" (upper .name) }}
           - {{ toJson . }}
           {{- end }}{{ end }}
-          ${parts.secret(job.secret)}`
+          envFrom: ${secretSources(job.secret)}`
 
 const shellImage = '{{ $mirror | default "docker.io" }}/library/busybox:1.37.0-musl'
 const s3Image = '{{ $mirror | default "docker.io" }}/rclone/rclone:1.73.3'
@@ -128,7 +119,7 @@ export function backupJobManifest(job: BackupJob): string {
           - |${script(storeScripts[job.storage])}
           env:
           - {name: NAME, value: {{ .Release.Name | quote }}}
-          - ${parts.keep(job.keep)}${isS3 ? s3Variables(job) : ''}
+          - ${variable('KEEP', job.keep)}${isS3 ? s3Variables(job) : ''}
           volumeMounts: ${isS3 ? '[ *scratch ]' : '[*scratch, {name: backups, mountPath: /backups}]'}
           securityContext: *restricted
           resources: *resources
@@ -144,7 +135,7 @@ export function backupJobManifest(job: BackupJob): string {
   const claim = `
         - name: backups
           persistentVolumeClaim:
-            claimName: {{ .Release.Name ${parts.size(job.size)}`
+            claimName: {{ .Release.Name }}-backups${job.size && ` # size: ${job.size}`}`
   return `apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -153,7 +144,7 @@ metadata:
 spec:
   {{- $etcd := .Values.controlPlane.backingStore.etcd.deploy.statefulSet }}
   {{- $mirror := .Values.controlPlane.advanced.defaultImageRegistry }}
-  ${parts.schedule(job.schedule)}
+  schedule: ${JSON.stringify(job.schedule)}
   concurrencyPolicy: Forbid
   successfulJobsHistoryLimit: 1
   jobTemplate:
@@ -163,43 +154,6 @@ spec:
       template:${(isS3 ? pod : pod + claim).replaceAll('\n', '\n  ')}
 `
 }
-
-export const isBackupJob = (manifest: string): boolean =>
-  manifest.includes(`app: ${backupApp}`) && /^kind: CronJob/m.test(manifest)
-
-/** Matches the part of a setting, whatever its text. */
-function patternOf(setting: BackupSetting): RegExp {
-  if (setting === 'size') return /\}\}-backups(?: # size: (\S*))?$/m
-  if (setting === 'secret') return /envFrom: \[(?:\{secretRef: \{name: "?([^"}\n]*)"?\}\})?\]/
-  const [before = '', after = ''] = parts[setting]('')
-    .replaceAll(/[{}]/g, String.raw`\$&`)
-    .split('""')
-  return new RegExp(`${before}["']?([^"'\\n]*?)["']?${after || '$'}`, 'm')
-}
-
-/** The settings in the text of the CronJob, which the user may have edited. */
-export function readBackupJob(manifest: string): BackupJob {
-  const texts = (Object.keys(parts) as BackupSetting[]).map((key) => [
-    key,
-    patternOf(key).exec(manifest)?.[1] ?? '',
-  ])
-  return {
-    ...(Object.fromEntries(texts) as Record<BackupSetting, string>),
-    storage: patternOf('bucket').test(manifest) ? 's3' : 'volume',
-    isOpenShift: manifest.includes(user(true)),
-  }
-}
-
-/** Changes one setting, and leaves the other lines as they are. */
-export function withBackupSetting(manifest: string, setting: BackupSetting, text: string): string {
-  const next = manifest.replace(patternOf(setting), () => parts[setting](text))
-  return setting === 'endpoint'
-    ? next.replace(provider(readBackupJob(manifest).endpoint), provider(text))
-    : next
-}
-
-export const withBackupUser = (manifest: string, isOpenShift: boolean): string =>
-  manifest.replace(user(!isOpenShift), user(isOpenShift))
 
 /** The texts that the form accepts. None has room for a login, or for syntax of YAML, templates or shells. */
 export const backupForms: Readonly<Record<BackupSetting, RegExp>> = {

@@ -1,0 +1,105 @@
+import { expect, test } from 'vitest'
+import {
+  backupForms,
+  type BackupJob,
+  backupCronJob,
+  backupJobManifest,
+  type BackupSetting,
+  usualBackupJob,
+} from './backup-job.ts'
+import {
+  isBackupJob,
+  isBackupSettingLocked,
+  readBackupJob,
+  withBackupSetting,
+  withBackupUser,
+} from './backup-settings.ts'
+import { isUneditedManifest } from './unedited.ts'
+
+const empty: BackupJob = { ...usualBackupJob, storage: 's3' }
+
+test.each<[BackupSetting, string[], string[]]>([
+  ['schedule', ['0 */6 * * 1-5', '@daily'], ['0 "3" *']],
+  ['keep', ['1', '9999'], ['', '0', '10000', '1x', '-1']],
+  ['bucket', ['s3://my.bucket', 's3://ab/one/two/'], ['bucket', 's3://a:b@c', 's3://ab/$(id)', ' s3://ab']],
+  ['endpoint', ['http://minio', 'https://s3.example:9000/'], ['https://a:b@c', 'https://a/b', 'minio']],
+  ['region', ['eu-central-1'], ['eu {{ 1']],
+  ['secret', ['k', 'backup.keys-1'], ['-keys', 'keys-', 'a}b']],
+])(
+  '%s is written, read and emptied again, and rejects what would break the job',
+  (setting, valid, invalid) => {
+    for (const text of valid) {
+      const job = { ...empty, [setting]: text }
+      const edited = withBackupSetting(backupJobManifest(empty), setting, text)
+      expect([edited, readBackupJob(edited)]).toEqual([backupJobManifest(job), job])
+      expect(withBackupSetting(edited, setting, empty[setting])).toBe(backupJobManifest(empty))
+    }
+    const accepted = [empty[setting], ...valid]
+    expect([...accepted, ...invalid].filter((text) => backupForms[setting].test(text))).toEqual(accepted)
+  },
+)
+
+const filled = { ...empty, secret: 'keys', bucket: 's3://ab' }
+const keep = '{name: KEEP, value: "14"}'
+
+test.each([
+  ['* * *"', '* * *" # nightly'],
+  ['  schedule: "0 3 * * *"', '  # schedule: "@weekly" __MASK0_\n  "schedule": 0 3 * * *'],
+  ['kind: CronJob', "kind: 'CronJob'"],
+  ['app: vcluster-etcd-backup', 'app: "vcluster-etcd-backup"'],
+  [keep, "{ value: '14', name: KEEP }"],
+  [keep, 'value: "14" # two weeks\n              name: KEEP'],
+  [' [{secretRef: {name: "keys"}}]', '\n            - secretRef:\n                name: keys'],
+  ['\n', '\r\n'],
+])('a job with %j written as %j is read and edited, and keeps its format', (from, to) => {
+  const text = backupJobManifest(filled).replaceAll(from, to)
+  expect([isBackupJob(text), isUneditedManifest(text)]).toEqual([true, false])
+  for (const [setting, value] of [
+    ['schedule', '0 * * * *'],
+    ['keep', '3'],
+    ['secret', 'other'],
+  ] as const) {
+    const edited = withBackupSetting(text, setting, value)
+    expect(readBackupJob(edited)).toEqual({ ...filled, [setting]: value })
+    expect(withBackupSetting(edited, setting, filled[setting])).toBe(text)
+  }
+})
+
+test.each<[BackupSetting, string, string]>([
+  ['schedule', '"0 3 * * *"', '{{ .Values.global.schedule }}'],
+  ['schedule', '  schedule:', '  {{ if $a }}\n  schedule: "@daily"\n  {{ else }}\n  schedule:'],
+  ['keep', keep, '{name: KEEP, valueFrom: {configMapKeyRef: {name: a, key: b}}}'],
+  ['keep', keep, '{name: KEEP'],
+  ['secret', 'envFrom: [', 'envFrom: [{configMapRef: {name: a}}, '],
+])('%s is locked if %j is written as %j', (setting, from, to) => {
+  const text = backupJobManifest(filled).replace(from, to)
+  expect([isBackupJob(text), isBackupSettingLocked(text, setting)]).toEqual([true, true])
+  expect(withBackupSetting(text, setting, '1')).toBe(text)
+})
+
+test.each([true, false])('a job stays unedited when its platform changes; OpenShift: %s', (isOpenShift) => {
+  const moved = withBackupUser(backupJobManifest({ ...filled, isOpenShift: !isOpenShift }), isOpenShift)
+  expect(moved).toBe(backupJobManifest({ ...filled, isOpenShift }))
+  expect(isUneditedManifest(moved)).toBe(true)
+})
+
+test.each([
+  ['', 'AWS'],
+  ['http://minio', 'Other'],
+])('rclone is told that the server %j is of the provider %s', (endpoint, provider) => {
+  expect(
+    backupJobManifest({ ...empty, endpoint, region: 'eu' }).match(/RCLONE_S3_(?:END|REG|PRO)[^}]*/g),
+  ).toEqual([
+    `RCLONE_S3_ENDPOINT, value: "${endpoint}"`,
+    'RCLONE_S3_REGION, value: "eu"',
+    `RCLONE_S3_PROVIDER, value: "${provider}"`,
+  ])
+})
+
+test('other objects are not taken for the job', () => {
+  const others = ['kind: CronJob', 'kind: NetworkPolicy\napp: vcluster-etcd-backup # kind: CronJob']
+  expect([backupJobManifest(empty), ...others].map(isBackupJob)).toEqual([true, false, false])
+})
+
+test('the longest release name fits into the name of a CronJob', () =>
+  expect(backupCronJob('a'.repeat(53))).toHaveLength(52))
