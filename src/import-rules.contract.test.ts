@@ -476,8 +476,8 @@ const exceptions: Readonly<Record<string, { may: readonly string[] | 'all'; why:
   output: { may: ['language', 'export'], why: 'the values pane has an editor, and manifests can be saved' },
   settings: { may: ['form'], why: 'a setting is edited with the same controls as in its step' },
   changes: {
-    may: ['compare', 'export'],
-    why: 'an upgrade is compared with the running release, and its files can be saved',
+    may: ['compare', 'export', 'import'],
+    why: 'an upgrade is compared with the running release, and its files can be saved or opened as a new cluster',
   },
   open: { may: ['import'], why: 'it shows the text that is being imported' },
   import: { may: ['drafts'], why: 'the current config is saved as a draft before an import' },

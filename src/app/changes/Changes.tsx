@@ -29,7 +29,7 @@ import { Fold } from '../../ui/Group.tsx'
 import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
 import { VisuallyHidden, RichText } from '../../ui/Text.tsx'
 import { quantityText } from '../../wizard/form/words.ts'
-import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
+import { FindingCard, findingKey, forwardTitle } from '../base/components/FindingCard.tsx'
 import { keepingFocus } from '../base/components/keep-focus.ts'
 import { openMore, useMore } from '../base/routing/open-fact.ts'
 import { ReleaseFields } from '../base/components/ReleaseFields.tsx'
@@ -305,7 +305,7 @@ const breakable = (text: string): React.ReactNode =>
   ))
 
 function ChangeRow({ row }: { readonly row: ChangedValueRow }): React.JSX.Element {
-  const { path, before, after, explanation, more, keep } = row
+  const { path, before, after, explanation, more, keep, forward } = row
   if (row.isMoved)
     return (
       <PanelRow>
@@ -322,7 +322,12 @@ function ChangeRow({ row }: { readonly row: ChangedValueRow }): React.JSX.Elemen
         <b>{sizeWords(after)}</b>
       </span>
       <span className={styles['says']}>
-        {explanation}
+        {explanation}{' '}
+        {forward && (
+          <Button variant="link" onClick={() => go('install')}>
+            {forwardTitle(forward)}
+          </Button>
+        )}
         {more.length > 0 && (
           <details>
             <summary>{messages.more()}</summary>

@@ -1,5 +1,5 @@
 import { useId, useMemo } from 'react'
-import type { Changes } from '../../core/cluster/changes/index.ts'
+import { type Changes, wayForward } from '../../core/cluster/changes/index.ts'
 import { type Config, type Installer, parseKubeVersion } from '../../core/index.ts'
 import { type Plan, planOf, type PlanStep } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
@@ -11,6 +11,7 @@ import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { settingName } from '../base/text/setting-name.ts'
 import { messages } from './messages.ts'
+import { NotInPlace } from './NotInPlace.tsx'
 import { UnknownEffect } from './UnknownEffect.tsx'
 import { requestText, saveSteps } from './upgrade-files.ts'
 import styles from './UpgradePane.module.css'
@@ -41,12 +42,17 @@ function UpgradePath({ changes, config }: UpgradePathProps): React.JSX.Element {
   const plan = useMemo(() => planFor(changes, config), [changes, config])
   const isOpen = changes.effects.some(({ effect }) => effect === 'store-perhaps-unchecked')
   const optional = plan.shownSteps.filter(({ isOptional }) => isOptional)
+  const isBlocked =
+    changes.effects.some((effect) => wayForward(effect) === 'new-cluster') &&
+    (plan.upgrades.length === 0 || plan.steps.some(({ edits }) => edits))
   return (
     <>
       {isOpen && <Created config={config} />}
       {plan.hangsOnHost && <HostVersion />}
-      {plan.intermediate.length > 0 && <Stops changes={changes} plan={plan} />}
-      {plan.steps.length === 0 ? (
+      {!isBlocked && plan.intermediate.length > 0 && <Stops changes={changes} plan={plan} />}
+      {isBlocked ? (
+        <NotInPlace changes={changes} plan={plan} />
+      ) : plan.steps.length === 0 ? (
         <p className={styles['none']}>{messages.nothingToDo()}</p>
       ) : (
         <>

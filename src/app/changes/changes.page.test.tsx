@@ -2,7 +2,9 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { apply, defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { startingValues } from '../../wizard/steps/start/write.ts'
 import { dispatchEdit, undo } from '../base/state/dispatch.ts'
+import { current } from '../base/state/store.ts'
 import { openPage, savedBy } from '../page.fixture.tsx'
 
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'.split('.')
@@ -34,7 +36,7 @@ test(
 
     dispatchEdit({ edits: [{ op: 'set', path: etcd, value: 5 }] })
     await step(/^Apply/)
-    await screen.findByRole('heading', { name: 'Keep 3: etcd members' })
+    await screen.findByRole('button', { name: 'Keep 3: etcd members' })
     await step(/^Changes/)
     const damage = await screen.findByRole('region', { name: 'Revert' })
 
@@ -102,7 +104,6 @@ async function openRunning(chart: string, values: JsonObject) {
 test('a new version moves settings, as one undo step', { timeout: 60_000 }, async () => {
   const values = { sleepMode: { enabled: true, autoSleep: { afterInactivity: '3h' } } }
   const { config, choose } = await openRunning('0.31', values)
-  const { current } = await import('../base/state/store.ts')
   await choose('0.34')
   await waitFor(() => expect(screen.getByRole('main').textContent).toContain('sleepMode is now sleep.auto.'))
   expect(config().overrides).toEqual({ sleep: { auto: { afterInactivity: '3h' } } })
@@ -128,4 +129,29 @@ test('a defect of a version on the way is listed', { timeout: 60_000 }, async ()
   await choose('0.24')
   const note = await screen.findByText(/^On the way, in 0\.21:/, {}, { timeout: 30_000 })
   expect(note.textContent).toMatch(/runtime ?class/i)
+})
+
+test('a larger disk is a warning that leads to its steps', async () => {
+  const { user, step } = await openRunning(defaultConfig.chart, {})
+  const path = 'controlPlane.statefulSet.persistence.volumeClaim.size'.split('.')
+  dispatchEdit({ edits: [{ op: 'set', path, value: '20Gi' }] })
+  await step(/^Persistence/)
+  await screen.findByRole('button', { name: 'Keep 5Gi' })
+  expect(current().view.findings.filter(({ severity }) => severity === 'error')).toEqual([])
+  await user.click(screen.getByRole('button', { name: 'Show the steps' }))
+  await screen.findByRole('heading', { name: 'Expand the volumes' })
+})
+
+test('more etcd members lead to a second cluster, and to no command', { timeout: 60_000 }, async () => {
+  const values = startingValues({ presetId: 'ha', presetOptions: [] }, defaultConfig)
+  const { user, step, config } = await openRunning(defaultConfig.chart, values)
+  await step(/^High availability/)
+  await user.click(await screen.findByRole('radio', { name: /^Two/ }))
+  await user.click(await screen.findByRole('button', { name: 'Move to a new cluster' }))
+  const start = await screen.findByRole('button', { name: 'Start a new cluster with these values' })
+  expect(screen.getByRole('main').textContent).not.toContain('helm upgrade')
+  await user.click(start)
+  expect(config()).toMatchObject({ release: { name: 'my-vcluster-2' }, cluster: { previous: null } })
+  expect(get(config().overrides, etcd)).toBe(5)
+  expect(JSON.stringify(config().overrides)).not.toContain('"my-vcluster"')
 })

@@ -19,7 +19,7 @@ export const messages = {
   sameHelp: () => t`Choose a version or change a setting to see the steps here.`,
   unknown: () => t`Effect unknown`,
   unknownHelp: () =>
-    t`Some values were left out of this URL, so applying this file may remove them from the cluster. Use a link from Share, or start from the running values.`,
+    t`Some values were left out of this URL or file, so applying it may remove them from the cluster. Use a link from Share, or start from the running values.`,
   pasteRunning: () => t`Paste the running values`,
   more: () => t`More`,
   itself: () => 'vCluster',

@@ -93,7 +93,6 @@ export function FailureCards(): React.JSX.Element {
                 type="radio"
                 name={name}
                 checked={answer === chosen}
-                disabled={isRefused && answer !== chosen}
                 onChange={() => dispatchAnswer('failures', answer)}
               />
               <b>{title}</b>

@@ -33,7 +33,7 @@ test('one click lets two nodes fail, and each card has its figures', async () =>
   await screen.findByRole('radio', { name: /^One/, checked: true })
 })
 
-test('a running virtual cluster is offered only the answers that it can change to', async () => {
+test('a running virtual cluster is told which answers need a new one', async () => {
   const previous = { chart: defaultConfig.chart, values: {} }
   await openPage({
     at: 'high-availability',
@@ -44,7 +44,7 @@ test('a running virtual cluster is offered only the answers that it can change t
       screen
         .getAllByRole<HTMLInputElement>('radio', { name: /Needs a new virtual cluster$/ })
         .map(({ disabled }) => disabled),
-    ).toEqual([true, true]),
+    ).toEqual([false, false]),
   )
 })
 

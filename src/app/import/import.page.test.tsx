@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
-import { readText } from './import-session.ts'
+import { readText, useReading } from './import-session.ts'
 import { caseText } from './imported.fixture.ts'
 
 const withReplicas: Config = {
@@ -186,4 +186,23 @@ test('handles prototype keys, duplicate keys and YAML 1.1 booleans like Helm', a
   await waitFor(() => expect(screen.queryByText(/This key appears twice/)).toBeNull())
   await press(page, /^Start a new cluster from it/)
   await waitFor(() => expect(page.values()).toContain('enabled: yes'))
+})
+
+test('a download offers its header, and has no plan without its second file', async () => {
+  const page = await openReader()
+  await page.user.click(field())
+  await page.user.paste(`# Chart 0.36.0, platform eks.
+# Release shop, namespace sales.
+telemetry: { enabled: false }
+# Also needs these settings, kept in do-not-commit/
+# - controlPlane.statefulSet.env
+`)
+  await expectText('Some settings are in a second file')
+  await waitFor(() => expect(useReading.getState().found?.minor).toBe('0.36'))
+  await press(page, /^Open$/)
+  await expectText('Effect unknown')
+  expect(page.config()).toMatchObject({
+    release: { name: 'shop', namespace: 'sales' },
+    cluster: { platform: 'eks', previous: { version: '0.36.0' } },
+  })
 })

@@ -1,15 +1,18 @@
 import { partialRunningTick, previousOf } from '../../core/cluster/changes/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
+  askForSettingsApart,
   defaultConfig,
   type FactId,
   type Installer,
   nameBy,
-  noStart,
   type Patch,
   type Release,
   renameRelease,
+  settingsApart,
 } from '../../core/index.ts'
+import type { Action } from '../../wizard/actions/action.ts'
+import { openFile } from '../../wizard/steps/start/open-file.ts'
 import { openTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
 import { go } from '../base/routing/route.ts'
@@ -27,11 +30,11 @@ export interface StatedRelease {
 }
 
 /** Shows other work in Configure. The current work stays as a draft. */
-export function openWork(patch: Patch): void {
+export function openWork(patch: Patch, ...then: readonly Action[]): void {
   beginDraft()
   setReceivedLink(null)
   openTab('values')
-  dispatch({ type: 'verbatim', patch }, { onDone: () => go('start') })
+  dispatch([{ type: 'verbatim', patch: { notSecret: [], ...patch } }, ...then], { onDone: () => go('start') })
 }
 
 /** Opens a running release on its own minor version. Only what the text or the user said is confirmed. */
@@ -45,12 +48,13 @@ export function openRunning(imported: ImportedRelease, minor: string, stated: St
     'chart',
   ]
   const previous = previousOf({ ...imported, version }, minor, release, stated.tool)
-  const confirmedChecks = current().config.confirmedChecks.filter((tick) => tick !== partialRunningTick)
-  openWork({
-    ...valuesOf(imported, minor),
+  // An upgrade with this file alone would drop the settings of the second one.
+  const isPartial = settingsApart(imported.text ?? '', imported.values).length > 0
+  openValues(imported, {
+    chart: minor,
     release,
-    cluster: { previous, intent, confirmed },
-    confirmedChecks,
+    cluster: { previous, confirmed },
+    confirmedChecks: isPartial ? [partialRunningTick] : [],
   })
 }
 
@@ -62,23 +66,29 @@ export function openAsNew(imported: ImportedRelease, minor: string, stated: Stat
       ? releaseOf(imported, stated.name, stated.namespace)
       : defaultConfig.release
   const tool = installer?.tool ?? stated.tool
-  openWork({
-    ...valuesOf(imported, minor),
+  openValues(imported, {
+    chart: minor,
+    text: askForSettingsApart(imported.text ?? '', imported.values),
     release,
-    cluster: { previous: null, intent, tool, confirmed: tool ? ['installer'] : [] },
+    cluster: { previous: null, tool, confirmed: tool ? ['installer'] : [] },
   })
 }
 
-const { intent } = defaultConfig.cluster
+/** Continues with the present values as a second virtual cluster. Its commands must not reach the running one, so both names differ. */
+export function openSuccessor(): void {
+  const { release, cluster } = current().config
+  openWork(
+    { release: { isUpgrade: false }, cluster: { previous: null, tool: cluster.previous?.installer?.tool } },
+    { type: 'edit', patch: { release: { name: `${release.name}-2`, namespace: `${release.namespace}-2` } } },
+  )
+}
 
-const valuesOf = ({ values, text }: ImportedRelease, chart: string): Patch => ({
-  chart,
-  overrides: values,
-  text: text ?? '',
-  invalidText: null,
-  start: noStart,
-  aside: [],
-})
+/** Of the current work, only the facts about the host cluster stay. */
+function openValues({ values, text }: ImportedRelease, patch: Patch): void {
+  const file = { overrides: values, text: text ?? '', invalidText: null, mutes: {}, confirmedChecks: [] }
+  const cluster = { intent: defaultConfig.cluster.intent, fleet: undefined, ...patch.cluster }
+  openWork(openFile(current().config, { ...file, ...patch, cluster }))
+}
 
 /** Manifests need a name even if nobody gave one: that in the selectors of the values, or the default. */
 function releaseOf({ values }: ImportedRelease, name?: string, namespace?: string): Release {

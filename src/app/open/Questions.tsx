@@ -1,9 +1,10 @@
-import { useId, useState } from 'react'
-import { installerToolIds, minors, parseDnsLabel, toolNames } from '../../core/index.ts'
+import { useEffect, useId, useMemo, useState } from 'react'
+import { installerToolIds, minors, parseDnsLabel, settingsApart, toolNames } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/CopyButton.tsx'
 import { SelectInput, TextInput } from '../../ui/Field.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { downloadFacts } from '../../wizard/steps/start/open-file.ts'
 import { countSettings } from '../base/text/describe-config.ts'
 import { answerImport, type ParsedSource, readText, runningMinor } from '../import/import-session.ts'
 import { openAsNew, openRunning, type StatedRelease } from '../import/open-release.ts'
@@ -19,6 +20,8 @@ function parseVersion(text: string): { readonly minor: string; readonly exact: s
   return minors.includes(minor) ? { minor, exact: patch && minor + patch } : null
 }
 
+type Asked = 'version' | 'name' | 'namespace'
+
 function nameError(text: string): string | null {
   const parsed = parseDnsLabel(text.trim())
   return text.trim() === '' || parsed.ok ? null : parsed.reason
@@ -27,12 +30,18 @@ function nameError(text: string): string | null {
 /** Asks for what a text does not say about the running release, and shows what reading it left out. */
 export function Questions({ found }: { readonly found: ParsedSource }): React.JSX.Element {
   const { imported, minor } = found
-  const [typed, setTyped] = useState({ version: '', name: '', namespace: '' })
+  const stated = runningMinor(imported)
+  const offered = useMemo(() => (stated ? null : downloadFacts(imported.text ?? '')), [stated, imported.text])
+  const [edited, setEdited] = useState<Partial<Record<Asked, string>>>({})
+  const typed = { version: '', name: '', namespace: '', ...offered, ...edited }
   const [tool, setTool] = useState<StatedRelease['tool']>()
   const [isTried, setTried] = useState(false)
   const toolId = useId()
-  const stated = runningMinor(imported)
   const entered = parseVersion(typed.version)
+  const chart = entered?.minor ?? minor
+  useEffect(() => {
+    if (chart !== minor) answerImport({ chart })
+  }, [chart, minor])
   const isTooOld = imported.converted !== null && !imported.chart
   const { name, namespace } = imported.release
   const statedRelease = {
@@ -46,20 +55,17 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
     name: nameError(typed.name),
     namespace: nameError(typed.namespace),
   }
-  const question = (of: keyof typeof typed): React.JSX.Element => (
+  const question = (of: Asked): React.JSX.Element => (
     <Question
       title={messages[of]()}
       isRequired={of === 'version'}
       value={typed[of]}
       error={isTried || of !== 'version' ? errors[of] : null}
-      onChange={(text) => {
-        setTyped({ ...typed, [of]: text })
-        if (of === 'version') answerImport({ chart: parseVersion(text)?.minor ?? null })
-      }}
+      onChange={(text) => setEdited({ ...edited, [of]: text })}
     />
   )
   // The text is read again for the version that is entered.
-  const isReady = !errors.name && !errors.namespace && (!entered || entered.minor === minor)
+  const isReady = !errors.name && !errors.namespace && chart === minor
   const open = (event: React.SyntheticEvent): void => {
     event.preventDefault()
     setTried(true)
@@ -103,7 +109,8 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
                 </div>
               )}
             </div>
-            {!(name && namespace) && <p>{messages.withoutNames()}</p>}
+            {offered && <p>{messages.offered()}</p>}
+            {!((name ?? typed.name) && (namespace ?? typed.namespace)) && <p>{messages.withoutNames()}</p>}
             {!stated && (
               <div>
                 <p>{messages.versionHelp()}</p>
@@ -111,6 +118,9 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
               </div>
             )}
           </>
+        )}
+        {settingsApart(imported.text ?? '', imported.values).length > 0 && (
+          <VerdictLine tone="warning">{messages.secondFile()}</VerdictLine>
         )}
         <Notes found={found} />
         <div className={styles['actions']}>

@@ -33,6 +33,9 @@ export const messages = {
   name: () => t`Name`,
   namespace: () => t`Namespace`,
   withoutNames: () => t`Without name and namespace, the commands have placeholders.`,
+  offered: () => t`Filled in from the comments of the file. Check that this is what is running.`,
+  secondFile: () =>
+    t`Some settings are in a second file, in do-not-commit. To plan an upgrade, paste the output of helm get values instead.`,
   installedBy: () => t`Installed with`,
   tooOld: () =>
     t`This page cannot plan an upgrade from a version before 0.20. Upgrade to 0.20 first, or start a new cluster from these values.`,

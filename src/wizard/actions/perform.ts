@@ -13,6 +13,7 @@ import { followNeeds } from './consequences.ts'
 import { answerChoice, settingChoice } from './rebase.ts'
 
 export { setUps } from '../set-ups/index.ts'
+export { editFile } from '../steps/start/open-file.ts'
 export { isEdited, ownVolumeSize } from '../steps/start/follow.ts'
 export { startAnswers } from '../steps/start/promises.ts'
 

@@ -1,11 +1,13 @@
 import { useState } from 'react'
 import { type Severity, type Finding, type Fix, formatPath } from '../../../core/index.ts'
+import type { WayForward } from '../../../core/cluster/changes/index.ts'
 import { plural, t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { messages } from '../../../ui/messages.ts'
 import { Icon, type IconName } from '../../../ui/Icon.tsx'
 import { Note, FactSources, Tag } from '../../../ui/Text.tsx'
 import { keepingFocus } from './keep-focus.ts'
+import { go } from '../routing/route.ts'
 import { needsPreview } from '../state/needs-preview.ts'
 import { current } from '../state/store.ts'
 import { lazyWithPreload } from '../loading/first-paint.tsx'
@@ -95,6 +97,9 @@ const FixDialog = lazyWithPreload(
   null,
 )
 
+export const forwardTitle = (forward: WayForward): string =>
+  forward === 'steps' ? t`Show the steps` : t`Move to a new cluster`
+
 interface FindingCardProps {
   readonly finding: Finding
   /** Additional actions next to the fixes. */
@@ -106,20 +111,22 @@ interface FindingCardProps {
 /** A finding with its fixes. Those that remove or replace settings show a preview first. */
 export function FindingCard({ finding, links = [], isBrief = false }: FindingCardProps): React.JSX.Element {
   const [asking, setAsking] = useState<Fix | null>(null)
-  const { severity, title, message, team, why, docs, fix, alternatives = [] } = finding
+  const { severity, title, message, team, why, docs, fix, alternatives = [], forward } = finding
   const apply = ({ patch }: Fix): void => {
     keepingFocus(() => {
       setAsking(null)
       dispatch({ type: 'fix', patch })
     })
   }
-  const fixes = [fix, ...alternatives]
+  const edits = [fix, ...alternatives]
     .filter((one) => one !== undefined)
     .map((one) => ({
       title: one.title,
       ...(isBrief && one.short && { short: one.short }),
       onClick: () => (needsPreview(one, current().config) ? setAsking(one) : apply(one)),
     }))
+  const onward = forward ? [{ title: forwardTitle(forward), onClick: () => go('install') }] : []
+  const fixes = forward === 'steps' ? [...onward, ...edits] : [...edits, ...onward]
   return (
     <>
       <FindingNote {...{ severity, title, message, team, fixes, links }} {...(!isBrief && { why, docs })} />

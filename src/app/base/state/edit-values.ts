@@ -1,6 +1,6 @@
-import { noStart, patchOfText, type Config, type Patch } from '../../../core/index.ts'
+import type { Config, Patch } from '../../../core/index.ts'
 import { afterFrame, yieldToMain } from '../loading/first-paint.tsx'
-import { dispatch } from './dispatch.ts'
+import { actionCode, dispatch } from './dispatch.ts'
 import { current } from './store.ts'
 
 /** Pause after which typing starts a new undo step, in milliseconds. */
@@ -21,22 +21,12 @@ interface Read {
 }
 let lastRead: Read | null = null
 
-const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line.trim() !== '')
-
-/** Whether one edit replaced the file, as pasting another one does. Typing keeps all lines but one. */
-function isReplaced(before: string, after: string): boolean {
-  const [old, lines] = [linesOf(before), new Set(linesOf(after))]
-  const kept = old.filter((line) => lines.has(line)).length
-  return lines.size > 1 && (old.length === 0 || 2 * kept < old.length)
-}
-
-/** Parses the typed text into an edit. A pasted file is no longer the chosen starting point. */
+/** Parses the typed text into an edit. `dispatch` calls it only once the actions are loaded. */
 function patchOf(typed: string): Patch {
   const { config, view } = current()
   if (lastRead?.typed === typed && lastRead.config === config) return lastRead.patch
-  const edit = patchOfText(config, typed, view.valuesYaml)
-  const hasStart = config.start.presetId !== null && !isReplaced(config.invalidText ?? view.valuesYaml, typed)
-  const patch = hasStart || config.start.presetId === null ? edit : { ...edit, start: noStart, aside: [] }
+  if (!actionCode) return {}
+  const patch = actionCode.editFile(config, typed, view.valuesYaml)
   lastRead = { typed, config, patch }
   return patch
 }

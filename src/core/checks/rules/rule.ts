@@ -1,5 +1,6 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { validateValues } from '../../chart/catalog/validate.ts'
+import type { WayForward } from '../../cluster/changes/corrections.ts'
 import type { Changes } from '../../cluster/changes/effects.ts'
 import type { Severity } from '../../cluster/topology/severity.ts'
 import type { Topology } from '../../cluster/topology/topology.ts'
@@ -143,6 +144,8 @@ export interface Problem {
   readonly message: string
   readonly fix?: Fix
   readonly alternatives?: readonly Fix[]
+  /** Only in the page, whose step Apply shows it. */
+  readonly forward?: WayForward
 }
 
 /**

@@ -1,7 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { knows } from '../../chart/catalog/fields.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
-import { correctionOf, migrateOf } from '../../cluster/changes/corrections.ts'
+import { correctionOf, migrateOf, wayForward } from '../../cluster/changes/corrections.ts'
+import { effectGroupOf } from '../../cluster/changes/effect.ts'
 import { describeEffect } from '../../cluster/changes/rows.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { bySeverity, type Severity } from '../../cluster/topology/severity.ts'
@@ -310,7 +311,10 @@ const severityOf =
     return found.toSorted(bySeverity)[0]?.severity ?? 'info'
   }
 
-function problemsOf({ changes, catalog }: RuleContext, names: readonly EffectName[]): readonly Problem[] {
+function problemsOf(
+  { changes, catalog, isPage }: RuleContext,
+  names: readonly EffectName[],
+): readonly Problem[] {
   if (!changes) return []
   const { from, to } = changes
   return changes.effects
@@ -324,7 +328,12 @@ function problemsOf({ changes, catalog }: RuleContext, names: readonly EffectNam
       const edited = keep?.edits.map(({ path }) => path) ?? []
       const knownPaths = effect.paths.filter((path) => knows(catalog, path))
       const mine = edited.filter((path) => knownPaths.some((one) => isPrefix(one, path)))
+      const forward = isPage ? wayForward(effect) : undefined
+      // A pipeline would skip the steps, so it keeps the error. So does a change that loses data without them.
+      const isRoutine = forward === 'steps' && effectGroupOf(effect.effect) === 'refused'
       return {
+        ...(forward && { forward }),
+        ...(isRoutine && { severity: 'warning' as const }),
         paths: mine.length > 0 ? mine : knownPaths,
         ...(knownPaths.length === 0 &&
           effect.paths.length === 0 &&

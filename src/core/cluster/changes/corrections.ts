@@ -26,6 +26,23 @@ const correctingSteps: ReadonlySet<StepName> = new Set([
 export const isCorrected = ({ steps }: ChangeEffect): boolean =>
   steps.some((step) => correctingSteps.has(step))
 
+/** How the user still gets a change that an upgrade alone cannot make: by manual steps, or only with a second virtual cluster. */
+export type WayForward = 'steps' | 'new-cluster'
+
+export function wayForward({ steps }: ChangeEffect): WayForward | undefined {
+  const has = (...names: readonly StepName[]): boolean => names.some((name) => steps.includes(name))
+  if (has('keep-value', 'keep-etcd')) return 'new-cluster'
+  return has(
+    'orphan-statefulset',
+    'orphan-service',
+    'move-data-first',
+    'try-on-a-copy',
+    'newest-etcd-35-first',
+  )
+    ? 'steps'
+    : undefined
+}
+
 /** Edits that restore the old values below the paths, as far as the new chart has these settings. */
 function restore(from: State, to: State, paths: readonly Path[]): readonly Edit[] {
   const isAsked = (path: Path): boolean =>

@@ -23,6 +23,7 @@ export {
   type ChangedValueRow,
   rowsOf,
 } from './rows.ts'
+export { type WayForward, wayForward } from './corrections.ts'
 export { previousOf } from './previous.ts'
 export { carry, effectsAlong, type IntermediateUpgrade } from './intermediate.ts'
 export { isEtcdTooOld, skipEffects } from './versions.ts'

@@ -10,7 +10,7 @@ import { diff, equals, formatPath, get, isPrefix, set, pathOf } from '../../text
 import { type Loss, permanentLosses } from './aftermath.ts'
 import { type ChangeEffect, effectGroupOf, type Headline, rankOf, effectSummary } from './effect.ts'
 import { type EffectName, type EffectGroup, groups } from './effect-kinds.ts'
-import { isCorrected, type Correction, correctionOf } from './corrections.ts'
+import { isCorrected, type Correction, correctionOf, type WayForward, wayForward } from './corrections.ts'
 import { minorNumberOf, type State } from './state.ts'
 import { storeOf } from './stores.ts'
 import { dependsOnHost, kubernetesTagOf } from './versions.ts'
@@ -29,6 +29,7 @@ export interface ChangedValueRow {
   readonly more: readonly string[]
   /** Reverts the change with one click. */
   readonly keep: Correction | null
+  readonly forward?: WayForward | undefined
   /** What the change takes away for good, as a title; missing if nothing. */
   readonly loss?: string
   /** The new version has the setting under another name, or it was off and is gone. `explanation` tells which. */
@@ -275,6 +276,7 @@ function rowOf(from: State, to: State, { path, effects }: Place, isQuiet: boolea
           ? t`off on the way`
           : t`changed`,
     explanation: summary,
+    forward: worst && wayForward(worst),
     more: [...new Set(others.map(({ effect }) => effectSummary(effect)))].filter(
       (words) => words !== summary,
     ),

@@ -3,9 +3,10 @@ import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { Config, Fleet } from '../../config.ts'
 import { reviseText } from '../../revise-text.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
+import { withoutFileHeader } from '../../text/values/file-header.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { withIgnoreFile } from '../targets/private-files.ts'
-import { splitSecrets } from '../targets/split-secrets.ts'
+import { noteSettingsApart, splitSecrets } from '../targets/split-secrets.ts'
 import { severalForArgo } from './argo.ts'
 import { severalForFlux } from './flux.ts'
 import { severalForCli, severalForHelm } from './loop.ts'
@@ -59,7 +60,9 @@ export function writeFleet(
   const { plain, secret } = splitSecrets(probed, secretPaths)
   const secretFor = secretPaths.length > 0 ? (name: string) => memberValues(secret, name) : null
   const split = splitValues(plain)
-  const sharedText = Object.keys(split.shared).length > 0 ? reviseText(text, split.shared, {}) : dumpYaml({})
+  const shared = Object.keys(split.shared).length > 0 ? reviseText(text, split.shared, {}) : dumpYaml({})
+  // The header names a single release.
+  const sharedText = noteSettingsApart(withoutFileHeader(shared), probed, secretPaths)
   const output = write({ ...split, secretFor, fleet, config, chartVersion, sharedText })
   return { ...output, files: withIgnoreFile(output.files) }
 }

@@ -1,5 +1,6 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { get, set, unset } from '../../text/values/tree.ts'
+import { addTodoComment } from '../../text/values/todo-comments.ts'
 
 /** Two values trees that Helm merges into the original. */
 interface SplitValues {
@@ -26,3 +27,39 @@ export function splitSecrets(values: JsonObject, paths: readonly Path[]): SplitV
   }
   return { plain, secret }
 }
+
+/** Downloads contain this comment, so it is never translated or reworded. One setting follows on each line. */
+const apartTitle = '# Also needs these settings, kept in do-not-commit/'
+const apartComment = /^ *# Also needs these settings, kept in do-not-commit\/\r?\n((?: *# - .*(?:\r?\n)?)*)/m
+
+/** The settings that a values file leaves to its second file, and that `values` lack. */
+export function settingsApart(text: string, values: JsonObject): readonly Path[] {
+  const [, list = ''] = apartComment.exec(text) ?? []
+  return list
+    .split('# - ')
+    .map((line) => Array.from(line.matchAll(/"([^"]*)"|[\w-]+/g), ([plain, quoted]) => quoted ?? plain))
+    .filter((path) => path.length > 0 && get(values, path) === undefined)
+}
+
+const keyText = (key: string): string =>
+  /^[\w-]+$/.test(key) ? key : `"${key.replaceAll(/[^\w./-]/g, '?')}"`
+
+/** Ends a values file with the settings that `splitSecrets` took out of it. */
+export function noteSettingsApart(text: string, values: JsonObject, paths: readonly Path[]): string {
+  if (paths.length === 0) return text
+  const settings = [...settingsApart(text, values), ...paths.map((path) => movable(values, path))]
+  const lines = new Set(settings.map((path) => `# - ${path.map(keyText).join('.')}\n`))
+  return `${text.replace(apartComment, '').replace(/(?<=[^\n])$/, '\n')}${apartTitle}\n${[...lines].join('')}`
+}
+
+/** Adding a to-do comment parses the text again. */
+const maxAsked = 20
+
+/** For a new virtual cluster from such a file alone, these settings are to fill in. */
+export const askForSettingsApart = (text: string, values: JsonObject): string =>
+  settingsApart(text, values)
+    .slice(0, maxAsked)
+    .reduce(
+      (marked, path) => addTodoComment(marked, path, 'a value from the second file'),
+      text.replace(apartComment, ''),
+    )

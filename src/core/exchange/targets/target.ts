@@ -9,7 +9,7 @@ import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { newMembers } from './first-member.ts'
 import { privateFile, secretValuesFile } from './private-files.ts'
-import { splitSecrets } from './split-secrets.ts'
+import { noteSettingsApart, splitSecrets } from './split-secrets.ts'
 import type { TargetFile } from './target-file.ts'
 
 export type { TargetFile }
@@ -134,7 +134,7 @@ function ownValues(input: TargetInput): TargetValues {
     return { files: [yamlFile('values.yaml', valuesText)], plain: whole, secret: null, whole }
   const { plain, secret } = splitSecrets(whole, paths)
   const files = [
-    yamlFile('values.yaml', reviseText(valuesText, plain, {})),
+    yamlFile('values.yaml', noteSettingsApart(reviseText(valuesText, plain, {}), whole, paths)),
     privateFile(secretValuesFile, dumpYaml(secret)),
   ] as const
   return { files, plain, secret, whole }

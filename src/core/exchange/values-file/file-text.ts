@@ -1,4 +1,4 @@
-import type { Catalog } from '../../chart/catalog/catalog.ts'
+import { type Catalog, installedCatalog } from '../../chart/catalog/catalog.ts'
 import { missingValues, requestedValues, type MissingValue } from '../../cluster/topology/missing-values.ts'
 import type { Config } from '../../config.ts'
 import { writtenComments } from './file-comments.ts'
@@ -6,6 +6,7 @@ import { revisedHeading } from './file-heading.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { coalesce, minimise } from '../../text/values/coalesce.ts'
 import { explainedKeys } from '../../text/values/comments.ts'
+import { readFileHeader, withFileHeader } from '../../text/values/file-header.ts'
 import {
   addTodoComment,
   lineOf,
@@ -21,11 +22,23 @@ import { unwrapComments, wrapComment } from '../../text/values/wrap-comment.ts'
 import type { Splice } from '../../text/values/write-document.ts'
 import { valuesYaml } from '../../text/values/write-yaml.ts'
 
+/** The values file of a config. That of a starting point gets a header, and any header is kept true. The user's own file gets none. */
+export function fileText(config: Config, catalog: Catalog, minimal: JsonObject): string {
+  const { text, start, release, cluster } = config
+  const file = revisedFile(config, catalog, minimal)
+  const header = readFileHeader(text)
+  if (!header && (text === '' || text !== start.text)) return file
+  const { chartVersion: version } = installedCatalog(config, catalog)
+  const chosen = [start.presetId ?? [], start.presetOptions].flat()
+  const origin = cluster.previous && header ? header.origin : chosen
+  return withFileHeader(file, { ...cluster, ...release, version, origin })
+}
+
 /**
- * The values file of a config: the user's own text with all other edits merged in, or a generated one. Comments that belong to a value follow
+ * The user's own text with all other edits merged in, or a generated one. Comments that belong to a value follow
  * it: those of starting points, and those in place of a missing value. All others are the user's and stay.
  */
-export function fileText({ text, overrides }: Config, catalog: Catalog, minimal: JsonObject): string {
+function revisedFile({ text, overrides }: Config, catalog: Catalog, minimal: JsonObject): string {
   const { defaults } = catalog
   if (text === '')
     return withNewTodoComments(valuesYaml(catalog, minimal), defaults, coalesce(defaults, minimal))

@@ -1,3 +1,4 @@
+import { withoutFileHeader } from './file-header.ts'
 import type { Path } from '../json.ts'
 import { keysIn } from './keys-in.ts'
 import { type Comment, type Document, rememberedDocument } from './read-document.ts'
@@ -50,7 +51,7 @@ function knownLines(text: string): ReadonlySet<string> {
 
 /** The comments of a values file. `known`: a text whose comments are left out, such as a generated file. Empty for an unreadable text. */
 export function commentsIn(text: string, known = ''): readonly SettingComment[] {
-  const document = text.includes('#') ? rememberedDocument(text) : null
+  const document = text.includes('#') ? rememberedDocument(withoutFileHeader(text)) : null
   if (!document) return []
   const places = [...keysIn(document.root)]
   const old = knownLines(known)

@@ -17,7 +17,10 @@ import {
   type Patch,
   type Path,
   type PathChange,
+  readFileHeader,
   toEdit,
+  withFileHeader,
+  withoutFileHeader,
 } from '../../../core/index.ts'
 import { valueAt } from '../../form/conditions.ts'
 import { isSharedList, mergeChanges } from '../../set-ups/merge.ts'
@@ -64,6 +67,12 @@ const headOf = (text: string): string => /^(?:#.*\n)*/.exec(text)?.[0] ?? ''
 function textAfter({ text, start, invalidText }: Config, next: string): string {
   // What is being typed will be merged as a change of this text.
   if (invalidText !== null) return text
+  const header = readFileHeader(text)
+  const file = withNewStart(withoutFileHeader(text), start, next)
+  return header ? withFileHeader(file, header) : file
+}
+
+function withNewStart(text: string, start: Config['start'], next: string): string {
   if (text === start.text) return next
   const head = headOf(start.text)
   if (head !== '' && text.startsWith(head))

@@ -103,7 +103,7 @@ function compose(choice: StartChoice, ground: PresetInput, decided: Decided): Co
   )
 }
 
-const platformNames: Readonly<Record<Platform, string>> = {
+export const platformNames: Readonly<Record<Platform, string>> = {
   eks: ' on Amazon EKS',
   gke: ' on Google GKE',
   aks: ' on Azure AKS',

@@ -1,0 +1,44 @@
+import type { Changes } from '../../core/cluster/changes/index.ts'
+import type { Plan } from '../../core/operate/plan/plan.ts'
+import { t } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Panel, VerdictLine } from '../../ui/Panel.tsx'
+import { keepingFocus } from '../base/components/keep-focus.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { settingName } from '../base/text/setting-name.ts'
+import { openSuccessor } from '../import/open-release.ts'
+import styles from './Changes.module.css'
+
+interface NotInPlaceProps {
+  readonly changes: Changes
+  readonly plan: Plan
+}
+
+/** Takes the place of the commands, which would apply the values as they are. */
+export function NotInPlace({ changes, plan }: NotInPlaceProps): React.JSX.Element {
+  const { title: verdict, detail } = changes.headline()
+  return (
+    <Panel className={styles['same']}>
+      <VerdictLine tone="error">{verdict}</VerdictLine>
+      <p>
+        {detail} {t`There are no commands until this change is reverted.`}
+      </p>
+      {plan.steps.map(
+        ({ id, title, edits }) =>
+          edits?.[0] && (
+            <p key={id}>
+              <Button onClick={() => keepingFocus(() => dispatchEdit({ edits }))}>
+                {`${title}: ${settingName(edits[0].path)}`}
+              </Button>
+            </p>
+          ),
+      )}
+      <p>
+        {t`To make the change, install a second virtual cluster, migrate the workloads, then delete this one. The two must not share a database, an external etcd, a backup location or a host name.`}
+      </p>
+      <p>
+        <Button onClick={openSuccessor}>{t`Start a new cluster with these values`}</Button>
+      </p>
+    </Panel>
+  )
+}

@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest'
+import { parseDocument } from 'yaml'
+import { apply, askForSettingsApart, type Config, defaultConfig, settingsApart } from '../../../core/index.ts'
+import {
+  acted,
+  clicked,
+  controlsOf,
+  firstVisit,
+  resultOf,
+  typed,
+  viewOf,
+} from '../../actions/wander.fixture.ts'
+import { delivered } from '../../delivery/deliver.fixture.ts'
+import { downloadFacts, editFile } from './open-file.ts'
+import { valuesIn } from './origin.ts'
+
+const fileOf = (config: Config): string => viewOf(config).valuesYaml
+const pasted = (config: Config, text: string): Config => apply(config, editFile(config, text, fileOf(config)))
+const named = (config: Config): Config =>
+  acted(config, { type: 'edit', patch: { release: { name: 'shop', namespace: 'sales' } } })
+
+test.each([
+  ['platform: eks', 'etcd-backups: s3', 'alerts: on'],
+  ['platform: gke', 'preset: try-out', 'option.offline: on', 'chart: 0.33', 'hardening: on'],
+  ['platform: aks', 'option.rootless: on', 'failures: none'],
+])('download, reformat, reopen and answer equals answering: %s, %s', { timeout: 60_000 }, (...clicks) => {
+  const form = named(clicked(firstVisit(), ...clicks))
+  // A file has neither earlier answers, nor whether its starting point was clicked.
+  const config = apply(form, { aside: [], start: { ...form.start, isGiven: undefined } })
+  const reopened = pasted(firstVisit(), parseDocument(fileOf(config)).toString({ indent: 4 }))
+  const shown = (at: Config) => controlsOf(at).map(({ name, chosen }) => [name, chosen])
+  expect(shown(reopened)).toEqual(shown(config))
+  for (const { name, answers, chosen, click } of controlsOf(config))
+    for (const answer of answers.filter((other) => other !== chosen).slice(0, 7))
+      expect([name, answer, resultOf(click(reopened, answer))]).toEqual([
+        name,
+        answer,
+        resultOf(click(config, answer)),
+      ])
+})
+
+test('the header stays true in a file that the user has typed in', () => {
+  const edited = pasted(firstVisit(), `${fileOf(firstVisit())}# Mine\n`)
+  expect(fileOf(named(clicked(edited, 'platform: gke', 'chart: 0.34'))).split('\n', 5)).toEqual([
+    '# Highly available on Google GKE, vCluster 0.34',
+    '# Chart 0.34.7, platform gke.',
+    '# Release shop, namespace sales.',
+    '# Started from ha.',
+    'controlPlane:',
+  ])
+  expect(fileOf(apply(edited, { release: { namespace: 'a.\nevil: 1' } }))).not.toContain('evil')
+})
+
+test('a download of 1.2.0 gives no namespace', () => {
+  const { text } = named(clicked(firstVisit(), 'platform: eks'))
+  expect(downloadFacts(text)).toMatchObject({ version: '0.38', platform: 'eks', name: 'shop', namespace: '' })
+})
+
+const source = 'controlPlane.backingStore.database.external.dataSource'
+const withPassword = (config: Config): Config =>
+  typed(clicked(config, 'store: external-database'), source, 'postgres://u:s3cr3t@db/x')
+
+test.each(['telemetry:\n  enabled: false\n', 'logging:\n  encoding: json\nsync: {}\nrbac: {}\n', 'sync: {}'])(
+  'another file inherits no password and no mark: %j',
+  (text) => {
+    const first = clicked(
+      withPassword(pasted(defaultConfig, 'logging:\n  encoding: json\n')),
+      'store: sqlite',
+    )
+    expect(JSON.stringify(first)).toContain('s3cr3t')
+    const marked = apply(first, { notSecret: [{ path: ['a'], value: 's3cr3t' }] })
+    expect(JSON.stringify(pasted(marked, text))).not.toContain('s3cr3t')
+  },
+)
+
+test('a download names the settings of its second file', () => {
+  const config = withPassword(firstVisit())
+  const text = delivered(config, 'helm').files.find(({ name }) => name === 'values.yaml')?.text ?? ''
+  expect(settingsApart(text, valuesIn(text))).toEqual([source.split('.')])
+  expect(settingsApart(text, config.overrides)).toEqual([])
+  expect(askForSettingsApart(text, valuesIn(text))).toContain('# dataSource: TO FILL IN')
+})
