@@ -101,7 +101,7 @@ test('Share leaves the clipboard alone until free text is confirmed by keyboard'
   await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeFocused()
 })
 
-test('HTML in a link is displayed as text in the wizard and the read-only view', async ({ wizard, page }) => {
+test('HTML in a link is displayed as text in the steps and the summary', async ({ wizard, page }) => {
   const expectHarmless = async (): Promise<void> => {
     expect(await page.evaluate(() => 'hacked' in window)).toBe(false)
     expect(await page.locator('img[src="x"]').count()).toBe(0)
@@ -112,42 +112,21 @@ test('HTML in a link is displayed as text in the wizard and the read-only view',
   for (const title of steps.toReversed()) await wizard.step(title)
   await expectHarmless()
   await page.setViewportSize({ width: 390, height: 800 })
-  await page.goto(`./#view=${link(hostile)}`)
-  await expect(wizard.heading).toHaveText(html)
-  await expect(page.getByRole('region', { name: 'Findings' })).toContainText(`Reason: ${html}`)
+  await page.goto('./#shared')
+  await expect(wizard.heading).toContainText(html)
+  await expect(page.getByRole('region', { name: 'Installation' })).toContainText(html)
   await expectHarmless()
   await expectFit(page)
 })
 
-test('on paper, everything is expanded, without controls and dark on white', async ({ wizard, page }) => {
-  await page.emulateMedia({ colorScheme: 'dark' })
-  await wizard.open(`view=${link(busy)}`)
-  const yaml = page.getByRole('region', { name: 'Objects' }).locator('pre')
-  await expect(yaml.first()).toBeHidden()
-  await page.emulateMedia({ media: 'print', colorScheme: 'dark' })
-  for (const text of await yaml.all()) await expect(text).toBeVisible()
-  for (const source of await page.locator('main details > summary + p').all())
-    await expect(source).toBeVisible()
-  await expect(page.getByRole('banner')).toBeHidden()
-  await expect(page.getByRole('button', { name: 'Copy values.yaml' })).toBeHidden()
-  const color = await wizard.heading.evaluate((heading) => getComputedStyle(heading).color)
-  expect(Math.max(...(color.match(/\d+/g) ?? []).map(Number))).toBeLessThan(100)
-  const pages = await page.pdf({ format: 'A4' })
-  expect(pages.length).toBeGreaterThan(10_000)
-})
-
 for (const [scheme, width] of looks)
-  test(`axe finds nothing in review, summary and share note, ${scheme}, ${width} pixels wide`, async ({
+  test(`axe finds nothing in summary and share note, ${scheme}, ${width} pixels wide`, async ({
     wizard,
     page,
   }) => {
     await page.emulateMedia({ colorScheme: scheme, reducedMotion: 'reduce' })
     await page.setViewportSize({ width, height: 900 })
     await wizard.open(`view=${link(busy)}`)
-    await page.getByText(/^Notes/).click()
-    await expectNoViolations(page)
-    await expectFit(page)
-    await page.getByRole('link', { name: 'Open in the wizard' }).click()
     await expect(wizard.heading).toHaveText('Shared with you: shop')
     await wizard.whole()
     await expectNoViolations(page)

@@ -486,18 +486,17 @@ const exceptions: Readonly<Record<string, { may: readonly string[] | 'all'; why:
     why: 'clusters come from files or from the host cluster, and their changes are saved',
   },
   install: {
-    may: ['export', 'changes', 'diagram'],
-    why: 'the last step shows files, changes, and the figures of several virtual clusters',
+    may: ['export', 'changes', 'summary'],
+    why: 'the last step shows files, changes and the summary',
   },
   export: { may: ['runbook'], why: 'the zip file with everything contains the runbook' },
   start: {
     may: ['host', 'diagram'],
     why: 'the first step can read facts from the host cluster, and shows the diagram on phones',
   },
-  share: {
-    may: ['compare', 'output', 'diagram'],
-    why: 'the read-only view shows parts of other views',
-  },
+  share: { may: ['compare', 'summary'], why: 'a link opens with its summary, or with a comparison' },
+  compare: { may: ['summary'], why: 'two versions are compared by their summaries' },
+  summary: { may: ['diagram'], why: 'it ends with the figures of the picture' },
 }
 
 /** The feature of a file; null for files directly in `app`, which start the page. */

@@ -3,7 +3,7 @@ import { t } from '../i18n/index.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
 import { yieldToMain } from './base/loading/first-paint.tsx'
 import { giveFirstStart } from './base/loading/first-start.ts'
-import { isLink } from './base/routing/link-fragment.ts'
+import { isLink, reviewFragment } from './base/routing/link-fragment.ts'
 import { currentEntry, go, replaceAddress } from './base/routing/route.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { start } from './base/state/dispatch.ts'
@@ -50,6 +50,8 @@ const showLink = (fragment: string): Promise<void> =>
 
 /** The share link in the address that somebody else wrote; null if there is none. */
 function foreignLink(): string | null {
+  const reviewed = reviewFragment(location.hash)
+  if (reviewed !== null) history.replaceState(null, '', `#${reviewed}`)
   const fragment = location.hash.slice(1)
   return isLink(fragment) && !currentEntry() ? fragment : null
 }

@@ -152,7 +152,7 @@ function Comparison({ ends, part, state }: ComparisonProps): React.JSX.Element {
   if (!loaded.ok) return <Missing chart={loaded.chart} reason={loaded.reason} />
   const { pair } = loaded
   if (part === 'manifests') return <ManifestsDiff pair={pair} />
-  return <ValuesDiff key={ends.against} pair={pair} against={ends.against} />
+  return <ValuesDiff pair={pair} />
 }
 
 /** Compares values and manifests with the running release, the chart defaults or another version. */

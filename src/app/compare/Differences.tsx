@@ -1,5 +1,5 @@
 import { lazy, Suspense, useMemo, useState } from 'react'
-import { compareManifests, compareValues, type ValueChange } from '../../core/cluster/changes/index.ts'
+import { compareManifests } from '../../core/cluster/changes/index.ts'
 import { formatPath } from '../../core/index.ts'
 import { loadEditor } from '../../editor/load-editor.ts'
 import { classNames } from '../../ui/Button.tsx'
@@ -10,16 +10,15 @@ import { useShownTheme } from '../base/state/preferences.ts'
 import comparePaneStyles from './ComparePane.module.css'
 import {
   describeChangedObjects,
-  describeValues,
   objectEntries,
   type ObjectEntry,
   objectTexts,
   type TextPair,
-  valuesTexts,
 } from './describe-differences.ts'
 import styles from './Differences.module.css'
 import { messages } from './messages.ts'
-import type { Baseline, DerivedEnd, Pair } from './sides.ts'
+import type { DerivedEnd, Pair } from './sides.ts'
+import { comparePair, SummaryChanges } from './SummaryChanges.tsx'
 
 const DiffPane = lazy(() => loadEditor(() => import('../../editor/DiffPane.tsx')))
 
@@ -184,51 +183,16 @@ export function ManifestsDiff({ pair }: { readonly pair: Pair }): React.JSX.Elem
   )
 }
 
-interface ValuesDiffProps {
-  readonly pair: Pair
-  readonly against: Baseline
-}
-
-/** Compares the values of both sides. Files are compared as text; for defaults and other charts, all values are. */
-export function ValuesDiff({ pair, against }: ValuesDiffProps): React.JSX.Element {
-  const isFile = against === 'previous' || against === 'yours' || against === 'link'
-  const [wantsAll, setWantsAll] = useState(false)
-  const withDefaults = !isFile || wantsAll
-  const { values, ...texts } = useMemo(() => valuesTexts(pair, withDefaults), [pair, withDefaults])
-  const changes = useMemo(() => compareValues(...values), [values])
-  const subject = `${pair.from.title} ${pair.to.title} ${withDefaults}`
+/** Compares the summaries of both sides. */
+export function ValuesDiff({ pair }: { readonly pair: Pair }): React.JSX.Element {
+  const compared = useMemo(() => comparePair(pair), [pair])
   return (
-    <>
-      <div className={comparePaneStyles['summary']}>
-        <InWords changes={changes} />
-        {isFile && (
-          <label className={comparePaneStyles['check']}>
-            <input
-              type="checkbox"
-              checked={wantsAll}
-              onChange={(event) => setWantsAll(event.target.checked)}
-            />
-            {messages.withDefaults()}
-          </label>
-        )}
-      </div>
-      <DiffView label={messages.values()} subject={subject} texts={texts} />
-    </>
-  )
-}
-
-/** Shows the number of changed values and, on demand, the list. */
-function InWords({ changes }: { readonly changes: readonly ValueChange[] }): React.JSX.Element {
-  const summary = describeValues(changes)
-  if (changes.length === 0) return <p data-testid="compare-summary">{summary}</p>
-  return (
-    <details className={comparePaneStyles['words']}>
-      <summary data-testid="compare-summary">{summary}</summary>
-      <ul>
-        {changes.map(({ path, words }) => (
-          <li key={path.join('\n')}>{words}</li>
-        ))}
-      </ul>
-    </details>
+    <div className={comparePaneStyles['message']} data-testid="compare-summary">
+      {compared.changes.length > 0 ? (
+        <SummaryChanges {...compared} />
+      ) : (
+        <EmptyState title={messages.noDifferences()} />
+      )}
+    </div>
   )
 }

@@ -1,14 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { compareManifests, compareValues } from '../../core/cluster/changes/index.ts'
+import { compareManifests } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
 import { type Config, defaultConfig, type JsonObject } from '../../core/index.ts'
-import {
-  describeChangedObjects,
-  describeValues,
-  objectEntries,
-  objectTexts,
-  valuesTexts,
-} from './describe-differences.ts'
+import { describeChangedObjects, objectEntries, objectTexts } from './describe-differences.ts'
 import { type DerivedEnd, type Pair, readableManifest, cachedChart } from './sides.ts'
 
 async function end(changes: Partial<Config>): Promise<DerivedEnd> {
@@ -30,50 +24,12 @@ const pairOf = async (from: Partial<Config>, to: Partial<Config>): Promise<Pair>
 const changesOf = ({ from, to }: Pair): ReturnType<typeof compareManifests> =>
   compareManifests(from.view.manifests, to.view.manifests)
 const backingStore = { etcd: { deploy: { enabled: true } } }
-const etcd: JsonObject = { controlPlane: { backingStore } }
 const kinds = (text: string): string[] => [...text.matchAll(/^kind: (\w+)$/gm)].map(([, kind = '']) => kind)
 const secret = (data: JsonObject): JsonObject => ({ kind: 'Secret', data })
 const shown = (object: JsonObject): JsonObject | null => readableManifest({ source: 's', object }).object
 
 test('reports a chart that is not supported', async () =>
   expect(await cachedChart('0.1')).toEqual({ ok: false, reason: 'unknown' }))
-
-describe('values', () => {
-  test('keeps texts written by the user, and otherwise uses one key order', async () => {
-    const written = await pairOf(
-      { text: '# mine\nb: 1\n', overrides: { b: 1 } },
-      { text: 'b: 2\n', overrides: { b: 2 } },
-    )
-    expect(valuesTexts(written, false)).toEqual({
-      before: '# mine\nb: 1\n',
-      after: 'b: 2\n',
-      values: [{ b: 1 }, { b: 2 }],
-    })
-    const mixed = await pairOf({ overrides: etcd }, { text: '# mine\n', overrides: etcd })
-    const { before, after } = valuesTexts(mixed, false)
-    expect(after).toBe(before)
-    expect(after).not.toContain('mine')
-  })
-
-  test('shows only values that differ when defaults are included', async () => {
-    const pair = await pairOf({}, { overrides: etcd })
-    const { before, after } = valuesTexts(pair, true)
-    const lines = before.split('\n')
-    expect(after.split('\n').filter((line, index) => line !== lines[index])).toEqual([
-      '        enabled: true',
-    ])
-    expect(describeValues(compareValues(pair.from.view.effective, pair.to.view.effective))).toBe(
-      '1 value changed.',
-    )
-  })
-
-  test.each<[string, JsonObject, JsonObject]>([
-    ['No values differ.', { a: 1 }, { a: 1 }],
-    ['1 value added.', {}, { a: 1 }],
-    ['2 values removed.', { a: 1, b: 2 }, {}],
-    ['3 values differ: 1 added, 1 removed, 1 changed.', { a: 1, b: 2 }, { a: 2, c: 3 }],
-  ])('%s', (words, before, after) => expect(describeValues(compareValues(before, after))).toBe(words))
-})
 
 describe('objects', () => {
   test('separates objects that differ only in labels and keeps the same order on both sides', async () => {

@@ -21,7 +21,6 @@ export const messages = {
   unreachableChart: (chart: string) => t`Could not load chart ${chart}`,
 
   noDifferences: () => t`No differences`,
-  withDefaults: () => t`Include chart defaults`,
   decodedSecrets: () => t`Secrets are shown decoded.`,
 
   object: () => t`Object`,

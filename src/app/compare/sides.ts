@@ -126,7 +126,7 @@ export interface Others {
 const noOthers: Others = { yours: null, link: null, isShared: false }
 
 /** Applies other values and their chart to the same release and host. */
-const withValues = (config: Config, { chart, values }: Previous): Config => ({
+export const runningConfig = (config: Config, { chart, values }: Previous): Config => ({
   ...config,
   chart,
   overrides: values,
@@ -169,12 +169,12 @@ export function endsOf(
   if (previous && (against === 'previous' || against === null))
     return {
       against: 'previous',
-      from: { title: t`deployed values (${previous.chart})`, config: withValues(config, previous) },
+      from: { title: t`deployed values (${previous.chart})`, config: runningConfig(config, previous) },
       to,
     }
   const from: End = {
     title: t`the defaults of ${config.chart}`,
-    config: withValues(config, { chart: config.chart, values: {} }),
+    config: runningConfig(config, { chart: config.chart, values: {} }),
   }
   return { against: 'defaults', from, to: isShared ? to : { ...to, title: t`your values` } }
 }

@@ -9,7 +9,7 @@ import { footprintMessages as messages } from './messages.ts'
 const classOf = (storageClass: string | null): string => storageClass ?? messages.defaultClass()
 
 /** Lists volume claims with size and storage class. */
-export function FootprintClaims({ footprint }: { readonly footprint: Footprint }): React.JSX.Element {
+function FootprintClaims({ footprint }: { readonly footprint: Footprint }): React.JSX.Element {
   const { workloads, claims, storage } = footprint
   const rows = [
     ...workloads.flatMap(({ name, replicas, claims: own }) =>

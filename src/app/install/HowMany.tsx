@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { type Fleet, footprint } from '../../core/index.ts'
+import type { Fleet } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
@@ -8,7 +8,7 @@ import { fleetPatch } from '../base/form/text-fields.ts'
 import { TextRow } from '../base/form/TextRow.tsx'
 import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
-import { figuresOf } from '../diagram/figures.tsx'
+import { totalFigures } from '../summary/totals.ts'
 import styles from './Install.module.css'
 
 const messages = {
@@ -35,17 +35,8 @@ const change = (part: Partial<Fleet>): void => dispatchEdit(fleetPatch(part))
 /** What all virtual clusters need together. */
 function Together({ count }: { readonly count: number }): React.JSX.Element | null {
   const view = useWizard((state) => state.view)
-  if (count === 0 || view.manifests.length === 0) return null
-  const each = footprint(view.manifests, view.effective)
-  const { pods, cpu, memory, storage } = each
-  const all = {
-    ...each,
-    pods: pods * count,
-    cpu: cpu * count,
-    memory: memory * count,
-    storage: storage * count,
-  }
-  const figures = figuresOf(all).map(({ value, unit }) => `${value} ${unit}`.trim())
+  const figures = totalFigures(view, count)
+  if (figures.length === 0) return null
   return <p className={styles['sum']}>{messages.together(figures.join(' · '))}</p>
 }
 

@@ -18,6 +18,7 @@ import { current, useDeepSelector, useWizard } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { SecretsChoice } from '../export/SaveDialog.tsx'
 import { useDelivery } from '../export/delivery.ts'
+import { SummaryFold } from '../summary/Summary.tsx'
 import { GuideOptions } from './GuideOptions.tsx'
 import { FleetRepository, HowMany } from './HowMany.tsx'
 import styles from './Install.module.css'
@@ -135,6 +136,7 @@ function Guide({ target }: { readonly target: string }): React.JSX.Element {
   return (
     <>
       <Panel className={styles['choices']}>
+        <SummaryFold />
         {!isDeploymentMode(target) && <ToolChoice chosen={target} isFleet={isFleet} />}
         {common.includes(target) && <HowMany />}
         {isFleet && target === 'argocd' && <FleetRepository />}

@@ -23,13 +23,13 @@ export interface ManifestChange {
   readonly words: string
 }
 
-export function manifestName({ object }: Manifest): string {
+function manifestName({ object }: Manifest): string {
   const metadata = object?.['metadata']
   const name = isObject(metadata) ? metadata['name'] : undefined
   return typeof name === 'string' || typeof name === 'number' ? String(name) : ''
 }
 
-export function manifestKind({ object }: Manifest): string {
+function manifestKind({ object }: Manifest): string {
   const kind = object?.['kind']
   return typeof kind === 'string' ? kind : t`No kind`
 }

@@ -12,7 +12,7 @@ const debounceMs = 300
 const pause = 1000
 
 /** Views about another configuration than the page's own. */
-const isElsewhere = (address: string): boolean => /^(view(=|%3d)|broken|clusters)/i.test(address)
+const isElsewhere = (address: string): boolean => /^(broken|clusters)/i.test(address)
 
 /**
  * The configuration without its free text; null if a plain address means the same, or if it is too large. A received link stays until the

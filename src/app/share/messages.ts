@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 
-/** Messages of the share note and the frame of the read-only view. */
+/** Messages of the share note. */
 export const messages = {
   share: () => t`Share`,
   copied: () => t`Link copied`,
@@ -25,16 +25,4 @@ export const messages = {
   copyLink: () => t`Copy link`,
   copyWithNote: () => t`Copy with note`,
   passFileOn: () => t`Download the values file and send that instead.`,
-
-  fromSender: () => t`Note from the sender`,
-  reviewOf: (name: string) => t`Review of ${name}`,
-  noReview: () => t`No review`,
-  pageTitle: (title: string) => t`${title} - vCluster Wizard`,
-  print: () => t`Print`,
-  openInWizard: () => t`Open in the wizard`,
-  readOnly: () => t`Read-only`,
-  cannotBeShown: () => t`This link cannot be shown`,
-  shared: () => t`A shared configuration, read-only. Your own work in the wizard does not change.`,
-  ownWorkStays: () => t`Your own work in the wizard does not change.`,
-  openWizard: () => t`Open the wizard`,
 }

@@ -10,7 +10,7 @@ import {
   type Edit,
   type Json,
 } from '../../core/index.ts'
-import { openPage, type TestPage } from '../page.fixture.tsx'
+import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
 
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
 const members = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'
@@ -28,7 +28,6 @@ const shop = apply(defaultConfig, {
   ],
 })
 const linkOf = (config: Config): string => encodeLink(config, defaultConfig).fragment
-const part = (name: string): Promise<HTMLElement> => screen.findByRole('region', { name })
 const heading = (): string | null => screen.getByRole('heading', { level: 1 }).textContent
 
 /** Clicks "Share" and returns the note. */
@@ -137,60 +136,10 @@ test('copies nothing if the link could not be opened, and says why', async () =>
   await expect(navigator.clipboard.readText()).rejects.toThrow('the limit is 65536')
 })
 
-test('shows reviewers differences, findings, muted rules, objects and the values file without the form', async () => {
-  const { user } = await openPage({ at: `view=${linkOf(shop)}` })
-  const differences = await part('Differences from the defaults')
-  expect(heading()).toBe('shop')
-  expect(document.title).toBe('Review of shop - vCluster Wizard')
-  const main = screen.getByRole('main').textContent
-  expect(main).toContain('team-shop')
-  expect(main).toContain('EKS · 3 nodes / 3 zones')
-  expect(differences.textContent).toContain('4 values')
-  expect(differences.textContent).toContain('telemetry.enabled')
-  within(differences).getByRole('heading', { name: 'High availability' })
-
-  const findings = await part('Findings')
-  expect(findings.textContent).toContain('Reason: A fifth member follows next week')
-  expect(findings.textContent).toContain('4 etcd members')
-  expect(within(findings).getAllByRole('list', { name: 'Sources' }).length).toBeGreaterThan(0)
-
-  const objects = await part('Objects')
-  expect(within(objects).getByRole('list', { name: 'Objects by kind' }).textContent).toContain('Service 3')
-  const etcd = within(objects).getByText('StatefulSet shop-etcd (etcd-statefulset.yaml)').closest('details')
-  expect(etcd?.open).toBe(false)
-  expect(etcd?.textContent).toContain('replicas: 4')
-  expect(screen.getByRole('list', { name: 'Footprint' }).textContent).toContain('pods')
-
-  await user.click(screen.getByRole('button', { name: 'Copy values.yaml' }))
-  expect(await navigator.clipboard.readText()).toContain('replicas: 4')
-  expect(document.querySelector('input, select, textarea')).toBeNull()
-})
-
-test.each([
-  ['cut off', linkOf(shop).slice(0, -9)],
-  ['none', 'high-availability'],
-  ['empty', ''],
-])('explains why a link that is %s cannot be shown and leads to the wizard', async (_, fragment) => {
-  const { user } = await openPage({ at: `view=${fragment}` })
-  expect((await screen.findByRole('alert')).textContent).toMatch(/link|address/i)
-  expect(heading()).toBe('This link cannot be shown')
-  await user.click(screen.getByRole('link', { name: 'Open the wizard' }))
-  await waitFor(() => expect(heading()).toBe('Set up a virtual cluster'))
-})
-
-test('lists what has changed since an older link was created', async () => {
-  await openPage({ at: `view=${linkOf({ ...shop, chart: '0.12' })}` })
-  const differences = await part('Differences from the defaults')
-  expect(differences.textContent).toContain('4 values')
-  screen.getByText(/^The link is for chart 0\.12/)
-})
-
-test('explains why Helm rejects the reviewed values', async () => {
-  const rejected = apply(defaultConfig, { edits: [set('controlPlane.statefulSet.image', 3)] })
-  await openPage({ at: `view=${linkOf(rejected)}` })
-  const objects = await part('Objects')
-  expect(objects.textContent).toContain('Helm would reject these values')
-  expect(objects.textContent).toContain('controlPlane.statefulSet.image')
+test('an address of the former read-only view opens the summary, with the accepted findings', async () => {
+  await visitPage(`view=${linkOf(shop)}`)
+  await screen.findByText('A fifth member follows next week')
+  expect(heading()).toBe('Shared with you: shop')
 })
 
 test('"Not a secret" puts a value into the link, and can be taken back', async () => {

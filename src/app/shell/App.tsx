@@ -10,7 +10,7 @@ import { useClusters } from '../base/state/clusters.ts'
 import { useNarrow, outputLimits, useOutputSize } from '../base/state/output-view.ts'
 import { OutputPane } from './OutputPane.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
-import { useReview, useView } from '../base/routing/route.ts'
+import { useView } from '../base/routing/route.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { openSearch } from '../base/routing/setting-address.ts'
 import { isEditable, isSlash } from '../base/components/shortcut-keys.ts'
@@ -75,7 +75,6 @@ function useShortcuts(): void {
 const Clusters = lazyWithPreload(() => import('../clusters/Clusters.tsx'))
 const Findings = lazyWithPreload(() => import('../findings/Findings.tsx'))
 const Install = lazyWithPreload(() => import('../install/Install.tsx'))
-const ReviewView = lazyWithPreload(() => import('../share/review/ReviewView.tsx'))
 const SettingsView = lazyWithPreload(() => import('../settings/SettingsView.tsx'))
 const Changes = lazyWithPreload(() => import('../changes/Changes.tsx'))
 const RunbookPage = lazyWithPreload(() => import('../runbook/RunbookPage.tsx'))
@@ -131,12 +130,11 @@ function useLastStep(view: string): string {
   return last
 }
 
-/** The frame of every page: the top bar, and below it a task or the read-only view of a link. */
+/** The frame of every page: the top bar, and below it a task. */
 export function App({ onShown }: AppProps): React.JSX.Element {
-  const review = useReview()
   const view = useView(ids)
   const step = useLastStep(view)
-  const task = review === null ? (tasks[view] ?? 'configure') : null
+  const task = tasks[view] ?? 'configure'
   useLayoutEffect(() => onShown?.(), [onShown])
   useEffect(reportFirstPaint, [])
   return (
@@ -150,8 +148,10 @@ export function App({ onShown }: AppProps): React.JSX.Element {
         <Configure asked={view} step={step} />
       ) : (
         <main className={styles['form']} id="main" tabIndex={-1}>
-          <LazyPart key={review ?? task} fallback={busy}>
-            <Page>{review === null ? <TaskView view={view} /> : <ReviewView fragment={review} />}</Page>
+          <LazyPart key={task} fallback={busy}>
+            <Page>
+              <TaskView view={view} />
+            </Page>
           </LazyPart>
         </main>
       )}

@@ -4,6 +4,7 @@ import { VerdictLine } from '../../ui/Panel.tsx'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { openField, openInput } from '../base/routing/open-field.ts'
+import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { current } from '../base/state/store.ts'
 import { useInvalidInputs } from '../base/state/invalid-inputs.ts'
@@ -12,6 +13,7 @@ import styles from './StepFoot.module.css'
 import { useTitledSteps } from './Steps.tsx'
 
 const InstallFoot = lazyWithPreload(() => import('../install/InstallFoot.tsx'), null)
+const SharedFoot = lazyWithPreload(() => import('../share/summary/SharedFoot.tsx'), null)
 
 function resolve(): void {
   const [input] = useInvalidInputs.getState().toCorrect
@@ -63,15 +65,24 @@ function useNeighbours({
   return { back: steps[index - 1], next: view === 'install' ? undefined : (steps[index + 1] ?? last), last }
 }
 
-/** The blue button. Install has an action of its own. */
-const Onward = ({ next }: { readonly next: Neighbour | undefined }): React.JSX.Element =>
-  next ? (
+/** The blue button. Install, and a link beside a draft, have actions of their own. */
+function Onward({
+  view,
+  next,
+}: {
+  readonly view: string
+  readonly next: Neighbour | undefined
+}): React.JSX.Element {
+  const yours = useReceivedLink()?.yours
+  if (view === 'shared' && yours) return <SharedFoot yours={yours} />
+  return next ? (
     <ButtonLink href={`#${next.id}`} variant="primary">
       {messages.next(next.title)}
     </ButtonLink>
   ) : (
     <InstallFoot />
   )
+}
 
 /** Bottom bar of a step: the status, the way back and the way on. */
 export function StepFoot({ view, step }: FootProps): React.JSX.Element {
@@ -81,7 +92,7 @@ export function StepFoot({ view, step }: FootProps): React.JSX.Element {
       <Status />
       {view === 'start' && last && <ButtonLink href="#install">{messages.skipTo(last.title)}</ButtonLink>}
       {back && <ButtonLink href={`#${back.id}`}>{messages.back()}</ButtonLink>}
-      <Onward next={next} />
+      <Onward view={view} next={next} />
     </>
   )
 }
@@ -114,7 +125,7 @@ export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
           <VerdictLine tone={tone}>{short}</VerdictLine>
         </ButtonLink>
       ) : (
-        <Onward next={next} />
+        <Onward view={view} next={next} />
       )}
     </nav>
   )

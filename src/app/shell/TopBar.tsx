@@ -169,8 +169,7 @@ function share(event: React.MouseEvent<HTMLButtonElement>): void {
 export type Task = 'configure' | 'open' | 'troubleshoot'
 
 interface TopBarProps {
-  /** Null for the read-only view of a link. */
-  readonly task: Task | null
+  readonly task: Task
   /** The step that Configure returns to. */
   readonly step: string
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { type Severity, type Finding, type Fix, formatPath } from '../../../core/index.ts'
 import type { WayForward } from '../../../core/cluster/changes/index.ts'
-import { plural, t } from '../../../i18n/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { messages } from '../../../ui/messages.ts'
 import { Icon, type IconName } from '../../../ui/Icon.tsx'
@@ -142,15 +142,6 @@ export function countFindings(findings: readonly Finding[]): Counts {
   const counts = { error: 0, warning: 0, info: 0 }
   for (const { severity } of findings) counts[severity]++
   return counts
-}
-
-/** Counts errors and warnings in words: `1 error, 3 warnings`. */
-export function describeCounts({ error, warning }: Counts): string {
-  const parts = [
-    error > 0 && t`${error} error${plural(error)}`,
-    warning > 0 && t`${warning} warning${plural(warning)}`,
-  ].filter(Boolean)
-  return parts.length > 0 ? parts.join(', ') : t`No errors, no warnings`
 }
 
 /** Unique key of a finding: one rule may report several places. */

@@ -1,4 +1,4 @@
-/** Returns the link for the read-only view: `2.abc` from `#view=2.abc`, or null. The text may be anything. Some programs encode the `=`. */
+/** The link in an address of the former read-only view: `2.abc` from `#view=2.abc`, or null. The text may be anything. Some programs encode the `=`. */
 export const reviewFragment = (hash: string): string | null =>
   /^#view(?:=|%3D)(.*)$/is.exec(hash)?.[1] ?? null
 

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
 import type { DecodedLink } from '../../../core/index.ts'
 import { steps } from '../../../wizard/steps/index.ts'
-import { isLink, reviewFragment } from './link-fragment.ts'
+import { isLink } from './link-fragment.ts'
 import { addressKey, readInTab, storeInTab } from '../state/storage.ts'
 
 /** Views other than steps that have an address. */
@@ -87,14 +87,6 @@ export function onMove(listener: () => void): () => void {
 
 const isView = (view: string, known: readonly string[]): boolean =>
   known.includes(view) || otherViews.includes(view)
-
-/** The link to review, if the address has one; otherwise null. */
-export const useReview = (): string | null =>
-  useSyncExternalStore(
-    onMove,
-    () => reviewFragment(location.hash),
-    () => null,
-  )
 
 /** The current step or view. Falls back to the first step if the address has no valid one. */
 export function useView(known: readonly string[]): string {

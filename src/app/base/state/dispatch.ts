@@ -30,7 +30,7 @@ const loadOther = async (chart: string) => otherCharts.set(chart, await loadAnyC
 
 const rendered = new WeakMap<Config, ReturnType<Charts['manifestsOf']>>()
 
-const charts: Charts = {
+export const pageCharts: Charts = {
   catalogOf: (chart) => {
     const { catalog } = current()
     return (chart === catalog.minor ? null : otherCharts.get(chart)?.catalog) ?? catalog
@@ -47,7 +47,11 @@ const charts: Charts = {
 
 /** The config that an action would give. Without manifests, it is faster, but the size of a quota may differ. */
 export const tryAction = (action: Action, config = current().config, withManifests = true): Config =>
-  actionCode?.perform(config, action, withManifests ? charts : { ...charts, manifestsOf: () => [] }) ?? config
+  actionCode?.perform(
+    config,
+    action,
+    withManifests ? pageCharts : { ...pageCharts, manifestsOf: () => [] },
+  ) ?? config
 
 interface TurnOptions {
   /** Consecutive actions with the same key, such as typing in one field, form one undo step. */

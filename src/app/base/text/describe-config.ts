@@ -1,6 +1,5 @@
-import { isObject, type Cluster, type Json, type Config, equals } from '../../../core/index.ts'
-import { plural, t, translate } from '../../../i18n/index.ts'
-import { platforms } from '../../../wizard/form/conditions.ts'
+import { isObject, type Json, type Config, equals } from '../../../core/index.ts'
+import { plural, t } from '../../../i18n/index.ts'
 import { current } from '../state/store.ts'
 
 const leaves = (value: Json): number =>
@@ -19,17 +18,6 @@ export const describeConfig = ({ release, chart, overrides }: Config): string =>
 /** Base name for downloads: the release name without characters that file systems reject. */
 export const fileStem = ({ config }: { readonly config: Config } = current()): string =>
   config.release.name.replaceAll(/[^\w.-]+/g, '-') || 'vcluster'
-
-/** Describes the host cluster in one line: `EKS · 1.35 · 3 nodes / 3 zones`. */
-export function describeCluster({ platform, kubeVersion, nodes, zones }: Cluster): string {
-  const size = [
-    nodes !== null && t`${nodes} node${plural(nodes)}`,
-    zones !== null && t`${zones} zone${plural(zones)}`,
-  ].filter(Boolean)
-  const title = platforms.find(({ id }) => id === platform)?.title
-  const parts = [title && translate(title), kubeVersion, size.join(' / ')].filter(Boolean)
-  return parts.join(' · ') || t`not specified`
-}
 
 /** Earlier answers count only if they have values to bring back. A config is plain JSON, which its interface does not express. */
 const contentOf = (config: Config): Json =>

@@ -1,19 +1,23 @@
-import { useMemo, useState } from 'react'
-import { commentsIn, formatPath, type View } from '../../../core/index.ts'
-import { Button } from '../../../ui/Button.tsx'
-import { PartsRow, PartsTable } from '../../../ui/DataTable.tsx'
+import { Suspense, useMemo } from 'react'
+import { rowsOf } from '../../../core/cluster/changes/index.ts'
+import { redact } from '../../../core/cluster/secrets/index.ts'
+import { commentsIn, type Config, formatPath, get, type View } from '../../../core/index.ts'
 import { VerdictLine } from '../../../ui/Panel.tsx'
-import { PathCode } from '../../../ui/Text.tsx'
+import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
+import { releaseNames } from '../../../wizard/summary/facts.ts'
 import { FindingCard, findingKey } from '../../base/components/FindingCard.tsx'
-import { openField } from '../../base/routing/open-field.ts'
+import { busy } from '../../base/loading/first-paint.tsx'
+import { type ReceivedLink, untouchedLink, useReceivedLink } from '../../base/routing/received-link.ts'
+import { useNarrow } from '../../base/state/output-view.ts'
 import { listedFindings } from '../../base/state/readiness.ts'
-import { untouchedLink, useReceivedLink } from '../../base/routing/received-link.ts'
+import { useDeferredSelector, useWizard, type WizardState } from '../../base/state/store.ts'
 import { settingName } from '../../base/text/setting-name.ts'
 import { useStepTitle } from '../../base/text/step-title.ts'
-import { useDeferredSelector, useWizard } from '../../base/state/store.ts'
-import { messages as shareMessages } from '../messages.ts'
-import { type Comparison, compareReceived, type ChangedSetting, describeShared } from './compare-received.ts'
+import { type Ends, runningConfig, usePair } from '../../compare/sides.ts'
+import { comparePair, SummaryChanges } from '../../compare/SummaryChanges.tsx'
+import { CurrentSummary } from '../../summary/Summary.tsx'
 import { messages } from './messages.ts'
+import { KeepMine } from './SharedFoot.tsx'
 import styles from './SharedSummary.module.css'
 
 /** The note and the sender's own comments: text from a stranger, which is never interpreted. */
@@ -24,7 +28,7 @@ function Notes({ note }: { readonly note: string }): React.JSX.Element | null {
   return (
     <div className={styles['notes']}>
       {note !== '' && (
-        <section aria-label={shareMessages.fromSender()}>
+        <section aria-label={messages.fromSender()}>
           <p dir="auto">{note}</p>
         </section>
       )}
@@ -47,52 +51,8 @@ function Notes({ note }: { readonly note: string }): React.JSX.Element | null {
   )
 }
 
-/** More than this is shown on demand. */
-const few = 8
-/** A link may contain thousands of comments and settings. The values file has the rest. */
+/** A link may contain thousands of comments and findings. The values file and Findings have the rest. */
 const maxRows = 100
-
-function Differences({ against, differences, isUnknown }: Comparison): React.JSX.Element | null {
-  const [isWhole, setWhole] = useState(false)
-  const count = differences.length
-  if (count === 0) return isUnknown ? null : <p>{messages.same[against]()}</p>
-  const columns = [
-    { id: 'before', title: messages.before[against]() },
-    { id: 'after', title: messages.proposed() },
-    ...(against === 'running' && !isUnknown ? [{ id: 'effect', title: messages.effect() }] : []),
-  ]
-  return (
-    <div className={styles['differences']}>
-      <PartsTable caption={messages.changes()} part={messages.setting()} columns={columns}>
-        {differences.slice(0, isWhole ? maxRows : few).map(({ path, before, after, effect }) => (
-          <PartsRow
-            key={path?.join('\n') ?? ''}
-            id={path?.join('.') ?? ''}
-            columns={columns}
-            title={<Setting path={path} />}
-            cells={{ before, after: <b>{after}</b>, effect: <small>{effect}</small> }}
-          />
-        ))}
-      </PartsTable>
-      {!isWhole && count > few && (
-        <Button variant="link" onClick={() => setWhole(true)}>
-          {count > maxRows ? messages.first(maxRows) : messages.all(count)}
-        </Button>
-      )}
-    </div>
-  )
-}
-
-/** Name of a setting, linked to its field. */
-function Setting({ path }: Pick<ChangedSetting, 'path'>): React.JSX.Element {
-  if (!path) return <>{messages.itself()}</>
-  const [name, whole] = [settingName(path), formatPath(path)]
-  return (
-    <Button variant="link" title={whole} onClick={() => openField(path)}>
-      {name === whole ? <PathCode path={whole} /> : name}
-    </Button>
-  )
-}
 
 /** Errors and warnings, with their fixes. */
 const Problems = ({ view }: { readonly view: View }): React.ReactNode =>
@@ -101,39 +61,110 @@ const Problems = ({ view }: { readonly view: View }): React.ReactNode =>
     .slice(0, maxRows)
     .map((finding) => <FindingCard key={findingKey(finding)} finding={finding} />)
 
-/** First view of a link: what it is, what the sender says about it, what is wrong with it, and what it changes. */
+/** The worst effect on the running cluster. */
+function WorstEffect({ view: { changes } }: { readonly view: View }): React.JSX.Element | null {
+  const [worst] = changes ? rowsOf(changes.from, changes.to, changes.effects) : []
+  const isHarmful = worst?.group === 'take-back' || worst?.group === 'refused'
+  if (!changes || !worst || (changes.isUnknown && !isHarmful)) return null
+  return (
+    <p>
+      <VerdictLine tone={isHarmful ? 'error' : 'plain'}>
+        {worst.explanation || changes.headline().title}
+      </VerdictLine>{' '}
+      <a href="#start">{messages.showEffects()}</a>
+    </p>
+  )
+}
+
+/** What taking the link does to the user's secrets; null if they have none. */
+function secretsText(config: Config, yours: Config): string | null {
+  const { overrides } = withOwnSecrets(config, yours)
+  const paths = redact(yours.overrides, yours.notSecret).omitted.map(({ path }) => path)
+  const lost = paths.filter((path) => get(overrides, path) !== get(yours.overrides, path))
+  if (lost.length > 0) return messages.secretsGo(lost.map(formatPath).join(', '))
+  return paths.length > 0 ? messages.secretsStay() : null
+}
+
+/** A link is compared with what runs, or else with the user's draft. */
+function endsFor({ yours }: ReceivedLink, config: Config): Ends | null {
+  const { previous } = config.cluster
+  const to = { title: messages.link(), config }
+  if (previous)
+    return {
+      against: 'previous',
+      from: { title: messages.running(), config: runningConfig(config, previous) },
+      to,
+    }
+  return (
+    yours && {
+      against: 'yours',
+      from: { title: messages.yours(), config: yours },
+      to: { ...to, config: withOwnSecrets(config, yours) },
+    }
+  )
+}
+
+interface ComparisonProps {
+  readonly ends: Ends
+  readonly state: WizardState
+  /** An address left out values, so there may be more differences. */
+  readonly isIncomplete: boolean
+}
+
+function Comparison({ ends, state, isIncomplete }: ComparisonProps): React.JSX.Element {
+  const loaded = usePair(ends, state)
+  const compared = useMemo(() => (loaded.ok ? comparePair(loaded.pair) : null), [loaded])
+  const isDraft = ends.against === 'yours'
+  if (compared && compared.changes.length > 0)
+    return (
+      <>
+        {isDraft && <h2>{messages.changes(compared.changes.length)}</h2>}
+        <SummaryChanges {...compared} />
+      </>
+    )
+  return (
+    <>
+      {compared && !isIncomplete && <p>{isDraft ? messages.sameAsYours() : messages.sameAsRunning()}</p>}
+      <CurrentSummary />
+    </>
+  )
+}
+
+/** First view of a link: what the sender says about it, what it is or changes, and what is wrong with it. */
 export default function SharedSummary(): React.JSX.Element | null {
   const link = useReceivedLink()
   const state = useDeferredSelector((all) => all)
-  const comparison = useMemo(() => link && compareReceived(link, state), [link, state])
-  const { name } = state.config.release
-  const title = link?.isIncomplete ? messages.fromAddress(name) : messages.shared(name)
+  const { config, view, ready } = state
+  const ends = useMemo(() => link && endsFor(link, config), [link, config])
+  const title = (link?.isIncomplete ? messages.fromAddress : messages.shared)(releaseNames(config).join(', '))
   const heading = useStepTitle('shared', title)
+  const isPhone = useNarrow(true)
   if (!link) return null
-  const { note, notice } = link
+  const { note, notice, yours, isIncomplete } = link
+  const secrets = yours && secretsText(config, yours)
+  // The notice would ask for the secrets that the user already has.
+  const isSettled =
+    secrets !== null && notice?.tone === 'info' && !isIncomplete && yours?.chart === config.chart
   return (
     <div className={styles['page']}>
       <h1 ref={heading} tabIndex={-1}>
         {title}
       </h1>
-      <p className={styles['lead']}>{describeShared(state)}</p>
-      {comparison?.worst && (
-        <p className={styles['worst']}>
-          <VerdictLine tone={comparison.worst.tone}>{comparison.worst.text}</VerdictLine>
-        </p>
-      )}
-      {notice && (
-        <p className={styles['worst']}>
+      {secrets && <p className={styles['aside']}>{secrets}</p>}
+      {notice && !isSettled && (
+        <p>
           <VerdictLine tone="warning">{notice.text}</VerdictLine>{' '}
-          {link.isIncomplete && link.yours && <a href="#open">{messages.showDrafts()}</a>}
+          {isIncomplete && yours && <a href="#open">{messages.showDrafts()}</a>}
         </p>
       )}
+      <WorstEffect view={view} />
       <Notes note={note} />
-      <Problems view={state.view} />
-      {comparison ? <Differences {...comparison} /> : <p aria-busy="true">{messages.loading()}</p>}
-      <p className={styles['yours']}>
-        {untouchedLink(state.config) ? messages.editable() : messages.yourCopy()}
-      </p>
+      <Suspense fallback={busy}>
+        {!ready ? busy : ends ? <Comparison {...{ ends, state, isIncomplete }} /> : <CurrentSummary />}
+      </Suspense>
+      <Problems view={view} />
+      <p className={styles['aside']}>{untouchedLink(config) ? messages.editable() : messages.yourCopy()}</p>
+      {isPhone && yours && <KeepMine yours={yours} />}
     </div>
   )
 }

@@ -62,13 +62,9 @@ test('a link of a running cluster opens on the worst change and what it does', a
   saveDraft('another-tab', shop(set(replicas, 2)))
   await visitPage(linkOf(config, {}, { note: 'Frees 1 CPU over Christmas' }))
   await hasHeading(title)
-  screen.getByText(/^With these settings, a node failure stops the API for \d+ to \d+ minutes\.$/)
+  await screen.findByText(/^Only one replica remains/)
   screen.getByText('Frees 1 CPU over Christmas')
-  expect(await rows()).toEqual([
-    'SettingRunning now Proposed Effect',
-    'Control-plane replicasRunning now 3Proposed 1Effect Only one replica remains. If its node fails, no other one takes over.',
-    'Send usage dataRunning now onProposed offEffect one restart',
-  ])
+  expect(await rows()).toContainEqual(expect.stringMatching(/^High availability.*plane × 3.*plane × 1/))
 })
 
 test('a link says what it is, and shows its warnings', async () => {
@@ -77,23 +73,31 @@ test('a link says what it is, and shows its warnings', async () => {
   const config = apply(current().config, { cluster: { platform: 'gke' }, edits: [lb] })
   await visitPage(linkOf(config))
   await hasHeading('Shared with you: my-vcluster')
-  await screen.findByText('Highly available on GKE, load balancer')
+  expect((await screen.findByRole('region', { name: 'Operation' })).textContent).toContain('Load balancer')
   within(screen.getByRole('main')).getByText(/exposes the API to everyone/)
-  await visitPage(linkOf(apply(config, { edits: [set(replicas, 1)] })))
-  expect(await screen.findByText('One replica on GKE, load balancer')).toBeTruthy()
 })
 
-test('without a running cluster, a link is compared with the own draft, else with the starting point', async () => {
-  const link = linkOf(shop(set(replicas, 3), set('telemetry.enabled', false)))
-  await visitPage(link)
-  await hasHeading(title)
-  expect((await rows())[0]).toBe('SettingDefault Proposed')
-  saveDraft('another-tab', shop(set(replicas, 2), set('telemetry.enabled', false)))
-  await visitPage(link)
-  await hasHeading(title)
-  expect(await rows()).toEqual(['SettingYour draft Proposed', 'Control-plane replicasYour draft 2Proposed 3'])
-  await visitPage(linkOf(shop(set(replicas, 2), set('telemetry.enabled', false))))
-  await screen.findByText('It is the same as your draft.')
+test('Install has the summary, which can be copied and leads to the controls', async () => {
+  const { user } = await visitPage('install')
+  await user.click(await screen.findByRole('button', { name: /^Summary/ }))
+  await user.click(screen.getByRole('button', { name: 'Copy as Markdown' }))
+  expect(await navigator.clipboard.readText()).toContain('- **Backing store:** Deployed etcd')
+  await user.click(screen.getByRole('button', { name: 'Change: Scheduled backups' }))
+  await hasHeading('Persistence')
+})
+
+test.each([
+  ['Use this version', 'flux'],
+  ['Keep mine', 'argo-cd'],
+])('a returned link lists only its changes, and "%s" keeps the password', async (name, tool) => {
+  const page = await visitPage()
+  const edits = [set('controlPlane.backingStore.database.external.dataSource', 'mysql://u:hunter2@db/d')]
+  act(() => dispatchEdit({ edits, cluster: { tool: 'argo-cd' } }))
+  paste(linkOf(apply(page.config(), { cluster: { tool: 'flux' } })))
+  expect((await rows()).slice(1)).toEqual(['Install withYour draft Argo CD This link Flux'])
+  await page.user.click((await screen.findAllByRole('button', { name }))[0])
+  await waitFor(() => expect(page.values()).toContain('hunter2'))
+  expect(page.config().cluster.tool).toBe(tool)
 })
 
 test("the reader's first edit makes a copy, and their own work stays in the drafts", async () => {
@@ -129,7 +133,7 @@ test('a link opens at its step and tab, unless a note comes first; unknown ones 
   await visitPage(linkOf(shop(set(replicas, 3)), place, { note: 'Look' }))
   await hasHeading(title)
   await visitPage(linkOf(shop(), { step: 'no-such-step', tab: 'constructor' }))
-  await screen.findByText('It is the unchanged starting point.')
+  await screen.findByRole('region', { name: 'Control plane' })
   screen.getByRole('tab', { name: 'values.yaml', selected: true })
 })
 

@@ -1,7 +1,7 @@
 import { expect, it, test } from 'vitest'
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { compareManifests, summarise } from './compare-manifests.ts'
+import { compareManifests, countObjectChanges } from './compare-manifests.ts'
 import { renderedState as stateOfConfig } from './state.fixture.ts'
 
 const manifest = (
@@ -38,9 +38,9 @@ test('ignores the API version and a missing namespace', () => {
 })
 
 test('ignores documents without an object', () => {
-  expect(summarise(compareManifests([{ source: 'a', object: null }], [{ source: 'b', object: null }]))).toBe(
-    'no object changes',
-  )
+  expect(
+    countObjectChanges(compareManifests([{ source: 'a', object: null }], [{ source: 'b', object: null }])),
+  ).toBe('no object changes')
 })
 
 const pod = (...containers: JsonObject[]): JsonObject => ({ spec: { template: { spec: { containers } } } })
@@ -105,14 +105,14 @@ test('a Deployment replaces a StatefulSet', () => {
   expect(changes.changed.map(({ before, after, replaced }) => [before.kind, after.kind, replaced])).toEqual([
     ['StatefulSet', 'Deployment', 'kind'],
   ])
-  expect(summarise(changes)).toBe('1 object added, 1 changed, 1 of them replaced')
+  expect(countObjectChanges(changes)).toBe('1 object added, 1 changed, 1 of them replaced')
 })
 
 test('a renamed object counts as replaced only if it is the only one of its template', () => {
   const one = compareManifests([manifest('Role', 'old')], [manifest('Role', 'new')])
   expect(one.changed.map(({ replaced }) => replaced)).toEqual(['name'])
   const two = compareManifests([manifest('Role', 'old')], [manifest('Role', 'b'), manifest('Role', 'c')])
-  expect(summarise(two)).toBe('2 objects added, 1 removed')
+  expect(countObjectChanges(two)).toBe('2 objects added, 1 removed')
 })
 
 test('compares unknown kinds and hostile names', () => {

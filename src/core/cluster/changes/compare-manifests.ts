@@ -321,7 +321,7 @@ const rejectedOf = (
 ): readonly RejectedChange[] => (changes.length > 0 ? rejectedChanges(kind, before, after, changes) : [])
 
 /** A summary such as `2 objects added, 1 removed, 3 changed, 1 of them replaced`. */
-export function summarise({ added, removed, changed }: ManifestChanges): string {
+export function countObjectChanges({ added, removed, changed }: ManifestChanges): string {
   const replaced = changed.filter((change) => change.replaced !== null).length
   const counts = { added: added.length, removed: removed.length, changed: changed.length }
   const parts = verbs

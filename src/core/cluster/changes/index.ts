@@ -5,7 +5,7 @@ export {
   type ObjectRef,
   type RejectedChange,
   type Replacement,
-  summarise,
+  countObjectChanges,
   compareValues,
   type ValueChange,
 } from './compare-manifests.ts'

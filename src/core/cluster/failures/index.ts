@@ -9,7 +9,6 @@ export { drainAllNodes } from './moves.ts'
 export { type FailureRow, failureTable, isSameFailure } from './failure-table.ts'
 export { installationOf, type PlannedInstallation } from './installation.ts'
 export { answersWithout, machineFailures, machinesVerdict, machineTitle, toDoWithout } from './machines.ts'
-export { nodeOutage } from './node-outage.ts'
 export { ruleAgainst, unruled } from './rule-against.ts'
 export { verdictOf } from './verdict.ts'
 export {

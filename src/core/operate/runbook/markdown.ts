@@ -16,7 +16,7 @@ export const markdownText = (text: string): string =>
     .replace(/^(\d+)(?=[.)](?: |$))/, '$1\\')
 
 /** A block of code, whatever it contains. */
-function fenced(text: string, language: string): string {
+export function fencedCode(text: string, language: string): string {
   const longest = Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length))
   const fence = '`'.repeat(Math.max(3, longest + 1))
   return `${fence}${language}\n${text}\n${fence}`
@@ -26,7 +26,7 @@ function fenced(text: string, language: string): string {
 export const tableRow = (cells: readonly string[]): string => `| ${cells.map(markdownText).join(' | ')} |`
 
 function commandMarkdown({ text, note }: PastedBlock): string {
-  const code = fenced(text, 'sh')
+  const code = fencedCode(text, 'sh')
   return note === undefined ? code : `${code}\n\n${markdownText(note)}`
 }
 

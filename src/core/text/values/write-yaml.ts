@@ -34,7 +34,7 @@ export const sourceLine = (source: string): string =>
  * The YAML of one object, with the chart's key order and without document marker. Strings that look like YAML 1.1 words or numbers are
  * quoted, so that Kubernetes reads strings. Empty for a document with only comments.
  */
-export const manifestYaml = ({ object }: Manifest): string => (object === null ? '' : dumpYaml(object))
+const manifestYaml = ({ object }: Manifest): string => (object === null ? '' : dumpYaml(object))
 
 /** All objects as printed by `helm template`, each after a document marker and the name of its template. */
 export const manifestsYaml = (manifests: readonly Manifest[]): string =>

@@ -14,20 +14,24 @@ function distance(config: Config, choice: StartChoice): { readonly differ: numbe
   }
 }
 
+/** The starting point and options from which the fewest settings differ. */
+export function nearestStart(config: Config, presets = allPresets): StartChoice {
+  const nearest = (choices: readonly StartChoice[]): StartChoice => {
+    const all = choices.map((choice) => ({ choice, differ: distance(config, choice).differ }))
+    return all.toSorted((a, b) => a.differ - b.differ)[0]?.choice ?? config.start
+  }
+  return presetOptions.reduce<StartChoice>(
+    (best, { id }) => nearest([best, { ...best, presetOptions: [...best.presetOptions, id] }]),
+    nearest(presets.map(({ id }) => ({ presetId: id, presetOptions: [] }))),
+  )
+}
+
 /** The nearest starting point, if at least half of its settings match, or the first line of the file names it. */
 function guessStart(config: Config): StartChoice | null {
   const heading = config.text.split(/\r?\n/, 5).find(isHeading)
   const name = heading?.slice('# '.length).split(/,| on | in /)[0]
   const named = allPresets.filter(({ title }) => title === name)
-  const presets = named.length > 0 ? named : allPresets
-  const nearest = (choices: readonly StartChoice[]): StartChoice => {
-    const all = choices.map((choice) => ({ choice, differ: distance(config, choice).differ }))
-    return all.toSorted((a, b) => a.differ - b.differ)[0]?.choice ?? config.start
-  }
-  const choice = presetOptions.reduce<StartChoice>(
-    (best, { id }) => nearest([best, { ...best, presetOptions: [...best.presetOptions, id] }]),
-    nearest(presets.map(({ id }) => ({ presetId: id, presetOptions: [] }))),
-  )
+  const choice = nearestStart(config, named.length > 0 ? named : allPresets)
   const { differ, of } = distance(config, choice)
   return named.length > 0 || differ * 2 <= of ? choice : null
 }

@@ -1,0 +1,42 @@
+import type { Config } from '../../../core/index.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
+import { reportLoadFailure } from '../../base/loading/load-failure.ts'
+import { setReceivedLink } from '../../base/routing/received-link.ts'
+import { go } from '../../base/routing/route.ts'
+import { start } from '../../base/state/dispatch.ts'
+import { useNarrow } from '../../base/state/output-view.ts'
+import { current, startEngine } from '../../base/state/store.ts'
+import { messages } from './messages.ts'
+
+/** Ends the review. The config becomes the user's work, and Undo returns to that of the link. */
+function continueWith(chosen: Config, step: string): void {
+  const { config, past } = current()
+  // A copy, because the config of a link is never saved as a draft.
+  start({ ...chosen }, { past: [...past, config], future: [] })
+    .then(() => {
+      go(step)
+      setReceivedLink(null)
+      return startEngine()
+    })
+    .catch(reportLoadFailure)
+}
+
+export const KeepMine = ({ yours }: { readonly yours: Config }): React.JSX.Element => (
+  <Button onClick={() => continueWith(yours, 'start')}>{messages.keepMine()}</Button>
+)
+
+/** The choice between a link and the user's draft. The bar of a phone has room for only one button. */
+export default function SharedFoot({ yours }: { readonly yours: Config }): React.JSX.Element {
+  return (
+    <>
+      {!useNarrow(true) && <KeepMine yours={yours} />}
+      <Button
+        variant="primary"
+        onClick={() => continueWith(withOwnSecrets(current().config, yours), 'install')}
+      >
+        {messages.take()}
+      </Button>
+    </>
+  )
+}

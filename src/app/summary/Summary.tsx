@@ -1,0 +1,133 @@
+import { useMemo, useState } from 'react'
+import { Button } from '../../ui/Button.tsx'
+import { CopyButton } from '../../ui/CopyButton.tsx'
+import { Fold, Group } from '../../ui/Group.tsx'
+import { Panel } from '../../ui/Panel.tsx'
+import { summaryOf } from '../../wizard/steps/summaries.ts'
+import { summaryMarkdown } from '../../wizard/summary/markdown.ts'
+import type { SummaryRow } from '../../wizard/summary/row.ts'
+import { type ConfigSummary, summarise, summarySections } from '../../wizard/summary/summarise.ts'
+import { openField, openRow } from '../base/routing/open-field.ts'
+import { pageCharts } from '../base/state/dispatch.ts'
+import { openDialog } from '../base/state/open-dialog.ts'
+import { useDeferredSelector, useWizard } from '../base/state/store.ts'
+import { go } from '../base/routing/route.ts'
+import { allQuestions, anchorOf } from '../../wizard/steps/pages.ts'
+import { messages } from './messages.ts'
+import styles from './Summary.module.css'
+import { totalFigures } from './totals.ts'
+
+export function openControl({ id, step, path }: SummaryRow): void {
+  const place = allQuestions.find(({ entries }) => entries.some((entry) => anchorOf(entry) === id))
+  if (place) openRow(step, id, place.id)
+  else if (path) openField(path)
+  else if (step === 'host') openDialog({ name: 'host' })
+  else go(step)
+}
+
+/** A fold that is closed at first. */
+export function ClosedFold(
+  props: Omit<React.ComponentProps<typeof Fold>, 'open' | 'onToggle'>,
+): React.JSX.Element {
+  const [isOpen, setOpen] = useState(false)
+  return <Fold {...props} open={isOpen} onToggle={() => setOpen(!isOpen)} />
+}
+
+/** Longer values are collapsed. */
+const maxLines = 6
+
+export function RowWords({ row: { words, note, isCode } }: { readonly row: SummaryRow }): React.JSX.Element {
+  const lines = words.split('\n').length
+  const text = isCode ? <pre>{words}</pre> : <bdi>{words}</bdi>
+  return (
+    <div className={styles['words']}>
+      {lines > maxLines ? (
+        <details>
+          <summary>{messages.lines(lines)}</summary>
+          {text}
+        </details>
+      ) : (
+        text
+      )}{' '}
+      {note && <small>{note}</small>}
+    </div>
+  )
+}
+
+export const SummaryRows = ({ rows }: { readonly rows: readonly SummaryRow[] }): React.ReactNode =>
+  rows.length > 0 && (
+    <dl>
+      {rows.map((row) => (
+        <div key={row.id} className={styles['row']}>
+          <dt>{row.title}</dt>
+          <dd>
+            <RowWords row={row} />
+            <Button
+              variant="link"
+              aria-label={messages.changeRow(row.title)}
+              onClick={() => openControl(row)}
+            >
+              {messages.change()}
+            </Button>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  )
+
+export const CopySummary = (props: {
+  readonly summary: ConfigSummary
+  readonly remarks?: readonly string[]
+}): React.JSX.Element => (
+  <CopyButton text={() => summaryMarkdown(props.summary, props.remarks)} label={messages.copy()} />
+)
+
+/** What was decided in the configuration on the page. */
+export function CurrentSummary(): React.JSX.Element {
+  const { config, view } = useDeferredSelector((state) => state)
+  const summary = useMemo(() => summarise(config, pageCharts), [config])
+  const figures = totalFigures(view, summary.count)
+  const remarks = [
+    ...(figures.length > 0 ? [messages.together(figures.join(' · '))] : []),
+    ...(view.unlicensed.length > 0 ? [messages.needsPlatform()] : []),
+  ]
+  return (
+    <div className={styles['summary']}>
+      {summarySections(summary).map(({ title, rows }) => {
+        const outside = rows.filter(({ step }) => step === 'settings')
+        return (
+          <Group key={title} title={title}>
+            <Panel>
+              <SummaryRows rows={rows.filter(({ step }) => step !== 'settings')} />
+              {outside.length > 0 && (
+                <ClosedFold
+                  title={messages.outside(outside.length)}
+                  value={[...new Set(outside.map(({ path }) => path?.[0]))].join(', ')}
+                >
+                  <SummaryRows rows={outside} />
+                </ClosedFold>
+              )}
+            </Panel>
+          </Group>
+        )
+      })}
+      <p className={styles['remarks']}>
+        {remarks.join(' · ')} <CopySummary summary={summary} remarks={remarks} />
+      </p>
+    </div>
+  )
+}
+
+/** The summary as a fold of Install. It is only computed while it is open. */
+export function SummaryFold(): React.JSX.Element {
+  const brief = useWizard(({ config, view }) =>
+    ['start', 'backing-store'].map((step) => summaryOf(step, view, config)).join(' · '),
+  )
+  return (
+    <ClosedFold title={messages.summary()} value={brief}>
+      <div className={styles['inset']}>
+        <CurrentSummary />
+      </div>
+    </ClosedFold>
+  )
+}

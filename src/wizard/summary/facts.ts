@@ -1,0 +1,73 @@
+import {
+  type Cluster,
+  type Config,
+  deploymentModeOf,
+  fleetOf,
+  installerOf,
+  toolNames,
+} from '../../core/index.ts'
+import { plural, t, translate } from '../../i18n/index.ts'
+import { intents, licences, platforms } from '../form/conditions.ts'
+import { allPresets, presetOptions } from '../steps/start/presets.ts'
+import type { SummaryRow } from './row.ts'
+
+/** The names of the virtual clusters that get the values. */
+export function releaseNames({ cluster, release }: Config): readonly string[] {
+  const fleet = fleetOf(cluster)
+  return fleet?.kind === 'several' && fleet.names.length > 0 ? fleet.names : [release.name]
+}
+
+const titlesIn = (
+  options: readonly { readonly id: string; readonly title: string }[],
+  ...ids: readonly (string | null)[]
+): string =>
+  options
+    .filter(({ id }) => ids.includes(id))
+    .map(({ title }) => translate(title))
+    .join(', ')
+
+const hostWords = ({ platform, kubeVersion, nodes, zones }: Cluster): string =>
+  [
+    titlesIn(platforms, platform),
+    kubeVersion,
+    nodes !== null && t`${nodes} node${plural(nodes)}`,
+    zones !== null && t`${zones} zone${plural(zones)}`,
+  ]
+    .filter(Boolean)
+    .join(', ')
+
+function namesRow(config: Config): SummaryRow {
+  const { name, namespace } = config.release
+  const fleet = fleetOf(config.cluster)
+  if (!fleet)
+    return { id: 'names', step: 'start', title: t`Name`, words: t`${name} in the namespace ${namespace}` }
+  const words = fleet.kind === 'several' ? fleet.names.join(', ') : t`One for each pull request`
+  return { id: 'names', step: 'install', title: t`Names`, words, note: fleet.repository }
+}
+
+/** What was decided outside the values. */
+export function factRows(config: Config): readonly SummaryRow[] {
+  const { cluster, start, mutes } = config
+  const origin = titlesIn([...allPresets, ...presetOptions], start.presetId, ...start.presetOptions)
+  const purpose = cluster.confirmed?.includes('purpose') ? cluster.intent : null
+  return [
+    namesRow(config),
+    {
+      id: 'host',
+      step: 'host',
+      title: t`Host cluster`,
+      words: hostWords(deploymentModeOf(config) ? { ...cluster, platform: null } : cluster),
+    },
+    { id: 'licence', step: 'host', title: t`Licence`, words: titlesIn(licences, cluster.licence) },
+    { id: 'tool', step: 'install', title: t`Install with`, words: toolNames[installerOf(config).tool] },
+    { id: 'origin', step: 'start', title: t`Closest starting point`, words: origin },
+    { id: 'purpose', step: 'findings', title: t`Purpose`, words: titlesIn(intents, purpose) },
+    ...Object.entries(mutes).map(([rule, note]) => ({
+      id: `mute/${rule}`,
+      step: 'findings',
+      title: t`Accepted finding`,
+      words: rule,
+      note,
+    })),
+  ].filter(({ words }) => words !== '')
+}

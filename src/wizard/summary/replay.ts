@@ -1,0 +1,98 @@
+import { type Config, equals } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { type Charts, inputOf, withEdits } from '../actions/choice.ts'
+import { followNeeds } from '../actions/consequences.ts'
+import { editAt, valueAt } from '../form/conditions.ts'
+import type { ChoiceInput } from '../form/step.ts'
+import { questions } from '../questions/index.ts'
+import { anchorOf, pages, questionsOf } from '../steps/pages.ts'
+import { writeStartingPoint } from '../steps/start/write.ts'
+import { figureEdits } from './figures.ts'
+import type { SummaryRow } from './row.ts'
+import { valueWords, withComponent } from './settings.ts'
+
+/** Something that the user has said, and the changes that say it again. A change returns the same config if it has nothing to do. */
+interface Statement {
+  readonly row: SummaryRow
+  readonly changes: readonly ((input: ChoiceInput) => Config)[]
+}
+
+function answersIn(actual: ChoiceInput, charts: Charts): readonly Statement[] {
+  // The replay begins with the starting point.
+  const asked = questions.filter((question) => question.id !== 'preset' && question.isAsked(actual))
+  return asked.map(({ id, step, title, paths, read, write, describe, texts = [] }) => {
+    const answer = read(actual)
+    const typed = texts.filter(({ when }) => when?.(actual.config, actual.view) !== false)
+    return {
+      row: {
+        id,
+        step,
+        title: withComponent(translate(title), paths.length === 1 ? paths.join().split('.') : []),
+        words: describe(actual),
+      },
+      changes: [
+        (input) => (answer === null || read(input) === answer ? input.config : write(input, answer, charts)),
+        ...(id === 'failures' ? [(input: ChoiceInput) => withEdits(input, figureEdits(actual))] : []),
+        ...typed.map((entry) => (input: ChoiceInput) => {
+          const text = entry.read(actual)
+          return text === null || entry.read(input) === text
+            ? input.config
+            : withEdits(input, entry.write(input, text))
+        }),
+      ],
+    }
+  })
+}
+
+const fields = pages.flatMap(({ id: step, groups }) =>
+  groups
+    .flatMap((group) => [...questionsOf(group)])
+    .flatMap(({ entries, when }) =>
+      entries.flatMap((entry) => ('path' in entry ? { step, entry, when: [...when, entry.when] } : [])),
+    ),
+)
+
+/** The fields for a part of a value, such as one flag, or the schedule in the backup job. */
+const partsIn = ({ config, view }: ChoiceInput): readonly Statement[] =>
+  fields.flatMap(({ step, entry, when }) => {
+    const { lens, path, title } = entry
+    const part = lens?.read(valueAt(config.overrides, path))
+    if (!lens || part === undefined || when.some((holds) => holds?.(config, view) === false)) return []
+    const change = (input: ChoiceInput): Config => {
+      const whole = valueAt(input.config.overrides, path)
+      return equals(lens.read(whole), part)
+        ? input.config
+        : withEdits(input, [editAt(path, lens.write(whole, part))])
+    }
+    const row = {
+      id: anchorOf(entry),
+      step,
+      title: withComponent(translate(title), path.split('.')),
+      words: valueWords(part),
+      isCode: true,
+    }
+    return { row, changes: [change] }
+  })
+
+/**
+ * Reads the answers of a config, and gives them again on its starting point. The result has only what the rows say, so whatever differs
+ * from it is something that they do not explain.
+ */
+export function replayAnswers(
+  actual: ChoiceInput,
+  charts: Charts,
+): { readonly result: ChoiceInput; readonly rows: readonly SummaryRow[] } {
+  const { config } = actual
+  const { text, values } = writeStartingPoint(config.start, config)
+  let result = inputOf({ ...config, overrides: values, text, start: { ...config.start, text } }, charts)
+  const rows: SummaryRow[] = []
+  for (const { row, changes } of [...answersIn(actual, charts), ...partsIn(actual)]) {
+    const before = result
+    for (const change of changes) {
+      const next = followNeeds(result.config, change(result), charts)
+      if (next !== result.config) result = inputOf(next, charts)
+    }
+    rows.push({ ...row, isImplied: result === before })
+  }
+  return { result, rows }
+}

@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest'
+import { apply, type Config, diff, type Json, noStart, toEdit } from '../../core/index.ts'
+import { charts, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
+import { valueAt } from '../form/conditions.ts'
+import { changedSecrets, compareSummaries } from './differences.ts'
+import { summaryMarkdown } from './markdown.ts'
+import { summarise } from './summarise.ts'
+
+const manifests = 'experimental.deploy.host.manifestsTemplate'
+const dataSource = 'controlPlane.backingStore.database.external.dataSource'
+const backedUp = clicked(firstVisit(), 'platform: eks', 'etcd-backups: s3', 'alerts: on')
+const template = valueAt(backedUp.overrides, manifests) as string
+
+const summaryOf = (config: Config) => summarise(config, charts)
+const textOf = (config: Config): string => summaryMarkdown(summaryOf(config))
+const changes = (from: Config, to: Config): readonly string[] =>
+  compareSummaries(summaryOf(from), summaryOf(to)).map(
+    ({ before, after }) => `${after.title}: ${before.words} > ${after.words}`,
+  )
+
+test('says what was decided, also to a reader who has only the values', () => {
+  const hourly = typed(backedUp, manifests, template.replace('0 3 * * *', '0 * * * *'))
+  const fleet = { kind: 'several', names: ['payments', 'search'], repository: '' } as const
+  expect(textOf(apply(hourly, { start: noStart, cluster: { tool: 'flux', fleet } }))).toMatchInlineSnapshot(`
+    "## payments, search
+
+    ### Control plane
+
+    - **Distro:** k8s 1.36, vCluster 0.38
+    - **Backing store:** Deployed etcd
+    - **High availability:** One node may fail (Control plane × 3, etcd × 3, CoreDNS × 2)
+    - **Scheduling:** One replica per node
+    - **Persistence:** 3 × 10 Gi, gp3
+
+    ### Operation
+
+    - **Prometheus alerts:** On
+    - **Scheduled backups:** Hourly to S3, 14 kept
+    - **Access:** Internal only
+    - **Workloads:** Pods and Services
+    - **Isolation:** None
+
+    ### Installation
+
+    - **Names:** payments, search
+    - **Host cluster:** EKS
+    - **Install with:** Flux
+    - **Closest starting point:** Highly available
+    "
+  `)
+})
+
+test('the answers explain all that a click writes', () => {
+  const unexplained = controlsOf(backedUp)
+    .filter(({ name }) => name !== 'chart' && !name.startsWith('synced/'))
+    .flatMap(({ name, answers, chosen, click }) =>
+      answers
+        // One replica is closest to a starting point with fewer resources, so those are listed.
+        .filter((answer) => answer !== chosen && `${name}: ${answer}` !== 'failures: none')
+        .flatMap((answer) =>
+          summaryOf(click(backedUp, answer)).alsoSet.map(({ id }) => `${name}: ${answer}: ${id}`),
+        ),
+    )
+  expect(unexplained).toEqual([])
+}, 60_000)
+
+function otherThan(value: Json | undefined): Json {
+  if (typeof value === 'boolean') return !value
+  if (typeof value === 'number') return value + 1
+  return typeof value === 'string' ? `${value}x` : [value ?? [], 'x'].flat()
+}
+
+test('different values never have the same summary, and a comparison lists the change', () => {
+  const config = clicked(backedUp, 'quota: on', 'api-access: load-balancer')
+  const original = summaryOf(config)
+  const seen = new Map([[summaryMarkdown(original), resultOf(config)]])
+  for (const { path, after: value } of diff({}, config.overrides))
+    for (const after of [otherThan(value), undefined]) {
+      const changed = apply(config, { edits: [toEdit({ path, after })] })
+      const summary = summaryOf(changed)
+      const text = summaryMarkdown(summary)
+      expect(seen.get(text) ?? resultOf(changed)).toEqual(resultOf(changed))
+      expect(compareSummaries(original, summary).length > 0).toBe(text !== summaryMarkdown(original))
+      seen.set(text, resultOf(changed))
+    }
+  expect(seen.size).toBeGreaterThan(30)
+}, 60_000)
+
+test('an edited backup job is not called ours, and nothing hides between manifests', () => {
+  const edited = summaryOf(typed(backedUp, manifests, template.replace('Forbid', 'Allow')))
+  expect(edited.answers.find(({ id }) => id === 'etcd-backups')?.words).toMatch(/^Your own manifest/)
+  expect(edited.alsoSet.map(({ title }) => title)).toEqual(['Extra host manifests: CronJob'])
+  const hidden = template.replace('\n---\n', '\n--- {kind: Hidden}\n').replace('Forbid', 'Allow')
+  expect(textOf(typed(backedUp, manifests, hidden))).toContain('kind: Hidden')
+})
+
+test('differences are answers, and the settings that those do not explain', () => {
+  expect(changes(backedUp, clicked(backedUp, 'nodes-etcd: if-possible'))).toContain(
+    'etcd: Anti-affinity: Required > Preferred',
+  )
+  const changed = typed(clicked(backedUp, 'failures: two', 'zones-etcd: always'), 'telemetry.enabled', false)
+  expect(
+    changes(apply(backedUp, { cluster: { tool: 'argo-cd' } }), apply(changed, { cluster: { tool: 'flux' } })),
+  ).toMatchInlineSnapshot(`
+    [
+      "High availability: One node may fail > Two nodes may fail",
+      "etcd: Topology spread: Preferred > Required",
+      "Persistence: 3 × 10 Gi, gp3 > 5 × 10 Gi, gp3",
+      "Install with: Argo CD > Flux",
+      "Send usage data: On (chart default) > Off",
+    ]
+  `)
+})
+
+test('Markdown has no secrets and no active text, but a new secret is a change', () => {
+  const config = typed(
+    clicked(firstVisit(), 'store: external-database'),
+    dataSource,
+    'mysql://u:hunter2@db/d',
+  )
+  const text = textOf(typed(typed(config, '<img>', '[x](y) @all'), 'lines', 'a\n```\nb'))
+  expect(text).not.toMatch(/hunter2|<img>|\[x\]|@all/)
+  expect(text).toContain('````yaml')
+  expect(changedSecrets(config.overrides, config.overrides)).toEqual([])
+  expect(
+    changedSecrets(config.overrides, typed(config, dataSource, 'mysql://u:hunter3@db/d').overrides),
+  ).toHaveLength(1)
+})

@@ -1,0 +1,139 @@
+import { redactConfig } from '../../core/exchange/share/index.ts'
+import {
+  type Config,
+  deploymentModeOf,
+  isUneditedManifest,
+  type JsonObject,
+  type Manifest,
+} from '../../core/index.ts'
+import { t, translate } from '../../i18n/index.ts'
+import { type Charts, inputOf } from '../actions/choice.ts'
+import { nodeRules } from '../form/components.ts'
+import type { ChoiceInput } from '../form/step.ts'
+import { setUps } from '../set-ups/index.ts'
+import { itemsOf } from '../set-ups/items.ts'
+import { steps } from '../steps/index.ts'
+import { nearestStart } from '../steps/start/recognise.ts'
+import { summaryOf } from '../steps/summaries.ts'
+import { withBackupSentence } from './backups.ts'
+import { releaseNames, factRows } from './facts.ts'
+import { replicaWords } from './figures.ts'
+import { replayAnswers } from './replay.ts'
+import type { SummaryRow } from './row.ts'
+import { differingParts, type SettingPart, settingRow } from './settings.ts'
+
+/** What was decided, in the words of the form and without secrets. */
+export interface ConfigSummary {
+  readonly title: string
+  /** Number of virtual clusters. */
+  readonly count: number
+  readonly answers: readonly SummaryRow[]
+  /** Whatever the answers do not explain, including what they would write and the values lack. */
+  readonly alsoSet: readonly SummaryRow[]
+  /** The values that it describes, and their chart defaults. */
+  readonly values: JsonObject
+  readonly defaults: JsonObject
+}
+
+/** A reviewer wants to know these even if they were left as they are. */
+const alwaysStated = new Set(['etcd-backups', 'alerts', 'scheme'])
+
+const isNodeRule = ({ id }: SummaryRow): boolean =>
+  Object.values(nodeRules).some(({ choice }) => choice === id)
+
+/** For each step, its line in the step list, followed by the answers that say more. */
+const withStepRows = (input: ChoiceInput, answers: readonly SummaryRow[]): readonly SummaryRow[] =>
+  steps.flatMap(({ id: step, title, needsHost }) => {
+    const own = answers.filter((row) => row.step === step)
+    const hasLine =
+      !['start', 'install', 'pods-and-image'].includes(step) && !(needsHost && deploymentModeOf(input.config))
+    if (!hasLine) return own
+    const words = summaryOf(step, input.view, input.config)
+    const note = step === 'high-availability' ? replicaWords(input) : ''
+    return [
+      { id: `step/${step}`, step, title: translate(title), words, note },
+      ...own.map((row) => (row.words === words ? { ...row, isImplied: true } : row)),
+    ]
+  })
+
+/** Whether a manifest that stands for an answer was not written by any release of the wizard. */
+function isEdited(id: string, unexplained: readonly SettingPart[]): boolean {
+  const { items = {} } = setUps.find(({ question }) => question?.choice === id) ?? {}
+  return Object.entries(items).some(([owned, isOwned]) =>
+    unexplained.some(
+      ({ path, value }) =>
+        path.join('.') === owned &&
+        typeof value === 'string' &&
+        !isUneditedManifest(value) &&
+        itemsOf(owned, value).some((item) => isOwned(item, {})),
+    ),
+  )
+}
+
+/** Only what a link would have, so that the sender and the reader see the same summary. */
+function asNewCluster(config: Config): Config {
+  const bare = {
+    ...config,
+    host: null,
+    release: { ...config.release, isUpgrade: false },
+    cluster: { ...config.cluster, previous: null },
+  }
+  return { ...bare, start: { ...nearestStart(bare), text: '' } }
+}
+
+function renderingOnce({ catalogOf, manifestsOf }: Charts): Charts {
+  const rendered = new WeakMap<Config, readonly Manifest[]>()
+  return {
+    catalogOf,
+    manifestsOf: (config) => {
+      if (!rendered.has(config)) rendered.set(config, manifestsOf(config))
+      return rendered.get(config) ?? []
+    },
+  }
+}
+
+/** Says what a config will run. Any change of a value changes the result, except that of one secret for another. */
+export function summarise(given: Config, givenCharts: Charts): ConfigSummary {
+  const charts = renderingOnce(givenCharts)
+  const { config } = redactConfig({ ...given, text: '', invalidText: null, aside: [] })
+  const input = inputOf(asNewCluster(config), charts)
+  const { result, rows } = replayAnswers(input, charts)
+  const unexplained = differingParts(result.view.minimal, input.view.minimal)
+  // One component's anti-affinity alone would look like that of all.
+  const hasNodeRules = rows.some((row) => isNodeRule(row) && !row.isImplied)
+  const answers = withBackupSentence(rows, input.view.effective).map((row) => {
+    if (isEdited(row.id, unexplained))
+      return { ...row, isImplied: false, words: t`Your own manifest, under "Also set"`, note: row.words }
+    return alwaysStated.has(row.id) || (hasNodeRules && isNodeRule(row)) ? { ...row, isImplied: false } : row
+  })
+  const { defaults } = input.catalog
+  const names = releaseNames(config)
+  return {
+    title: names.join(', '),
+    count: names.length,
+    answers: [...withStepRows(input, answers), ...factRows({ ...config, start: input.config.start })],
+    alsoSet: unexplained.map((part) => settingRow(part, defaults)),
+    values: input.view.minimal,
+    defaults,
+  }
+}
+
+function sectionOf({ id, step }: SummaryRow): string {
+  if (['start', 'host', 'install', 'findings'].includes(step)) return t`Installation`
+  const isOptional = steps.find((other) => other.id === step)?.isOptional
+  return isOptional || alwaysStated.has(id) || id.includes('.manifestsTemplate/')
+    ? t`Operation`
+    : t`Control plane`
+}
+
+/** The rows to show, under their headings. */
+export function summarySections({
+  answers,
+  alsoSet,
+}: ConfigSummary): readonly { readonly title: string; readonly rows: readonly SummaryRow[] }[] {
+  const stated = [t`Control plane`, t`Operation`, t`Installation`].map((title) => ({
+    title,
+    rows: answers.filter((row) => !row.isImplied && sectionOf(row) === title),
+  }))
+  return [...stated, { title: t`Also set`, rows: alsoSet }].filter(({ rows }) => rows.length > 0)
+}
