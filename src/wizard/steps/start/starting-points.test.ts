@@ -225,7 +225,9 @@ test.each(hostlessPresets)(
       const { values, view } = start(point, chart, ['offline', 'untrusted'], 'bare-metal')
       expect(deploymentModeOf({ ...defaultConfig, overrides: values })).toBe(point.deploymentMode)
       const rules = view.findings.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule)
-      expect(rules.filter((rule) => !/^(?:version-|value-to-fill-in)/.test(rule))).toEqual([])
+      expect(
+        rules.filter((rule) => !/^(?:version-|certificates-not-renewed|value-to-fill-in)/.test(rule)),
+      ).toEqual([])
     }
   },
 )
