@@ -10,12 +10,15 @@ import {
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { ChoiceAnswer, ChoiceEntry, ChoiceInput } from '../form/step.ts'
+import { earlierAnswers, hasValuesAside } from './aside.ts'
 
 /** What an action needs to know about charts. */
 export interface Charts {
   readonly catalogOf: (chart: string) => Catalog
   /** Empty if the values cannot be rendered, or the templates are not loaded yet. */
   readonly manifestsOf: (config: Config) => readonly Manifest[]
+  /** The answer is given only in passing, so `choose` skips its step 3. Choices that call each other would multiply that work. */
+  readonly isTrial?: boolean
 }
 
 /** The input of a choice. A click cannot wait for the rules, so its view has only the values, and the manifests if they are read. */
@@ -58,17 +61,13 @@ export const entryChoice = (entry: ChoiceEntry): FormChoice => ({
   write: (input, answer) => withEdits(input, answer === customAnswer ? [] : entry.write(input, answer)),
 })
 
-/** Whether an earlier answer has anything to bring back. */
-export const hasValuesAside = ({ plain, wanted, facts }: Config['aside'][number]): boolean =>
-  facts !== undefined || !equals(plain, wanted)
-
 /** The answers to offer. One that stands for values of the user is offered while it applies, or has them set aside. */
 export function answersOf(entry: ChoiceEntry, input: ChoiceInput): readonly ChoiceAnswer[] {
   const chosen = entryChoice(entry).read(input)
   const isInUse = (answer: string): boolean =>
     answer === chosen ||
-    input.config.aside.some(
-      (one) => one.choice === entry.choice && one.answer === answer && hasValuesAside(one),
+    earlierAnswers(input.config, entry.choice).some(
+      (saved) => saved.answer === answer && hasValuesAside(saved),
     )
   const custom: ChoiceAnswer = { value: customAnswer, title: t`Custom`, isOwn: true }
   return [...entry.answers(input), custom].filter(({ value, isOwn }) => !isOwn || isInUse(value))

@@ -9,7 +9,7 @@ import {
   noStart,
 } from '../../core/index.ts'
 import { redactConfig } from '../../core/exchange/share/index.ts'
-import { clicked, faultsOf, firstVisit, resultOf, typed, viewOf } from './wander.fixture.ts'
+import { clicked, faultsOf, filled, firstVisit, resultOf, typed, viewOf } from './wander.fixture.ts'
 import { endsOf } from '../../test-depth.setup.ts'
 
 const statefulSet = { highAvailability: { replicas: 3 } }
@@ -290,4 +290,24 @@ test.each([
 ])('disruption budgets that are off with chart %s stay off with %s', (from, to) => {
   const config = clicked(firstVisit(), `chart: ${from}`, 'disruption-budgets: off', `chart: ${to}`)
   expect(JSON.stringify(config.overrides)).not.toMatch(/PodDisruptionBudget/i)
+})
+
+test('the bucket returns into a backup job that was edited since', () => {
+  const withBucket = filled(clicked(firstVisit(), 'etcd-backups: s3'), 'Bucket URL', 's3://mine')
+  const edited = filled(clicked(withBucket, 'etcd-backups: volume'), 'Backups to keep', '90')
+  const expected = resultOf(filled(withBucket, 'Backups to keep', '90'))
+  expect(resultOf(clicked(edited, 'etcd-backups: s3'))).toEqual(expected)
+  expect(resultOf(clicked(edited, 'etcd-backups: off', 'etcd-backups: s3'))).toEqual(expected)
+})
+
+test('settings return after many other answers of their question', () => {
+  const charts = ['0.24', '0.23', '0.22', '0.21', '0.20', '0.25'].map((chart) => `chart: ${chart}`)
+  const json = typed(firstVisit(), 'logging.encoding', 'json')
+  expect(resultOf(clicked(json, ...charts, `chart: ${json.chart}`))).toEqual(resultOf(json))
+})
+
+test('manifests have the same order, whichever set-up came first', () => {
+  const start = clicked(firstVisit(), 'disruption-budgets: off')
+  const clicks = ['disruption-budgets: on', 'etcd-backups: s3', 'alerts: on']
+  expect(resultOf(clicked(start, ...clicks.toReversed()))).toEqual(resultOf(clicked(start, ...clicks)))
 })

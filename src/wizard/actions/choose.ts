@@ -13,93 +13,139 @@ import {
 } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutOwned } from '../set-ups/items.ts'
-import { mergeChanges } from '../set-ups/merge.ts'
-import { type Charts, type FormChoice, hasValuesAside, inputOf } from './choice.ts'
-import { followNeeds, rewriteAside } from './consequences.ts'
+import { mergeChanges, withItemsInOrder } from '../set-ups/merge.ts'
+import { earlierAnswers, hasValuesAside, rewriteAside, withEarlierAnswers } from './aside.ts'
+import { type Charts, type FormChoice, inputOf } from './choice.ts'
+import { followNeeds } from './consequences.ts'
 
-/** Answers of one choice that are remembered, besides those with values of the user. Each costs time at the next click. */
-const remembered = 4
+/** How many earlier answers a click keeps up to date, at two writes each. Values of older ones stay as they were saved. */
+const recentLimit = 4
+
+/**
+ * Gives a choice another answer, without losing what the user entered. This is the only way in which a control rewrites settings.
+ *
+ * Example: the user has deployed etcd with `extraArgs: [--log-level=debug]`, and chooses SQLite. Step 1 writes SQLite, which removes etcd.
+ * Step 2 tries the way back, finds that etcd would lack the flag, and saves the flag. When deployed etcd is chosen again, step 1 writes
+ * it and restores the flag.
+ * @param rebased replaces the result of step 1
+ */
+export function choose(
+  oldConfig: Config,
+  choice: FormChoice,
+  newAnswer: string,
+  charts: Charts,
+  rebased?: Config,
+): Config {
+  const oldAnswer = choice.read(inputOf(oldConfig, charts))
+  if (oldAnswer === newAnswer) return oldConfig
+  const earlier = earlierAnswers(oldConfig, choice.id).filter(({ answer }) => answer !== oldAnswer)
+  const trial = { ...charts, isTrial: true }
+
+  // 1. Write the new answer, with the values that were saved for it.
+  const newConfig = rebased ?? writeWithSaved(oldConfig, choice, newAnswer, earlier, charts)
+
+  // 2. Save what the way back to the old answer would lose.
+  const save = (answer: string, expected: Config): SetAside => ({
+    choice: choice.id,
+    answer,
+    ...lossOf(write(newConfig, choice, answer, trial), expected, charts),
+  })
+  const latest = oldAnswer === null ? [] : [save(oldAnswer, oldConfig)]
+
+  // 3. Save the other recent answers again, so that each still gives what it would have given before this click.
+  const others = earlier.flatMap((saved, index) => {
+    if (saved.answer === newAnswer) return []
+    if (index >= recentLimit) return hasValuesAside(saved) ? saved : []
+    if (charts.isTrial) return saved
+    return save(
+      saved.answer,
+      restore(write(oldConfig, choice, saved.answer, trial), saved, oldConfig, charts),
+    )
+  })
+
+  // 4. Forget what other choices have saved of this set-up: "Quota: on" must not undo a later "Default limits: on".
+  const { settings = [] } = setUps.find(({ question }) => question?.choice === choice.id) ?? {}
+  const cleaned = rewriteAside(newConfig, (values) => withoutOwned(values, { settings }))
+  return withEarlierAnswers(cleaned, choice.id, [...latest, ...others])
+}
+
+/** Writes an answer and what the set-ups then need, but no saved values. */
+function write(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
+  const input = inputOf(config, charts)
+  if (choice.read(input) === answer) return config
+  const written = choice.write(input, answer, charts)
+  const overrides = withItemsInOrder(config.overrides, written.overrides)
+  return followNeeds(config, apply(written, { overrides }), charts)
+}
+
+function writeWithSaved(
+  config: Config,
+  choice: FormChoice,
+  answer: string,
+  earlier: readonly SetAside[],
+  charts: Charts,
+): Config {
+  const written = write(config, choice, answer, charts)
+  const saved = earlier.find((entry) => entry.answer === answer)
+  const restored = saved
+    ? restore(written, saved, config, charts)
+    : earlier
+        .filter(hasValuesAside)
+        .slice(0, recentLimit)
+        .map((source) => inheritedFrom(source, config, choice, answer, charts))
+        .reduce((result, loss) => restore(result, loss, result, charts), written)
+  // Saved values must not turn the answer into another one.
+  const hasAnswer = (result: Config): boolean => choice.read(inputOf(result, charts)) === answer
+  return restored === written || hasAnswer(restored) || !hasAnswer(written) ? restored : written
+}
+
+/**
+ * What an answer that is given for the first time takes over from an earlier one. After Ingress with an address and then internal access,
+ * Gateway gets that address, as it would have straight after Ingress.
+ */
+function inheritedFrom(
+  source: SetAside,
+  config: Config,
+  choice: FormChoice,
+  answer: string,
+  charts: Charts,
+): Loss {
+  const trial = { ...charts, isTrial: true }
+  const withoutSaved = write(config, choice, source.answer, trial)
+  const withSaved = restore(withoutSaved, source, config, charts)
+  return lossOf(write(withoutSaved, choice, answer, trial), write(withSaved, choice, answer, trial), charts)
+}
+
+type Loss = Omit<SetAside, 'choice' | 'answer'>
 
 const treeOf = (changes: readonly PathChange[], side: 'before' | 'after'): JsonObject =>
   changes.map((change) => toEdit({ path: change.path, after: change[side] })).reduce(applyEdit, {})
 
 const factsOf = ({ cluster: { nodes, zones, tool } }: Config) => ({ nodes, zones, ...(tool && { tool }) })
 
-type Difference = Omit<SetAside, 'choice' | 'answer'>
-
-/** What a config lacks of the one that the user had. */
-function differenceOf(plain: Config, wanted: Config, charts: Charts): Difference {
-  const changes = diff(plain.overrides, wanted.overrides)
+/** Where a written config differs from the one that the user expects. Drafts store both sides, as `plain` and `wanted`. */
+function lossOf(written: Config, expected: Config, charts: Charts): Loss {
+  const changes = diff(written.overrides, expected.overrides)
   return {
     plain: treeOf(changes, 'before'),
     wanted: treeOf(changes, 'after'),
-    ...(!equals(factsOf(plain), factsOf(wanted)) && { facts: factsOf(wanted) }),
-    ...(changes.length > 0 && followNeeds(plain, wanted, charts) !== wanted && { isVerbatim: true }),
+    ...(!equals(factsOf(written), factsOf(expected)) && { facts: factsOf(expected) }),
+    ...(changes.length > 0 && followNeeds(written, expected, charts) !== expected && { isVerbatim: true }),
   }
 }
 
-/** Brings values back into the result of a choice, except where the user has set something else since. `from`: the config before it. */
-function restore(result: Config, aside: Difference, from: Config, charts: Charts): Config {
-  const { plain, wanted, facts, isVerbatim } = aside
-  const isFree = ({ path, after }: PathChange): boolean =>
-    after !== undefined && get(from.overrides, path) === undefined
-  // They may have been set aside under a later chart.
-  const known = diff(wanted, {})
-    .filter(({ path }) => result.chart === from.chart && cameAfter(result.chart, path))
+/** Brings saved values back into a written config, except where the user has set something else since. */
+function restore(written: Config, saved: Loss, oldConfig: Config, charts: Charts): Config {
+  const wasUnset = ({ path, after }: PathChange): boolean =>
+    after !== undefined && get(oldConfig.overrides, path) === undefined
+  // They may have been saved under a later chart.
+  const supported = diff(saved.wanted, {})
+    .filter(({ path }) => written.chart === oldConfig.chart && cameAfter(written.chart, path))
     .map(toEdit)
-    .reduce(applyEdit, wanted)
-  const restored = apply(result, {
-    overrides: mergeChanges(result.overrides, plain, known, isFree),
-    ...(facts && { cluster: facts }),
+    .reduce(applyEdit, saved.wanted)
+  const restored = apply(written, {
+    overrides: mergeChanges(written.overrides, saved.plain, supported, wasUnset),
+    ...(saved.facts && { cluster: saved.facts }),
   })
-  return isVerbatim ? restored : followNeeds(result, restored, charts)
-}
-
-/**
- * Gives a choice another answer. This is the only way in which a control rewrites settings.
- *
- * For each answer that was left, `config.aside` has what writing it again would not bring back. So no click on this control changes what
- * any earlier answer gives. An answer that is new takes from them what it would have taken if it had been chosen next.
- * @param outcome the config with that answer, if the caller knows it better
- */
-export function choose(
-  config: Config,
-  choice: FormChoice,
-  answer: string,
-  charts: Charts,
-  outcome?: Config,
-): Config {
-  const read = (at: Config): string | null => choice.read(inputOf(at, charts))
-  const write = (from: Config, to: string): Config =>
-    read(from) === to ? from : followNeeds(from, choice.write(inputOf(from, charts), to, charts), charts)
-  const left = read(config)
-  if (left === answer) return config
-  const earlier = config.aside
-    .filter((one) => one.choice === choice.id && one.answer !== left)
-    .filter((one, index) => index < remembered || hasValuesAside(one))
-    .map((one) => {
-      const plain = write(config, one.answer)
-      return { answer: one.answer, plain, wanted: restore(plain, one, config, charts) }
-    })
-  const fresh = (): Config => write(config, answer)
-  const restored =
-    outcome ??
-    earlier.find((one) => one.answer === answer)?.wanted ??
-    earlier
-      .filter(({ plain, wanted }) => plain !== wanted)
-      .map(({ plain, wanted }) => differenceOf(write(plain, answer), write(wanted, answer), charts))
-      .reduce((result, difference) => restore(result, difference, result, charts), fresh())
-  // The promise of an answer wins over what was set aside.
-  const next = read(restored) === answer || read(fresh()) !== answer ? restored : fresh()
-  const aside = [...(left === null ? [] : [{ answer: left, wanted: config }]), ...earlier]
-    .filter((one) => one.answer !== answer)
-    .map((one) => ({
-      choice: choice.id,
-      answer: one.answer,
-      ...differenceOf(write(next, one.answer), one.wanted, charts),
-    }))
-  // The answer of a set-up is the last word on its settings.
-  const { settings = [] } = setUps.find(({ question }) => question?.choice === choice.id) ?? {}
-  const others = rewriteAside(next, (values) => withoutOwned(values, { settings })).aside
-  return apply(next, { aside: [...aside, ...others.filter((one) => one.choice !== choice.id)] })
+  return saved.isVerbatim ? restored : followNeeds(written, restored, charts)
 }

@@ -1,28 +1,26 @@
-import { apply, type Config, equals, type JsonObject } from '../../core/index.ts'
+import { apply, type Config, equals } from '../../core/index.ts'
 import type { ChoiceInput } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutOwned } from '../set-ups/items.ts'
 import { mergeChanges } from '../set-ups/merge.ts'
 import type { SetUp } from '../set-ups/set-up.ts'
+import { earlierAnswers, withEarlierAnswers } from './aside.ts'
 import { type Charts, inputOf } from './choice.ts'
 
-/** Sets a set-up aside while what it requires is missing. */
+/** A requirement is like a question: without etcd, its answer `met` is left, and the backup job is saved with that answer. */
 function suspendOrResume(setUp: SetUp, before: ChoiceInput, { config, view }: ChoiceInput): Config {
   const isMet = setUp.requires?.(config, view)
   if (isMet === setUp.requires?.(before.config, before.view)) return config
   const choice = `requires.${setUp.question?.choice}`
-  const others = config.aside.filter((one) => one.choice !== choice)
-  if (isMet) {
-    const { wanted } = config.aside.find((one) => one.choice === choice) ?? {}
-    return wanted
-      ? apply(config, { overrides: mergeChanges(config.overrides, {}, wanted), aside: others })
-      : config
-  }
+  const [saved] = earlierAnswers(config, choice)
+  const cleared = saved ? withEarlierAnswers(config, choice, []) : config
+  if (isMet) return apply(cleared, { overrides: mergeChanges(config.overrides, {}, saved?.wanted ?? {}) })
   const overrides = withoutOwned(config.overrides, setUp)
   const wanted = mergeChanges({}, overrides, config.overrides)
-  if (equals(wanted, {}))
-    return others.length < config.aside.length ? apply(config, { aside: others }) : config
-  return apply(config, { overrides, aside: [...others, { choice, answer: 'met', plain: {}, wanted }] })
+  if (equals(wanted, {})) return cleared
+  return withEarlierAnswers(apply(config, { overrides }), choice, [
+    { choice, answer: 'met', plain: {}, wanted },
+  ])
 }
 
 /** Lets the needs of all set-ups follow a change, so that it does not matter which came first. */
@@ -39,15 +37,3 @@ export function followNeeds(before: Config, after: Config, charts: Charts): Conf
     inputOf(after, charts),
   ).config
 }
-
-/** Rewrites what is set aside, so that it fits when it returns. `except`: the ID of a choice to leave alone. */
-export const rewriteAside = (
-  config: Config,
-  rewrite: (values: JsonObject) => JsonObject,
-  except?: string,
-): Config =>
-  apply(config, {
-    aside: config.aside.map((one) =>
-      one.choice === except ? one : { ...one, plain: rewrite(one.plain), wanted: rewrite(one.wanted) },
-    ),
-  })

@@ -11,8 +11,7 @@ import {
   readConfig,
   toStoredConfig,
 } from '../../core/index.ts'
-import { editAt, valueAt } from '../form/conditions.ts'
-import { acted, clicked, inputOf, shownEntries, viewOf } from './wander.fixture.ts'
+import { acted, clicked, filled, viewOf } from './wander.fixture.ts'
 
 type Line = { id: string; draft: Json } & Record<'link' | 'address', { fragment: string; config: Config }>
 
@@ -25,13 +24,6 @@ const saved = gunzipSync(readFileSync(join(import.meta.dirname, 'saved-1.1.0.jso
 
 const draftOf = (id: string) => readConfig(saved.find((one) => one.id === id)?.draft) as Config
 const findingsOf = (config: Config, id: string) => viewOf(config).findings.filter(({ rule }) => rule === id)
-
-function fill(config: Config, title: string, text: string): Config {
-  const entry = shownEntries(inputOf(config)).find((one) => one.title === title)
-  if (!entry || !('lens' in entry)) throw new Error(`No field ${title}`)
-  const whole = entry.lens.write(valueAt(config.overrides, entry.path), text)
-  return acted(config, { type: 'field', edits: () => [editAt(entry.path, whole)] })
-}
 
 test.each(saved)('the draft, link and address $id open whole', ({ id, draft, link, address }) => {
   expect(toStoredConfig(draftOf(id))).toEqual(draft)
@@ -48,7 +40,7 @@ test.each([
   ['s3', 'Region', 'region', 'eu'],
   ['no-bucket', 'Bucket URL', 'bucket', 's3://ab'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
-  const edited = fill(draftOf(id), title, text)
+  const edited = filled(draftOf(id), title, text)
   expect(backupJobOf(edited.overrides)).toEqual({ ...backupJobOf(draftOf(id).overrides), [key]: text })
   expect(viewOf(edited).valuesYaml.match(/.*TO FILL IN/g)).toBeNull()
 })

@@ -1,6 +1,7 @@
 import { type Config, get, type Path, toEdit } from '../../core/index.ts'
 import { isDependedOn, questions } from '../questions/index.ts'
 import type { ChoiceInput } from '../form/step.ts'
+import { answersLeftSince, earlierAnswers } from './aside.ts'
 import { type Charts, type FormChoice, inputOf, withEdits } from './choice.ts'
 import { choose } from './choose.ts'
 
@@ -37,42 +38,52 @@ interface Given {
   readonly answer: string
 }
 
-/** If an answer takes the last one back: what the choices since then had before, the latest first. `config.aside` has that order. */
-function answersSince({ aside }: Config, { choice: { id }, answer }: Given): readonly Given[] {
-  const at = aside.findIndex((one) => one.choice === id)
-  if (aside[at]?.answer !== answer || !relatedChoice(id)) return []
-  return aside.slice(0, at).flatMap((one, index) => {
-    const choice = aside[index - 1]?.choice === one.choice ? undefined : relatedChoice(one.choice)
-    return choice ? { choice, answer: one.answer } : []
-  })
+/** How many later answers are rebased, so that a long history makes no click slower. Older ones are merged like typed values. */
+const rebaseLimit = 8
+
+/** If an answer takes the last one back: what the related choices since then had before, the latest first. */
+function answersSince(config: Config, target: Given): readonly Given[] {
+  const { id } = target.choice
+  const [previous] = earlierAnswers(config, id)
+  if (previous?.answer !== target.answer || !relatedChoice(id)) return []
+  return answersLeftSince(config, id)
+    .flatMap((saved) => {
+      const choice = relatedChoice(saved.choice)
+      return choice ? { choice, answer: saved.answer } : []
+    })
+    .slice(0, rebaseLimit)
 }
 
-/** Takes the later answers back, gives the wanted one, and gives them again. One that does not go with it is left out of this. */
-function rebased(config: Config, wanted: Given, later: readonly Given[], charts: Charts): Config | undefined {
-  const read = ({ choice }: Given, at: Config): string | null => choice.read(inputOf(at, charts))
-  const again: Given[] = []
-  let at = config
-  for (const one of later) {
-    const answer = canAnswer(at, one, charts) ? read(one, at) : null
-    if (answer === null || answer === one.answer) continue
-    again.unshift({ ...one, answer })
-    at = choose(at, one.choice, one.answer, charts)
+/** Undefined if there is nothing to rebase, or the target cannot be reached that way. */
+function rebase(config: Config, target: Given, later: readonly Given[], charts: Charts): Config | undefined {
+  const give = (from: Config, { choice, answer }: Given): Config => choose(from, choice, answer, charts)
+  const hasTarget = (result: Config): boolean => target.choice.read(inputOf(result, charts)) === target.answer
+
+  // 1. Take the later answers back.
+  const undone: Given[] = []
+  let current = config
+  for (const previous of later) {
+    const answer = canAnswer(current, previous, charts)
+      ? previous.choice.read(inputOf(current, charts))
+      : null
+    if (answer === null || answer === previous.answer) continue
+    undone.unshift({ ...previous, answer })
+    current = give(current, previous)
   }
-  if (again.length === 0) return undefined
-  at = choose(at, wanted.choice, wanted.answer, charts)
-  if (read(wanted, at) !== wanted.answer) return undefined
-  for (const one of again) {
-    const next = canAnswer(at, one, charts) ? choose(at, one.choice, one.answer, charts) : null
-    if (!next || read(wanted, next) !== wanted.answer)
-      return rebased(
-        config,
-        wanted,
-        later.filter(({ choice }) => choice !== one.choice),
-        charts,
-      )
-    at = next
+  if (undone.length === 0) return undefined
+
+  // 2. Give the target answer.
+  current = give(current, target)
+  if (!hasTarget(current)) return undefined
+
+  // 3. Give the later answers again. If one conflicts with the target, start over without it.
+  for (const given of undone) {
+    const next = canAnswer(current, given, charts) && give(current, given)
+    const others = later.filter(({ choice }) => choice !== given.choice)
+    if (!next || !hasTarget(next)) return rebase(config, target, others, charts)
+    current = next
   }
-  return at
+  return current
 }
 
 /**
@@ -80,6 +91,7 @@ function rebased(config: Config, wanted: Given, later: readonly Given[], charts:
  * are rebased, like commits: A, B and taking A back equals B alone.
  */
 export function answerChoice(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
-  const wanted = { choice, answer }
-  return choose(config, choice, answer, charts, rebased(config, wanted, answersSince(config, wanted), charts))
+  const target = { choice, answer }
+  const rebased = rebase(config, target, answersSince(config, target), { ...charts, isTrial: true })
+  return choose(config, choice, answer, charts, rebased)
 }

@@ -10,7 +10,7 @@ import {
   minors,
   type View,
 } from '../../core/index.ts'
-import { editAt } from '../form/conditions.ts'
+import { editAt, valueAt } from '../form/conditions.ts'
 import { allQuestions } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
 import type { ChoiceInput, StepEntry, TextEntry } from '../form/step.ts'
@@ -103,6 +103,14 @@ export function shownEntries({ config, view }: ChoiceInput): readonly StepEntry[
     .filter(({ when }) => when.every((holds) => holds?.(config, view) !== false))
     .flatMap(({ entries }) => entries)
     .filter(({ when }) => when?.(config, view) !== false)
+}
+
+/** Types into the field for a part of a value, by its title. */
+export function filled(config: Config, title: string, text: string): Config {
+  const entry = shownEntries(inputOf(config)).find((one) => one.title === title)
+  if (!entry || !('lens' in entry)) throw new Error(`No field ${title}`)
+  const whole = entry.lens.write(valueAt(config.overrides, entry.path), text)
+  return acted(config, { type: 'field', edits: () => [editAt(entry.path, whole)] })
 }
 
 /** Clicks answers by the name of their control: `clicked(config, 'store: sqlite', 'quota: on')`. */

@@ -52,9 +52,6 @@ export function replaceItems(
   return items.toSpliced(at, 0, ...added).filter((item) => item.key !== key || added.includes(item))
 }
 
-/** The manifests of set-ups stand in this order, whichever came first. */
-const kindOrder = ['PodDisruptionBudget', 'CronJob', 'PrometheusRule', 'ServiceMonitor']
-
 /** The values with an item in a list; without entries, it is removed. Items with a key in `order` keep that order. */
 export function withItem(
   values: JsonObject,
@@ -62,9 +59,7 @@ export function withItem(
   item: Item,
   order: readonly string[] = [],
 ): JsonObject {
-  const rank = ({ key }: Item): number =>
-    isManifests(path) ? kindOrder.indexOf(key.split('/', 1).join()) : order.indexOf(key)
-  const isLater = (other: Item): boolean => rank(other) > rank(item)
+  const isLater = (other: Item): boolean => order.indexOf(other.key) > order.indexOf(item.key)
   const items = replaceItems(itemsOf(path, valueAt(values, path)), item.key, [item], isLater)
   return withValue(values, path, joinItems(path, items))
 }

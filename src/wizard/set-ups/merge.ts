@@ -10,9 +10,10 @@ import {
   type PathChange,
   toEdit,
 } from '../../core/index.ts'
+import { valueAt, withValue } from '../form/conditions.ts'
 import { setUps } from './index.ts'
 import { itemsOf, joinItems, replaceItems } from './items.ts'
-import type { Item } from './set-up.ts'
+import type { Item, SetUp } from './set-up.ts'
 
 /** Whether a value of the user gives way to a change. */
 type Yields = (change: PathChange) => boolean
@@ -27,23 +28,51 @@ const hasRoom = (values: JsonObject, path: Path): boolean =>
 /** Whether set-ups have items in a list. */
 export const isSharedList = (path: Path): boolean => setUps.some(({ items }) => items?.[path.join('.')])
 
+/** The place in `setUps` of the owner of an item; -1 for an item of the user. */
+const rankOf = (path: string, item: Item, values: JsonObject): number =>
+  setUps.findIndex(({ items }) => items?.[path]?.(item, values))
+
+/** Moves the host manifests that an answer has written before those of later set-ups: the backup job goes before the alerts. */
+export function withItemsInOrder(oldValues: JsonObject, values: JsonObject): JsonObject {
+  const path = 'experimental.deploy.host.manifestsTemplate'
+  if (valueAt(oldValues, path) === valueAt(values, path)) return values
+  const known = new Set(itemsOf(path, valueAt(oldValues, path)).flatMap(({ entries }) => entries))
+  const items = itemsOf(path, valueAt(values, path))
+  const ordered = items.reduce((list, item, index) => {
+    const rank = item.entries.some((text) => known.has(text)) ? -1 : rankOf(path, item, values)
+    const place =
+      rank < 0 ? -1 : list.slice(0, index).findIndex((other) => rankOf(path, other, values) > rank)
+    return place < 0 ? list : list.toSpliced(index, 1).toSpliced(place, 0, item)
+  }, items)
+  return ordered === items ? values : withValue(values, path, joinItems(path, ordered))
+}
+
+/** A manifest with the changes of both sides; undefined unless its set-up can repeat all those of `own`. */
+function mergeManifest({ carryOver }: SetUp, own?: Json, base?: Json, next?: Json): string | undefined {
+  if (!carryOver || typeof own !== 'string' || typeof base !== 'string' || typeof next !== 'string')
+    return undefined
+  return own !== base && carryOver(base, base, own) === own ? carryOver(next, base, own) : undefined
+}
+
 /** The list of `values` with the items that a change adds, alters or removes. New ones go before those of later set-ups. */
 function mergeItems(values: JsonObject, next: JsonObject, change: PathChange, yields: Yields) {
   const path = change.path.join('.')
   const [own = [], before = [], after = []] = [get(values, change.path), change.before, change.after].map(
     (value) => itemsOf(path, value),
   )
-  const rank = (item: Item, all: JsonObject): number =>
-    setUps.findIndex(({ items }) => items?.[path]?.(item, all))
   const merged = [...new Set([...after, ...before].map(({ key }) => key))].reduce((items, key) => {
     const [mine, was, added] = [items, before, after].map((list) => list.filter((one) => one.key === key))
     const [has, from, to] = [mine, was, added].map((list = []) => joinItems(path, list))
-    if (equals(from, to) || !(equals(has, from) || yields({ ...change, before: from, after: to })))
-      return items
+    if (equals(from, to)) return items
     const [first] = added ?? []
+    const owner = first && setUps[rankOf(path, first, next)]
+    const manifest = owner && mergeManifest(owner, has, from, to)
+    if (manifest) return replaceItems(items, key, itemsOf(path, manifest))
+    if (!equals(has, from) && !yields({ ...change, before: from, after: to })) return items
     const following = after.slice(first ? after.indexOf(first) : 0).map((one) => one.key)
     const isLater = (one: Item): boolean =>
-      following.includes(one.key) || (first !== undefined && rank(one, values) > rank(first, next))
+      following.includes(one.key) ||
+      (first !== undefined && rankOf(path, one, values) > rankOf(path, first, next))
     return replaceItems(items, key, added ?? [], isLater)
   }, own)
   return merged === own ? get(values, change.path) : joinItems(path, merged)

@@ -30,6 +30,11 @@ export interface SetUp extends Ownership, Prerequisites {
   readonly requires?: ConfigTest
   /** The values of `after`, with what it needs from other settings now instead of what it needed before. Runs for every key. */
   readonly needs?: (before: ChoiceInput, after: ChoiceInput) => JsonObject
+  /**
+   * Repeats in one of its manifests the change from `base` to `present`, such as another schedule. Without this, a saved manifest returns
+   * only if `write` still gives the same text as when it was saved.
+   */
+  readonly carryOver?: (manifest: string, base: string, present: string) => string
   /** The same values for another platform. It also gets the parts that are set aside. */
   readonly move?: (values: JsonObject, from: Platform | null, to: Platform | null) => JsonObject
 }

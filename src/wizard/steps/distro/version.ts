@@ -16,7 +16,7 @@ import { distribution } from './distribution.ts'
 import { hasBudgets, withoutBudgets } from '../high-availability/budgets.ts'
 import { follow } from '../start/follow.ts'
 import type { FormChoice } from '../../actions/choice.ts'
-import { rewriteAside } from '../../actions/consequences.ts'
+import { earlierAnswers, rewriteAside } from '../../actions/aside.ts'
 
 const answerOf = (distro: string, chart: string): string => `${distro}@${chart}`
 
@@ -73,8 +73,8 @@ export const versionChoice: FormChoice = {
   },
 }
 
-const earlierOf = ({ aside }: Config) =>
-  aside.filter(({ choice }) => choice === versionChoice.id).map(({ answer }) => partsOf(answer))
+const earlierOf = (config: Config) =>
+  earlierAnswers(config, versionChoice.id).map(({ answer }) => partsOf(answer))
 
 /** The answer for another chart with the same distribution. */
 export const answerForChart = ({ overrides }: Config, chart: string): string =>

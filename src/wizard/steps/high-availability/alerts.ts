@@ -41,17 +41,11 @@ const alertSwitch = switchEntry(
   (input, isOn) => {
     const rest = withoutOwned(input.config.overrides, owned)
     const backupPeriod = backupPeriodOf(rest)
-    // `choose` cannot merge the user's labels and edits into a manifest whose backup period has changed since.
-    const aside = input.config.aside.find(
-      ({ choice, answer, plain }) =>
-        choice === 'alerts' && answer === 'on' && alertSettingsOf(plain)?.backupPeriod !== backupPeriod,
-    )
-    const saved = itemsOf(manifests, valueAt(aside?.wanted ?? {}, manifests)).filter(isOwned)
     const fresh = [
       alertRulesManifest({ labels: usualAlertLabels, backupPeriod }),
       sizeMonitorManifest(usualAlertLabels),
     ]
-    const items = saved.length > 0 ? saved : fresh.flatMap((text) => itemsOf(manifests, text))
+    const items = fresh.flatMap((text) => itemsOf(manifests, text))
     return editsTo(
       input,
       isOn ? items.reduce((values, item) => withItem(values, manifests, item), rest) : rest,
@@ -100,6 +94,10 @@ export const prometheusAlerts: SetUp = {
       withBackupPeriod(text, backupPeriodOf(overrides)),
     )
     return next === whole ? overrides : withValue(overrides, manifests, next)
+  },
+  carryOver: (manifest, _, present) => {
+    const settings = alertSettingsOf(withValue({}, manifests, present))
+    return settings ? withBackupPeriod(manifest, settings.backupPeriod) : manifest
   },
   host: alertChecks,
 }

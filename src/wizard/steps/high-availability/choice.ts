@@ -2,6 +2,7 @@ import { apply, type Config, type JsonObject, topologyOf, type View } from '../.
 import { installationOf, worstCaseOf } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Outcome } from '../../form/step.ts'
+import { earlierAnswers } from '../../actions/aside.ts'
 import { type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
 import { homes, replicasOf } from '../../form/components.ts'
@@ -47,12 +48,10 @@ export const failureChoice: FormChoice = {
 }
 
 /** The answer of `failureChoice` that a card stands for. */
-export function answerForFailures({ aside, overrides }: Config, card: string): string {
+export function answerForFailures(config: Config, card: string): string {
   if (card !== 'none') return card
-  const last = aside.find(
-    ({ choice, answer }) => choice === failureChoice.id && [single, card].includes(answer),
-  )
-  const store = storeIn(overrides)
+  const last = earlierAnswers(config, failureChoice.id).find(({ answer }) => [single, card].includes(answer))
+  const store = storeIn(config.overrides)
   return store === single || (last?.answer === single && store === 'deployed-etcd') ? single : card
 }
 

@@ -13,6 +13,7 @@ import {
   purposeOf,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
+import { earlierAnswers } from '../../actions/aside.ts'
 import { allOf, before, since, valueAt } from '../../form/conditions.ts'
 import { field } from '../../form/field.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, FieldGroup } from '../../form/step.ts'
@@ -99,7 +100,7 @@ function choiceOf(layout: Layout): ChoiceEntry {
     when: (config, view) =>
       obstacle(config, view) === null ||
       isScheduled(layout)(config, view) ||
-      config.aside.some((one) => one.choice === choice),
+      earlierAnswers(config, choice).length > 0,
     answers: ({ catalog }) => [
       { value: 'off', title: t`Off` },
       { value: 's3', title: 'S3' },

@@ -171,6 +171,14 @@ export const etcdBackups: SetUp = {
     )
     return next === whole ? values : withValue(values, manifests, next)
   },
+  carryOver: (manifest, base, present) => {
+    const [oldJob, newJob] = [jobIn(base), jobIn(present)]
+    return (['schedule', 'keep'] as const).reduce(
+      (text, name) =>
+        newJob && newJob[name] !== oldJob?.[name] ? withBackupSetting(text, name, newJob[name]) : text,
+      manifest,
+    )
+  },
   host: backupJobChecks,
   install: backupJobSteps,
 }

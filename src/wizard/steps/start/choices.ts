@@ -8,6 +8,7 @@ import {
   type Platform,
   platformIds,
 } from '../../../core/index.ts'
+import { earlierAnswers } from '../../actions/aside.ts'
 import type { Charts, FormChoice } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
 import { backingStoreChoice } from '../backing-store/choice.ts'
@@ -72,7 +73,7 @@ export function toMode(config: Config, answer: string, charts: Charts): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
   if (mode === deploymentModeOf(config)) return config
   const platform = mode ? platformOfMode[mode] : config.cluster.platform
-  const earlier = config.aside.find((one) => one.choice === presetChoice.id && modeOf(one.answer) === mode)
+  const earlier = earlierAnswers(config, presetChoice.id).find((saved) => modeOf(saved.answer) === mode)
   const next = choose(config, presetChoice, earlier?.answer ?? mode ?? usualPreset(platform), charts)
   // The user has still not chosen a starting point.
   const given = config.start.isGiven ? apply(next, { start: { ...next.start, isGiven: true } }) : next

@@ -10,7 +10,7 @@ import {
   renameRelease,
   usualInstaller,
 } from '../../../core/index.ts'
-import { rewriteAside } from '../../actions/consequences.ts'
+import { rewriteAside } from '../../actions/aside.ts'
 import { setUps } from '../../set-ups/index.ts'
 import { follow } from './follow.ts'
 import { presetInputOf } from './write.ts'

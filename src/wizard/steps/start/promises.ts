@@ -1,5 +1,5 @@
 import { type Config, type Store, type Topology, topologyOf } from '../../../core/index.ts'
-import { hasValuesAside } from '../../actions/choice.ts'
+import { earlierAnswers, hasValuesAside } from '../../actions/aside.ts'
 import { isOn } from '../../form/conditions.ts'
 import type { Outcome } from '../../form/step.ts'
 import { toleratedFailures } from '../high-availability/failures.ts'
@@ -49,8 +49,9 @@ export function startAnswer(input: Outcome): string {
 /** The starting point that an answer is, or began as. */
 export const presetBehind = (answer: string): string | null => answer.replace(own, '') || null
 
-const lastOwn = ({ aside }: Config): string | undefined =>
-  aside.find((one) => one.choice === 'preset' && one.answer.startsWith(own) && hasValuesAside(one))?.answer
+const lastOwn = (config: Config): string | undefined =>
+  earlierAnswers(config, 'preset').find((saved) => saved.answer.startsWith(own) && hasValuesAside(saved))
+    ?.answer
 
 /** The answer on Start, and that of the row "Your own values" if it is offered. */
 export function startAnswers(input: Outcome): { readonly chosen: string; readonly own: string | null } {
