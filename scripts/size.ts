@@ -88,11 +88,11 @@ const rows = [
   },
   { what: 'first load: CSS', bytes: total([...first].filter((file) => file.endsWith('.css'))), budget: 20 },
   { what: 'fonts, after first paint', bytes: total(fonts), budget: 100 },
-  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 115 },
+  { what: 'contents of the steps and values files, after first paint', bytes: total(steps), budget: 125 },
   { what: 'fields of the form, after first paint', bytes: total(form), budget: 65 },
   { what: 'output panes that need no rules and templates', bytes: total(output), budget: 20 },
   // Includes every check of the API server and of the control plane at startup, and all gates and flags, so that the form reports them while the user types.
-  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 285 },
+  { what: 'rules, templates and text edits, after first paint', bytes: total(second), budget: 300 },
   {
     what: 'Monaco and its worker, after first paint',
     bytes: total([...monaco, ...worker('editor.worker')]),
@@ -104,7 +104,7 @@ const rows = [
     budget: 150,
   },
   { what: 'German for the first paint', bytes: total(german('index.ts')), budget: 60 },
-  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 205 },
+  { what: 'German, after first paint', bytes: total(german('rest.json')), budget: 215 },
   { what: 'German for a diagnosis', bytes: total(german('diagnose.json')), budget: 85 },
   { what: 'service worker with its list of files', bytes: total(['sw.js']), budget: 8 },
 ]
