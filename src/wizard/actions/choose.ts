@@ -48,7 +48,7 @@ export function choose(
   const save = (answer: string, expected: Config): SetAside => ({
     choice: choice.id,
     answer,
-    ...lossOf(write(newConfig, choice, answer, trial), expected, charts),
+    ...lossOf(writeAnswer(newConfig, choice, answer, trial), expected, charts),
   })
   const latest = oldAnswer === null ? [] : [save(oldAnswer, oldConfig)]
 
@@ -59,7 +59,7 @@ export function choose(
     if (charts.isTrial) return saved
     return save(
       saved.answer,
-      restore(write(oldConfig, choice, saved.answer, trial), saved, oldConfig, charts),
+      restore(writeAnswer(oldConfig, choice, saved.answer, trial), saved, oldConfig, charts),
     )
   })
 
@@ -70,7 +70,7 @@ export function choose(
 }
 
 /** Writes an answer and what the set-ups then need, but no saved values. */
-function write(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
+export function writeAnswer(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
   const input = inputOf(config, charts)
   if (choice.read(input) === answer) return config
   const written = choice.write(input, answer, charts)
@@ -85,7 +85,7 @@ function writeWithSaved(
   earlier: readonly SetAside[],
   charts: Charts,
 ): Config {
-  const written = write(config, choice, answer, charts)
+  const written = writeAnswer(config, choice, answer, charts)
   const saved = earlier.find((entry) => entry.answer === answer)
   const restored = saved
     ? restore(written, saved, config, charts)
@@ -111,9 +111,13 @@ function inheritedFrom(
   charts: Charts,
 ): Loss {
   const trial = { ...charts, isTrial: true }
-  const withoutSaved = write(config, choice, source.answer, trial)
+  const withoutSaved = writeAnswer(config, choice, source.answer, trial)
   const withSaved = restore(withoutSaved, source, config, charts)
-  return lossOf(write(withoutSaved, choice, answer, trial), write(withSaved, choice, answer, trial), charts)
+  return lossOf(
+    writeAnswer(withoutSaved, choice, answer, trial),
+    writeAnswer(withSaved, choice, answer, trial),
+    charts,
+  )
 }
 
 type Loss = Omit<SetAside, 'choice' | 'answer'>

@@ -1,6 +1,7 @@
 import { type Config, equals } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { type Charts, inputOf, withEdits } from '../actions/choice.ts'
+import { writeAnswer } from '../actions/choose.ts'
 import { followNeeds } from '../actions/consequences.ts'
 import { editAt, valueAt } from '../form/conditions.ts'
 import type { ChoiceInput } from '../form/step.ts'
@@ -20,7 +21,8 @@ interface Statement {
 function answersIn(actual: ChoiceInput, charts: Charts): readonly Statement[] {
   // The replay begins with the starting point.
   const asked = questions.filter((question) => question.id !== 'preset' && question.isAsked(actual))
-  return asked.map(({ id, step, title, paths, read, write, describe, texts = [] }) => {
+  return asked.map((question) => {
+    const { id, step, title, paths, read, describe, texts = [] } = question
     const answer = read(actual)
     const typed = texts.filter(({ when }) => when?.(actual.config, actual.view) !== false)
     return {
@@ -31,7 +33,10 @@ function answersIn(actual: ChoiceInput, charts: Charts): readonly Statement[] {
         words: describe(actual),
       },
       changes: [
-        (input) => (answer === null || read(input) === answer ? input.config : write(input, answer, charts)),
+        (input) =>
+          answer === null || read(input) === answer
+            ? input.config
+            : writeAnswer(input.config, question, answer, charts),
         ...(id === 'failures' ? [(input: ChoiceInput) => withEdits(input, figureEdits(actual))] : []),
         ...typed.map((entry) => (input: ChoiceInput) => {
           const text = entry.read(actual)
