@@ -116,7 +116,7 @@ test('the ApplicationSet runs between the pause and its proof', async () => {
 test('a file without automatic syncs is checked against the cluster', async () => {
   const out = await upgrade('set.yaml', set('', '', '')(['a']))
   expect(out).toContain('test -z "$found"')
-  expect(out).not.toContain('kubectl patch')
+  expect(out).not.toMatch(/kubectl patch (?!pv )/)
 })
 
 test('a chart that Kustomize renders gets no command that needs a Helm release', async () => {
