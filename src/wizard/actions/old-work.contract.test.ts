@@ -11,6 +11,7 @@ import {
   readConfig,
   toStoredConfig,
 } from '../../core/index.ts'
+import { withBudget } from '../steps/high-availability/budgets.ts'
 import { acted, clicked, filled, viewOf } from './wander.fixture.ts'
 
 type Line = { id: string; draft: Json } & Record<'link' | 'address', { fragment: string; config: Config }>
@@ -45,8 +46,11 @@ test.each([
   expect(viewOf(edited).valuesYaml.match(/.*TO FILL IN/g)).toBeNull()
 })
 
-test('a job that was set aside returns with deployed etcd', () =>
-  expect(clicked(draftOf('set-aside'), 'store: deployed-etcd').overrides).toEqual(draftOf('s3').overrides))
+test('a job that was set aside returns with deployed etcd', () => {
+  // SQLite has no budgets, so the click writes those of today.
+  const { overrides } = clicked(draftOf('set-aside'), 'store: deployed-etcd')
+  expect(withBudget(overrides, 'coredns', false)).toEqual(draftOf('s3').overrides)
+})
 
 test.each([
   ['volume', 'backup-job-broken', 1],

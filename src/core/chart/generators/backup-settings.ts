@@ -1,6 +1,7 @@
 import type { Path } from '../../text/json.ts'
 import { isComputedAt, manifestIn, withManifestValue } from '../../text/values/manifest-text.ts'
 import { get, read } from '../../text/values/tree.ts'
+import type { Platform } from '../facts/platform.ts'
 import { backupApp, type BackupJob, type BackupSetting, s3Provider, secretSources } from './backup-job.ts'
 import { writeFlow } from '../../text/values/write-document.ts'
 
@@ -120,4 +121,13 @@ export function withBackupUser(manifest: string, isOpenShift: boolean): string {
   const context = { runAsNonRoot, ...(!isOpenShift && user), ...rest }
   const inThisOrder = writeFlow(context, { isJson: false, lineStart: null, step: '' })
   return withManifestValue(manifest, securityContext, context, inThisOrder)
+}
+
+/**
+ * GKE Autopilot lowers the limit of scratch space to its request, which must then hold two copies of a full store of 2 GiB. Another
+ * request of the user stays. Source: kelos-dev/kelos pull request 296.
+ */
+export function withBackupScratch(manifest: string, platform: Platform | null): string {
+  const [from, to] = platform === 'gke' ? ['400Mi', '4500Mi'] : ['4500Mi', '400Mi']
+  return manifest.replace(`128Mi, ephemeral-storage: ${from}}`, `128Mi, ephemeral-storage: ${to}}`)
 }

@@ -18,8 +18,14 @@ import {
   type BackupSetting,
   usualBackupJob,
 } from './backup-job.ts'
-import { isBackupJob, readBackupJob, withBackupSetting, withBackupUser } from './backup-settings.ts'
-import { budgetManifest } from './disruption-budget.ts'
+import {
+  isBackupJob,
+  readBackupJob,
+  withBackupScratch,
+  withBackupSetting,
+  withBackupUser,
+} from './backup-settings.ts'
+import { budgetedApps, budgetManifest } from './disruption-budget.ts'
 import { isSizeMonitor, sizeMonitorManifest } from './size-monitor.ts'
 
 /** The job of 1.1.0 verified its snapshot with a trial restore. People have saved it. */
@@ -69,9 +75,9 @@ function isUneditedAlerts(manifest: string): boolean {
 }
 
 const isUnedited = onceFor((_: object, manifest: string): boolean => {
-  if (isBackupJob(manifest)) return isUneditedJob(manifest)
+  if (isBackupJob(manifest)) return isUneditedJob(withBackupScratch(manifest, null))
   if (isAlertRules(manifest) || isSizeMonitor(manifest)) return isUneditedAlerts(manifest)
-  return [budgetManifest('vcluster'), budgetManifest('vcluster-etcd')].includes(manifest)
+  return budgetedApps.map(budgetManifest).includes(manifest)
 })
 
 /** Whether a document is exactly what some release writes for the answers in it. Even a comment is an edit: it may be a secret, or get lost. */

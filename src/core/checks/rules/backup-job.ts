@@ -14,28 +14,36 @@ import {
 } from '../../cluster/topology/host-manifests.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { cronRejection } from '../../text/formats/cron.ts'
-import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { Example, Fix, Problem, Rule, RuleContext } from './rule.ts'
 import { programsOf } from '../../chart/facts/image-programs.ts'
 import { changeHostManifest, fix } from './fixes.ts'
 import { isOldBackupJob, isUneditedManifest } from '../../chart/generators/unedited.ts'
-import { isBackupJob, ownSnapshotImage } from '../../chart/generators/backup-settings.ts'
+import { isBackupJob, ownSnapshotImage, withBackupScratch } from '../../chart/generators/backup-settings.ts'
 
 /** Replaces the job by today's, with the same settings. Other edits of the user would be lost. */
-function replacement(values: JsonObject, manifest: string, job: BackupJob): { readonly fix?: Fix } {
+function replacement(
+  { values, cluster }: RuleContext,
+  manifest: string,
+  job: BackupJob,
+): { readonly fix?: Fix } {
   const all = read.text(values, paths.hostManifestsTemplate)
   const isKnown = (Object.keys(backupForms) as BackupSetting[]).every(
     (key) => key === 'size' || knownBackupSetting(values, key) !== null,
   )
   if (!isKnown || !all.includes(manifest.trim())) return {}
-  const edit = changeHostManifest(values, manifest, backupJobManifest(job))
+  const edit = changeHostManifest(
+    values,
+    manifest,
+    withBackupScratch(backupJobManifest(job), cluster.platform),
+  )
   const kind = isUneditedManifest(`${manifest.trim()}\n`) ? 'safe' : 'confirm'
   return { fix: fix[kind](t`Replace the backup job`, edit) }
 }
 
 /** Whether the image of etcd has the programs that the job calls. */
-function programProblems(values: JsonObject, job: BackupJob): readonly Problem[] {
+function programProblems(context: RuleContext, job: BackupJob): readonly Problem[] {
+  const { values } = context
   const manifest = hostDocuments(values).find(isBackupJob) ?? ''
   const ofEtcd = ['repository', 'tag']
     .map((key) => read.scalar(values, [...paths.etcd, 'image', key]))
@@ -51,7 +59,7 @@ function programProblems(values: JsonObject, job: BackupJob): readonly Problem[]
     const message = t`The backup job needs etcdctl in ${image}. Try the backup after installing.`
     return programs ? [] : [{ ...uncertain, message }]
   }
-  const repair = replacement(values, manifest, job)
+  const repair = replacement(context, manifest, job)
   // Up to 3.5, etcdctl can restore a snapshot too.
   if (programs?.includes('etcdutl') || /:v?3\.[45]\b/.test(image)) {
     const message = t`This backup job fails if the bucket is encrypted with KMS, or forbids reading or deleting.`
@@ -65,7 +73,8 @@ function programProblems(values: JsonObject, job: BackupJob): readonly Problem[]
   return [{ paths: uncertain.paths, ...repair, message }]
 }
 
-function check({ values }: RuleContext): readonly Problem[] {
+function check(context: RuleContext): readonly Problem[] {
+  const { values } = context
   const job = backupJobOf(values)
   if (!job) return []
   const hasEtcd = [paths.deployedEtcdEnabled, paths.migrateFromDeployedEtcd].some((path) =>
@@ -88,7 +97,7 @@ function check({ values }: RuleContext): readonly Problem[] {
       paths: [path],
       message: t`No backup will be stored until the bucket is set.`,
     })),
-    ...programProblems(values, job),
+    ...programProblems(context, job),
     ...[schedule, keep].flatMap((message) =>
       message === null ? [] : { paths: [paths.hostManifestsTemplate], message },
     ),

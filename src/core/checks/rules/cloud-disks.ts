@@ -4,6 +4,8 @@ import type { Cluster } from '../../config.ts'
 import { drivers, hyperdisk, isDiskType, usualDiskType } from '../../chart/facts/disks.ts'
 import { missingUntil } from '../../chart/facts/platform.ts'
 import { betterClass, ebsDriverOf, unfitMachines } from '../../cluster/needs/fitting-class.ts'
+import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
+import { get } from '../../text/values/tree.ts'
 import type { Example, Rule } from './rule.ts'
 import { classAdvice, replaceClass, usedClassesOf } from './used-classes.ts'
 
@@ -18,6 +20,26 @@ const oldGke = { platform: 'gke', kubeVersion: '1.34' } as const
 
 /** What the disks of a cloud need, as long as the host cluster was not read. */
 export const cloudDisks: readonly Rule[] = [
+  {
+    id: 'storageclass-azure-small',
+    isAboutStore: true,
+    severity: 'info',
+    title: 'Small Premium SSD volumes are slow',
+    why: 'Their size sets their speed, and bursts last about 30 minutes. A busy backing store needs more.',
+    docs: ['https://learn.microsoft.com/azure/virtual-machines/disks-types#premium-ssd-size'],
+    check: (context) =>
+      storageClassesOf(context).flatMap(({ name, claim, path }) => {
+        const size = [...claim.path, 'size']
+        const isSmall = (quantityOf(get(context.values, size)) ?? Infinity) <= 32 * gibibyte
+        if (!claim.isRendered || !isSmall || !/^managed(?:-csi)?-premium$/.test(name)) return []
+        const message = t`On ${name}, a volume of up to 32Gi has 120 IOPS once its burst credits are used up. 128Gi has 500.`
+        return [{ paths: [size, path], message }]
+      }),
+    examples: {
+      bad: [on('managed-csi-premium', { platform: 'aks' })],
+      good: [on('managed-csi-premium-v2', { platform: 'aks' })],
+    },
+  },
   {
     id: 'storageclass-disk-type',
     isAboutStore: true,

@@ -64,11 +64,16 @@ export function addHostManifest(values: JsonObject, manifest: string): Edit {
 }
 
 /** Puts a text in the place of one of the host manifests. */
-export function changeHostManifest(values: JsonObject, manifest: string, next: string): Edit {
-  const all = read.text(values, paths.hostManifestsTemplate)
+export function changeHostManifest(
+  values: JsonObject,
+  manifest: string,
+  next: string,
+  path = paths.hostManifestsTemplate,
+): Edit {
+  const all = read.text(values, path)
   const isSame = (text: string): boolean => text.trim() === manifest.trim()
   return editFix.set(
-    paths.hostManifestsTemplate,
+    path,
     withChangedManifests(all, isSame, () => next),
   )
 }

@@ -3,6 +3,7 @@ import { affinityShape } from './affinity-shape.ts'
 import { affinity } from './affinity.ts'
 import { cpAntiaffinityMissing, etcdAffinity } from './antiaffinity.ts'
 import { budgetValues } from './budget-values.ts'
+import { budgetBelowQuorum } from './budget-quorum.ts'
 import { budgetEffect } from './budget.ts'
 import { certificate } from './certificate.ts'
 import { accessModeRules, claimSize } from './claims.ts'
@@ -112,6 +113,7 @@ export const rules: readonly Rule[] = [
   autoNodesRule,
   kubeOvnSetup,
   ...budgetEffect,
+  budgetBelowQuorum,
   ...budgetValues,
   centralAdmissionRule,
   ...certificate,

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { inlineCommand } from '../../text/shell/command.ts'
 import { type Crowd, crowdIn } from './crowd.ts'
-import { outcomeOf, type FailureOutcome } from './failure.ts'
+import { isDnsUnprotected, outcomeOf, type FailureOutcome } from './failure.ts'
 import type { Failure, PlacedInstallation } from './losses.ts'
 import { type BlockedEviction, drainAllNodes } from './moves.ts'
 import { place } from './placement.ts'
@@ -61,6 +61,13 @@ export function afterUpgrade(installation: PlacedInstallation, namespace: string
       ? [
           {
             text: t`Wait after each drain until all pods run again: no disruption budget protects the etcd quorum.`,
+          },
+        ]
+      : []),
+    ...(isDnsUnprotected(installation)
+      ? [
+          {
+            text: t`Wait after each drain until all CoreDNS pods run again: no disruption budget protects them.`,
           },
         ]
       : []),

@@ -176,17 +176,23 @@ export function outcomeOf(
   }
 }
 
+/** Whether drains in a row can evict all of several CoreDNS pods, while their replacements wait for a leader to sync them. */
+export const isDnsUnprotected = ({ workloads }: PlacedInstallation): boolean =>
+  workloads.some(({ part, count, budget }) => part === 'coredns' && count > 1 && (budget?.healthy ?? 0) < 1)
+
 /** The worst of all drains. */
 function duringUpgrade(installation: PlacedInstallation, pods: readonly Pod[]): FailureOutcome {
   const { drains, refused } = drainAllNodes(installation.nodes, pods)
   const outcomes = drains.map((one) => outcomeOf(installation, { drain: one.node }, one.pods))
+  const replaced = takeOver(installation.lease)[1] + estimates.start.coredns[1]
+  const quickDrains = isDnsUnprotected(installation) ? effect('down', byItself([0, replaced])) : works
   const isKept = installation.workloads.every(({ holdsData, disk }) => !holdsData || disk !== 'none')
   return {
     ...(isKept
       ? {
           api: worst(outcomes.map(({ api }) => api)),
           sync: worst(outcomes.map(({ sync }) => sync)),
-          dns: worst(outcomes.map(({ dns }) => dns)),
+          dns: worst([...outcomes.map(({ dns }) => dns), quickDrains]),
           workloads: worst(outcomes.map(({ workloads }) => workloads)),
           statefulWorkloads: worst(outcomes.map(({ statefulWorkloads }) => statefulWorkloads)),
         }

@@ -51,6 +51,8 @@ export function installationOf(
   const { store } = topologyOf(effective, chart)
   const coredns = corednsIn(effective, minorOf(chart) ?? 0)
   const replicas = [controlPlane, etcd, coredns].map((one) => one?.replicas ?? 0)
+  // The syncer adds this label to the pods that it creates on the host.
+  const synced = { ...coredns?.labels, 'vcluster.loft.sh/managed-by': controlPlane.name }
   const placed = (part: PlacedComponent, workload: Workload, holdsData: boolean): PlacedWorkload => ({
     ...placedAs(part, workload, { cluster, host: host ?? null }, tainted),
     holdsData,
@@ -59,7 +61,7 @@ export function installationOf(
   const workloads = [
     ...(etcd ? [placed('etcd', etcd, store === 'deployed-etcd')] : []),
     placed('controlPlane', controlPlane, isInControlPlane(store)),
-    ...(coredns ? [placed('coredns', coredns, false)] : []),
+    ...(coredns ? [placed('coredns', { ...coredns, labels: synced }, false)] : []),
   ]
   return {
     ...plannedHost(

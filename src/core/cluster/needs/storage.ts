@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { workloadOf } from '../topology/workloads.ts'
 import { drivers, hyperdisk, usualDiskType } from '../../chart/facts/disks.ts'
-import { isBuiltIn, type Platform, platformFacts } from '../../chart/facts/platform.ts'
+import { firstVersions, isBuiltIn, type Platform, platformFacts } from '../../chart/facts/platform.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
@@ -34,7 +34,10 @@ export function storageChecks(
         return !isRead && (platform === 'eks' || platformFacts(platform).defaultClass)
           ? []
           : [defaultClass(platform)]
-      return !isRead && isBuiltIn(name, platform, kubeVersion) ? [] : [storageClass(name, platform, driver)]
+      const mayBeTooOld = kubeVersion === null && Object.hasOwn(firstVersions.classes, name)
+      return !isRead && !mayBeTooOld && isBuiltIn(name, platform, kubeVersion)
+        ? []
+        : [storageClass(name, platform, driver)]
     }),
   ]
 }
@@ -100,7 +103,7 @@ metadata:
   name: ${name}
 provisioner: ${provisioner}
 parameters:
-  type: ${type}
+  type: ${type}${type === 'gp3' ? '\n  encrypted: "true"' : ''}
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
 `

@@ -1,5 +1,5 @@
 import type { Manifest } from '../../chart/render/chart.ts'
-import type { Json } from '../../text/json.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { selects } from './selector.ts'
 import type { Workload } from './workloads.ts'
@@ -10,8 +10,6 @@ export interface PodBudget {
   readonly healthy: number
 }
 
-type Limits = Readonly<Record<'minAvailable' | 'maxUnavailable', Json | undefined>>
-
 /** The budget for the pods of a workload; null without one. It is part of the chart, or a host manifest of the values. */
 export function budgetOf(workload: Workload, manifests: readonly Manifest[]): PodBudget | null {
   const { labels, replicas } = workload
@@ -21,21 +19,21 @@ export function budgetOf(workload: Workload, manifests: readonly Manifest[]): Po
       !selects(read.map(object, ['spec'])['selector'], labels)
     )
       continue
-    const { minAvailable, maxUnavailable } = read.map(object, ['spec'])
     return {
       name: read.scalar(object, ['metadata', 'name']),
-      healthy: healthyOf({ minAvailable, maxUnavailable }, replicas),
+      healthy: healthyOf(object, replicas),
     }
   }
   return null
 }
 
 /** Without a limit, no pod may be evicted. Percentages are rounded up (kubernetes pkg/controller/disruption). */
-function healthyOf({ minAvailable, maxUnavailable }: Limits, replicas: number): number {
+export function healthyOf(budget: JsonObject, replicas: number): number {
+  const { minAvailable = null, maxUnavailable = null } = read.map(budget, ['spec'])
   const podsOf = (amount: Json): number =>
     typeof amount === 'string' && amount.endsWith('%')
       ? Math.ceil((replicas * Number.parseInt(amount, 10)) / 100)
       : Number(amount)
-  if (minAvailable !== undefined) return podsOf(minAvailable)
-  return replicas - (maxUnavailable === undefined ? 0 : podsOf(maxUnavailable))
+  if (minAvailable !== null) return podsOf(minAvailable)
+  return replicas - (maxUnavailable === null ? 0 : podsOf(maxUnavailable))
 }

@@ -133,6 +133,7 @@ describe('alerts', () => {
     expect(budgeted?.map(({ budget }) => budget?.name)).toEqual([
       'my-vcluster-etcd',
       expect.stringContaining('my-vcluster'),
+      'my-vcluster-coredns',
     ])
     const off = clicked(config, 'alerts: off', 'disruption-budgets: off')
     expect(valueAt(off.overrides, manifests)).toBeUndefined()

@@ -1,4 +1,6 @@
 import {
+  type BudgetedApp,
+  budgetedApps,
   budgetManifest,
   isAtLeast,
   type JsonObject,
@@ -13,14 +15,13 @@ import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 const budget = 'controlPlane.advanced.podDisruptionBudget'
 const hostManifests = 'experimental.deploy.host.manifestsTemplate'
 
-const apps = ['vcluster', 'vcluster-etcd'] as const
-type Budgeted = (typeof apps)[number]
+const budgetItems = (app: BudgetedApp): readonly Item[] => itemsOf(hostManifests, budgetManifest(app))
 
-const isBudget = ({ entries: [text] }: Item, app: Budgeted): boolean =>
+const isBudget = ({ entries: [text] }: Item, app: BudgetedApp): boolean =>
   typeof text === 'string' && isBudgetManifest(text, app)
 
 const owned: Ownership = {
-  items: { [hostManifests]: (item) => apps.some((app) => isBudget(item, app)) },
+  items: { [hostManifests]: (item) => budgetedApps.some((app) => isBudget(item, app)) },
 }
 
 /** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
@@ -30,18 +31,26 @@ export const hasBudgetKey = (chart: string): boolean => isAtLeast(chart, '0.31')
 export const controlPlaneBudget = (chart: string): JsonObject =>
   hasBudgetKey(chart) ? { advanced: { podDisruptionBudget: { enabled: true, maxUnavailable: 1 } } } : {}
 
-const hasManifest = (values: JsonObject, app: Budgeted): boolean =>
+const hasManifest = (values: JsonObject, app: BudgetedApp): boolean =>
   itemsOf(hostManifests, valueAt(values, hostManifests)).some((item) => isBudget(item, app))
 
 /** Whether the values have the chart's disruption budget, or one that the wizard wrote as a host manifest. */
 export const hasBudgets = (values: JsonObject): boolean =>
-  valueAt(values, `${budget}.enabled`) === true || apps.some((app) => hasManifest(values, app))
+  valueAt(values, `${budget}.enabled`) === true || budgetedApps.some((app) => hasManifest(values, app))
 
 /** Adds or removes a disruption budget as a host manifest. Other manifests stay. */
-export function withBudget(values: JsonObject, app: Budgeted, isWanted: boolean): JsonObject {
-  const [item] = itemsOf(hostManifests, budgetManifest(app))
+export function withBudget(values: JsonObject, app: BudgetedApp, isWanted: boolean): JsonObject {
+  const [item] = budgetItems(app)
   if (!item || hasManifest(values, app) === isWanted) return values
-  return withItem(values, hostManifests, isWanted ? item : { ...item, entries: [] })
+  const order = budgetedApps.flatMap(budgetItems).map(({ key }) => key)
+  return withItem(values, hostManifests, isWanted ? item : { ...item, entries: [] }, order)
+}
+
+/** Adds the budget of CoreDNS if it has several pods on the host. Before 0.22, they have other labels. */
+export function withDnsBudget(values: JsonObject, chart: string): JsonObject {
+  const hasSeveral = Number(valueAt(values, 'controlPlane.coredns.deployment.replicas')) > 1
+  const isOnHost = valueAt(values, 'privateNodes.enabled') !== true
+  return hasSeveral && isOnHost && isAtLeast(chart, '0.22') ? withBudget(values, 'coredns', true) : values
 }
 
 export const withoutBudgets = (values: JsonObject): JsonObject =>
@@ -56,16 +65,16 @@ function withBudgets(values: JsonObject, chart: string, hasEtcd: boolean): JsonO
     : hasBudgetKey(chart)
       ? mergeAll([values, { controlPlane: controlPlaneBudget(chart) }])
       : withBudget(values, 'vcluster', true)
-  return withBudget(own, 'vcluster-etcd', hasEtcd)
+  return withDnsBudget(withBudget(own, 'vcluster-etcd', hasEtcd), chart)
 }
 
-/** One switch for the budgets of the control plane and of etcd. */
+/** One switch for the budgets of the control plane, etcd and CoreDNS. */
 export const budgetSwitch = switchEntry(
   {
     choice: 'disruption-budgets',
     paths: [`${budget}.enabled`],
     title: 'Pod disruption budgets',
-    help: 'A node drain evicts one replica at a time.',
+    help: 'A node drain evicts one replica at a time. Budgets of tenants count only if synced.',
   },
   (_, { effective }) => hasBudgets(effective),
   (input, isOn) => {

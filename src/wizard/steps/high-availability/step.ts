@@ -34,8 +34,11 @@ const replicas: readonly Decision[] = [
       title: 'Control-plane replicas',
       help: 'All replicas serve the API.',
     },
-    ({ chart }, { effective }) => {
+    ({ chart, cluster }, { effective }) => {
       const { store, replicas: count } = topologyOf(effective, chart)
+      // EKS Auto Mode and AKS Automatic run Karpenter. Source: karpenter.sh/docs/concepts/disruption.
+      if (count === 1 && (cluster.platform === 'eks' || cluster.platform === 'aks'))
+        return t`Karpenter may evict a single pod to consolidate nodes, which interrupts the API.`
       if (store === 'embedded-etcd') return quorumText(count)
       return store === 'sqlite' ? t`SQLite supports only one.` : t`One is enough to keep it up.`
     },

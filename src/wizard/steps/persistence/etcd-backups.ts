@@ -11,6 +11,7 @@ import {
   isBackupJob,
   type Json,
   usualBackupJob,
+  withBackupScratch,
   withBackupSetting,
   withBackupUser,
   backupVolumeSize,
@@ -54,7 +55,10 @@ const storageChoice: ChoiceEntry = {
     const text = backupJobManifest({ ...usualBackupJob, storage: answer, schedule, keep, isOpenShift })
     return editsTo(
       input,
-      itemsOf(manifests, text).reduce((all, item) => withItem(all, manifests, item), rest),
+      itemsOf(manifests, withBackupScratch(text, cluster.platform)).reduce(
+        (all, item) => withItem(all, manifests, item),
+        rest,
+      ),
     )
   },
 }
@@ -167,7 +171,7 @@ export const etcdBackups: SetUp = {
   move: (values, _, to) => {
     const whole = valueAt(values, manifests)
     const next = withChangedManifests(whole, isBackupJob, (manifest) =>
-      withBackupUser(manifest, to === 'openshift'),
+      withBackupScratch(withBackupUser(manifest, to === 'openshift'), to),
     )
     return next === whole ? values : withValue(values, manifests, next)
   },

@@ -29,6 +29,7 @@ import { storeIn } from '../backing-store/stores.ts'
 import { presetOptions } from './presets.ts'
 import { dataClaims, isClaimSetting, withStore } from '../backing-store/with-store.ts'
 import { valuesIn } from './origin.ts'
+import { asWrittenToday } from './parts.ts'
 import { presetInputOf, type StartChoice, startingValues, writeStartingPoint } from './write.ts'
 
 /** The values of the starting point, with the backing store that is currently selected. */
@@ -49,7 +50,8 @@ const ownValues = (config: Config, base = baseOf(config)): JsonObject =>
 /** Whether the values are no longer those that the starting point writes. */
 export function isEdited(config: Config, { defaults }: Catalog): boolean {
   const values = startingValues(config.start, config)
-  return !equals(minimise(defaults, values), minimise(defaults, config.overrides))
+  const own = asWrittenToday(config.overrides, presetInputOf(config))
+  return !equals(minimise(defaults, values), minimise(defaults, own))
 }
 
 /** The size in Gi that the user gave the volume with the data, which any starting point keeps; null if there is none. */
@@ -92,8 +94,9 @@ export function follow(config: Config, patch: Patch = {}, choice: StartChoice = 
   const decided = { own: ownValues(config, base), ...(store && { store }) }
   const { text, values } = writeStartingPoint(choice, next, decided)
   const start = { ...config.start, presetId: choice.presetId, presetOptions: choice.presetOptions, text }
+  const from = store ? asWrittenToday(base, presetInputOf(config)) : base
   return apply(next, {
-    overrides: mergeChanges(config.overrides, base, values),
+    overrides: mergeChanges(config.overrides, from, values),
     text: textAfter(config, text),
     start,
   })

@@ -13,7 +13,8 @@ import {
   type Path,
   type Platform,
 } from '../../../core/index.ts'
-import { hasBudgetKey } from '../high-availability/budgets.ts'
+import { valueAt, withValue } from '../../form/conditions.ts'
+import { hasBudgetKey, hasBudgets, withDnsBudget } from '../high-availability/budgets.ts'
 
 /**
  * Disruption budgets that the chart has no setting for, as host manifests. Spread the result into the root of the values. Helm fills in the
@@ -85,6 +86,16 @@ export function dnsReplicas(replicas: number, { chart }: PresetInput): JsonObjec
   }
 }
 
+/** GKE Autopilot rejects required anti-affinity below 500m. Source: its denial in replicatedhq/kots pull request 3434. */
+const etcdCpu = ({ platform }: PresetInput): string => (platform === 'gke' ? '500m' : '200m')
+
+/** The values of a starting point of 1.2.0, as they are written today. Only for comparisons: saved values never change by themselves. */
+export function asWrittenToday(values: JsonObject, ground: PresetInput): JsonObject {
+  const cpu = 'controlPlane.backingStore.etcd.deploy.statefulSet.resources.requests.cpu'
+  const sized = valueAt(values, cpu) === '200m' ? withValue(values, cpu, etcdCpu(ground)) : values
+  return hasBudgets(sized) ? withDnsBudget(sized, ground.chart) : sized
+}
+
 /** Three etcd members with volumes, to spread into `backingStore`. */
 export const deployedEtcd = (ground: PresetInput): JsonObject => ({
   etcd: {
@@ -93,7 +104,10 @@ export const deployedEtcd = (ground: PresetInput): JsonObject => ({
       statefulSet: {
         highAvailability: { replicas: 3 },
         persistence: fastClaim('10Gi', ground),
-        resources: { requests: { cpu: '200m', memory: '512Mi' }, limits: { cpu: '1000m', memory: '2Gi' } },
+        resources: {
+          requests: { cpu: etcdCpu(ground), memory: '512Mi' },
+          limits: { cpu: '1000m', memory: '2Gi' },
+        },
         scheduling: spreadOut('vcluster-etcd', ground),
       },
     },

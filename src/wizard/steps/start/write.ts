@@ -19,6 +19,7 @@ import {
   wrapComment,
 } from '../../../core/index.ts'
 import { distroIn } from '../../form/conditions.ts'
+import { withDnsBudget } from '../high-availability/budgets.ts'
 import { openshift, presetOptionLayers } from './boxes.ts'
 import { type Layer, memberComments, type PresetInput } from './parts.ts'
 import { allPresets, hostlessPresets, type PointId, presetOptions } from './presets.ts'
@@ -80,7 +81,7 @@ const storeComments = [
 const adapted = (recipe: Layer, { own = {}, store }: Decided): Layer => ({
   ...recipe,
   values: (ground, below) => {
-    const usual = recipe.values(ground, below)
+    const usual = withDnsBudget(recipe.values(ground, below), ground.chart)
     const values = store ? withStore(usual, store, ground) : usual
     return distroIn(own) === 'k8s' ? values : unset(values, ['controlPlane', 'distro', 'k8s'])
   },
