@@ -135,6 +135,11 @@ export function controlsOf(config: Config): readonly Control[] {
 /** The rules of the errors and warnings, except those that only ask for a value. */
 export const faultsOf = (config: Config): readonly string[] =>
   viewOf(config).findings.flatMap(({ severity, isOpen, rule }) =>
-    // No value can make the host cluster enforce network policies.
-    severity === 'info' || isOpen || rule === 'netpol-cni' ? [] : rule,
+    // No value can make the host cluster enforce network policies, or the Ingress controller of GKE pass TLS through.
+    severity === 'info' ||
+    isOpen ||
+    rule === 'netpol-cni' ||
+    (rule === 'ingress-passthrough' && config.cluster.platform === 'gke')
+      ? []
+      : rule,
   )

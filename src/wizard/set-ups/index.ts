@@ -1,6 +1,7 @@
 import { auditLog } from '../steps/access/audit.ts'
 import { apiAccess } from '../steps/access/set-up.ts'
 import { signIn } from '../steps/access/sign-in.ts'
+import { etcdClientMount } from '../steps/backing-store/client-certificate.ts'
 import { fipsImages } from '../steps/distro/fips.ts'
 import { prometheusAlerts } from '../steps/high-availability/alerts.ts'
 import { disruptionBudgets } from '../steps/high-availability/budgets.ts'
@@ -17,6 +18,7 @@ import type { SetUp } from './set-up.ts'
 /** All set-ups. Their items stand in this order, and their needs are met in it: the quota counts the limits. */
 export const setUps: readonly SetUp[] = [
   fipsImages,
+  etcdClientMount,
   disruptionBudgets,
   etcdBackups,
   prometheusAlerts,

@@ -33,6 +33,7 @@ export const budgetValues: readonly Rule[] = [
           paths: [min, max],
           message,
           fix: fix.safe(t`Remove minAvailable`, editFix.unset(min)),
+          alternatives: [fix.confirm(t`Remove maxUnavailable`, editFix.unset(max))],
         },
       ]
     },

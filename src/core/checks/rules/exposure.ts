@@ -287,6 +287,17 @@ export const exposureRules: readonly Rule[] = [
       const path = [...ingress, 'annotations', `${nginx}ssl-passthrough`]
       if (!isOn(context, ingress)) return []
       const className = read.text(context.values, classPathOf(context))
+      if (className === '' && context.cluster.platform === 'gke') {
+        const own = context.host?.ingressClasses?.find((name) => name.includes('nginx')) ?? 'nginx'
+        const message = t`On GKE, an Ingress without a class usually goes to the built-in controller, which terminates TLS.`
+        return [
+          {
+            paths: [classPaths[0]],
+            message,
+            fix: fix.confirm(t`Use ${own}`, editFix.set(classPaths[0], own)),
+          },
+        ]
+      }
       if (className !== '' && !className.includes('nginx')) {
         const passes = Object.entries(read.map(context.values, [...ingress, 'annotations'])).some(
           ([key, value]) =>
@@ -326,6 +337,7 @@ export const exposureRules: readonly Rule[] = [
           annotations: { 'nginx.ingress.kubernetes.io/ssl-passthrough': 'false' },
         }),
         withIngress({ host: 'a.example.com', annotations: { 'kubernetes.io/ingress.class': 'traefik' } }),
+        { ...withIngress({ host: 'a.example.com' }), cluster: { platform: 'gke' } },
       ],
       good: [withIngress({ host: 'team-a.example.com' }), {}],
     },

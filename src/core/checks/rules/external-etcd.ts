@@ -1,19 +1,50 @@
 import { t } from '../../../i18n/index.ts'
 import { adviseVersion, supportAsOf } from '../../chart/facts/support.ts'
+import {
+  etcdClientFiles as tls,
+  etcdClientVolume,
+  mountFolderOf,
+  mountsWithEtcdClient,
+} from '../../cluster/topology/etcd-client.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { isMounted } from '../../cluster/topology/volumes.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
 
 const endpoint = [...paths.externalEtcd, 'endpoint']
-const tls = ['caFile', 'certFile', 'keyFile'].map((key) => [...paths.externalEtcd, 'tls', key])
 const fileNames = ['ca.crt', 'tls.crt', 'tls.key']
 const docs = ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'loft-sh/vcluster pkg/etcd/util.go@v0.36.1']
 
 const isOn = ({ values }: RuleContext): boolean => read.flag(values, paths.externalEtcdEnabled)
 const addressOf = (context: RuleContext): string => (isOn(context) ? read.text(context.values, endpoint) : '')
+
+/** Mounts the Secret where the first of the unmounted files is expected. The other files move there, and keep their names. */
+function mountFix(context: RuleContext, unmounted: readonly string[]): Pick<Problem, 'fix'> {
+  const { values, release } = context
+  const files = tls.map((path) => read.text(values, path))
+  const folder =
+    [...unmounted, ...files]
+      .map(mountFolderOf)
+      .find((found) => found !== null && mountsWithEtcdClient(values, found)) ?? '/etc/etcd-client'
+  const mounts = mountsWithEtcdClient(values, folder)
+  if (!mounts) return {}
+  const hasVolume = read
+    .list(values, paths.addVolumes)
+    .some((volume) => read.text(volume, ['name']) === etcdClientVolume)
+  const secret = { name: etcdClientVolume, secret: { secretName: `${release.name}-etcd-client` } }
+  const edits = [
+    ...(hasVolume ? [] : [editList.append(context, paths.addVolumes, secret)]),
+    editFix.set(paths.addVolumeMounts, mounts),
+    ...tls.map((path, index) =>
+      editFix.set(path, `${folder}/${files[index]?.split('/').at(-1) || fileNames[index]}`),
+    ),
+  ]
+  return {
+    fix: fix.confirm(hasVolume ? t`Mount all 3 files in ${folder}` : t`Mount them from a Secret`, ...edits),
+  }
+}
 
 const full = {
   endpoint: 'etcd-client.etcd.svc:2379',
@@ -130,27 +161,12 @@ export const externalEtcd: readonly Rule[] = [
       if (!isOn(context)) return []
       const missing = tls.filter((path) => !isMounted(context.values, read.text(context.values, path)))
       if (missing.length === 0) return []
-      const isFree = !read
-        .list(context.values, paths.addVolumes)
-        .some((volume) => read.text(volume, ['name']) === 'etcd-client')
-      const secret = { name: 'etcd-client', secret: { secretName: `${context.release.name}-etcd-client` } }
-      const edits = [
-        editList.append(context, paths.addVolumes, secret),
-        editList.append(context, paths.addVolumeMounts, {
-          name: 'etcd-client',
-          mountPath: '/etc/etcd-client',
-          readOnly: true,
-        }),
-        ...tls.map((path, index) => editFix.set(path, `/etc/etcd-client/${fileNames[index] ?? ''}`)),
-      ]
+      const files = missing.map((path) => read.text(context.values, path))
       const names = missing.map((path) => path.at(-1)).join(', ')
-      return [
-        {
-          paths: missing,
-          message: t`External etcd needs ${names} in the control-plane container.`,
-          ...(isFree ? { fix: fix.confirm(t`Mount them from a Secret`, ...edits) } : {}),
-        },
-      ]
+      const message = files.includes('')
+        ? t`External etcd needs ${names} in the control-plane container.`
+        : t`No volume of the control plane is mounted at the path in ${names}.`
+      return [{ paths: missing, message, ...mountFix(context, files) }]
     },
     examples: {
       bad: [

@@ -287,13 +287,15 @@ export const scheduling: readonly Rule[] = [
         context.host?.quotas?.every((quota) => quota.namespace !== namespace) &&
         read.list(context.values, ['policies', 'resourceQuota', 'scopeSelector', 'matchExpressions'])
           .length === 0
-      return found.map(({ path, name, pods }) => ({
-        paths: [path],
-        message: isRejected
+      return system.flatMap((name) => {
+        const users = found.filter((priority) => priority.name === name)
+        if (!users[0]) return []
+        const pods = users.length > 1 ? t`pods` : users[0].pods
+        const message = isRejected
           ? t`GKE rejects the ${pods}: no quota in ${namespace} allows ${name}.`
-          : t`${name} is meant for the host cluster itself, so the ${pods} may be rejected in ${namespace}.`,
-        fix: drop,
-      }))
+          : t`${name} is meant for the host cluster itself, so the ${pods} may be rejected in ${namespace}.`
+        return [{ paths: users.map(({ path }) => path), message, fix: drop }]
+      })
     },
     examples: {
       bad: [

@@ -84,4 +84,18 @@ export const budgetSwitch = switchEntry(
   },
 )
 
-export const disruptionBudgets: SetUp = { question: budgetSwitch, ...owned }
+/** A budget takes one limit. Our `maxUnavailable: 1` gives way to a `minAvailable`, and returns when that is emptied. */
+function withOneLimit(before: JsonObject, after: JsonObject): JsonObject {
+  const [min, max] = [`${budget}.minAvailable`, `${budget}.maxUnavailable`]
+  if (valueAt(before, min) === valueAt(after, min) || valueAt(after, `${budget}.enabled`) !== true)
+    return after
+  if (valueAt(after, min) === undefined) return withValue(after, max, valueAt(after, max) ?? 1)
+  const isOurs = [before, after].every((values) => valueAt(values, max) === 1)
+  return isOurs ? withValue(after, max, undefined) : after
+}
+
+export const disruptionBudgets: SetUp = {
+  question: budgetSwitch,
+  ...owned,
+  needs: (before, after) => withOneLimit(before.config.overrides, after.config.overrides),
+}
