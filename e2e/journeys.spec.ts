@@ -122,6 +122,50 @@ test('fixes the guide’s example in a few clicks and keeps its comments @journe
   for (const comment of guide.match(/#.*/g) ?? []) expect(file).toContain(comment)
 })
 
+test('takes the guide’s settings through the form without a dead end @journey', async ({ wizard, page }) => {
+  const visitor = new Visitor(page)
+  const main = page.getByRole('main')
+  const field = (name: string) => main.getByLabel(name, { exact: true }).and(page.locator('input'))
+  const enter = async (query: string, name: string, value: string): Promise<void> => {
+    await page.getByRole('combobox', { name: 'Search all settings' }).click()
+    await expect(main.getByRole('heading', { name: 'All settings', level: 1 })).toBeVisible()
+    await page.keyboard.insertText(query)
+    await page.keyboard.press('Enter')
+    await field(name).and(page.locator(':focus')).fill(value)
+  }
+  await wizard.open()
+  await enter('lease duration', 'Lease duration', '60')
+  await enter('etcd image', 'Tag', '3.6.4-0')
+  await enter('rate limit', 'Max requests in flight', '800')
+  await enter('minAvailable', 'Minimum available', '2')
+  await expect(field('Maximum unavailable')).toHaveValue('')
+
+  await enter(
+    'controlPlane.statefulSet.scheduling.priorityClassName',
+    'Priority class',
+    'system-cluster-critical',
+  )
+  await main.getByRole('button', { name: 'Remove the priority class' }).press('Enter')
+  await page.getByRole('button', { name: 'Apply' }).press('Enter')
+  await expect(field('Priority class')).toHaveValue('')
+  await expect(field('Priority class')).toBeFocused()
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(field('Priority class')).toHaveValue('system-cluster-critical')
+
+  await wizard.step('Backing store')
+  await visitor.choose('External etcd')
+  await expect(field('Endpoint')).toHaveAttribute('placeholder', /:2379$/)
+  await field('Endpoint').fill('etcd.example.com:2379')
+  await field('CA file').fill('/etc/etcd/ca.crt')
+  await expect(main.getByRole('button', { name: 'Mount all 3 files in /etc/etcd' })).toBeVisible()
+  await field('Client certificate').fill('/etc/etcd/client.crt')
+  await field('Client key').fill('/etc/etcd/client.key')
+  await expect(main.getByText('It will not start')).toHaveCount(0)
+  const file = await visitor.download()
+  for (const line of ['mountPath: /etc/etcd\n', 'minAvailable: 2', '--max-requests-inflight=800'])
+    expect(file).toContain(line)
+})
+
 test('each mistake of the guide has a warning with its name, and a changed line @journey', async ({
   wizard,
   page,

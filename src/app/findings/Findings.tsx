@@ -102,7 +102,7 @@ function Row({ finding, line }: RowProps): React.JSX.Element {
   const [isAccepting, setAccepting] = useState(false)
   const isReadable = useWizard((state) => state.config.invalidText === null)
   const hasField = finding.paths.length === 0 || finding.paths.some((path) => fieldPlaceOf(path) !== null)
-  const step = steps.find(({ id }) => hasField && id === stepOfFinding(finding))
+  const step = steps.find(({ id }) => hasField && id === stepOfFinding(finding, current()))
   const isRunning = useWizard((state) => state.config.cluster.previous !== null)
   const stepTitle =
     step && ((isRunning ? messages.stepsOfRunning[step.id]?.() : undefined) ?? translate(step.title))
@@ -128,7 +128,7 @@ function Row({ finding, line }: RowProps): React.JSX.Element {
 function jumpTo(finding: Finding): void {
   const path = finding.paths.find((one) => fieldPlaceOf(one) !== null) ?? finding.paths[0]
   if (path) openField(path)
-  else if (!openFactOf(finding)) go(stepOfFinding(finding))
+  else if (!openFactOf(finding)) go(stepOfFinding(finding, current()))
 }
 
 /** The values that only the user knows. */

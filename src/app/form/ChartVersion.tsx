@@ -14,6 +14,7 @@ import { FindingCards } from './FieldFindings.tsx'
 
 const messages = {
   chart: () => t`vCluster version`,
+  chartPackage: () => t`Chart package`,
   runs: () => t`Running version`,
   runsHelp: () => t`"helm list" shows it.`,
   advised: (minor: string) => t`Version ${minor} is recommended.`,
@@ -21,10 +22,10 @@ const messages = {
 }
 
 /** Opens a chart package, whose version is then in the list. */
-function OpenChart(): React.JSX.Element {
+export function OpenChart(): React.JSX.Element {
   const input = useRef<HTMLInputElement>(null)
   return (
-    <>
+    <LabelledRow title={messages.chartPackage()}>
       <Button variant="link" size="small" onClick={() => input.current?.click()}>
         {packageMessages.choose()}
       </Button>
@@ -41,7 +42,7 @@ function OpenChart(): React.JSX.Element {
           target.value = ''
         }}
       />
-    </>
+    </LabelledRow>
   )
 }
 
@@ -72,6 +73,7 @@ function VersionToInstall(): React.JSX.Element {
       wide
       title={messages.chart()}
       htmlFor={id}
+      data-path="chart"
       data-finding={findings[0]?.severity}
       below={
         <>
@@ -81,7 +83,7 @@ function VersionToInstall(): React.JSX.Element {
       }
       note={
         <>
-          {advised !== config.chart && messages.advised(advised)} {upgradeCaveat(config)} <OpenChart />
+          {advised !== config.chart && messages.advised(advised)} {upgradeCaveat(config)}
         </>
       }
     >

@@ -15,7 +15,7 @@ import { FieldFindings, StepContext } from './FieldFindings.tsx'
 import { topOfStep } from './findings-at.ts'
 import { AccessMethods } from './AccessMethods.tsx'
 import { Backups } from './Backups.tsx'
-import { ChartVersion } from './ChartVersion.tsx'
+import { ChartVersion, OpenChart } from './ChartVersion.tsx'
 import { DistroRows } from './DistroRows.tsx'
 import { FailureCards } from './FailureCards.tsx'
 import { holdingPlace } from '../base/components/hold-place.ts'
@@ -47,6 +47,7 @@ interface Block {
 /** Components for the parts of a step that are more than a list of fields. */
 const blocks: Readonly<Record<BlockName, Block>> = {
   'chart-version': { View: ChartVersion, place: 'first' },
+  'own-chart': { View: OpenChart, place: 'last' },
   distro: { View: DistroRows, place: 'decisions' },
   access: { View: AccessMethods, place: 'decisions' },
   stores: { View: StoreTable, place: 'above' },

@@ -96,12 +96,14 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
   )
 }
 
+const exampleOf = ({ example }: FieldEntry): string | undefined => example && t`e.g. ${example}`
+
 /** Placeholder: the default if there is one, otherwise an example or "not set". */
-function placeholder(facts: Field, { example, lens }: FieldEntry): string {
-  const fallback = lens ? lens.usual : facts.default
+function placeholder(facts: Field, entry: FieldEntry): string {
+  const fallback = entry.lens ? entry.lens.usual : facts.default
   const shown = fallback === undefined || fallback === '' ? undefined : printDefault(fallback)
   if (shown !== undefined) return shown
-  return example ? t`e.g. ${example}` : t`not set`
+  return exampleOf(entry) || t`not set`
 }
 
 /** Whether the file has a key without a value. That deletes the default, so no placeholder may show it. */
@@ -169,7 +171,7 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
   const input = {
     id: ids.control,
     value: content,
-    placeholder: isOpen || isNull ? undefined : placeholder(facts, entry),
+    placeholder: isOpen || isNull ? exampleOf(entry) : placeholder(facts, entry),
     mono: true,
     invalid: error !== null,
     'aria-describedby': ids.describedBy(error !== null),

@@ -4,7 +4,7 @@ import { type FieldPlace, fieldPlacesOf, partFields } from '../../wizard/steps/p
 import { stepOfSection } from '../base/routing/step-of-finding.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import type { WizardState } from '../base/state/store.ts'
-import { isEntryShown } from './shown.ts'
+import { isPlaceShown } from './shown.ts'
 
 /** Anchor for findings whose field is hidden. They are shown at the top of the step. */
 export const topOfStep = 'top'
@@ -17,8 +17,9 @@ interface PlacedFinding {
 /** Unlike the message, this stays the same while a value is edited. */
 export const ruleAndPath = ({ rule, paths }: Finding): string => `${rule} ${paths[0]?.join('.')}`
 
-const isShown = ({ entry, when }: FieldPlace, state: WizardState): boolean =>
-  when.every((one) => one?.(state.config, state.view) !== false) && (!entry || isEntryShown(entry, state))
+/** Notes are on the findings page, unless they advise against the very value in a field. */
+const isForField = ({ severity, rule }: Finding): boolean =>
+  severity !== 'info' || rule === 'priorityclass-system'
 
 /** The field for one key of a map, or for the namespaces in a list of rules, comes before that for the whole value. */
 function placesOf(path: Path): readonly FieldPlace[] {
@@ -40,12 +41,14 @@ export function placeFindings(
 ): readonly PlacedFinding[] {
   const { findings, shortage } = state.view
   return findings.flatMap((finding) => {
-    // Notes are on the findings page, and a field shows its own hint if its value must be filled in.
-    if (finding.severity === 'info' || finding.isOpen) return []
+    // A field shows its own hint if its value must be filled in.
+    if (!isForField(finding) || finding.isOpen) return []
     // Missing nodes have their own row.
     if (step === 'high-availability' && finding.rule === aboutNodes && shortage?.needed != null) return []
     const places = finding.paths.flatMap(placesOf)
-    const anchors = places.filter((one) => one.step === step && isShown(one, state)).map((one) => one.anchor)
+    const anchors = places
+      .filter((one) => one.step === step && isPlaceShown(one, state))
+      .map((one) => one.anchor)
     const wanted = before.find((one) => ruleAndPath(one.finding) === ruleAndPath(finding))?.anchor ?? inUse
     const anchor = anchors.find((one) => one === wanted) ?? anchors[0]
     if (anchor !== undefined) return { finding, anchor }

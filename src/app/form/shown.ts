@@ -1,15 +1,22 @@
 import { createContext } from 'react'
 import { equals, get } from '../../core/index.ts'
 import { isSyncing } from '../../wizard/form/field.ts'
-import { hasFields } from '../../wizard/steps/pages.ts'
-import type { CellEntry, ChoiceEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/form/step.ts'
+import { type FieldPlace, hasFields } from '../../wizard/steps/pages.ts'
+import type {
+  CellEntry,
+  ChoiceEntry,
+  ChoiceInput,
+  StepEntry,
+  FieldGroup,
+  FieldSet,
+} from '../../wizard/form/step.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { factsOf } from '../base/text/setting-facts.ts'
 
 const keysOf = (path: string): string[] => path.split('.')
 
 /** Whether to show an entry: its condition must be met and, for a field, the chart must have the setting and accept it. */
-export function isEntryShown(entry: StepEntry, state: WizardState): boolean {
+export function isEntryShown(entry: StepEntry, state: ChoiceInput): boolean {
   const { config, view, catalog } = state
   if (entry.when?.(config, view) === false) return false
   if ('choice' in entry) return entry.answers(state).length > 1
@@ -17,6 +24,9 @@ export function isEntryShown(entry: StepEntry, state: WizardState): boolean {
   if (facts === null || facts.rejected) return false
   return !entry.rare || get(config.overrides, facts.path) !== undefined
 }
+
+export const isPlaceShown = ({ entry, when }: FieldPlace, state: ChoiceInput): boolean =>
+  when.every((test) => test?.(state.config, state.view) !== false) && (!entry || isEntryShown(entry, state))
 
 type Asked = Pick<FieldSet, 'entries' | 'when'>
 

@@ -52,7 +52,7 @@ export default function ManifestsPane(): React.JSX.Element {
   const controlPlane = useMemo(() => objects.find(isControlPlane), [objects])
   const target = visit?.object ?? (change ? undefined : controlPlane)
   const shown = target ?? objects.find(({ id }) => id === change?.object)
-  const line = target?.line ?? change?.lines[0]
+  const line = target?.line ?? change?.lines[0] ?? change?.gap
   const reveal = useMemo(
     () => (line === undefined ? null : { line, place: target ? ('top' as const) : ('middle' as const) }),
     [line, target],

@@ -46,3 +46,10 @@ test('a setting that only the control plane reads leads to its configuration', (
   const changes = manifestChanges(rendered({}).objects, rendered({ telemetry: { enabled: false } }).objects)
   expect(changes).toMatchObject([{ words: 'only the configuration changed' }])
 })
+
+test('marks no line that only stands beside removed ones', () => {
+  const { objects } = rendered({ controlPlane: { statefulSet: { scheduling: { priorityClassName: 'a' } } } })
+  expect(manifestChanges(objects, rendered({}).objects)).toMatchObject([
+    { lines: [], gap: expect.any(Number) },
+  ])
+})

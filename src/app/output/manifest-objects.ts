@@ -17,8 +17,10 @@ export interface ListedObject {
 export interface ManifestChange {
   /** ID of the object. A removed object is not in the list of manifests. */
   readonly object: string
-  /** In the new text. For removed lines, the line above them; empty for a removed object. */
+  /** In the new text. Empty if lines or the object were removed. */
   readonly lines: readonly number[]
+  /** For removed lines: the line above them, to scroll to. */
+  readonly gap?: number
   /** `replicas: 3 → 5` */
   readonly words: string
 }
@@ -121,7 +123,7 @@ function changesIn(
     if (part.removed)
       return parts[index + 1]?.added
         ? []
-        : [{ object: id, lines: [start - 1], words: t`${head.trim()} removed` }]
+        : [{ object: id, lines: [], gap: start - 1, words: t`${head.trim()} removed` }]
     if (!part.added) return []
     const replaced = parts[index - 1]?.removed ? linesOf(parts[index - 1]?.value ?? '')[0] : undefined
     const lines = Array.from({ length: part.count }, (_, at) => start + at)

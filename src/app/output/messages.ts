@@ -12,7 +12,7 @@ export const actionMessages = {
 export const messages = {
   waitsForRepair: () => t`The file will show this change once its error is fixed.`,
   merged: () => t`Its two files, merged. Read-only.`,
-  placeholder: (word: string) => t`Write ${word} for the name of each.`,
+  placeholder: (word: string) => t`In a value, ${word} is replaced by each cluster’s name.`,
   nothingSet: () => t`The file is empty: the chart defaults apply.`,
   below: (key: string, chart: string) =>
     t`In the file, these values are nested under "${key}", where ${chart} expects them.`,

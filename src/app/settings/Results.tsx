@@ -2,7 +2,7 @@ import { Fragment, useMemo, useState } from 'react'
 import { formatPath, get, isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { EmptyState, Kbd } from '../../ui/Text.tsx'
-import { choiceFor, fieldPlaceOf, isFieldHidden, partFields } from '../../wizard/steps/pages.ts'
+import { choiceFor, partFields } from '../../wizard/steps/pages.ts'
 import { versionsText } from '../../wizard/help/setting-words.ts'
 import { type SettingDoc } from '../../wizard/search/setting-docs.ts'
 import { queryWords } from '../../wizard/search/query.ts'
@@ -13,12 +13,13 @@ import {
   type SearchIndex,
   searchSettings,
 } from '../../wizard/search/search.ts'
-import { openField } from '../base/routing/open-field.ts'
-import { endSearch, openSetting, useQuery } from '../base/routing/setting-address.ts'
+import { openPlace } from '../base/routing/open-field.ts'
+import { endSearch, useQuery } from '../base/routing/setting-address.ts'
 import { current, useWizard, type WizardState } from '../base/state/store.ts'
 import { SettingMarks } from './Entries.tsx'
 import { guides } from './guides.ts'
 import { highlight } from './highlight.ts'
+import { landingOf } from './landing.ts'
 import { resultMessages as messages } from './messages.ts'
 import styles from './Results.module.css'
 import { useLifetimes } from './use-lifetimes.ts'
@@ -110,13 +111,16 @@ export function Results({ filter, children }: ResultsProps): React.JSX.Element {
   const isLong = longFor === text
   const config = useWizard((state) => state.config)
   const view = useWizard((state) => state.view)
+  const catalog = useWizard((state) => state.catalog)
   // Fields that this configuration does not use are only under "All settings".
   const found = useMemo(
     () =>
       searchSettings(indexes, text, (doc) => passes(doc, filter, minimal)).map((doc) =>
-        doc.step !== null && isFieldHidden(doc.field.join('.'), config, view) ? { ...doc, step: null } : doc,
+        doc.step !== null && !doc.guide && !landingOf(doc, { config, view, catalog }).place
+          ? { ...doc, step: null }
+          : doc,
       ),
-    [indexes, text, filter, minimal, config, view],
+    [indexes, text, filter, minimal, config, view, catalog],
   )
   const shown = found.slice(0, isLong ? atMost : atFirst)
   const ordered = groups.flatMap(({ id }) => inGroup(shown, id))
@@ -187,13 +191,8 @@ function Result({ doc, words, index, isChosen }: ResultProps): React.JSX.Element
   const open = (): void => {
     if (guide) return guide.open()
     endSearch()
-    const { config, view } = current()
-    // A field for the whole section can do more than its switch.
-    const hasOwnField = fieldPlaceOf(path)?.anchor === text && !isFieldHidden(text, config, view)
-    const target = step === null || hasOwnField ? path : field
-    if (!hasOwnField && isFieldHidden(field.join('.'), config, view)) openSetting(path, 'control')
-    else openField(target)
-    return undefined
+    const landing = landingOf(doc, current())
+    return openPlace(landing.path, landing.place)
   }
   return (
     // The search field keeps the focus and handles the keyboard.

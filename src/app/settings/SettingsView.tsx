@@ -49,7 +49,7 @@ function useArrival(asked: AddressedSetting, heading: React.RefObject<HTMLElemen
     // Do not interrupt typing in the search field.
     if (useQuery.getState().text !== '') return
     if (wish) focusSetting(wish)
-    else if (isFirst.current) heading.current?.focus()
+    else if (isFirst.current && document.activeElement?.id !== 'search') heading.current?.focus()
     // The focused element was removed with the previous setting.
     else if (document.activeElement === document.body) focusSetting('heading')
     isFirst.current = false

@@ -67,8 +67,9 @@ const setUps = (): readonly Guide[] => [
     () => openField(['networking', 'advanced', 'clusterDomain']),
   ),
   setUp('fips', t`FIPS images`, t`Distro`, t`Also for Standalone; needs a paid licence`, () =>
-    openRow('distro', 'fips'),
+    openRow('distro', 'fips', 'Rarely needed/FIPS images'),
   ),
+  setUp('chart', t`vCluster version`, t`Distro`, t`The chart to install`, () => openRow('distro', 'chart')),
   setUp('offline', t`No internet access`, t`Start`, t`Images and chart from your own registry`, () =>
     openRow('start', 'option.offline', restrictionsFold),
   ),

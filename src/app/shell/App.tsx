@@ -13,7 +13,7 @@ import { useReadiness } from '../base/state/readiness.ts'
 import { useView } from '../base/routing/route.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { openSearch } from '../base/routing/setting-address.ts'
-import { isEditable, isSlash } from '../base/components/shortcut-keys.ts'
+import { hasOwnUndo, isSlash } from '../base/components/shortcut-keys.ts'
 import { StartStep } from '../start/StartStep.tsx'
 import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
@@ -51,7 +51,7 @@ function Announcer(): React.JSX.Element {
   return <StatusRegion text={announcement} />
 }
 
-/** Keyboard shortcuts for undo, redo and search. Inside a text field, the browser's own undo takes precedence. */
+/** Keyboard shortcuts for undo, redo and search. In a text field, the browser's own undo takes precedence, unless a fix put the focus there. */
 function useShortcuts(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -60,7 +60,7 @@ function useShortcuts(): void {
         openSearch()
         return
       }
-      if (!(event.ctrlKey || event.metaKey) || event.altKey || isEditable(event.target)) return
+      if (!(event.ctrlKey || event.metaKey) || event.altKey || hasOwnUndo(event.target)) return
       const key = event.key.toLowerCase()
       const step = key === 'z' ? (event.shiftKey ? redo : undo) : key === 'y' ? redo : null
       if (!step) return

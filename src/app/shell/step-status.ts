@@ -43,13 +43,13 @@ export function stepStatusesIn(state: WizardState): StepStatuses {
   const stepsOf = (severity: Finding['severity']): readonly string[] =>
     listedFindings(state.view)
       .filter((finding) => finding.severity === severity)
-      .map(stepOfFinding)
+      .map((finding) => stepOfFinding(finding, state))
   return {
     summaries: summariesIn(state),
     errors: stepsOf('error'),
     toFill: openValues.map(({ path }) => fieldPlaceOf(path)?.step ?? 'install'),
     warnings: stepsOf('warning'),
-    unlicensed: unlicensed.map(stepOfFinding),
+    unlicensed: unlicensed.map((finding) => stepOfFinding(finding, state)),
   }
 }
 

@@ -33,7 +33,7 @@ const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), null)
 const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), null)
 const MoreStarts = lazyWithPreload(() => import('./MoreStarts.tsx'))
 const Restrictions = lazyWithPreload(() => import('./Restrictions.tsx'))
-const Purpose = lazyWithPreload(() => import('../base/components/Purpose.tsx'), null)
+const Purpose = lazyAfterPaint(() => import('../base/components/Purpose.tsx'))
 
 /** What the host cluster must have, in one sentence. */
 function HostNeeds(): React.JSX.Element {
@@ -137,7 +137,10 @@ export function StartStep(): React.JSX.Element {
         <legend>{messages.called()}</legend>
         <Panel>
           <NameField of="name" />
-          {deploymentMode === null ? <NameField of="namespace" /> : <Purpose />}
+          {deploymentMode === null && <NameField of="namespace" />}
+          <LazyPart quiet>
+            <Purpose />
+          </LazyPart>
         </Panel>
       </fieldset>
       {deploymentMode === null && <RestrictionsFold optionIds={config.start.presetOptions} />}

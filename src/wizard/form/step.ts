@@ -214,6 +214,7 @@ export interface ComponentTab {
 /** Parts of a step that have their own component in the app. */
 export type BlockName =
   | 'chart-version' // the vCluster version, before the other decisions
+  | 'own-chart' // opens a chart package, after the folds
   | 'distro' // the distributions, in place of the decisions
   | 'access' // the ways to reach the API, in place of the decisions
   | 'stores' // table of the backing stores

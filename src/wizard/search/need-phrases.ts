@@ -112,6 +112,7 @@ export const needPhrases: Readonly<Record<string, string>> = {
     'alert|alerting|alertmanager|prometheusrule|alarme',
   'set-up/dns-zones controlPlane.coredns.overwriteConfig':
     'stubdomain|dnszone|splitdns, dns|nameserver company|corporate|internal|forwarder|conditional|firma',
+  'controlPlane.backingStore.etcd.deploy.statefulSet.image.tag': 'etcd image|version',
   'set-up/fips controlPlane.statefulSet.image.repository':
     'fips|fedramp, fips image|build|compliant|standalone|140',
   'set-up/proxy controlPlane.statefulSet.env':

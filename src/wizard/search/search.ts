@@ -174,6 +174,8 @@ export function searchSettings(
   const whole = query.slice(0, maxQuery).trim()
   const lower = whole.toLowerCase()
   if (/^--?[a-z]/.test(lower)) return flagSettings(indexes, lower).filter(passes)
+  if (/^(?:vcluster |chart )?v?0\.\d\d(?:\.\d*)?$/.test(lower))
+    return docOfNeed(indexes, ['set-up/chart']).filter(passes)
   const hits = hitsOf(indexes, essence(whole))
   const found = hits.map(({ doc }) => doc)
   const needs = isPathQuery(whole) ? [] : matchNeeds(whole)

@@ -1,4 +1,4 @@
-import type { Config, Path, View } from '../../core/index.ts'
+import type { Path } from '../../core/index.ts'
 import type {
   CellEntry,
   ChoiceEntry,
@@ -127,23 +127,17 @@ export const partFields: ReadonlyMap<
   ),
 )
 
-/** The conditions of each field, by dotted path. Two fields can share one if their conditions exclude each other. */
-const conditions = new Map<string, (readonly (ConfigTest | undefined)[])[]>()
-for (const { entries, when } of allQuestions)
-  for (const entry of entries)
-    if ('path' in entry)
-      conditions.set(entry.path, [...(conditions.get(entry.path) ?? []), [...when, entry.when]])
-
-/** Whether no step shows the field of a setting in this configuration, although one has it. */
-export const isFieldHidden = (path: string, config: Config, view: View): boolean =>
-  conditions.get(path)?.every((all) => all.some((one) => one?.(config, view) === false)) ?? false
-
 /** A field that is always visible is a more exact place than a choice beside it. */
 const rank = (entry: StepEntry): number => ('path' in entry && !entry.when && !entry.rare ? 0 : 1)
 
+/** A choice of one manifest or image does not describe all others, so the field for these paths comes first. */
+const isShared = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
+
 const places = new Map<string, readonly FieldPlace[]>()
-const add = (path: string, place: FieldPlace): void =>
-  void places.set(path, [...(places.get(path) ?? []), place])
+function add(path: string, place: FieldPlace): void {
+  const known = places.get(path) ?? []
+  places.set(path, isShared(path) && place.anchor === path ? [place, ...known] : [...known, place])
+}
 
 for (const { enabled } of stores)
   add(enabled, { step: 'backing-store', question: null, anchor: 'stores', when: [] })
@@ -154,7 +148,7 @@ for (const { id: step, groups } of pages)
       // A field for a part of a value is not the place of the whole value. The path of a flag or variable ends with its name.
       for (const path of 'choice' in entry
         ? entry.paths
-        : new Set([anchor.replace('/--', '.--'), anchor.replace(/\/(?=--|[A-Z]+$)/, '.')]))
+        : new Set([anchor, anchor.replace('/--', '.--'), anchor.replace(/\/(?=--|[A-Z]+$)/, '.')]))
         add(path, { step, question, anchor, entry, when })
     }
 
@@ -162,11 +156,18 @@ const choices: readonly ChoiceEntry[] = allQuestions
   .flatMap(({ entries }) => entries)
   .filter((entry) => 'choice' in entry)
 
-/** The choice whose answers describe the value at a dotted path. A choice of one manifest or image does not describe all others. */
+/** The choice whose answers describe the value at a dotted path. */
 export const choiceFor = (path: string): ChoiceEntry | undefined =>
-  /\.(?:manifestsTemplate|repository)$/.test(path)
-    ? undefined
-    : choices.find(({ paths }) => paths[0] === path)
+  isShared(path) ? undefined : choices.find(({ paths }) => paths[0] === path)
+
+/** The choices that may hide a field: those of its question, then those of its step that write the same setting. */
+export function choicesBeside({ step, question, entry }: FieldPlace): readonly FieldPlace[] {
+  const near = [...places.values()].flat().filter((place) => place.question === question)
+  const writers = entry && 'path' in entry ? (places.get(entry.path) ?? []) : []
+  return [...near, ...writers].filter(
+    (place) => place.step === step && place.entry && 'choice' in place.entry,
+  )
+}
 
 /** The cell of a switch in the table of synced kinds. Its rows depend on the chart, so only the form of the path decides. */
 function syncedPlacesOf(path: Path): readonly FieldPlace[] {

@@ -1,3 +1,5 @@
+import { focusAfterAction } from './shortcut-keys.ts'
+
 /** Frames to wait for the page to show the change. */
 const maxFrames = 20
 
@@ -19,7 +21,7 @@ function settle(places: readonly Element[], frames: number): void {
       .map((place) => place.querySelector<HTMLElement>(controls))
       .find((control) => control !== null)
     const target = near ?? document.querySelector<HTMLElement>('main h1')
-    target?.focus({ preventScroll: true })
+    if (target) focusAfterAction(target)
   } else if (frames > 0) requestAnimationFrame(() => settle(places, frames - 1))
 }
 

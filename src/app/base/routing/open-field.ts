@@ -52,7 +52,8 @@ export function openRow(step: string, anchor: string, fold: string | null = null
   requestAnimationFrame(() => whenRendered(() => focusRow(anchor)))
 }
 
-function openPlace(path: Path, place: FieldPlace | null): void {
+/** Opens a control in its step or, without one, the path under "All settings". */
+export function openPlace(path: Path, place: FieldPlace | null): void {
   if (!place) {
     openSetting(path, 'control')
     return

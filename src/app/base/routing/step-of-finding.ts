@@ -1,14 +1,21 @@
 import type { Finding } from '../../../core/index.ts'
-import { fieldPlaceOf, fieldsOf, pages } from '../../../wizard/steps/pages.ts'
+import type { ChoiceInput } from '../../../wizard/form/step.ts'
+import { fieldPlacesOf, fieldsOf, pages } from '../../../wizard/steps/pages.ts'
 
 /**
  * The step where a finding can be fixed: that of its field, the first step for release and cluster, or the installation if no step has the field.
  */
-export function stepOfFinding(finding: Finding): string {
+export function stepOfFinding(finding: Finding, input: ChoiceInput): string {
   const { paths, field } = finding
   if (paths.length === 0) return field === 'chart' ? 'distro' : 'start'
   for (const path of paths) {
-    const place = fieldPlaceOf(path)
+    const places = fieldPlacesOf(path)
+    // A switch that is on has written the value, as "FIPS images" does with the repository.
+    const place =
+      places.find(
+        ({ entry }) =>
+          entry && 'choice' in entry && entry.paths[0] === path.join('.') && entry.read(input) === 'on',
+      ) ?? places[0]
     if (place) return place.step
   }
   return stepOfSection(finding) ?? 'install'

@@ -12,8 +12,9 @@ import {
   usesFips,
   usualImages,
 } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { distroIn, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceInput, ConfigTest, FieldGroup } from '../../form/step.ts'
+import type { ChoiceInput, ConfigTest, FieldSet } from '../../form/step.ts'
 import { editsTo, switchEntry } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 
@@ -89,9 +90,9 @@ const hasFipsBuild: ConfigTest = (config, { effective }) =>
   deploymentModeOf(config) !== 'docker' &&
   (!hasOwnNodes(config) || hasFipsTags(config))
 
-export const fipsGroup: FieldGroup = {
+export const fipsFold: FieldSet = {
   title: 'FIPS images',
-  isPlain: true,
   when: (config, view) => isActive(config, view) || hasFipsBuild(config, view),
-  decisions: [{ title: 'FIPS images', entries: [question] }],
+  summarise: (config, view) => (isActive(config, view) ? t`on` : t`off`),
+  entries: [question],
 }

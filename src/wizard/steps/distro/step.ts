@@ -2,7 +2,7 @@ import { deploymentModeOf, fipsTag, usesFips } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { allOf, before, isOn, since, usesK8s, valueAt } from '../../form/conditions.ts'
 import { distribution } from './distribution.ts'
-import { fipsGroup, needsFipsTag } from './fips.ts'
+import { fipsFold, needsFipsTag } from './fips.ts'
 import { field } from '../../form/field.ts'
 import { imageEntries } from '../../form/images.ts'
 import { processFields } from './processes.ts'
@@ -164,7 +164,6 @@ export const kubernetesStep: Step = {
       decisions: [{ title: 'Distribution', entries: [distribution] }],
     },
     { title: 'Versions', block: 'chart-version', decisions: versions },
-    fipsGroup,
     {
       title: 'Access',
       when: (config, view) =>
@@ -186,8 +185,10 @@ export const kubernetesStep: Step = {
     {
       title: 'Rarely needed',
       isPlain: true,
+      block: 'own-chart',
       folds: [
         exactVersion,
+        fipsFold,
         { title: 'Kubernetes components', when: usesK8s, entries: [...processFields, ...environment(k8s)] },
         otherDistro(
           'k3s',

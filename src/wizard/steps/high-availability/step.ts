@@ -149,6 +149,12 @@ const budgets: FoldSet = {
       names: { '': 'within budget', IfHealthyBudget: 'within budget', AlwaysAllow: 'always' },
       when: hasOwnBudget,
     },
+  ],
+}
+
+const hostManifests: FoldSet = {
+  title: 'Host manifests as YAML',
+  entries: [
     {
       path: 'experimental.deploy.host.manifestsTemplate',
       title: 'Extra host manifests',
@@ -188,6 +194,10 @@ export const highAvailabilityStep: Step = {
     { title: 'Failed nodes', block: 'failures' },
     { title: 'Replicas', decisions: replicas },
     { title: 'Available nodes', block: 'nodes' },
-    { title: 'Details', isPlain: true, folds: [resources, leaderElection, budgets, dns, alertsFold] },
+    {
+      title: 'Details',
+      isPlain: true,
+      folds: [resources, leaderElection, budgets, dns, alertsFold, hostManifests],
+    },
   ],
 }

@@ -1,0 +1,33 @@
+import { deploymentModeOf, type Path } from '../../core/index.ts'
+import type { ChoiceInput } from '../../wizard/form/step.ts'
+import type { SettingDoc } from '../../wizard/search/setting-docs.ts'
+import { steps } from '../../wizard/steps/index.ts'
+import { choicesBeside, type FieldPlace, fieldPlacesOf, partFields } from '../../wizard/steps/pages.ts'
+import { isPlaceShown } from '../form/shown.ts'
+
+/** Where a search result leads: to a control in a step or, if none is shown, to its path under "All settings". */
+interface Landing {
+  readonly place: FieldPlace | null
+  readonly path: Path
+}
+
+/** The controls for a result, best first. */
+function candidatesOf({ path, field, text, step, elsewhere }: SettingDoc): readonly FieldPlace[] {
+  if (elsewhere) return []
+  const places = fieldPlacesOf(path)
+  // "Bucket URL" is not a setting of its own, so it leads to Backups while they are off.
+  if (partFields.has(text)) return [...places, ...places.flatMap(choicesBeside)]
+  // A field for the whole section can do more than its switch.
+  return step === null || places[0]?.anchor === text
+    ? [...places, ...fieldPlacesOf(field)]
+    : fieldPlacesOf(field)
+}
+
+export function landingOf(doc: SettingDoc, input: ChoiceInput): Landing {
+  const isSkipped = ({ step }: FieldPlace): boolean =>
+    deploymentModeOf(input.config) !== null && steps.some(({ id, needsHost }) => id === step && needsHost)
+  return {
+    place: candidatesOf(doc).find((place) => !isSkipped(place) && isPlaceShown(place, input)) ?? null,
+    path: partFields.get(doc.text)?.entry.path.split('.') ?? doc.path,
+  }
+}
