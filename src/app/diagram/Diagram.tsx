@@ -1,5 +1,11 @@
 import { memo, useEffect, useMemo, useRef, useState } from 'react'
-import { atWorst, type PlannedInstallation, worstCaseOf } from '../../core/cluster/failures/index.ts'
+import {
+  atWorst,
+  type Failure,
+  nodesOff,
+  type PlannedInstallation,
+  worstCaseOf,
+} from '../../core/cluster/failures/index.ts'
 import { footprint, type Footprint, machinesOf, type Readiness, readiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
@@ -50,10 +56,21 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
   const shown = last?.installation ?? installation
   const drawn = useMemo(() => shown && { packed: atWorst(shown), worst: worstCaseOf(shown) }, [shown])
   const [tried, setFailure] = useFailure(installation)
+  const [isZoneDown, setZoneDown] = useState(false)
   const canFail = installation !== null && !isBlocked(status)
   const failure = canFail && tried && 'nodes' in tried ? tried : null
   const effect = drawn && failure && withoutNodes(drawn.packed, failure)
   const headline = effect ?? (drawn && installation ? headlineOf(status, drawn.worst) : status)
+  // Some nodes of a failed zone may not be drawn, so that it returns as a whole.
+  const onClickNode = (next: Failure | null): void => {
+    const isRestored = isZoneDown && failure && next && nodesOff(next).length < failure.nodes.length
+    setFailure(isRestored ? null : next)
+    if (isRestored || !next || !failure) setZoneDown(false)
+  }
+  const onClickZone = (next: Failure): void => {
+    setFailure(next)
+    setZoneDown(true)
+  }
   const isCrowded = canFail && drawn !== null && drawn.worst.crowded.length > 0
   return (
     <Picture
@@ -68,7 +85,12 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
         ) : isCrowded ? (
           <span>{messages.worst()}</span>
         ) : (
-          installation && <Totals total={total} hint={canFail ? messages.clickNode() : ''} />
+          installation && (
+            <Totals
+              total={total}
+              hint={canFail && <FailureHint installation={installation} onFailure={onClickZone} />}
+            />
+          )
         )
       }
     >
@@ -76,7 +98,7 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
         <PodGrid
           installation={drawn.packed}
           failure={failure}
-          onFailure={canFail ? setFailure : undefined}
+          onFailure={canFail ? onClickNode : undefined}
           disks={disksIn(last?.total ?? total)}
           crowded={drawn.worst.crowded}
         />
@@ -84,6 +106,27 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
     </Picture>
   )
 })
+
+interface FailureHintProps {
+  readonly installation: PlannedInstallation
+  readonly onFailure: (failure: Failure) => void
+}
+
+function FailureHint({ installation: { nodes, zones }, onFailure }: FailureHintProps): React.ReactNode {
+  if (zones.length < 2) return messages.clickNode()
+  const fail = (zone: string): void =>
+    onFailure({ nodes: nodes.filter((node) => node.zone === zone).map(({ name }) => name) })
+  return (
+    <>
+      {messages.clickZone()}
+      {zones.map(({ name }) => (
+        <Button key={name} variant="link" aria-label={messages.failZone(name)} onClick={() => fail(name)}>
+          {name.split('-').at(-1)}
+        </Button>
+      ))}
+    </>
+  )
+}
 
 function WhatIfLink({ onOpen }: { readonly onOpen: () => void }): React.JSX.Element {
   const here = useHere()
@@ -103,7 +146,13 @@ function WhatIfLink({ onOpen }: { readonly onOpen: () => void }): React.JSX.Elem
   )
 }
 
-function Totals({ total, hint }: { readonly total: Footprint; readonly hint: string }): React.JSX.Element {
+function Totals({
+  total,
+  hint,
+}: {
+  readonly total: Footprint
+  readonly hint: React.ReactNode
+}): React.JSX.Element {
   const [open, setOpen] = useState(false)
   return (
     <>

@@ -7,7 +7,7 @@ import styles from './NodeGrid.module.css'
 
 export interface GridRow {
   /** Decides the name and colour of its chips. */
-  readonly kind: PlacedComponent | 'workloads'
+  readonly kind: PlacedComponent | 'workloads' | 'database'
   /** The backing store inside its pods, which gets a second line. */
   readonly store?: string | undefined
 }
@@ -30,7 +30,7 @@ export interface GridColumn {
   readonly zone?: string | undefined
   /** Why the node does not run: `down`. */
   readonly off?: string | undefined
-  /** `rest` stands for all further nodes, `pending` for pods without one. Neither can be clicked. */
+  /** `rest` stands for all further nodes or an external store, `pending` for pods without one. Neither can be clicked. */
   readonly kind: 'node' | 'rest' | 'pending'
   /** One for each row. */
   readonly cells: readonly GridCell[]
@@ -119,7 +119,13 @@ function Column({ rows, column, room }: ColumnProps): React.JSX.Element {
 }
 
 /** For chips that are too narrow for the full name. */
-const shortNames = { controlPlane: 'API', etcd: 'etcd', coredns: 'DNS', workloads: 'pods' } as const
+const shortNames = {
+  controlPlane: 'API',
+  etcd: 'etcd',
+  coredns: 'DNS',
+  workloads: 'pods',
+  database: 'DB',
+} as const
 
 function Chips(props: GridRow & GridCell & Pick<ColumnProps, 'room'>): React.JSX.Element {
   const { kind, store, count, state, note, room } = props

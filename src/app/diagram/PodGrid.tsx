@@ -95,6 +95,11 @@ export function PodGrid(props: PodGridProps): React.JSX.Element {
       name: messages.pending(),
       cells: cellsOf(waiting),
     })
+  const outside = storesOutside[installation.store]
+  if (outside) {
+    const cells = rows.map(({ kind }) => ({ count: Number(kind === outside) }))
+    columns.push({ kind: 'rest', title: messages.external(), name: messages.external(), cells })
+  }
   return <NodeGrid rows={rows} columns={columns} large={large} />
 }
 
@@ -103,12 +108,18 @@ const storesInside: Partial<Record<PlannedInstallation['store'], string>> = {
   'embedded-etcd': 'etcd',
 }
 
+const storesOutside: Partial<Record<PlannedInstallation['store'], GridRow['kind']>> = {
+  'external-database': 'database',
+  'external-etcd': 'etcd',
+}
+
 function rowsOf({ store, workloads }: PlannedInstallation): readonly GridRow[] {
   const hasEtcd = workloads.some(({ part }) => part === 'etcd')
   const inside = hasEtcd ? undefined : storesInside[store]
+  const separate = hasEtcd ? 'etcd' : storesOutside[store]
   return [
     { kind: 'controlPlane', store: inside },
-    ...(hasEtcd ? [{ kind: 'etcd' } as const] : []),
+    ...(separate ? [{ kind: separate }] : []),
     { kind: 'coredns' },
   ]
 }
@@ -117,9 +128,12 @@ function rowsOf({ store, workloads }: PlannedInstallation): readonly GridRow[] {
 const fewestShown = 3
 
 /** All nodes if they fit. Otherwise those with pods, leaving a column for the rest. */
-function nodesShown({ nodes, size }: PlannedInstallation, pods: readonly Pod[]): readonly SchedulableNode[] {
+function nodesShown(
+  { nodes, size, store }: PlannedInstallation,
+  pods: readonly Pod[],
+): readonly SchedulableNode[] {
   const used = new Set(pods.map(({ node }) => node))
-  const room = maxGridColumns - Number(used.delete(null))
+  const room = maxGridColumns - Number(used.delete(null)) - Number(store in storesOutside)
   if (size <= room) return nodes
   const count = Math.min(room - 1, Math.max(used.size, fewestShown))
   const first = new Set(nodes.toSorted((a, b) => Number(used.has(b)) - Number(used.has(a))).slice(0, count))

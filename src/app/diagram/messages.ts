@@ -33,7 +33,9 @@ export const messages = {
     etcd: () => 'etcd',
     coredns: () => 'CoreDNS',
     workloads: () => t`Workloads`,
+    database: () => t`Database`,
   },
+  external: () => t`External`,
 
   moves: () => t`moves`,
   stuck: () => t`stuck`,
@@ -56,6 +58,8 @@ export const messages = {
   footprint: () => t`Footprint`,
   explain: () => t`Explain these figures`,
   clickAgain: () => t`Click the node to restore it.`,
+  clickZone: () => t`Fail a node or zone:`,
+  failZone: (zone: string) => t`Fail zone ${zone}`,
   clickNode: () => t`Click a node to fail it.`,
 
   running: () => t`Running virtual clusters`,

@@ -18,6 +18,7 @@ export {
   place,
   type Pod,
 } from './placement.ts'
+export { survivesZone, vitalWorkloads } from './zone-failure.ts'
 export { toDoAfter } from './to-do.ts'
 export { atWorst, type WorstCase, worstCaseOf, worstSpread } from './worst-case.ts'
 

@@ -45,8 +45,10 @@ export function plannedHost(
   const stated = cluster.nodes ?? Math.max(2, needed, cluster.zones ?? 0)
   const size = Math.max(1, stated, isGrowing ? needed : 0)
   // With a strict zone rule, all pods would stay Pending without zones, so assume zones unless the user has set 0.
-  const hasZoneRule = rules.some(({ isStrict, by }) => isStrict && by === 'zone')
-  const count = Math.min(size, cluster.zones ?? (hasZoneRule ? needed : 0), letters.length)
+  const wanted = rules
+    .filter(({ isStrict, by }) => isStrict && by === 'zone')
+    .map(({ minDomains }) => (minDomains > 1 ? minDomains : needed))
+  const count = Math.min(size, cluster.zones ?? Math.max(0, ...wanted), letters.length)
   const pods = replicas.reduce((total, one) => total + modelledPods(one), 0)
   // More empty nodes hardly change the result, but cost time at each keystroke.
   const most = allNodes ? maxNodes : Math.ceil(Math.max(60, 2 * pods) / Math.max(1, count))

@@ -3,6 +3,7 @@ import { groupBy } from '../../text/values/group-by.ts'
 import type { PlannedInstallation } from './installation.ts'
 import { packedNodes, type PlacedWorkload, type PodConstraints, type SchedulableNode } from './placement.ts'
 import { podsNeeded } from '../topology/availability.ts'
+import { survivesZone, vitalWorkloads } from './zone-failure.ts'
 
 /** The same installation in the worst placement that its strict rules allow. Pods that move later go to their probable node. */
 export const atWorst = (installation: PlannedInstallation): PlannedInstallation => ({
@@ -23,10 +24,8 @@ export interface WorstCase {
 
 /** Judges the worst placement. It only counts pods, because the page asks after every edit. */
 export function worstCaseOf(installation: PlannedInstallation): WorstCase {
-  const { nodes, workloads, hasOwnNodes, store } = installation
-  const needed = workloads.filter(({ part, holdsData }) =>
-    part === 'coredns' ? !hasOwnNodes : part === 'controlPlane' || holdsData,
-  )
+  const { nodes, zones, store } = installation
+  const needed = vitalWorkloads(installation)
   const spreads = needed.map((workload) => ({ ...workload, ...worstSpread(workload, nodes) }))
   const crowded = spreads.flatMap((spread) => spread.crowded.map((index) => `${spread.name}-${index}`))
   if (store === 'sqlite' && needed.some(({ holdsData, count }) => holdsData && count > 1))
@@ -40,7 +39,12 @@ export function worstCaseOf(installation: PlannedInstallation): WorstCase {
     const title = isLost ? t`If its node fails, all data is lost` : t`If its node fails, the API is down`
     return { tone: 'plain', title, failures, crowded }
   }
-  if (failures > 0) return { tone: 'ok', title: survivalText(failures), failures, crowded }
+  if (failures > 0) {
+    const isSpread = zones.length > 1 && spreads.every(({ running, count }) => running === count)
+    const text = survivalText(failures)
+    const title = isSpread && survivesZone(installation) ? t`${text} or a zone` : text
+    return { tone: 'ok', title, failures, crowded }
+  }
   const isApi = spreads.some(
     (one) => one.part !== 'coredns' && (isSingle ? one.crowded.length > 0 : one.failures === 0),
   )

@@ -50,9 +50,16 @@ export const topologyKeysOf = ({ pod }: Pick<Workload, 'pod'>): readonly string[
     read.text(rule, ['topologyKey']),
   )
 
+/** Labels that differ for each pod. In matchLabelKeys, they leave a rule no other pod to count. */
+const uniqueLabels: ReadonlySet<Json> = new Set([
+  'apps.kubernetes.io/pod-index',
+  'statefulset.kubernetes.io/pod-name',
+])
+
 /** Placement rules of a workload that apply to its own pods. Rules about other pods are ignored. */
 export function placementRules({ pod, labels }: Pick<Workload, 'pod' | 'labels'>): readonly PlacementRule[] {
   const rule = (term: Json, rest: Omit<PlacementRule, 'by'>): readonly PlacementRule[] => {
+    if (read.list(term, ['matchLabelKeys']).some((key) => uniqueLabels.has(key))) return []
     const by = domains[read.text(term, ['topologyKey'])]
     return by && selects(read.map(term, [])['labelSelector'], labels) ? [{ by, ...rest }] : []
   }

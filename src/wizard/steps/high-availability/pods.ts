@@ -2,6 +2,8 @@ import {
   apply,
   type Config,
   equals,
+  isObject,
+  type Json,
   type JsonObject,
   mergeAll,
   applyEdit,
@@ -50,10 +52,20 @@ const scheduling = (part: PartId): readonly string[] =>
     (key) => `${homes[part]}${part === 'coredns' ? '' : '.scheduling'}.${key}`,
   )
 
+/** Makes a required spread equal to a preferred one. */
+const withoutStrictness = (rules: Json | undefined): Json | undefined =>
+  Array.isArray(rules)
+    ? rules.map((rule: Json) =>
+        isObject(rule) ? { ...rule, whenUnsatisfiable: null, minDomains: null } : rule,
+      )
+    : rules
+
 /** One pod needs no rules that keep it away from others. Those that the user wrote stay. */
 const withOnePod = (values: JsonObject, part: PartId, usual: JsonObject): JsonObject =>
   scheduling(part)
-    .filter((path) => equals(valueAt(values, path), valueAt(usual, path)))
+    .filter((path) =>
+      equals(withoutStrictness(valueAt(values, path)), withoutStrictness(valueAt(usual, path))),
+    )
     .reduce((all, path) => withValue(all, path, undefined), values)
 
 function answered(config: Config, entry: ChoiceEntry, answer: string, charts: Charts): Config {

@@ -9,6 +9,7 @@ import { yamlExamples } from '../../form/yaml-examples.ts'
 import { alertsFold } from './alerts.ts'
 import { budgetSwitch, hasBudgets } from './budgets.ts'
 import { leaderElection } from './leader-election.ts'
+import { zoneSwitch } from './zones.ts'
 
 const statefulSet = 'controlPlane.statefulSet'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
@@ -192,6 +193,7 @@ export const highAvailabilityStep: Step = {
   id: 'high-availability',
   groups: [
     { title: 'Failed nodes', block: 'failures' },
+    { title: 'Zones', isPlain: true, decisions: [{ title: zoneSwitch.title, entries: [zoneSwitch] }] },
     { title: 'Replicas', decisions: replicas },
     { title: 'Available nodes', block: 'nodes' },
     {

@@ -187,11 +187,13 @@ interface Spread {
   /** Dotted path of the constraints. */
   readonly path: string
   readonly over: 'nodes' | 'zones'
+  /** With the answer "Required", these fields replace those of the user. */
+  readonly required?: JsonObject
   readonly help: string
 }
 
 /** Asks how pods of a workload spread across nodes or zones, and stores the answer in one constraint. */
-export function spreadOver({ choice, app, path, over, help }: Spread): ChoiceEntry {
+export function spreadOver({ choice, app, path, over, help, required }: Spread): ChoiceEntry {
   const topologyKey = over === 'nodes' ? host : zone
   return {
     choice,
@@ -210,7 +212,7 @@ export function spreadOver({ choice, app, path, over, help }: Spread): ChoiceEnt
       const list = constraintsAt(view.effective, path)
       const labels = labelsOf(app, config)
       const index = list.findIndex((item) => spreads(item, topologyKey, labels))
-      const before = list[index]
+      const before = value === 'always' && required ? required : list[index]
       const hasZones = over === 'zones' && (config.cluster.zones ?? 0) >= requiredZones
       const { minDomains = hasZones ? requiredZones : undefined, ...others } = isObject(before) ? before : {}
       const changed =

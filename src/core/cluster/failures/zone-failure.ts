@@ -1,0 +1,28 @@
+import { podsNeeded } from '../topology/availability.ts'
+import type { PlannedInstallation } from './installation.ts'
+import type { PlacedWorkload } from './placement.ts'
+
+/** The workloads on the host cluster that the API and DNS cannot do without. */
+export const vitalWorkloads = ({ workloads, hasOwnNodes }: PlannedInstallation): readonly PlacedWorkload[] =>
+  workloads.filter(({ part, holdsData }) =>
+    part === 'coredns' ? !hasOwnNodes : part === 'controlPlane' || holdsData,
+  )
+
+/**
+ * A spread constraint counts only zones that have a node at that moment, so it is as strong as its minDomains. With maxSkew 1, one zone
+ * can get all of 3 pods without minDomains, 2 with minDomains 2, and 1 with minDomains 3.
+ */
+function mostInOneZone({ rules, count }: PlacedWorkload): number {
+  const limits = rules
+    .filter(({ by, isStrict }) => isStrict && by === 'zone')
+    .map(({ kind, skew, minDomains }) =>
+      kind === 'apart' ? 1 : Math.floor((count + (minDomains - 1) * skew) / minDomains),
+    )
+  return Math.min(count, ...limits)
+}
+
+/** Whether the quorum, the API and DNS survive a failed zone in every placement of all pods that their rules allow. */
+export const survivesZone = (installation: PlannedInstallation): boolean =>
+  vitalWorkloads(installation).every(
+    (workload) => workload.count - mostInOneZone(workload) >= podsNeeded(workload),
+  )
