@@ -40,10 +40,12 @@ export default function Install(): React.JSX.Element {
   const heading = useStepTitle('install', isRunning ? title : undefined)
   return (
     <div className={styles['page']}>
-      <h1 ref={heading} tabIndex={-1}>
-        {title}
-      </h1>
-      <p className={styles['lead']}>{messages.youRun()}</p>
+      <div className={styles['title']}>
+        <h1 ref={heading} tabIndex={-1}>
+          {title}
+        </h1>
+        <p>{messages.youRun()}</p>
+      </div>
       <ValuesToCorrect />
       {!isRunning && isReady && <Faults />}
       <OpenValues />
