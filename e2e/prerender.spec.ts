@@ -37,6 +37,7 @@ test('first-time visitors can read the first step before any script runs', async
   await page.goto('./')
   await expect(heading(page)).toHaveText('Set up a virtual cluster')
   await expect(page.locator('noscript')).toBeVisible()
+  await expect(page.getByText('# Release my-vcluster, namespace')).toBeVisible()
   await context.close()
 })
 
@@ -146,6 +147,17 @@ test('the page keeps the choices and the scroll position of the prerendered one'
   expect(await form.evaluate((part) => part.scrollTop)).toBe(40)
   await expect(page.getByRole('link', { name: /^Start/ })).toContainText('Throw-away, EKS')
   await expect(page.getByRole('radio', { name: /^Throw-away/ })).toBeChecked()
+  await page.context().close()
+})
+
+test('the page keeps the purpose that was chosen on the prerendered one', async ({ browser, baseURL }) => {
+  const { page, release } = await held(browser, baseURL)
+  await page.goto('./', { waitUntil: 'commit' })
+  const purpose = page.getByRole('combobox', { name: 'Purpose' })
+  await purpose.selectOption('Staging')
+  release()
+  await expect(page).toHaveURL(/#\d\./)
+  await expect(purpose).toHaveValue('staging')
   await page.context().close()
 })
 

@@ -1,8 +1,8 @@
 import { StrictMode } from 'react'
 import { renderToString } from 'react-dom/server'
-import { type FirstStart, firstStartId, giveFirstStart } from './base/loading/first-start.ts'
+import { fileText, loadCatalog } from '../core/index.ts'
+import { computeFirstValues, firstStartId, giveFirstStart } from './base/loading/first-start.ts'
 import { start } from './base/state/dispatch.ts'
-import { current } from './base/state/store.ts'
 import { newConfig } from './base/state/support.ts'
 import { App } from './shell/App.tsx'
 
@@ -15,10 +15,12 @@ export interface PrerenderedPage {
 }
 
 export async function prerender(): Promise<PrerenderedPage> {
-  await giveFirstStart()
+  const values = await computeFirstValues(newConfig)
+  const catalog = await loadCatalog(values.chart)
+  if (!catalog) throw new Error(`Chart ${values.chart} is not offered`)
+  const first = { values, file: fileText({ ...newConfig, ...values }, catalog, values.overrides) }
+  await giveFirstStart(first)
   await start(newConfig)
-  const { chart, overrides, text, start: given } = current().config
-  const first: FirstStart = { chart, overrides, text, start: given }
   const json = JSON.stringify(first).replaceAll('<', String.raw`\u003c`)
   return {
     html: renderToString(

@@ -9,6 +9,7 @@ import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { holdingPlace } from '../base/components/hold-place.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { NameField } from '../base/components/NameField.tsx'
+import { Purpose } from '../base/components/Purpose.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { restrictionsFold, setFold, useOpened } from '../base/routing/open-field.ts'
 import { openMore, useMore } from '../base/routing/open-fact.ts'
@@ -33,7 +34,6 @@ const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), null)
 const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), null)
 const MoreStarts = lazyWithPreload(() => import('./MoreStarts.tsx'))
 const Restrictions = lazyWithPreload(() => import('./Restrictions.tsx'))
-const Purpose = lazyAfterPaint(() => import('../base/components/Purpose.tsx'))
 
 /** What the host cluster must have, in one sentence. */
 function HostNeeds(): React.JSX.Element {
@@ -138,9 +138,7 @@ export function StartStep(): React.JSX.Element {
         <Panel>
           <NameField of="name" />
           {deploymentMode === null && <NameField of="namespace" />}
-          <LazyPart quiet>
-            <Purpose />
-          </LazyPart>
+          <Purpose />
         </Panel>
       </fieldset>
       {deploymentMode === null && <RestrictionsFold optionIds={config.start.presetOptions} />}

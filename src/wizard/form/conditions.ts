@@ -64,28 +64,10 @@ export const distros: readonly DistroInfo[] = [
 export const distroIn = (values: JsonObject): DistroInfo['id'] =>
   distros.findLast(({ enabled }) => valueAt(values, enabled) === true)?.id ?? 'k8s'
 
-interface IntentInfo {
-  readonly id: Intent
-  readonly title: string
-  readonly description: string
-}
-
-export const intents: readonly IntentInfo[] = [
-  {
-    id: 'development',
-    title: 'Development',
-    description: 'Downtime and data loss are tolerable. Availability warnings are hidden.',
-  },
-  {
-    id: 'staging',
-    title: 'Staging',
-    description: 'It shows whether production will work, so it is checked like production.',
-  },
-  {
-    id: 'production',
-    title: 'Production',
-    description: 'People depend on it. Single points of failure and data risks are reported.',
-  },
+export const intents: readonly { readonly id: Intent; readonly title: string }[] = [
+  { id: 'development', title: 'Development' },
+  { id: 'staging', title: 'Staging' },
+  { id: 'production', title: 'Production' },
 ]
 
 interface LicenceInfo {

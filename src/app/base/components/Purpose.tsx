@@ -6,8 +6,13 @@ import { dispatchEdit } from '../state/dispatch.ts'
 import { LabelledInput } from './LabelledInput.tsx'
 import { useWizard } from '../state/store.ts'
 
+export function choosePurpose(value: string): void {
+  const intent = intents.find(({ id }) => id === value)?.id
+  if (intent) dispatchEdit((config) => confirm(config, ['purpose'], { cluster: { intent } }))
+}
+
 /** Follows the values until somebody chooses. */
-export default function Purpose(): React.JSX.Element {
+export function Purpose(): React.JSX.Element {
   const id = 'release-purpose'
   return (
     <LabelledInput id={id} title={t`Purpose`} help={t`Decides how strict the warnings are.`}>
@@ -16,10 +21,7 @@ export default function Purpose(): React.JSX.Element {
         aria-describedby={fieldIds(id).help}
         value={useWizard(({ config }) => purposeOf(config))}
         options={intents.map(({ id: value, title }) => ({ value, label: translate(title) }))}
-        onChange={({ target }) => {
-          const intent = intents.find((one) => one.id === target.value)?.id
-          if (intent) dispatchEdit((config) => confirm(config, ['purpose'], { cluster: { intent } }))
-        }}
+        onChange={({ target }) => choosePurpose(target.value)}
       />
     </LabelledInput>
   )

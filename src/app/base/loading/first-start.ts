@@ -2,22 +2,37 @@ import type { Config } from '../../../core/index.ts'
 import { changeNewConfig, newConfig } from '../state/support.ts'
 
 /** The values that a new visitor sees, and the chart version that they are for. */
-export type FirstStart = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
+type FirstValues = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
+
+export interface FirstStart {
+  readonly values: FirstValues
+  /** Their values file, with its header. */
+  readonly file: string
+}
 
 /** Element of the page into which the build writes these values, because the code that computes them loads later. */
 export const firstStartId = 'first-start'
 
-async function computeFirstStart(config: Config): Promise<FirstStart> {
+export async function computeFirstValues(config: Config): Promise<FirstValues> {
   const { writeStartingPoint } = await import('../../../wizard/steps/start/write.ts')
   const choice = { presetId: 'ha', presetOptions: [] }
   const { text, values } = writeStartingPoint(choice, config)
   return { chart: config.chart, overrides: values, text, start: { ...choice, text, isGiven: true } }
 }
 
-/** Lets new visitors start with "Highly available": its file shows what the page is for, and its nodes can fail. */
-export async function giveFirstStart(): Promise<void> {
+function readFirstStart(): FirstStart | null {
   const written = globalThis.document?.getElementById(firstStartId)?.textContent
-  const known = written ? (JSON.parse(written) as FirstStart) : null
-  const isCurrent = known?.chart === newConfig.chart
-  changeNewConfig({ ...newConfig, ...(isCurrent ? known : await computeFirstStart(newConfig)) })
+  return written ? (JSON.parse(written) as FirstStart) : null
+}
+
+let firstFile: string | null = null
+
+/** The values file until the code that writes it has loaded. That of a new visitor is complete, so no line moves later. */
+export const earlyFile = (config: Config): string => (config === newConfig && firstFile) || config.text
+
+/** Lets new visitors start with "Highly available": its file shows what the page is for, and its nodes can fail. */
+export async function giveFirstStart(known = readFirstStart()): Promise<void> {
+  const isCurrent = known?.values.chart === newConfig.chart
+  firstFile = isCurrent ? known.file : null
+  changeNewConfig({ ...newConfig, ...(isCurrent ? known.values : await computeFirstValues(newConfig)) })
 }

@@ -1,5 +1,6 @@
 import { useDeferredValue, useMemo } from 'react'
 import { isLoading, whenLoaded } from '../../../ui/pending-loads.ts'
+import { earlyFile } from '../loading/first-start.ts'
 import { current, engineStart, firstState, type WizardState, wizardStore } from './writer.ts'
 
 // Components read the state with this module, and change it with `dispatch.ts`.
@@ -14,7 +15,7 @@ export const useWizard = <T>(select: (state: WizardState) => T): T =>
 
 /** The values file: the user's text until other edits can be merged into it. */
 export const valuesText = ({ config, view, ready }: WizardState): string =>
-  config.invalidText ?? (ready ? view.valuesYaml : config.text)
+  config.invalidText ?? (ready ? view.valuesYaml : earlyFile(config))
 
 /** Parses a JSON text again only if it has changed. Undefined has no text. */
 const useParsed = (text: string | undefined): unknown =>
