@@ -8,7 +8,7 @@ import { latestPatches, storeCharts } from './charts/store-charts.ts'
 
 /**
  * `npm run charts -- --repo URL --out FOLDER [--news FILE]`: adds vCluster charts that are newer than the built-in ones to the site's
- * files, so that the page can offer them.
+ * files, so that the page can offer them. Exits with 1 if a chart was skipped.
  *
  *   --news FILE  adds the new versions to the checkout, and writes the output of `add-version` to the file
  */
@@ -18,7 +18,10 @@ const { repo, out, news } = parseArgs({
 }).values
 if (!repo || !out) throw new Error('usage: charts --repo URL --out FOLDER [--news FILE]')
 
-const stored = await storeCharts(repo, out, console.error)
+const stored = await storeCharts(repo, out, (skipped) => {
+  console.error(skipped)
+  process.exitCode = 1
+})
 console.log(
   `${stored.length} charts stored: ${stored.map(({ version }) => version).join(', ') || 'none are new'}`,
 )

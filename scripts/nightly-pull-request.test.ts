@@ -13,11 +13,12 @@ const { jobs } = load(readFileSync(join(import.meta.dirname, '../.github/workflo
   readonly jobs: { readonly news: { readonly steps: readonly { readonly run?: string }[] } }
 }
 
-/** Stands in for GitHub: counts and opens pull requests. */
+/** Stands in for GitHub: counts and opens pull requests, and starts workflows. */
 const gh = `#!/bin/sh
 case $2 in
   list) if [ -e '${opened}' ]; then echo 1; else echo 0; fi ;;
   create) [ "$MAY_OPEN" = true ] && echo "$3 $4" >> '${opened}' ;;
+  run) echo "$3 $4 $5" >> '${opened}' ;;
 esac
 `
 const patch = 'diff --git a/a b/a\nnew file mode 100644\n--- /dev/null\n+++ b/a\n@@ -0,0 +1 @@\n+a\n'
@@ -39,5 +40,5 @@ test('a pull request that could not be opened follows the next night, and only o
   expect(runNight(false)).toBe(1)
   expect(existsSync(join(origin, 'refs/heads/new-charts-0.99.0'))).toBe(true)
   expect([runNight(true), runNight(true)]).toEqual([0, 0])
-  expect(readFileSync(opened, 'utf8')).toBe('--head new-charts-0.99.0\n')
+  expect(readFileSync(opened, 'utf8')).toBe('--head new-charts-0.99.0\nci.yml --ref new-charts-0.99.0\n')
 })

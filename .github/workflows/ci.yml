@@ -4,6 +4,8 @@ on:
   pull_request:
   # For main, before anything is published.
   workflow_call:
+  # For the pull requests of deploy.yml: those that a workflow opens start no other workflow.
+  workflow_dispatch:
 
 permissions:
   contents: read

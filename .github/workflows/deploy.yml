@@ -60,11 +60,11 @@ jobs:
           node-version-file: .nvmrc
       - run: npm ci
       - run: npm run build
-      # Without the repository the site is whole, and knows the versions that are built in.
+      # If a chart is missing, the published site stays, because links may need that chart. A manual run publishes anyway.
       - run: |
           npm run charts -- --repo https://charts.loft.sh --out dist/charts --news news/news.md
           git add --all src && git diff --cached --binary > news/new-charts.patch
-        continue-on-error: true
+        continue-on-error: ${{ github.event_name == 'workflow_dispatch' }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: news
@@ -95,6 +95,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
+      actions: write
       contents: write
       pull-requests: write
     steps:
@@ -119,5 +120,6 @@ jobs:
             git push origin "$branch"
           fi
           gh pr create --head "$branch" --title "Add chart $versions" --body-file news/news.md
+          gh workflow run ci.yml --ref "$branch"
         env:
           GH_TOKEN: ${{ github.token }}

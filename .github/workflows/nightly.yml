@@ -74,6 +74,38 @@ jobs:
       - run: npm run test:rehearsal -- --kubeconfig "$RUNNER_TEMP/lab/kubeconfig" --etcd "$RUNNER_TEMP/etcd"
       - if: always()
         run: bash scripts/drills/lab.sh stop "$RUNNER_TEMP/lab"
+  installers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version-file: .nvmrc
+      - run: npm ci
+      - name: Install Kubernetes and the installers
+        run: |
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/kubernetes" --override-channels --channel conda-forge \
+            kubernetes-server=1.34 kubernetes-client=1.34 kubernetes-helm=4 etcd terraform opentofu terraform-provider-helm flux
+          echo "$RUNNER_TEMP/kubernetes/bin" >> "$GITHUB_PATH"
+      - run: bash scripts/drills/lab.sh start "$RUNNER_TEMP/lab"
+      - run: npm run test:installers -- --kubeconfig "$RUNNER_TEMP/lab/kubeconfig" --plugins "$RUNNER_TEMP/kubernetes/plugins"
+      - if: always()
+        run: bash scripts/drills/lab.sh stop "$RUNNER_TEMP/lab"
+  mutation:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version-file: .nvmrc
+      - run: npm ci
+      - run: npm run test:mutation
   coverage:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
