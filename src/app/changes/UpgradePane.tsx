@@ -1,4 +1,6 @@
 import { useId, useMemo } from 'react'
+import { useForm } from 'react-hook-form'
+import * as z from 'zod/mini'
 import { type Changes, wayForward } from '../../core/cluster/changes/index.ts'
 import { type Config, type Installer, parseKubeVersion } from '../../core/index.ts'
 import { type Plan, planOf, type PlanStep } from '../../core/operate/plan/plan.ts'
@@ -7,6 +9,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
 import { CommandSteps, type CommandStep, CopyButton } from '../../ui/CopyButton.tsx'
 import { TextInput } from '../../ui/Field.tsx'
+import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { settingName } from '../base/text/setting-name.ts'
@@ -133,14 +136,22 @@ function Stops({ changes, plan }: StopsProps): React.JSX.Element {
   )
 }
 
-function applyHostText(text: string): void {
-  const kubeVersion = text.trim()
-  if (parseKubeVersion(kubeVersion)) dispatchEdit({ cluster: { kubeVersion } })
-}
+const hostSchema = z.object({
+  kubeVersion: z.string().check(
+    z.trim(),
+    z.refine((text) => parseKubeVersion(text)),
+  ),
+})
 
 /** Asks for the host version, which the virtual cluster follows on part of the path. */
 function HostVersion(): React.JSX.Element {
   const id = useId()
+  // Leaving the field submits it, so an error must not take the focus back.
+  const { register, handleSubmit } = useForm({
+    resolver: schemaResolver(hostSchema),
+    shouldFocusError: false,
+  })
+  const submit = handleSubmit((cluster) => dispatchEdit({ cluster }))
   return (
     <div className={styles['question']}>
       <label htmlFor={id}>{messages.whichHost()}</label>
@@ -149,8 +160,8 @@ function HostVersion(): React.JSX.Element {
         id={id}
         mono
         placeholder="1.35"
-        onBlur={(event) => applyHostText(event.target.value)}
-        onKeyDown={(event) => event.key === 'Enter' && applyHostText(event.currentTarget.value)}
+        {...register('kubeVersion', { onBlur: () => void submit() })}
+        onKeyDown={(event) => event.key === 'Enter' && void submit()}
       />
     </div>
   )

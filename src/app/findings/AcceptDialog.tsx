@@ -1,9 +1,12 @@
-import { useId, useState } from 'react'
+import { useId } from 'react'
+import { useForm } from 'react-hook-form'
+import * as z from 'zod/mini'
 import type { Finding } from '../../core/index.ts'
 import { withComment } from '../../core/checks/team/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { TextInput } from '../../ui/Field.tsx'
+import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { current } from '../base/state/store.ts'
 import { today } from '../base/state/support.ts'
@@ -19,46 +22,48 @@ interface AcceptDialogProps {
 /** Limit of drafts and links. */
 const longestReason = 500
 
+const schema = z.object({ reason: z.string().check(z.regex(/\S/)), until: z.string() })
+
 /** Asks why a finding is accepted, and writes the answer next to its setting in the values file. */
 export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): React.JSX.Element {
   const id = useId()
-  const [reason, setReason] = useState('')
-  const [until, setUntil] = useState('')
+  const { register, handleSubmit, formState } = useForm({
+    resolver: schemaResolver(schema),
+    defaultValues: { reason: '', until: '' },
+  })
   const { rule, title, paths } = finding
-  const accept = (event: React.FormEvent): void => {
-    event.preventDefault()
-    if (reason.trim() === '') return
+  const accept = handleSubmit(({ reason, until }) => {
     readComments()
     const acceptance = { rule, reason, until: until === '' ? null : until }
     dispatchEdit({ text: withComment(current().view.valuesYaml, [paths], acceptance) })
     onClose()
-  }
+  })
   const actions = (
     <>
       <Button onClick={onClose}>{messages.cancel()}</Button>
-      <Button variant="primary" type="submit" form={`${id}-form`} disabled={reason.trim() === ''}>
+      <Button variant="primary" type="submit" form={`${id}-form`} disabled={!formState.isValid}>
         {messages.acceptIt()}
       </Button>
     </>
   )
   return (
     <Dialog title={messages.title(title)} onClose={onClose} actions={actions}>
-      <form id={`${id}-form`} className={styles['form']} onSubmit={accept}>
+      <form id={`${id}-form`} className={styles['form']} onSubmit={(event) => void accept(event)}>
         <p>{messages.lead()}</p>
         <label htmlFor={id}>{messages.reason()}</label>
         <TextInput
           id={id}
-          value={reason}
+
           maxLength={longestReason}
-          onChange={(event) => setReason(event.target.value)}
+          {...register('reason')}
         />
         <label htmlFor={`${id}-until`}>{messages.until()}</label>
         <TextInput
           id={`${id}-until`}
           type="date"
           min={today()}
-          value={until}
-          onChange={(event) => setUntil(event.target.value)}
+
+          {...register('until')}
         />
       </form>
     </Dialog>

@@ -1,10 +1,14 @@
 import { useId, useState } from 'react'
+import { useController, useForm } from 'react-hook-form'
+import * as z from 'zod/mini'
 import { hostCommands, type HostFacts } from '../../core/cluster/host/index.ts'
 import { Button, classNames } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/CopyButton.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { Icon } from '../../ui/Icon.tsx'
+import { parsedBy } from '../base/form/field.ts'
+import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { notify } from '../base/state/notices.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -35,6 +39,14 @@ function ReadingCommand({ text }: { readonly text: string }): React.JSX.Element 
 /** `showModal` focuses the element with this attribute, which React does not write. */
 const focusFirst = (field: HTMLTextAreaElement | null): void => field?.setAttribute('autofocus', '')
 
+const readingSchema = (isForClusters: boolean) =>
+  z.object({
+    output: parsedBy<HostFacts>((text) => {
+      const found = readOutput(text, isForClusters)
+      return found.ok ? { ok: true, value: found.facts } : { ok: false, reason: found.message }
+    }),
+  })
+
 interface ReadingProps {
   /** Also asks for the virtual clusters that run. */
   readonly isForClusters?: boolean
@@ -45,15 +57,18 @@ interface ReadingProps {
 function Reading({ isForClusters = false, onRead }: ReadingProps): React.JSX.Element {
   const id = useId()
   const { host, running } = hostCommands
-  const [text, setText] = useState('')
-  const [problem, setProblem] = useState<string | null>(null)
-  const read = (output: string): void => {
-    const found = readOutput(output, isForClusters)
-    if (!found.ok) return setProblem(found.message)
-    dispatchEdit((config) => takeFacts(config, found.facts, Date.now()))
-    setText('')
-    onRead?.(found.facts)
-  }
+  const { control, handleSubmit, clearErrors, reset } = useForm({
+    resolver: schemaResolver(readingSchema(isForClusters)),
+    defaultValues: { output: '' },
+    reValidateMode: 'onSubmit',
+  })
+  const { field, fieldState } = useController({ control, name: 'output' })
+  const problem = fieldState.error?.message ?? null
+  const read = handleSubmit(({ output: facts }) => {
+    dispatchEdit((config) => takeFacts(config, facts, Date.now()))
+    reset()
+    onRead?.(facts)
+  })
   return (
     <div className={styles['steps']}>
       <h3>{messages.run()}</h3>
@@ -71,13 +86,13 @@ function Reading({ isForClusters = false, onRead }: ReadingProps): React.JSX.Ele
         autoCapitalize="off"
         spellCheck={false}
         rows={3}
-        value={text}
+        value={field.value}
         onChange={({ target, nativeEvent }) => {
-          setText(target.value)
-          setProblem(null)
+          field.onChange(target.value)
+          clearErrors()
           const isPasted =
             'inputType' in nativeEvent && String(nativeEvent.inputType).startsWith('insertFrom')
-          if (isPasted) read(target.value)
+          if (isPasted) void read()
         }}
       />
       {problem !== null && (
@@ -86,8 +101,8 @@ function Reading({ isForClusters = false, onRead }: ReadingProps): React.JSX.Ele
           <span>{problem}</span>
         </p>
       )}
-      {text.trim() !== '' && problem === null && (
-        <Button onClick={() => read(text)}>{messages.readText()}</Button>
+      {field.value.trim() !== '' && problem === null && (
+        <Button onClick={() => void read()}>{messages.readText()}</Button>
       )}
       <output>
         <HostSummary />

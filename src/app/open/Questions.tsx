@@ -1,13 +1,17 @@
-import { useEffect, useId, useMemo, useState } from 'react'
+import { useEffect, useId, useMemo } from 'react'
+import { useForm, type UseFormRegisterReturn, useWatch } from 'react-hook-form'
+import * as z from 'zod/mini'
 import { installerToolIds, minors, parseDnsLabel, settingsApart, toolNames } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/CopyButton.tsx'
 import { SelectInput, TextInput } from '../../ui/Field.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
 import { downloadFacts } from '../../wizard/steps/start/open-file.ts'
+import { firstIssue, parsedBy } from '../base/form/field.ts'
+import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { countSettings } from '../base/text/describe-config.ts'
 import { answerImport, type ParsedSource, readText, runningMinor } from '../import/import-session.ts'
-import { openAsNew, openRunning, type StatedRelease } from '../import/open-release.ts'
+import { openAsNew, openRunning } from '../import/open-release.ts'
 import { listCommand } from './helm-commands.ts'
 import { messages } from './messages.ts'
 import { Notes } from './Notes.tsx'
@@ -22,20 +26,39 @@ function parseVersion(text: string): { readonly minor: string; readonly exact: s
 
 type Asked = 'version' | 'name' | 'namespace'
 
-function nameError(text: string): string | null {
-  const parsed = parseDnsLabel(text.trim())
-  return text.trim() === '' || parsed.ok ? null : parsed.reason
-}
+const emptyAnswers = { version: '', name: '', namespace: '', tool: '' }
+
+const optionalName = parsedBy<string>((text) =>
+  text.trim() === '' ? { ok: true, value: '' } : parseDnsLabel(text.trim()),
+)
+
+const answersSchema = (isVersionStated: boolean) =>
+  z.object({
+    version: z
+      .string()
+      .check(
+        z.refine(
+          (text) => isVersionStated || parseVersion(text) !== null,
+          messages.badVersion(minors.at(-1) ?? '', minors[0] ?? ''),
+        ),
+      ),
+    name: optionalName,
+    namespace: optionalName,
+    tool: z.string(),
+  })
 
 /** Asks for what a text does not say about the running release, and shows what reading it left out. */
 export function Questions({ found }: { readonly found: ParsedSource }): React.JSX.Element {
   const { imported, minor } = found
   const stated = runningMinor(imported)
   const offered = useMemo(() => (stated ? null : downloadFacts(imported.text ?? '')), [stated, imported.text])
-  const [edited, setEdited] = useState<Partial<Record<Asked, string>>>({})
-  const typed = { version: '', name: '', namespace: '', ...offered, ...edited }
-  const [tool, setTool] = useState<StatedRelease['tool']>()
-  const [isTried, setTried] = useState(false)
+  const schema = answersSchema(Boolean(stated))
+  const { control, register, handleSubmit, formState } = useForm({
+    resolver: schemaResolver(schema),
+    values: { ...emptyAnswers, ...offered },
+    resetOptions: { keepDirtyValues: true, keepIsSubmitted: true },
+  })
+  const typed = { ...emptyAnswers, ...useWatch({ control }) }
   const toolId = useId()
   const entered = parseVersion(typed.version)
   const chart = entered?.minor ?? minor
@@ -48,38 +71,32 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
     name: typed.name.trim(),
     namespace: typed.namespace.trim(),
     version: entered?.exact,
-    tool,
+    tool: installerToolIds.find((id) => id === typed.tool),
   }
-  const errors = {
-    version: stated || entered ? null : messages.badVersion(minors.at(-1) ?? '', minors[0] ?? ''),
-    name: nameError(typed.name),
-    namespace: nameError(typed.namespace),
-  }
+  // Not from the form's errors: another text changes the answers and the schema without any typing.
+  const errorOf = (of: Asked): string | null => firstIssue(schema.shape[of], typed[of])?.message ?? null
   const question = (of: Asked): React.JSX.Element => (
     <Question
       title={messages[of]()}
       isRequired={of === 'version'}
-      value={typed[of]}
-      error={isTried || of !== 'version' ? errors[of] : null}
-      onChange={(text) => setEdited({ ...edited, [of]: text })}
+      error={formState.isSubmitted || of !== 'version' ? errorOf(of) : null}
+      input={register(of)}
     />
   )
   // The text is read again for the version that is entered.
-  const isReady = !errors.name && !errors.namespace && chart === minor
-  const open = (event: React.SyntheticEvent): void => {
-    event.preventDefault()
-    setTried(true)
-    if (!isReady || errors.version) return
+  const isReady = !errorOf('name') && !errorOf('namespace') && chart === minor
+  const open = handleSubmit(() => {
+    if (!isReady) return
     openRunning(imported, minor, statedRelease)
     readText('')
-  }
+  })
   const startAnew = (): void => {
     if (!isReady) return
     openAsNew(imported, minor, statedRelease)
     readText('')
   }
   return (
-    <form onSubmit={open}>
+    <form onSubmit={(event) => void open(event)}>
       <Panel className={styles['found']}>
         <VerdictLine tone="ok">
           {name && stated
@@ -99,12 +116,11 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
                   <label htmlFor={toolId}>{messages.installedBy()}</label>
                   <SelectInput
                     id={toolId}
-                    value={tool ?? ''}
                     options={[
                       { value: '', label: '' },
                       ...installerToolIds.map((value) => ({ value, label: toolNames[value] })),
                     ]}
-                    onChange={({ target }) => setTool(installerToolIds.find((one) => one === target.value))}
+                    {...register('tool')}
                   />
                 </div>
               )}
@@ -139,12 +155,11 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
 interface QuestionProps {
   readonly title: string
   readonly isRequired: boolean
-  readonly value: string
   readonly error: string | null
-  readonly onChange: (text: string) => void
+  readonly input: UseFormRegisterReturn
 }
 
-function Question({ title, isRequired, value, error, onChange }: QuestionProps): React.JSX.Element {
+function Question({ title, isRequired, error, input }: QuestionProps): React.JSX.Element {
   const id = useId()
   return (
     <div>
@@ -155,11 +170,10 @@ function Question({ title, isRequired, value, error, onChange }: QuestionProps):
       <TextInput
         id={id}
         mono
-        value={value}
         invalid={error !== null}
         aria-required={isRequired}
         aria-describedby={error === null ? undefined : `${id}-error`}
-        onChange={({ target }) => onChange(target.value)}
+        {...input}
       />
       {error !== null && (
         <small id={`${id}-error`} role="alert">

@@ -1,4 +1,6 @@
-import { useId, useMemo, useState } from 'react'
+import { useId, useMemo } from 'react'
+import { useForm, useWatch } from 'react-hook-form'
+import * as z from 'zod/mini'
 import { type Field, get, type Path } from '../../core/index.ts'
 import { Button, IconButton } from '../../ui/Button.tsx'
 import { TextInput } from '../../ui/Field.tsx'
@@ -9,6 +11,7 @@ import { pathText } from '../../wizard/search/path-text.ts'
 import { type TreeNode } from '../../wizard/search/catalog-tree.ts'
 import { plainEntry, wizardEntry } from '../../wizard/help/setting-words.ts'
 import { countFindings } from '../base/components/FindingCard.tsx'
+import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { openSetting, settingsAddress } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { factsAt } from '../base/text/setting-facts.ts'
@@ -55,25 +58,28 @@ interface AddKeyProps {
 /** Adds an entry to a map. Any key is valid, including those with dots, unless it already exists. */
 function AddKey({ taken, onAdd }: AddKeyProps): React.JSX.Element {
   const id = useId()
-  const [key, setKey] = useState('')
+  const schema = z.object({ key: z.string().check(z.refine((key) => key !== '' && !taken.includes(key))) })
+  const { control, register, handleSubmit, reset } = useForm({
+    resolver: schemaResolver(schema),
+    defaultValues: { key: '' },
+  })
+  const key = useWatch({ control, name: 'key' })
+  // Not from the form's errors: removing an entry frees its key without any typing.
   const isTaken = taken.includes(key)
-  const add = (event: React.FormEvent): void => {
-    event.preventDefault()
-    if (key === '' || isTaken) return
-    onAdd(key)
-    setKey('')
-  }
+  const add = handleSubmit((entry) => {
+    onAdd(entry.key)
+    reset()
+  })
   return (
-    <form className={styles['form']} onSubmit={add}>
+    <form className={styles['form']} onSubmit={(event) => void add(event)}>
       <label htmlFor={id}>{entryMessages.newKey()}</label>
       <TextInput
         id={id}
         mono
-        value={key}
         maxLength={253}
         invalid={isTaken}
         aria-describedby={isTaken ? `${id}-error` : undefined}
-        onChange={(event) => setKey(event.target.value)}
+        {...register('key')}
       />
       <Button type="submit" icon="plus" disabled={key === '' || isTaken}>
         {entryMessages.add()}

@@ -1,15 +1,20 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
+import { useForm, useWatch } from 'react-hook-form'
+import * as z from 'zod/mini'
 import { currentMarks } from '../../core/exchange/share/index.ts'
 import { listMissing, noteLimits, reduceToAddress } from '../../core/index.ts'
 import { Button, classNames, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { StatusRegion } from '../../ui/Text.tsx'
 import { keepClick, writeClipboard } from '../../ui/write-clipboard.ts'
+import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { useWizard } from '../base/state/store.ts'
 import { LinkText, MarkedText } from './LinkText.tsx'
 import { addressOf, countComments, defaultChoices, previewLink } from './make-link.ts'
 import { messages } from './messages.ts'
 import styles from './ShareNote.module.css'
+
+const schema = z.object({ note: z.string(), hasComments: z.boolean() })
 
 /** Closes the note on Escape and on a click outside, and returns the focus that it took. */
 function useDismissal(note: React.RefObject<HTMLElement | null>, onClose: () => void): void {
@@ -51,10 +56,17 @@ interface ShareNoteProps {
 export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const view = useWizard((state) => state.view)
-  const [choices, setChoices] = useState(defaultChoices)
+  const { control, register, handleSubmit } = useForm({
+    resolver: schemaResolver(schema),
+    defaultValues: defaultChoices,
+  })
+  const [typedNote, hasComments] = useWatch({ control, name: ['note', 'hasComments'] })
   const [attempt, setAttempt] = useState<Attempt | null>(null)
   const [frame, titleId, leadId] = [useRef<HTMLDialogElement>(null), useId(), useId()]
-  const link = useMemo(() => previewLink({ config, view }, choices), [config, view, choices])
+  const link = useMemo(
+    () => previewLink({ config, view }, { note: typedNote, hasComments }),
+    [config, view, typedNote, hasComments],
+  )
   const { fragment, obstacle, omitted, freeText, note } = link
   const { missing } = useMemo(() => reduceToAddress(config), [config])
   const [first] = useState(link)
@@ -63,13 +75,12 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
     if (first.freeText.length > 0) frame.current?.focus()
     else void isCopied.then((isDone) => setAttempt({ fragment: first.fragment, isCopied: isDone }))
   }, [first, frame, isCopied])
-  const copy = (event: React.SyntheticEvent): void => {
-    event.preventDefault()
+  const copy = handleSubmit(() =>
     writeClipboard(addressOf(fragment)).then(
       () => setAttempt({ fragment, isCopied: true }),
       () => setAttempt({ fragment, isCopied: false }),
-    )
-  }
+    ),
+  )
   const comments = countComments(config)
   const hasText = freeText.length > 0
   const isDone = attempt?.fragment === fragment ? attempt.isCopied : null
@@ -98,27 +109,18 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
           )}
           {config.invalidText !== null && <p>{messages.unreadText()}</p>}
           {missing && <p>{messages.notInAddress(listMissing(missing))}</p>}
-          <form onSubmit={copy}>
+          <form onSubmit={(event) => void copy(event)}>
             {comments > 0 && (
               <label className={styles['option']}>
-                <input
-                  type="checkbox"
-                  checked={choices.hasComments}
-                  onChange={({ target }) => setChoices({ ...choices, hasComments: target.checked })}
-                />
+                <input type="checkbox" {...register('hasComments')} />
                 {messages.withComments(comments)}
               </label>
             )}
             <label>
               {messages.note()}
-              <input
-                autoComplete="off"
-                maxLength={noteLimits.note}
-                value={choices.note}
-                onChange={({ target }) => setChoices({ ...choices, note: target.value })}
-              />
+              <input autoComplete="off" maxLength={noteLimits.note} {...register('note')} />
             </label>
-            {note !== choices.note.trim() && (
+            {note !== typedNote.trim() && (
               <p>
                 {messages.noteInLink()} <MarkedText text={note} />
               </p>

@@ -1,0 +1,15 @@
+import '../loading/zod-config.ts'
+import type { FieldErrors, FieldValues, Resolver } from 'react-hook-form'
+import type * as z from 'zod/mini'
+
+/** Lets `useForm` validate with the schema of a flat object, and submit its output. */
+export const schemaResolver =
+  <Input extends FieldValues, Output>(
+    schema: z.ZodMiniType<Output, Input>,
+  ): Resolver<Input, unknown, Output> =>
+  (values) => {
+    const result = schema.safeParse(values)
+    if (result.success) return { values: result.data, errors: {} }
+    const errors = result.error.issues.map(({ path, code, message }) => [path[0], { type: code, message }])
+    return { values: {}, errors: Object.fromEntries(errors) as FieldErrors<Input> }
+  }
