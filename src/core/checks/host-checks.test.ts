@@ -156,3 +156,23 @@ test('knows what it needs, apart from the words', () => {
   expect(secret?.needs).toEqual({ kind: 'Secret', namespace: 'tenants', name: 'db', keys: ['password'] })
   expect(node?.needs.labels).toEqual([[{ key: 'pool', operator: 'In', values: ['a'] }]])
 })
+
+test.each([
+  ['vcluster', 'At least 3 nodes have the labels pool=system'],
+  ['other', 'A node has the labels pool=system'],
+])('counts the nodes of a pool for an anti-affinity against %s', (app, expected) => {
+  const nodeSelector = { pool: 'system' }
+  const term = { labelSelector: { matchLabels: { app } }, topologyKey: 'kubernetes.io/hostname' }
+  const podAntiAffinity = { requiredDuringSchedulingIgnoredDuringExecution: [term] }
+  const checks = checksFor({
+    controlPlane: {
+      backingStore: { etcd: { deploy: { enabled: true } } },
+      statefulSet: {
+        highAvailability: { replicas: 3 },
+        scheduling: { nodeSelector, affinity: { podAntiAffinity } },
+      },
+      coredns: { deployment: { nodeSelector } },
+    },
+  })
+  expect(checks.filter(({ needs }) => needs.kind === 'Node').map(({ title }) => title)).toEqual([expected])
+})

@@ -71,7 +71,7 @@ export function listHostChecks(
     ...(release.isUpgrade || ![...inPods, ...sources].some(isOwn) ? [] : [namespaceCheck(release)]),
     ...inPods,
     ...permissionChecks(installed, release),
-    ...[...workloads, ...(dns ? [dns] : [])].flatMap(({ pod }) => nodeChecks(pod, cluster.platform)),
+    ...nodeChecks([...workloads, ...(dns ? [dns] : [])], cluster.platform),
     ...objects
       .flatMap((object) => ingressChecks(object, host?.ingressClasses ? null : cluster.platform))
       .filter(isMissing),

@@ -82,6 +82,7 @@ import { retention } from './retention.ts'
 import type { Rule } from './rule.ts'
 import { runningCluster, migrateFlagAlone } from './running-cluster.ts'
 import { patchTooOld, support } from './support.ts'
+import { nodePools } from './node-pools.ts'
 import { podManagement, scheduling } from './scheduling.ts'
 import { securityContext } from './security-context.ts'
 import { serviceRules } from './service.ts'
@@ -207,6 +208,7 @@ export const rules: readonly Rule[] = [
   ...resourceRules,
   ...retention,
   ...scheduling,
+  ...nodePools,
   ...schema,
   secretPlaceholderLeft,
   ...runningCluster,

@@ -45,8 +45,11 @@ function answerAny(host: HostFacts, { kind, labels }: HostNeed): boolean | null 
   return kind === 'IngressClassList' && host.platform === 'gke' && !labels ? null : false
 }
 
-/** Topology keys must be on all nodes; for everything else, one matching node is enough. */
-function answerLabels({ nodes }: HostFacts, { labels = [], isForAll = false }: HostNeed): boolean | null {
+/** Topology keys must be on all nodes; for everything else, `count` matching nodes are enough. */
+function answerLabels(
+  { nodes }: HostFacts,
+  { labels = [], isForAll = false, count = 1 }: HostNeed,
+): boolean | null {
   if (!nodes) return null
   const answers = nodes.map((node) => {
     const matches = labels.map((all) => meetsLabels(node, all))
@@ -54,5 +57,6 @@ function answerLabels({ nodes }: HostFacts, { labels = [], isForAll = false }: H
   })
   if (isForAll)
     return answers.every((one) => one === true) || (answers.every((one) => one === false) ? false : null)
-  return answers.includes(true) || (answers.includes(null) ? null : false)
+  if (answers.filter((answer) => answer === true).length >= count) return true
+  return answers.filter((answer) => answer !== false).length >= count ? null : false
 }

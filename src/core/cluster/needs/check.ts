@@ -24,6 +24,8 @@ export interface HostNeed {
   readonly labels?: readonly (readonly LabelNeed[])[]
   /** Whether all nodes must have the labels, not only one. */
   readonly isForAll?: boolean
+  /** How many nodes must have the labels, if one is not enough. */
+  readonly count?: number
 }
 
 /** A requirement on the host cluster that no file can confirm: a driver, a class, a Secret. */

@@ -1,5 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { affinityLists } from '../topology/anti-affinity.ts'
+import { selects } from '../topology/selector.ts'
+import type { Workload } from '../topology/workloads.ts'
 import { type Platform, platformFacts } from '../../chart/facts/platform.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { commandText } from '../../text/shell/command.ts'
@@ -22,15 +24,35 @@ function isAlwaysMet({ key, operator, values }: LabelNeed, platform: Platform | 
   return operator === 'In' && /^(?:beta\.)?kubernetes\.io\/os$/.test(key) && values.includes('linux')
 }
 
-/** The node labels that pods require: a matching node, and the topology of strict spread and affinity rules. */
-export function nodeChecks(pod: JsonObject, platform: Platform | null): readonly HostCheck[] {
+/** The node labels that pods require: enough matching nodes, and the topology of strict spread and affinity rules. */
+export function nodeChecks(workloads: readonly Workload[], platform: Platform | null): readonly HostCheck[] {
+  // Workloads can share nodes, so the largest demand for the same labels covers the others.
+  const largest = new Map<string, HostCheck>()
+  for (const check of workloads.flatMap((workload) => checksOf(workload, platform))) {
+    const key = JSON.stringify(check.needs.labels)
+    if ((check.needs.count ?? 1) >= (largest.get(key)?.needs.count ?? 1)) largest.set(key, check)
+  }
+  return [...largest.values()]
+}
+
+function checksOf(workload: Workload, platform: Platform | null): readonly HostCheck[] {
+  const { pod, replicas } = workload
+  const count = needsOwnNode(workload) ? replicas : 1
   const wanted = nodeNeedsOf(pod).map((all) => all.filter((one) => !isAlwaysMet(one, platform)))
   const isOpen = wanted.length > 0 && wanted.every((all) => all.length > 0)
   const topology = topologyKeys(pod).filter(
     (key) => !isAlwaysMet({ key, operator: 'Exists', values: [] }, platform),
   )
-  return [...(isOpen ? [matchingNode(wanted)] : []), ...topology.map(labelledNodes)]
+  return [...(isOpen ? [matchingNodes(wanted, count)] : []), ...topology.map(labelledNodes)]
 }
+
+/** Whether a required anti-affinity keeps the replicas on different nodes. */
+const needsOwnNode = ({ pod, labels }: Workload): boolean =>
+  read
+    .maps(pod, ['affinity', 'podAntiAffinity', affinityLists.required])
+    .some(
+      (term) => term['topologyKey'] === 'kubernetes.io/hostname' && selects(term['labelSelector'], labels),
+    )
 
 /** What a node must match: the selector, together with any one of the affinity terms. */
 export function nodeNeedsOf(pod: JsonObject): readonly (readonly LabelNeed[])[] {
@@ -97,6 +119,18 @@ export function matchingNode(labels: readonly (readonly LabelNeed[])[]): HostChe
         title: t`A node matches one of these: ${selectors.join('; ')}`,
         command: commandText('kubectl get', 'nodes', ['--label-columns', [...keys].join(',')]),
       }
+}
+
+/** The count is part of the id, so that a tick for 1 node does not confirm 3. */
+function matchingNodes(labels: readonly (readonly LabelNeed[])[], count: number): HostCheck {
+  const check = matchingNode(labels)
+  if (count <= 1) return check
+  const selectors = labels.map(labelSelectorText).join('; ')
+  const title =
+    labels.length === 1
+      ? t`At least ${count} nodes have the labels ${selectors}`
+      : t`At least ${count} nodes match one of these: ${selectors}`
+  return { ...check, id: `${check.id}/${count}`, needs: { ...check.needs, count }, title }
 }
 
 const anyNode = { kind: 'Node', namespace: null, name: '' }

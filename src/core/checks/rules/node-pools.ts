@@ -1,0 +1,90 @@
+import { t } from '../../../i18n/index.ts'
+import { spotLabels } from '../../chart/facts/node-labels.ts'
+import type { LabelNeed } from '../../cluster/needs/check.ts'
+import { nodeNeedsOf, selectorNeeds } from '../../cluster/needs/nodes.ts'
+import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
+import { paths } from '../../cluster/topology/paths.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
+import type { Example, Rule } from './rule.ts'
+
+const controlPlane = [...paths.controlPlane, 'scheduling']
+const etcd = [...paths.etcd, 'scheduling']
+
+const isSpot = ({ key, operator, values }: LabelNeed): boolean =>
+  operator === 'In' && values.length > 0 && values.every((value) => value === spotLabels.get(key))
+
+/** `kubernetes.io/os: linux` describes what an image needs, not a pool. */
+const isPool = ({ key, operator }: LabelNeed): boolean =>
+  (operator === 'In' || operator === 'Exists') && !/^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/.test(key)
+
+/** The setting that allows only such nodes; null if the pods can also run elsewhere. */
+function restriction(values: JsonObject, path: Path, matches: (need: LabelNeed) => boolean): Path | null {
+  const selector = [...path, 'nodeSelector']
+  if (selectorNeeds(read.map(values, selector)).some(matches)) return selector
+  const terms = nodeNeedsOf({ affinity: read.map(values, [...path, 'affinity']) })
+  return terms.every((term) => term.some(matches)) ? [...path, 'affinity'] : null
+}
+
+const placed = (scheduling: JsonObject, ofEtcd?: JsonObject): Example => ({
+  cluster: { intent: 'production' },
+  overrides: {
+    controlPlane: {
+      statefulSet: { scheduling },
+      ...(ofEtcd && {
+        backingStore: { etcd: { deploy: { enabled: true, statefulSet: { scheduling: ofEtcd } } } },
+      }),
+    },
+  },
+})
+const onPool = { nodeSelector: { pool: 'system' } }
+const onSpot = { nodeSelector: { 'cloud.google.com/gke-spot': 'true' } }
+
+function onCapacity(operator: string, ...values: readonly string[]): JsonObject {
+  const nodeSelectorTerms = [{ matchExpressions: [{ key: 'karpenter.sh/capacity-type', operator, values }] }]
+  return { affinity: { nodeAffinity: { [affinityLists.required]: { nodeSelectorTerms } } } }
+}
+
+/** The nodes that the backing store runs on. */
+export const nodePools: readonly Rule[] = [
+  {
+    id: 'etcd-outside-pool',
+    severity: 'info',
+    needs: 'store',
+    title: 'etcd is outside the node pool',
+    why: 'etcd does not inherit the node selector, affinity or tolerations of the control plane.',
+    docs: ['loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
+    check({ values, topology }) {
+      const path = restriction(values, controlPlane, isPool)
+      if (!topology.etcd || !path || restriction(values, etcd, isPool)) return []
+      const message = t`The control plane runs on selected nodes, but etcd may run on other nodes or stay Pending. Give etcd a node selector and tolerations too.`
+      return [{ paths: [[...etcd, 'nodeSelector'], path], message }]
+    },
+    examples: {
+      bad: [placed(onPool, {}), placed(onCapacity('In', 'on-demand'), {})],
+      good: [
+        placed(onPool, onPool),
+        placed(onPool),
+        placed({ nodeSelector: { 'kubernetes.io/os': 'linux' } }, {}),
+      ],
+    },
+  },
+  {
+    id: 'store-on-spot-nodes',
+    severity: 'warning',
+    needs: 'store',
+    title: 'The backing store runs on spot nodes',
+    why: 'A cloud can reclaim several spot nodes at once, regardless of disruption budgets.',
+    docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms'],
+    check({ values, topology, cluster }) {
+      if (cluster.intent !== 'production' || topology.store.startsWith('external')) return []
+      const path = restriction(values, topology.etcd ? etcd : controlPlane, isSpot)
+      const message = t`The API will be unavailable when these spot nodes are reclaimed. Use on-demand nodes in production.`
+      return path ? [{ paths: [path], message }] : []
+    },
+    examples: {
+      bad: [placed(onSpot), placed({}, onSpot), placed(onCapacity('In', 'spot'))],
+      good: [placed(onPool), placed(onSpot, {}), placed(onCapacity('NotIn', 'spot'))],
+    },
+  },
+]
