@@ -94,7 +94,16 @@ export function follow(config: Config, patch: Patch = {}, choice: StartChoice = 
   const decided = { own: ownValues(config, base), ...(store && { store }) }
   const { text, values } = writeStartingPoint(choice, next, decided)
   const start = { ...config.start, presetId: choice.presetId, presetOptions: choice.presetOptions, text }
-  const from = store ? asWrittenToday(base, presetInputOf(config)) : base
+  // After a store was switched in All settings, its settings are not in the base, but may still be ours.
+  const present =
+    store && store !== storeIn(valuesIn(config.start.text))
+      ? startingValues(config.start, config, decided)
+      : base
+  const ours = diff(base, present)
+    .filter(({ path, before, after }) => before === undefined && equals(get(config.overrides, path), after))
+    .map(toEdit)
+    .reduce(applyEdit, base)
+  const from = store ? asWrittenToday(ours, presetInputOf(config)) : base
   return apply(next, {
     overrides: mergeChanges(config.overrides, from, values),
     text: textAfter(config, text),
