@@ -103,7 +103,7 @@ export function ValueField(props: ValueFieldProps): React.JSX.Element {
   const { cell } = use(FormFrame)
   const [isLong, setLong] = useState(false)
   const { anchors, isSet, isTemplated, was, inUse } = useDeepSelector((state) => ({
-    anchors: [anchorOf(entry), ...(entry.mirrors?.(state.config, state.view) ?? [])],
+    anchors: [anchorOf(entry), ...((!entry.lens && entry.mirrors?.(state.config, state.view)) || [])],
     isSet: entry.lens ? isEntrySet(entry, state) : get(state.view.minimal, facts.path) !== undefined,
     inUse: inUseOf(entry, facts, state.view),
     isTemplated: entry.templated?.(state.config, state.view) ?? false,

@@ -18,7 +18,18 @@ export function writeField(
   input: ChoiceInput,
   value: Json | undefined,
 ): readonly Edit[] {
+  if (lens && mirrors) return writePart({ path: facts.path.join('.'), lens, mirrors }, input, value)
   const after = lens ? lens.write(wholeOf(facts, input), value) : value
   const others = (mirrors?.(input.config, input.view) ?? []).map((path) => path.split('.'))
   return [facts.path, ...others].map((path) => toEdit({ path, after }))
 }
+
+/** The edits that give a part the same value in a setting and its mirrors. Each keeps the rest of its own value. */
+export const writePart = (
+  { path, lens, mirrors }: Part & Pick<FieldEntry, 'path'>,
+  { config, view }: ChoiceInput,
+  value: Json | undefined,
+): readonly Edit[] =>
+  [path, ...(mirrors?.(config, view) ?? [])]
+    .map((dotted) => dotted.split('.'))
+    .map((keys) => toEdit({ path: keys, after: lens?.write(get(config.overrides, keys), value) }))

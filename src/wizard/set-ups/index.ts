@@ -9,6 +9,7 @@ import { internetAccess, kubeletMetrics, serviceAccountTokens } from '../steps/i
 import { containerLimits, networkIsolation, quota } from '../steps/isolation/policies.ts'
 import { scheduledSnapshots } from '../steps/persistence/backups.ts'
 import { etcdBackups } from '../steps/persistence/etcd-backups.ts'
+import { whichNodes } from '../steps/scheduling/which-nodes.ts'
 import { httpProxy } from '../steps/start/proxy.ts'
 import { dnsZones } from '../steps/workloads/dns-zones.ts'
 import { cloudIdentity } from '../steps/workloads/features.ts'
@@ -22,6 +23,7 @@ export const setUps: readonly SetUp[] = [
   disruptionBudgets,
   etcdBackups,
   prometheusAlerts,
+  whichNodes,
   httpProxy,
   dnsZones,
   apiAccess,

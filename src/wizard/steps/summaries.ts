@@ -1,5 +1,6 @@
 import {
   isObject,
+  poolLabels,
   topologyOf,
   type Config,
   type JsonObject,
@@ -53,8 +54,8 @@ function placement(view: View, config: Config): string {
   const homes = parts.map((part) => `${part === 'etcd' ? etcd : controlPlane}.scheduling`)
   const labels = [...homes, 'controlPlane.coredns.deployment'].flatMap((home) => {
     const selector = valueAt(effective, `${home}.nodeSelector`)
-    return Object.entries(isObject(selector) ? selector : {}).map(
-      ([key, value]) => `${key}=${textWords(value, '')}`,
+    return Object.entries(isObject(selector) ? selector : {}).map(([key, value]) =>
+      poolLabels.includes(key) ? t`Pool ${textWords(value, '?')}` : `${key}=${textWords(value, '')}`,
     )
   })
   const isApart = apartness(view, config)

@@ -3,7 +3,8 @@ import { translate } from '../../i18n/index.ts'
 import { type Charts, inputOf, withEdits } from '../actions/choice.ts'
 import { writeAnswer } from '../actions/choose.ts'
 import { followNeeds } from '../actions/consequences.ts'
-import { editAt, valueAt } from '../form/conditions.ts'
+import { valueAt } from '../form/conditions.ts'
+import { writePart } from '../form/field-value.ts'
 import type { ChoiceInput } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { anchorOf, pages, questionsOf } from '../steps/pages.ts'
@@ -65,9 +66,7 @@ const partsIn = ({ config, view }: ChoiceInput): readonly Statement[] =>
     if (!lens || part === undefined || when.some((holds) => holds?.(config, view) === false)) return []
     const change = (input: ChoiceInput): Config => {
       const whole = valueAt(input.config.overrides, path)
-      return equals(lens.read(whole), part)
-        ? input.config
-        : withEdits(input, [editAt(path, lens.write(whole, part))])
+      return equals(lens.read(whole), part) ? input.config : withEdits(input, writePart(entry, input, part))
     }
     const row = {
       id: anchorOf(entry),

@@ -1,16 +1,68 @@
+import type { Platform } from './platform.ts'
+
+/** How a manager of nodes labels them. */
+interface NodeManager {
+  readonly title: string
+  readonly platforms: readonly Platform[]
+  /** The label whose value is the name of the pool. */
+  readonly pool: string
+  /** The labels of nodes that the cloud can reclaim at any time. */
+  readonly spot: Readonly<Record<string, string>>
+}
+
 /**
- * The labels of nodes that a cloud can reclaim at any time. Source: the manuals of Amazon EKS, Karpenter, GKE and AKS.
+ * The usual manager of a platform comes first. Source: the manuals of Amazon EKS, GKE, AKS and Karpenter.
  * @checked 2026-12-28
  */
-export const spotLabels: ReadonlyMap<string, string> = new Map([
+const managers: readonly NodeManager[] = [
   // docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html
-  ['eks.amazonaws.com/capacityType', 'SPOT'],
-  // aws/karpenter-provider-aws examples/v1beta1/spot.yaml
-  ['karpenter.sh/capacity-type', 'spot'],
-  // cloud.google.com/kubernetes-engine/docs/concepts/spot-vms
-  ['cloud.google.com/gke-spot', 'true'],
-  // cloud.google.com/kubernetes-engine/docs/how-to/preemptible-vms
-  ['cloud.google.com/gke-preemptible', 'true'],
-  // learn.microsoft.com/azure/aks/spot-node-pool
-  ['kubernetes.azure.com/scalesetpriority', 'spot'],
-])
+  {
+    title: 'EKS managed node group',
+    platforms: ['eks'],
+    pool: 'eks.amazonaws.com/nodegroup',
+    spot: { 'eks.amazonaws.com/capacityType': 'SPOT' },
+  },
+  // cloud.google.com/kubernetes-engine/docs: concepts/node-pools, concepts/spot-vms, how-to/preemptible-vms
+  {
+    title: 'GKE',
+    platforms: ['gke'],
+    pool: 'cloud.google.com/gke-nodepool',
+    spot: { 'cloud.google.com/gke-spot': 'true', 'cloud.google.com/gke-preemptible': 'true' },
+  },
+  // learn.microsoft.com/azure/aks: use-labels, spot-node-pool
+  {
+    title: 'AKS',
+    platforms: ['aks'],
+    pool: 'kubernetes.azure.com/agentpool',
+    spot: { 'kubernetes.azure.com/scalesetpriority': 'spot' },
+  },
+  // karpenter.sh/docs/concepts/scheduling
+  {
+    title: 'Karpenter, EKS Auto Mode',
+    platforms: ['eks', 'aks'],
+    pool: 'karpenter.sh/nodepool',
+    spot: { 'karpenter.sh/capacity-type': 'spot' },
+  },
+]
+
+const ownManagers = (platform: Platform | null): readonly NodeManager[] =>
+  managers.filter(({ platforms }) => platform !== null && platforms.includes(platform))
+
+export const hasKnownNodeLabels = (platform: Platform | null): boolean => ownManagers(platform).length > 0
+
+/** Any other platform may have any of them. */
+export const nodeManagersOf = (platform: Platform | null): readonly NodeManager[] =>
+  hasKnownNodeLabels(platform) ? ownManagers(platform) : managers
+
+/** Elsewhere, the form proposes a label for the user to correct. */
+export const poolLabelOf = (platform: Platform | null): string =>
+  ownManagers(platform)[0]?.pool ?? 'node-pool'
+
+export const poolLabels: readonly string[] = [...managers.map(({ pool }) => pool), poolLabelOf(null)]
+
+export const spotLabels: ReadonlyMap<string, string> = new Map(
+  managers.flatMap(({ spot }) => Object.entries(spot)),
+)
+
+/** `kubernetes.io/os: linux` describes what an image needs, not a pool. */
+export const canNamePool = (label: string): boolean => !/^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/.test(label)

@@ -131,3 +131,18 @@ export function withBackupScratch(manifest: string, platform: Platform | null): 
   const [from, to] = platform === 'gke' ? ['400Mi', '4500Mi'] : ['4500Mi', '400Mi']
   return manifest.replace(`128Mi, ephemeral-storage: ${from}}`, `128Mi, ephemeral-storage: ${to}}`)
 }
+
+const etcdNodes = 'affinity: {nodeAffinity: {{ toJson $etcd.scheduling.affinity.nodeAffinity }}}'
+
+/** Whether the job takes the node affinity of etcd, besides its node selector. An affinity of the user stays. */
+export function withBackupAffinity(manifest: string, isOn: boolean): string {
+  const without = manifest
+    .split('\n')
+    .filter((line) => line.trim() !== etcdNodes)
+    .join('\n')
+  if (!isOn || /\baffinity"?:/.test(without)) return without
+  return without.replace(
+    /^( +)nodeSelector: \{\{ toJson \$etcd/m,
+    (line, indent: string) => `${indent}${etcdNodes}\n${line}`,
+  )
+}

@@ -21,6 +21,7 @@ import {
 import {
   isBackupJob,
   readBackupJob,
+  withBackupAffinity,
   withBackupScratch,
   withBackupSetting,
   withBackupUser,
@@ -75,7 +76,8 @@ function isUneditedAlerts(manifest: string): boolean {
 }
 
 const isUnedited = onceFor((_: object, manifest: string): boolean => {
-  if (isBackupJob(manifest)) return isUneditedJob(withBackupScratch(manifest, null))
+  if (isBackupJob(manifest))
+    return isUneditedJob(withBackupScratch(withBackupAffinity(manifest, false), null))
   if (isAlertRules(manifest) || isSizeMonitor(manifest)) return isUneditedAlerts(manifest)
   return budgetedApps.map(budgetManifest).includes(manifest)
 })

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { spotLabels } from '../../chart/facts/node-labels.ts'
+import { canNamePool, spotLabels } from '../../chart/facts/node-labels.ts'
 import type { LabelNeed } from '../../cluster/needs/check.ts'
 import { nodeNeedsOf, selectorNeeds } from '../../cluster/needs/nodes.ts'
 import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
@@ -14,9 +14,8 @@ const etcd = [...paths.etcd, 'scheduling']
 const isSpot = ({ key, operator, values }: LabelNeed): boolean =>
   operator === 'In' && values.length > 0 && values.every((value) => value === spotLabels.get(key))
 
-/** `kubernetes.io/os: linux` describes what an image needs, not a pool. */
 const isPool = ({ key, operator }: LabelNeed): boolean =>
-  (operator === 'In' || operator === 'Exists') && !/^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/.test(key)
+  (operator === 'In' || operator === 'Exists') && canNamePool(key)
 
 /** The setting that allows only such nodes; null if the pods can also run elsewhere. */
 function restriction(values: JsonObject, path: Path, matches: (need: LabelNeed) => boolean): Path | null {

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { poolLabels } from '../../chart/facts/node-labels.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { missingBackupBucket } from './host-manifests.ts'
@@ -63,6 +64,12 @@ export function missingOidcFlags(values: JsonObject, names = ['issuer-url', 'cli
     : []
 }
 
+const nodeSelector = pathOf('controlPlane.statefulSet.scheduling.nodeSelector')
+
+/** Other labels may well be empty, such as `node-role.kubernetes.io/infra`. */
+const lacksPool = (values: JsonObject): boolean =>
+  poolLabels.some((label) => read.map(values, nodeSelector)[label] === '')
+
 const host = { title: () => t`Address of the API`, words: 'the address of the API' }
 
 const userValues: readonly UserValue[] = [
@@ -99,6 +106,13 @@ const userValues: readonly UserValue[] = [
     help: () => t`The name of your existing volume claim`,
     words: 'the name of your volume claim',
     find: claimsToName,
+  },
+  {
+    title: () => t`Node pool`,
+    help: () => t`Its name in your host cluster`,
+    words: 'the name of your node pool',
+    isVariable: true,
+    find: (values) => (lacksPool(values) ? [[...nodeSelector, 'POOL']] : []),
   },
   {
     title: () => t`Snapshot location`,

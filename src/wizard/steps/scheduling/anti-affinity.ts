@@ -2,6 +2,9 @@ import {
   affinityLists,
   type Config,
   dnsLabels,
+  equals,
+  get,
+  unset,
   isObject,
   minorOf,
   nodeAntiAffinity,
@@ -166,6 +169,16 @@ export function onDifferentNodes({ choice, app, scheduling, help }: Workload): C
 /** Whether an affinity contains nothing but the wizard's term. */
 const isOnlyOurs = (affinity: Json | undefined, app: string): boolean =>
   Object.keys(writeTerm(affinity, { app, release: '' }, null)).length === 0
+
+/** Any affinity of etcd replaces the chart's preference for different nodes. This spells it out beside other rules, unless it is required anyway. */
+export function keepingEtcdApart(affinity: Json | undefined, release: string): Json | undefined {
+  const preferred = writeTerm(undefined, { app: preferring, release }, 'if-possible')
+  if (!isObject(affinity) || equals(affinity, preferred)) return undefined
+  const path = ['podAntiAffinity', lists['if-possible']]
+  const isRedundant =
+    findTerm(affinity, preferring)?.strength === 'always' && equals(get(affinity, path), get(preferred, path))
+  return isRedundant ? unset(affinity, path) : { ...preferred, ...affinity }
+}
 
 const unsatisfiable = { always: 'DoNotSchedule', 'if-possible': 'ScheduleAnyway' } as const
 

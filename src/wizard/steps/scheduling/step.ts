@@ -1,6 +1,7 @@
 import { isObject, type Json } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { spreadOver } from './anti-affinity.ts'
+import { nodesDecision } from './which-nodes.ts'
 import { always, hasEtcdPods, valueAt } from '../../form/conditions.ts'
 import { classesOfHost } from '../../form/host-classes.ts'
 import { nodeRules, type PartId } from '../../form/components.ts'
@@ -138,6 +139,7 @@ const ruleWords: Summariser = (config, view) => {
 export const schedulingStep: Step = {
   id: 'scheduling',
   groups: [
+    { title: 'Nodes', isPlain: true, decisions: [nodesDecision] },
     {
       title: 'Keep replicas apart',
       table: {

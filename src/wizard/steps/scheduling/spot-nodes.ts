@@ -1,0 +1,88 @@
+import {
+  affinityLists,
+  get,
+  isObject,
+  type Json,
+  type JsonArray,
+  type JsonObject,
+  nodeManagersOf,
+  type Platform,
+  set,
+  spotLabels,
+  unset,
+} from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import type { Lens } from '../../form/step.ts'
+import { textWords } from '../../form/words.ts'
+import { labelPattern } from './node-pool.ts'
+
+// Other nodes often lack the label of spot nodes, so a node selector cannot avoid them: that takes an affinity with NotIn.
+
+const termsPath = ['nodeAffinity', affinityLists.required, 'nodeSelectorTerms']
+
+function mapsAt(value: Json | undefined, path: readonly string[]): readonly JsonObject[] {
+  const list = get(value ?? {}, path)
+  return Array.isArray(list) ? (list as JsonArray).filter(isObject) : []
+}
+
+const expressionsOf = (term: Json | undefined) => mapsAt(term, ['matchExpressions'])
+const notIn = (key: string, value: string): JsonObject => ({ key, operator: 'NotIn', values: [value] })
+
+/** `key=value` if an expression excludes exactly one value. */
+const excludedBy = ({ key, operator, values }: JsonObject): string | undefined =>
+  operator === 'NotIn' && Array.isArray(values) && values.length === 1
+    ? `${textWords(key, '')}=${values.join()}`
+    : undefined
+
+const isKnown = (expression: JsonObject): boolean =>
+  [...spotLabels].some((label) => label.join('=') === excludedBy(expression))
+
+/** A node needs to match only one term, so each of them is changed. */
+function withExpressions(
+  affinity: Json | undefined,
+  change: (old: readonly JsonObject[]) => JsonArray,
+): Json | undefined {
+  const [first = {}, ...others] = mapsAt(affinity, termsPath)
+  const terms = [first, ...others]
+    .map((term) => {
+      const matchExpressions = change(expressionsOf(term))
+      return matchExpressions.length > 0 ? { ...term, matchExpressions } : unset(term, ['matchExpressions'])
+    })
+    .filter((term) => Object.keys(term).length > 0)
+  const old = isObject(affinity) ? affinity : {}
+  const next = terms.length > 0 ? set(old, termsPath, terms) : unset(old, termsPath)
+  return Object.keys(next).length > 0 ? next : undefined
+}
+
+export const restrictsNodes = (affinity: Json | undefined): boolean => mapsAt(affinity, termsPath).length > 0
+
+export const avoidsSpot = (affinity: Json | undefined): boolean =>
+  restrictsNodes(affinity) && mapsAt(affinity, termsPath).every((term) => expressionsOf(term).some(isKnown))
+
+export const onAnyNode = (affinity: Json | undefined): Json | undefined => withExpressions(affinity, () => [])
+
+export const withoutSpot = (affinity: Json | undefined, platform: Platform | null): Json | undefined =>
+  withExpressions(affinity, (old) => [
+    ...nodeManagersOf(platform).flatMap(({ spot }) =>
+      Object.entries(spot).map(([key, value]) => notIn(key, value)),
+    ),
+    ...old.filter((expression) => !isKnown(expression)),
+  ])
+
+const ownIn = (expressions: readonly JsonObject[]) =>
+  expressions.find((expression) => !isKnown(expression) && excludedBy(expression))
+
+/** A label of spot nodes that only the user knows. */
+export const ownSpotLabel: Lens = {
+  name: 'SPOT',
+  type: 'string',
+  read: (affinity) => excludedBy(ownIn(expressionsOf(mapsAt(affinity, termsPath)[0])) ?? {}),
+  write: (affinity, text) => {
+    const [, key, value] = labelPattern.exec(textWords(text, '')) ?? []
+    return withExpressions(affinity, (old) => [
+      ...old.filter((expression) => expression !== ownIn(old)),
+      ...(key && value ? [notIn(key, value)] : []),
+    ])
+  },
+  rejection: (text) => (labelPattern.test(text) ? null : t`Enter a label such as lifecycle=spot.`),
+}

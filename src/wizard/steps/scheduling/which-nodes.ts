@@ -1,0 +1,209 @@
+import {
+  equals,
+  hasKnownNodeLabels,
+  isAtLeast,
+  isBackupJob,
+  type Json,
+  type JsonObject,
+  nodeManagersOf,
+  type Platform,
+  poolLabelOf,
+  poolLabels,
+  withBackupAffinity,
+  withChangedManifests,
+} from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { homes } from '../../form/components.ts'
+import { hasEtcdPods, valueAt, withValue } from '../../form/conditions.ts'
+import type { ChoiceEntry, ChoiceInput, ConfigTest, Decision, FieldEntry, Outcome } from '../../form/step.ts'
+import { editsTo } from '../../form/switch.ts'
+import type { SetUp } from '../../set-ups/set-up.ts'
+import { runsDnsPods } from '../high-availability/step.ts'
+import { keepingEtcdApart } from './anti-affinity.ts'
+import { poolIn, poolLabel, poolName, poolTaint, withPool } from './node-pool.ts'
+import { avoidsSpot, onAnyNode, ownSpotLabel, restrictsNodes, withoutSpot } from './spot-nodes.ts'
+
+const controlPlane = `${homes.controlPlane}.scheduling`
+const etcd = `${homes.etcd}.scheduling`
+const manifests = 'experimental.deploy.host.manifestsTemplate'
+
+/** The scheduling settings of the components that have pods. CoreDNS has no affinity or tolerations before 0.21. */
+const sectionsOf = ({ config, view }: Outcome): readonly string[] => [
+  controlPlane,
+  ...(hasEtcdPods(config, view) ? [etcd] : []),
+  ...(runsDnsPods(config, view) && isAtLeast(config.chart, '0.21') ? [homes.coredns] : []),
+]
+
+function update(
+  values: JsonObject,
+  path: string,
+  change: (old: Json | undefined) => Json | undefined,
+): JsonObject {
+  const next = change(valueAt(values, path))
+  return equals(next, valueAt(values, path)) ? values : withValue(values, path, next)
+}
+
+function answerAt(values: JsonObject, section: string): string | null {
+  if (poolIn(valueAt(values, `${section}.nodeSelector`))) return 'pool'
+  const affinity = valueAt(values, `${section}.affinity`)
+  if (avoidsSpot(affinity)) return 'no-spot'
+  return restrictsNodes(affinity) ? null : 'any'
+}
+
+/** Null unless all components run on the same nodes. */
+function read(outcome: Outcome): string | null {
+  const { overrides } = outcome.config
+  const nodesAt = (section: string) =>
+    JSON.stringify([answerAt(overrides, section), poolIn(valueAt(overrides, `${section}.nodeSelector`))])
+  return new Set(sectionsOf(outcome).map(nodesAt)).size === 1 ? answerAt(overrides, controlPlane) : null
+}
+
+/** Gives one component an answer. What the user typed for it is taken from the control plane. */
+function place(values: JsonObject, section: string, answer: string, { config }: Outcome): JsonObject {
+  const { overrides, cluster, release } = config
+  const typed = (key: string) =>
+    answerAt(overrides, controlPlane) === answer ? valueAt(overrides, `${controlPlane}.${key}`) : undefined
+  const pool =
+    answer === 'pool'
+      ? (poolIn(typed('nodeSelector')) ?? ([poolLabelOf(cluster.platform), ''] as const))
+      : undefined
+  const selected = update(values, `${section}.nodeSelector`, (selector) => withPool(selector, pool))
+  const taint = pool && poolTaint.read(typed('tolerations'))
+  const isTaintChanged = pool ? taint !== undefined : answerAt(values, section) === 'pool'
+  const tolerated = update(selected, `${section}.tolerations`, (list) =>
+    isTaintChanged && poolTaint.read(list) !== taint ? poolTaint.write(list, taint) : list,
+  )
+  return update(tolerated, `${section}.affinity`, (old) => {
+    const free = onAnyNode(old)
+    const next =
+      answer === 'no-spot'
+        ? ownSpotLabel.write(withoutSpot(free, cluster.platform), ownSpotLabel.read(typed('affinity')))
+        : free
+    return section === etcd && !equals(old, next) ? keepingEtcdApart(next, release.name) : next
+  })
+}
+
+const question: ChoiceEntry = {
+  choice: 'which-nodes',
+  paths: [],
+  title: 'Nodes',
+  help: 'For the control plane, etcd, CoreDNS and backups.',
+  answers: () => [
+    { value: 'any', title: t`Any node` },
+    { value: 'no-spot', title: t`No spot nodes` },
+    { value: 'pool', title: t`A node pool` },
+  ],
+  read,
+  write: (input, answer) =>
+    editsTo(
+      input,
+      sectionsOf(input).reduce(
+        (values, section) => place(values, section, answer, input),
+        input.config.overrides,
+      ),
+    ),
+  brief: (outcome) => (read(outcome) === 'no-spot' ? t`no spot nodes` : ''),
+}
+
+const isNamed = ({ config }: Outcome): boolean =>
+  poolName.read(valueAt(config.overrides, `${controlPlane}.nodeSelector`)) !== undefined
+
+/** A component that comes gets the answer, and one that goes loses it. */
+function followComponents(before: ChoiceInput, after: ChoiceInput): JsonObject {
+  const [answer, { overrides }] = [read(before), after.config]
+  if (answer === null || answer === 'any' || answer !== answerAt(overrides, controlPlane)) return overrides
+  const [old, present] = [sectionsOf(before), sectionsOf(after)]
+  // A saved name returns for the components that there were at that time.
+  const getsName = answer === 'pool' && !isNamed(before) && isNamed(after)
+  return [etcd, homes.coredns]
+    .filter((section) => getsName || old.includes(section) !== present.includes(section))
+    .reduce(
+      (values, section) => place(values, section, present.includes(section) ? answer : 'any', after),
+      overrides,
+    )
+}
+
+function needs(before: ChoiceInput, after: ChoiceInput): JsonObject {
+  const [old, values] = [before.config.overrides, followComponents(before, after)]
+  const affinity = `${etcd}.affinity`
+  const isOn = avoidsSpot(valueAt(values, affinity))
+  const isUnchanged = [affinity, manifests].every((path) => equals(valueAt(old, path), valueAt(values, path)))
+  if (isUnchanged) return values
+  const apart = update(values, affinity, (rules) =>
+    isOn ? keepingEtcdApart(rules, after.config.release.name) : rules,
+  )
+  return update(apart, manifests, (text) =>
+    withChangedManifests(text, isBackupJob, (job) => withBackupAffinity(job, isOn)),
+  )
+}
+
+/** A label of the user stays, and so does Karpenter's where it can run. */
+function movePool(selector: Json | undefined, from: Platform | null, to: Platform | null): Json | undefined {
+  const [label = '', name = ''] = poolIn(selector) ?? []
+  const isForeign = poolLabels.includes(label) && !nodeManagersOf(to).some(({ pool }) => pool === label)
+  return label === poolLabelOf(from) || isForeign ? withPool(selector, [poolLabelOf(to), name]) : selector
+}
+
+export const whichNodes: SetUp = {
+  question,
+  needs,
+  move: (given, from, to) =>
+    [controlPlane, etcd, homes.coredns].reduce((values, section) => {
+      const moved = update(values, `${section}.nodeSelector`, (selector) => movePool(selector, from, to))
+      return update(moved, `${section}.affinity`, (rules) =>
+        avoidsSpot(rules) ? withoutSpot(rules, to) : rules,
+      )
+    }, given),
+}
+
+const isPool: ConfigTest = (config, view) => read({ config, view }) === 'pool'
+
+const ofAll = (key: string): Pick<FieldEntry, 'path' | 'mirrors'> => ({
+  path: `${controlPlane}.${key}`,
+  mirrors: (config, view) =>
+    sectionsOf({ config, view })
+      .slice(1)
+      .map((section) => `${section}.${key}`),
+})
+
+export const nodesDecision: Decision = {
+  title: 'Nodes',
+  entries: [question],
+  note: ({ chart }) => (isAtLeast(chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`),
+  more: [
+    {
+      ...ofAll('nodeSelector'),
+      lens: poolName,
+      title: 'Node pool',
+      help: '',
+      example: 'system',
+      when: isPool,
+    },
+    {
+      ...ofAll('nodeSelector'),
+      lens: poolLabel,
+      title: 'Label of the pool',
+      help: 'The node label that has this name as its value.',
+      suggestions: ({ cluster }) =>
+        nodeManagersOf(cluster.platform).map(({ pool, title }) => ({ value: pool, note: title })),
+      when: isPool,
+    },
+    {
+      ...ofAll('tolerations'),
+      lens: poolTaint,
+      title: 'Taint of the pool',
+      help: 'If it has one.',
+      example: 'dedicated=system:NoSchedule',
+      when: isPool,
+    },
+    {
+      ...ofAll('affinity'),
+      lens: ownSpotLabel,
+      title: 'Label of spot nodes',
+      help: 'Those of EKS, GKE, AKS and Karpenter are already avoided.',
+      example: 'lifecycle=spot',
+      when: (config, view) =>
+        read({ config, view }) === 'no-spot' && !hasKnownNodeLabels(config.cluster.platform),
+    },
+  ],
+}
