@@ -89,7 +89,7 @@ external-etcd-endpoint-scheme:
   - [{external: true, externalEtcd.endpoint: 'http://a:2379', tool: docker}, {fixes: [{safe: true, externalEtcd.endpoint: 'a:2379'}]}]
 external-etcd-tls:
   - [{external: true}, {says: 'caFile, certFile, keyFile', fixes: [*etcdSecret]}]
-  - [{external: true, <<: *etcdSecret, externalEtcd.tls.keyFile: /a}, {at: externalEtcd.tls.keyFile, fixes: []}]
+  - [{external: true, <<: *etcdSecret, externalEtcd.tls.keyFile: /a}, {at: externalEtcd.tls.keyFile, fixes: [{externalEtcd.tls.keyFile: /etc/etcd-client/a}]}]
 external-etcd-shared:
   - [{external: true, externalEtcd.endpoint: 'https://localhost'}, {at: externalEtcd.endpoint}]
   - [{external: true, externalEtcd.endpoint: 'etcd.kube-system:2379'}, {}]

@@ -131,7 +131,7 @@ pdb-missing:
   - [{<<: *limited, chart: '0.30'}]
 pdb-single-replica: [[{budget.enabled: true}, {at: budget.enabled replicas}]]
 pdb-zero-ignored: [[{<<: *limited, budget.minAvailable: 0, budget.maxUnavailable: 0}, {says: minAvailable and maxUnavailable set}]]
-pdb-both: [[{<<: *limited, budget.minAvailable: 2, budget.maxUnavailable: 1}, {fixes: [{safe: true, budget.minAvailable: ~}]}], [{<<: *limited, budget.minAvailable: 2}]]
+pdb-both: [[{<<: *limited, budget.minAvailable: 2, budget.maxUnavailable: 1}, {fixes: [{safe: true, budget.minAvailable: ~}, {budget.maxUnavailable: ~}]}], [{<<: *limited, budget.minAvailable: 2}]]
 pdb-policy:
   - [{<<: *limited, budget.unhealthyPodEvictionPolicy: IfHealthyBudget, kubeVersion: '1.27'}]
   - [{<<: *limited, budget.unhealthyPodEvictionPolicy: IfHealthyBudget, kubeVersion: '1.26'}, {fixes: [{safe: true, budget.unhealthyPodEvictionPolicy: ~}]}]
