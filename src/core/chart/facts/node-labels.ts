@@ -54,9 +54,9 @@ export const hasKnownNodeLabels = (platform: Platform | null): boolean => ownMan
 export const nodeManagersOf = (platform: Platform | null): readonly NodeManager[] =>
   hasKnownNodeLabels(platform) ? ownManagers(platform) : managers
 
-/** Elsewhere, the form proposes a label for the user to correct. */
+/** Elsewhere, only the user knows the label, so this is a placeholder. */
 export const poolLabelOf = (platform: Platform | null): string =>
-  ownManagers(platform)[0]?.pool ?? 'node-pool'
+  ownManagers(platform)[0]?.pool ?? 'example.com/your-label'
 
 export const poolLabels: readonly string[] = [...managers.map(({ pool }) => pool), poolLabelOf(null)]
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { poolLabels } from '../../chart/facts/node-labels.ts'
+import { poolLabelOf, poolLabels } from '../../chart/facts/node-labels.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { missingBackupBucket } from './host-manifests.ts'
@@ -113,6 +113,13 @@ const userValues: readonly UserValue[] = [
     words: 'the name of your node pool',
     isVariable: true,
     find: (values) => (lacksPool(values) ? [[...nodeSelector, 'POOL']] : []),
+  },
+  {
+    title: () => t`Label of the pool`,
+    help: () => t`The node label that has this name as its value.`,
+    words: 'the label of your node pool',
+    isVariable: true,
+    find: (values) => (read.map(values, nodeSelector)[poolLabelOf(null)] ? [[...nodeSelector, 'LABEL']] : []),
   },
   {
     title: () => t`Snapshot location`,

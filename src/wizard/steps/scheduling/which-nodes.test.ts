@@ -61,3 +61,14 @@ test('no spot nodes: the same, with the labels of the present platform', () => {
   expect([faultsOf(config), summarise(config, charts).alsoSet]).toEqual([[], []])
   expect(clicked(config, 'which-nodes: any').overrides).toEqual(grown(small).overrides)
 })
+
+test('without a known platform, the label is a value to fill in, and then stays', () => {
+  const named = enter(clicked(firstVisit(), 'which-nodes: pool'), 'Node pool', 'system')
+  expect(viewOf(named).openValues).toMatchObject([{ title: 'Label of the pool' }])
+  const config = clicked(
+    enter(named, 'Label of the pool', 'node-pool'),
+    'platform: eks',
+    'etcd-backups: volume',
+  )
+  expect(ofPods(config, 'nodeSelector')).toEqual(inAllFour({ 'node-pool': 'system' }))
+})

@@ -151,7 +151,7 @@ export const whichNodes: SetUp = {
     [controlPlane, etcd, homes.coredns].reduce((values, section) => {
       const moved = update(values, `${section}.nodeSelector`, (selector) => movePool(selector, from, to))
       return update(moved, `${section}.affinity`, (rules) =>
-        avoidsSpot(rules) ? withoutSpot(rules, to) : rules,
+        equals(rules, withoutSpot(rules, from)) ? withoutSpot(rules, to) : rules,
       )
     }, given),
 }
