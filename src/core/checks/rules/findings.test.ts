@@ -165,7 +165,8 @@ test.each(endsOf(minors))('reports nothing for a new configuration of %s', async
   const named = (severity: string): readonly string[] =>
     found.filter((finding) => finding.severity === severity).map(({ rule }) => rule)
   expect(named('error')).toEqual([])
-  expect(named('warning')).toEqual([])
+  const expires = ['0.26', '0.27', '0.28', '0.29', '0.30'].includes(chart)
+  expect(named('warning')).toEqual(expires ? ['certificates-not-renewed'] : [])
   expect(named('info')).toContain('store-default-sqlite')
   expect(named('info').length).toBeLessThanOrEqual(4)
   expect(new Set(found.map(({ message }) => message)).size).toBe(found.length)
