@@ -139,6 +139,8 @@ export const faultsOf = (config: Config): readonly string[] =>
     severity === 'info' ||
     isOpen ||
     rule === 'netpol-cni' ||
+    // Choosing such a version is the fault.
+    rule === 'certificates-not-renewed' ||
     (rule === 'ingress-passthrough' && config.cluster.platform === 'gke')
       ? []
       : rule,
