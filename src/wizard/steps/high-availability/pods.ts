@@ -48,7 +48,7 @@ function usualSettings(part: PartId, config: Config): JsonObject {
 }
 
 const scheduling = (part: PartId): readonly string[] =>
-  ['affinity', 'topologySpreadConstraints'].map(
+  ['affinity.podAntiAffinity', 'topologySpreadConstraints'].map(
     (key) => `${homes[part]}${part === 'coredns' ? '' : '.scheduling'}.${key}`,
   )
 
