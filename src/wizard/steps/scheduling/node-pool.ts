@@ -1,11 +1,4 @@
-import {
-  canNamePool,
-  isObject,
-  type Json,
-  type JsonArray,
-  poolLabelOf,
-  poolLabels,
-} from '../../../core/index.ts'
+import { canNamePool, isObject, type Json, listOf, poolLabelOf, poolLabels } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
@@ -53,8 +46,6 @@ export const poolLabel: Lens = {
     labelPattern.test(`${text}=a`) ? null : t`Enter the key of a label, such as example.com/pool.`,
 }
 
-const tolerationsIn = (list: Json | undefined): JsonArray => (Array.isArray(list) ? (list as JsonArray) : [])
-
 /** Kubernetes sets taints of its own for the conditions of a node. */
 const isForPool = (toleration: Json): boolean =>
   isObject(toleration) && /^(?!node\.kubernetes\.io\/)./.test(textWords(toleration['key'], ''))
@@ -64,7 +55,7 @@ export const poolTaint: Lens = {
   name: 'TAINT',
   type: 'string',
   read: (list) => {
-    const found = tolerationsIn(list).find(isForPool)
+    const found = listOf(list).find(isForPool)
     if (!isObject(found)) return undefined
     const [key, value, effect] = ['key', 'value', 'effect'].map((part) => textWords(found[part], ''))
     return `${key}${value && `=${value}`}${effect && `:${effect}`}`
@@ -74,9 +65,8 @@ export const poolTaint: Lens = {
     const added = key
       ? [{ key, ...(value ? { value } : { operator: 'Exists' }), ...(effect && { effect }) }]
       : []
-    const index = tolerationsIn(list).findIndex(isForPool)
-    const next =
-      index < 0 ? [...tolerationsIn(list), ...added] : tolerationsIn(list).toSpliced(index, 1, ...added)
+    const index = listOf(list).findIndex(isForPool)
+    const next = index < 0 ? [...listOf(list), ...added] : listOf(list).toSpliced(index, 1, ...added)
     return next.length > 0 ? next : undefined
   },
   rejection: (text) =>

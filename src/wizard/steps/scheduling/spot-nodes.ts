@@ -5,6 +5,7 @@ import {
   type Json,
   type JsonArray,
   type JsonObject,
+  listOf,
   nodeManagersOf,
   type Platform,
   set,
@@ -20,10 +21,8 @@ import { labelPattern } from './node-pool.ts'
 
 const termsPath = ['nodeAffinity', affinityLists.required, 'nodeSelectorTerms']
 
-function mapsAt(value: Json | undefined, path: readonly string[]): readonly JsonObject[] {
-  const list = get(value ?? {}, path)
-  return Array.isArray(list) ? (list as JsonArray).filter(isObject) : []
-}
+const mapsAt = (value: Json | undefined, path: readonly string[]): readonly JsonObject[] =>
+  listOf(get(value ?? {}, path)).filter(isObject)
 
 const expressionsOf = (term: Json | undefined) => mapsAt(term, ['matchExpressions'])
 const notIn = (key: string, value: string): JsonObject => ({ key, operator: 'NotIn', values: [value] })
