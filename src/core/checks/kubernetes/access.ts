@@ -1,7 +1,10 @@
+import type * as Networking from 'kubernetes-types/networking/v1'
+import type { ClusterRole, PolicyRule, RoleRef, Subject } from 'kubernetes-types/rbac/v1'
 import { t } from '../../../i18n/index.ts'
 import { isInside, parseIpAddress, parseRange } from '../../text/formats/ip.ts'
 import { cidr } from './addresses.ts'
 import type { ChecksByType, ReportFault } from './checks.ts'
+import type { Decoded } from './decode.ts'
 import {
   type FormatContext,
   hostName,
@@ -14,39 +17,11 @@ import {
 import { exactlyOneReason, needed, notWith, onlyWith, useOne } from './reasons.ts'
 
 /** Who may reach or do what: Ingresses, network policies and roles. */
-interface Backend {
-  readonly service?: {
-    readonly name?: string
-    readonly port?: { readonly name?: string; readonly number?: number }
-  }
-  readonly resource?: unknown
-}
-interface IngressPath {
-  readonly path?: string
-  readonly pathType?: string
-  readonly backend?: Backend
-}
-interface Peer {
-  readonly ipBlock?: unknown
-  readonly podSelector?: unknown
-  readonly namespaceSelector?: unknown
-}
-interface PolicyRule {
-  readonly apiGroups?: readonly string[]
-  readonly resources?: readonly string[]
-  readonly resourceNames?: readonly string[]
-  readonly nonResourceURLs?: readonly string[]
-}
-interface Reference {
-  readonly apiGroup?: string
-  readonly kind?: string
-  readonly name?: string
-  readonly namespace?: string
-}
+
 const group = 'rbac.authorization.k8s.io'
 
 function checkBackend(
-  { service, resource }: Backend,
+  { service, resource }: Decoded<Networking.IngressBackend>,
   field: string,
   reportFault: ReportFault,
   context: FormatContext,
@@ -61,24 +36,21 @@ function checkBackend(
 }
 
 const ofIngresses: ChecksByType = {
-  IngressSpec(
-    {
-      rules = [],
-      defaultBackend,
-    }: { readonly rules?: readonly unknown[]; readonly defaultBackend?: Backend },
-    reportFault,
-    context,
-  ) {
+  IngressSpec({ rules = [], defaultBackend }: Decoded<Networking.IngressSpec>, reportFault, context) {
     if (rules.length === 0 && !defaultBackend) reportFault(needed(), 'rules')
     if (defaultBackend) checkBackend(defaultBackend, 'defaultBackend', reportFault, context)
   },
-  IngressRule({ host = '' }: { readonly host?: string }, reportFault) {
+  IngressRule({ host = '' }: Decoded<Networking.IngressRule>, reportFault) {
     reportFault(
       parseIpAddress(host) ? t`use a DNS name instead of an IP address` : host && hostName(host),
       'host',
     )
   },
-  HTTPIngressPath({ path = '', pathType, backend = {} }: IngressPath, reportFault, context) {
+  HTTPIngressPath(
+    { path = '', pathType, backend = {} }: Decoded<Networking.HTTPIngressPath>,
+    reportFault,
+    context,
+  ) {
     if (pathType === undefined) return
     const isFree = !['Exact', 'Prefix'].includes(pathType)
     if (!path.startsWith('/') && (path || !isFree)) reportFault(t`the path must start with "/"`, 'path')
@@ -86,17 +58,8 @@ const ofIngresses: ChecksByType = {
       reportFault(t`the path contains "//", "/./", "/../" or "%2f"`, 'path')
     checkBackend(backend, 'backend', reportFault, context)
   },
-  Ingress(
-    {
-      metadata,
-      spec,
-    }: {
-      readonly metadata: { readonly annotations?: Readonly<Record<string, string>> }
-      readonly spec?: { readonly ingressClassName?: string }
-    },
-    reportFault,
-  ) {
-    const old = metadata.annotations?.['kubernetes.io/ingress.class']
+  Ingress({ metadata, spec }: Decoded<Networking.Ingress>, reportFault) {
+    const old = metadata?.annotations?.['kubernetes.io/ingress.class']
     if (old !== undefined && spec?.ingressClassName !== undefined && old !== spec.ingressClassName)
       reportFault(
         t`it must be equal to ingressClassName`,
@@ -108,19 +71,18 @@ const ofIngresses: ChecksByType = {
 }
 
 const ofNetworkPolicies: ChecksByType = {
-  NetworkPolicySpec({ policyTypes = [] }: { readonly policyTypes?: readonly string[] }, reportFault) {
+  NetworkPolicySpec({ policyTypes = [] }: Decoded<Networking.NetworkPolicySpec>, reportFault) {
     if (policyTypes.length > 2) reportFault(useOne(['Ingress', 'Egress']), 'policyTypes')
   },
-  NetworkPolicyPeer({ ipBlock, podSelector, namespaceSelector }: Peer, reportFault) {
+  NetworkPolicyPeer(
+    { ipBlock, podSelector, namespaceSelector }: Decoded<Networking.NetworkPolicyPeer>,
+    reportFault,
+  ) {
     if (!ipBlock && !podSelector && !namespaceSelector) reportFault(needed())
     if (ipBlock && (podSelector || namespaceSelector))
       reportFault(t`ipBlock cannot be combined with selectors`)
   },
-  IPBlock(
-    { cidr: whole = '', except = [] }: { readonly cidr?: string; readonly except?: readonly string[] },
-    reportFault,
-    context,
-  ) {
+  IPBlock({ cidr: whole = '', except = [] }: Decoded<Networking.IPBlock>, reportFault, context) {
     const outer = parseRange(whole)
     if (whole) reportFault(cidr(whole, context), 'cidr')
     for (const [index, text] of except.entries()) {
@@ -131,10 +93,7 @@ const ofNetworkPolicies: ChecksByType = {
         reportFault(t`${text} must be a smaller range inside ${whole}`, 'except', String(index))
     }
   },
-  NetworkPolicyPort(
-    { port, endPort }: { readonly port?: number | string; readonly endPort?: number },
-    reportFault,
-  ) {
+  NetworkPolicyPort({ port, endPort }: Decoded<Networking.NetworkPolicyPort>, reportFault) {
     if (endPort === undefined) return
     if (typeof port !== 'number') reportFault(t`port must be a number`, 'endPort')
     else if (endPort < port || portNumber(endPort))
@@ -144,7 +103,7 @@ const ofNetworkPolicies: ChecksByType = {
 
 const ofRoles: ChecksByType = {
   PolicyRule(
-    { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }: PolicyRule,
+    { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }: Decoded<PolicyRule>,
     reportFault,
     { isNamespaced },
   ) {
@@ -157,20 +116,19 @@ const ofRoles: ChecksByType = {
     if (apiGroups.length + resources.length + resourceNames.length > 0)
       reportFault(notWith('resources'), 'nonResourceURLs')
   },
-  ClusterRole(
-    {
-      aggregationRule,
-    }: { readonly aggregationRule?: { readonly clusterRoleSelectors?: readonly unknown[] } },
-    reportFault,
-  ) {
+  ClusterRole({ aggregationRule }: Decoded<ClusterRole>, reportFault) {
     if (aggregationRule && !aggregationRule.clusterRoleSelectors?.length)
       reportFault(needed(), 'aggregationRule')
   },
-  RoleRef({ apiGroup, name = '' }: Reference, reportFault) {
+  RoleRef({ apiGroup, name = '' }: Decoded<RoleRef>, reportFault) {
     if (apiGroup && apiGroup !== group) reportFault(useOne([group]), 'apiGroup')
     reportFault(pathSegment(name), 'name')
   },
-  Subject({ apiGroup = '', kind = '', name = '', namespace }: Reference, reportFault, { isNamespaced }) {
+  Subject(
+    { apiGroup = '', kind = '', name = '', namespace }: Decoded<Subject>,
+    reportFault,
+    { isNamespaced },
+  ) {
     if (kind !== 'ServiceAccount') {
       if (apiGroup && apiGroup !== group) reportFault(useOne([group]), 'apiGroup')
     } else if (apiGroup) reportFault(notWith('kind: ServiceAccount'), 'apiGroup')

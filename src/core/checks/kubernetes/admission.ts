@@ -1,40 +1,25 @@
+import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
+import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../text/json.ts'
 import { type ExactAmounts, unit } from './amounts.ts'
-import type { ContainerSpec } from './containers.ts'
-import type { Stage } from './decode.ts'
+import type { DecodedPod } from './containers.ts'
+import type { Stage, Decoded } from './decode.ts'
 import { needs, notFound } from './reasons.ts'
-import { completed, type LimitItem } from './resources.ts'
+import { completed } from './resources.ts'
 
 /** What admission rejects when all objects of a release arrive in an empty namespace: its own limits, quotas and accounts. */
 
 /** A valid object, as the API server reads it. */
-export interface Decoded {
+export interface ValidObject {
   readonly kind?: string
   readonly metadata?: { readonly name?: string }
-  readonly spec?: {
-    readonly replicas?: number
-    readonly limits?: readonly LimitItem[]
-    readonly hard?: ExactAmounts
-    readonly scopes?: readonly string[]
-    readonly scopeSelector?: unknown
-    readonly template?: { readonly spec?: Pod }
-    readonly type?: string
-    readonly ports?: readonly { readonly nodePort?: number }[]
-    readonly allocateLoadBalancerNodePorts?: boolean
-    readonly volumeClaimTemplates?: readonly {
-      readonly spec?: { readonly resources?: { readonly requests?: ExactAmounts } }
-    }[]
-  }
+  readonly spec?: Decoded<StatefulSetSpec> &
+    Decoded<Core.LimitRangeSpec> &
+    Decoded<Core.ResourceQuotaSpec> &
+    Decoded<Core.ServiceSpec>
 }
-interface Pod {
-  readonly serviceAccountName?: string
-  readonly serviceAccount?: string
-  readonly containers?: readonly ContainerSpec[]
-  readonly initContainers?: readonly ContainerSpec[]
-  readonly resources?: unknown
-}
-export type Admit = (object: Decoded, stage: Stage, path: Path, reason: string) => void
+export type Admit = (object: ValidObject, stage: Stage, path: Path, reason: string) => void
 
 const podPath = ['spec', 'template', 'spec']
 
@@ -58,7 +43,10 @@ interface Size {
 }
 
 /** The resources of a container after the defaults of all limit ranges. */
-function sizeOf({ name = '', resources = {} }: ContainerSpec, items: readonly LimitItem[]): Size {
+function sizeOf(
+  { name = '', resources = {} }: Decoded<Core.Container>,
+  items: readonly Decoded<Core.LimitRangeItem>[],
+): Size {
   const { limits: ownLimits, requests: ownRequests } = resources
   const defaults = items.map(completed)
   const limits: ExactAmounts = Object.assign(
@@ -82,7 +70,7 @@ function sizeOf({ name = '', resources = {} }: ContainerSpec, items: readonly Li
   return { name, limits, requests, usage }
 }
 
-function faultOfSize({ limits, requests }: Size, items: readonly LimitItem[]): string {
+function faultOfSize({ limits, requests }: Size, items: readonly Decoded<Core.LimitRangeItem>[]): string {
   for (const [name, amount] of Object.entries(requests)) {
     const limit = limits[name]
     if (limit !== undefined && amount > limit)
@@ -105,7 +93,7 @@ function faultOfSize({ limits, requests }: Size, items: readonly LimitItem[]): s
 }
 
 /** What the pods use together: all containers, or the largest init container if that is more. */
-function usageOf(pod: Pod, sizes: readonly Size[]): ExactAmounts {
+function usageOf(pod: DecodedPod, sizes: readonly Size[]): ExactAmounts {
   const ofMain = (pod.containers ?? []).length
   let staying: ExactAmounts = {}
   let peak: ExactAmounts = {}
@@ -119,7 +107,7 @@ function usageOf(pod: Pod, sizes: readonly Size[]): ExactAmounts {
   return larger(plus(main, staying), peak)
 }
 
-function usageOfServices(objects: readonly Decoded[]): ExactAmounts {
+function usageOfServices(objects: readonly ValidObject[]): ExactAmounts {
   let used: ExactAmounts = {}
   for (const { spec = {} } of objects.filter(({ kind }) => kind === 'Service')) {
     const { type = '', ports = [], allocateLoadBalancerNodePorts } = spec
@@ -141,7 +129,7 @@ function usageOfServices(objects: readonly Decoded[]): ExactAmounts {
   return used
 }
 
-export function admit(objects: readonly Decoded[], report: Admit): void {
+export function admit(objects: readonly ValidObject[], report: Admit): void {
   const accounts = new Set(
     objects.filter(({ kind }) => kind === 'ServiceAccount').map(({ metadata }) => metadata?.name),
   ).add('default')
@@ -153,7 +141,7 @@ export function admit(objects: readonly Decoded[], report: Admit): void {
   )
   let used: ExactAmounts = {}
   for (const workload of objects.filter(({ kind = '' }) => ['StatefulSet', 'Deployment'].includes(kind))) {
-    const pod = workload.spec?.template?.spec ?? {}
+    const pod: DecodedPod = workload.spec?.template?.spec ?? {}
     const account = pod.serviceAccountName || pod.serviceAccount || 'default'
     if (!accounts.has(account))
       report(
@@ -186,9 +174,9 @@ export function admit(objects: readonly Decoded[], report: Admit): void {
 
 /** A quota for cpu or memory requires every container to state it. */
 function checkStated(
-  workload: Decoded,
+  workload: ValidObject,
   sizes: readonly Size[],
-  quotas: readonly Decoded[],
+  quotas: readonly ValidObject[],
   report: Admit,
 ): void {
   for (const name of new Set(quotas.flatMap(({ spec }) => Object.keys(spec?.hard ?? {})))) {
@@ -204,7 +192,7 @@ function checkStated(
   }
 }
 
-function checkQuotas(quotas: readonly Decoded[], used: ExactAmounts, report: Admit): void {
+function checkQuotas(quotas: readonly ValidObject[], used: ExactAmounts, report: Admit): void {
   for (const quota of quotas)
     for (const [name, hard] of Object.entries(quota.spec?.hard ?? {})) {
       if ((used[name] ?? 0n) <= hard) continue

@@ -54,14 +54,3 @@ export function hasTwice<Item>(items: readonly Item[], keyOf: (item: Item) => st
 /** Whether a field counts as not set. */
 export const isEmpty = (value: unknown): boolean =>
   value === undefined || value === '' || value === 0 || (Array.isArray(value) && value.length === 0)
-
-/** Length in UTF-8. */
-export function byteLength(text: string): number {
-  let length = text.length
-  for (let index = 0; index < text.length; index++) {
-    const code = text.charCodeAt(index)
-    // Each half of a surrogate pair is 2 of its 4 bytes.
-    if (code > 0x7f) length += code > 0x7ff && (code < 0xd800 || code > 0xdfff) ? 2 : 1
-  }
-  return length
-}

@@ -1,66 +1,21 @@
+import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { isDivisor } from './amounts.ts'
 import { type ChecksByType, hasTwice, reportInside, type ReportFault } from './checks.ts'
+import type { Decoded } from './decode.ts'
 import { type FormatContext, range } from './formats.ts'
 import { duplicate, exactlyOneReason, notFound, notWith, onlyWith, useOne } from './reasons.ts'
-import type { Resources } from './resources.ts'
 
 /** Containers and what belongs to one. */
-interface Mount {
-  readonly name?: string
-  readonly mountPath?: string
-  readonly subPath?: string
-  readonly subPathExpr?: string
-  readonly mountPropagation?: string
-  readonly recursiveReadOnly?: string
-  readonly readOnly?: boolean
-}
-interface Port {
-  readonly name?: string
-  readonly hostPort?: number
-  readonly hostIP?: string
-  readonly protocol?: string
-  readonly containerPort?: number
-}
-interface Probe {
-  readonly successThreshold?: number
-  readonly terminationGracePeriodSeconds?: number
-}
-type Handler = Readonly<Record<string, unknown>>
-export interface ContainerSpec {
-  readonly name?: string
-  readonly image?: string
-  readonly restartPolicy?: string
-  readonly resources?: Resources
-  readonly ports?: readonly Port[]
-  readonly volumeMounts?: readonly Mount[]
-  readonly volumeDevices?: readonly { readonly name?: string }[]
-  readonly resizePolicy?: readonly { readonly resourceName?: string }[]
-  readonly securityContext?: { readonly privileged?: boolean; readonly procMount?: string }
-  readonly livenessProbe?: Probe
-  readonly readinessProbe?: Probe
-  readonly startupProbe?: Probe
-  readonly lifecycle?: Readonly<Record<string, { readonly sleep?: { readonly seconds?: number } }>>
-}
-export interface VolumeSpec {
-  readonly name?: string
-  readonly persistentVolumeClaim?: unknown
-  readonly ephemeral?: unknown
-}
-export interface ContainersOfPod {
-  readonly containers?: readonly ContainerSpec[]
-  readonly initContainers?: readonly ContainerSpec[]
+
+export interface DecodedPod extends Omit<Decoded<Core.PodSpec>, 'volumes'> {
   /** Volumes that a claim replaces are undefined. */
-  readonly volumes?: readonly (VolumeSpec | undefined)[]
-  readonly hostNetwork?: boolean
-  readonly terminationGracePeriodSeconds?: number
+  readonly volumes?: readonly (Decoded<Core.Volume> | undefined)[]
+  /** Newer than the types of the package. */
+  readonly resources?: Decoded<Core.ResourceRequirements>
 }
 
-export function checkContainers(
-  pod: ContainersOfPod,
-  reportFault: ReportFault,
-  context: FormatContext,
-): void {
+export function checkContainers(pod: DecodedPod, reportFault: ReportFault, context: FormatContext): void {
   const volumes = (pod.volumes ?? []).filter((volume) => volume !== undefined)
   const names = new Set<string>()
   const hostPorts = new Set<string>()
@@ -78,9 +33,9 @@ export function checkContainers(
 }
 
 function checkLife(
-  container: ContainerSpec,
+  container: Decoded<Core.Container>,
   list: 'containers' | 'initContainers',
-  pod: ContainersOfPod,
+  pod: DecodedPod,
   at: ReportFault,
   { kube }: FormatContext,
 ): void {
@@ -98,16 +53,16 @@ function checkLife(
     at(notWith('readinessProbe'), 'readinessProbe', 'terminationGracePeriodSeconds')
   if (hasTwice(container.resizePolicy ?? [], ({ resourceName }) => resourceName))
     at(duplicate(), 'resizePolicy')
-  for (const key of ['postStart', 'preStop']) {
+  for (const key of ['postStart', 'preStop'] as const) {
     const sleep = lifecycle?.[key]?.sleep
     at(sleep ? range(0, pod.terminationGracePeriodSeconds ?? 30)(sleep.seconds ?? 0) : '', 'lifecycle', key)
   }
 }
 
 function checkPorts(
-  container: ContainerSpec,
+  container: Decoded<Core.Container>,
   group: string,
-  pod: ContainersOfPod,
+  pod: DecodedPod,
   known: Set<string>,
   at: ReportFault,
 ): void {
@@ -123,7 +78,11 @@ function checkPorts(
   }
 }
 
-function checkMounts(container: ContainerSpec, volumes: readonly VolumeSpec[], at: ReportFault): void {
+function checkMounts(
+  container: Decoded<Core.Container>,
+  volumes: readonly Decoded<Core.Volume>[],
+  at: ReportFault,
+): void {
   const places = new Set<string>()
   for (const [index, mount] of (container.volumeMounts ?? []).entries()) {
     const { name = '', mountPath = '', mountPropagation = 'None', recursiveReadOnly = 'Disabled' } = mount
@@ -146,16 +105,12 @@ function checkMounts(container: ContainerSpec, volumes: readonly VolumeSpec[], a
   }
 }
 
-function checkHandler(handler: Handler, reportFault: ReportFault): void {
+function checkHandler(handler: Readonly<Record<string, unknown>>, reportFault: ReportFault): void {
   const possible = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep']
   if (possible.filter((name) => handler[name]).length !== 1)
     reportFault(exactlyOneReason(possible.slice(0, 4)))
 }
 
-interface EnvVar {
-  readonly value?: string
-  readonly valueFrom?: Handler & { readonly fieldRef?: { readonly fieldPath?: string } }
-}
 const fieldPath =
   /^(metadata\.(name|namespace|uid|(labels|annotations)\['.*'\])|spec\.(nodeName|host|serviceAccountName)|status\.(hostIPs?|podIPs?))$/
 
@@ -163,15 +118,7 @@ export const ofContainers: ChecksByType = {
   Probe: checkHandler,
   LifecycleHandler: checkHandler,
   SecurityContext(
-    {
-      allowPrivilegeEscalation,
-      privileged,
-      capabilities,
-    }: {
-      readonly allowPrivilegeEscalation?: boolean
-      readonly privileged?: boolean
-      readonly capabilities?: { readonly add?: readonly string[] }
-    },
+    { allowPrivilegeEscalation, privileged, capabilities }: Decoded<Core.SecurityContext>,
     reportFault,
   ) {
     if (allowPrivilegeEscalation !== false) return
@@ -179,7 +126,7 @@ export const ofContainers: ChecksByType = {
     if (capabilities?.add?.includes('CAP_SYS_ADMIN'))
       reportFault(notWith('allowPrivilegeEscalation: false'), 'capabilities')
   },
-  EnvVar({ value, valueFrom }: EnvVar, reportFault) {
+  EnvVar({ value, valueFrom }: Decoded<Core.EnvVar>, reportFault) {
     if (!valueFrom) return
     const sources = Object.keys(valueFrom).length
     if (sources !== 1)
@@ -192,7 +139,7 @@ export const ofContainers: ChecksByType = {
     if (path && !fieldPath.test(path))
       reportFault(t`pods have no field "${path}" for variables`, 'valueFrom', 'fieldRef')
   },
-  EnvFromSource({ configMapRef, secretRef }: Handler, reportFault) {
+  EnvFromSource({ configMapRef, secretRef }: Decoded<Core.EnvFromSource>, reportFault) {
     if (!configMapRef === !secretRef) reportFault(exactlyOneReason(['configMapRef', 'secretRef']))
   },
   ResourceFieldSelector(

@@ -1,36 +1,24 @@
+import type { ConfigMap, PodTemplateSpec, Secret } from 'kubernetes-types/core/v1'
+import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { t } from '../../../i18n/index.ts'
-import { decodeBase64 } from '../../text/go/encodings.ts'
+import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
 import {
-  byteLength,
   checkAnnotations,
   type ChecksByType,
   type ObjectLabels,
   type ReportFault,
   reportInside,
 } from './checks.ts'
+import type { Decoded } from './decode.ts'
 import { configKey, labelKey } from './formats.ts'
 import { duplicate, needed, notWith } from './reasons.ts'
 
 /** Metadata, Secrets and ConfigMaps. */
-interface Owner {
-  readonly controller?: boolean
-}
-interface Metadata {
-  readonly annotations?: ObjectLabels
-  readonly finalizers?: readonly string[]
-  readonly ownerReferences?: readonly Owner[]
-}
-interface Secret {
-  readonly metadata: Metadata
-  readonly type?: string
-  /** As base64. */
-  readonly data?: ObjectLabels
-  readonly stringData?: ObjectLabels
-}
 
 const limit = 1024 ** 2
 const annotationLimit = 256 * 1024
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
+const byteLength = (text: string): number => encodeUtf8(text).length
 const textLength = (map: ObjectLabels): number => sum(Object.values(map).map(byteLength))
 const base64Length = (map: ObjectLabels): number =>
   sum(Object.values(map).map((text) => (text.replaceAll(/[\r\n=]/g, '').length * 3) >> 2))
@@ -60,7 +48,7 @@ export function checkFinalizers(finalizers: readonly string[] = [], reportFault:
 }
 
 export const ofData: ChecksByType = {
-  ObjectMeta({ annotations = {}, ownerReferences = [] }: Metadata, reportFault) {
+  ObjectMeta({ annotations = {}, ownerReferences = [] }: Decoded<ObjectMeta>, reportFault) {
     checkAnnotations(annotations, reportFault, 'annotations')
     if (textLength(annotations) + sum(Object.keys(annotations).map(byteLength)) > annotationLimit)
       reportFault(t`all annotations together can have at most ${256} KiB`, 'annotations')
@@ -68,10 +56,10 @@ export const ofData: ChecksByType = {
     if (second)
       reportFault(duplicate(), 'ownerReferences', String(ownerReferences.indexOf(second)), 'controller')
   },
-  PodTemplateSpec({ metadata }: { readonly metadata?: Metadata }, reportFault) {
+  PodTemplateSpec({ metadata }: Decoded<PodTemplateSpec>, reportFault) {
     checkFinalizers(metadata?.finalizers, reportInside(reportFault, 'metadata').pod)
   },
-  Secret({ data = {}, stringData = {}, type = '', metadata }: Secret, reportFault) {
+  Secret({ data = {}, stringData = {}, type = '', metadata }: Decoded<Secret>, reportFault) {
     const all = { ...data, ...stringData }
     for (const key of Object.keys(all)) reportFault(configKey(key), 'data', key)
     const kept = Object.entries(data).filter(([key]) => !Object.hasOwn(stringData, key))
@@ -84,17 +72,14 @@ export const ofData: ChecksByType = {
     if (type === 'kubernetes.io/ssh-auth' && !all['ssh-privatekey'])
       reportFault(needed(), 'data', 'ssh-privatekey')
     const account = 'kubernetes.io/service-account.name'
-    if (type === 'kubernetes.io/service-account-token' && !metadata.annotations?.[account])
+    if (type === 'kubernetes.io/service-account-token' && !metadata?.annotations?.[account])
       reportFault(needed(), 'metadata', 'annotations', account)
     const [json = ''] = needs
     if (!json.startsWith('.docker') || !Object.hasOwn(all, json)) return
     if (!isJsonMap(stringData[json] ?? decodeBase64(data[json] ?? '') ?? ''))
       reportFault(t`it must contain a JSON object`, 'data', json)
   },
-  ConfigMap(
-    { data = {}, binaryData = {} }: { readonly data?: ObjectLabels; readonly binaryData?: ObjectLabels },
-    reportFault,
-  ) {
+  ConfigMap({ data = {}, binaryData = {} }: Decoded<ConfigMap>, reportFault) {
     for (const key of Object.keys(data)) {
       const twice = Object.hasOwn(binaryData, key) ? t`binaryData contains the same key` : ''
       reportFault(configKey(key) || twice, 'data', key)

@@ -1,12 +1,26 @@
+import type { LimitRangeItem } from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { type KubernetesType, kubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
-import { notAnAmount, parseAmount } from './amounts.ts'
+import { onceFor } from '../../text/once-for.ts'
+import { notAnAmount, parseAmount, type ExactAmounts } from './amounts.ts'
 import { duplicate, needed, wrongType } from './reasons.ts'
 
 /** `decode`: wrong type. `invalid`: rejected. `pod`: accepted, but no pod is created. `apply`: only server-side apply rejects it. */
 export type Stage = 'decode' | 'invalid' | 'pod' | 'apply'
 export type Report = (stage: Stage, path: Path, reason: string) => void
+
+type AmountsField = 'limits' | 'requests' | 'overhead' | 'hard' | Exclude<keyof LimitRangeItem, 'type'>
+
+/** A Kubernetes type after `decode`: any field may be missing, and maps of quantities are parsed. */
+export type Decoded<Type> = Type extends readonly (infer Item)[]
+  ? readonly Decoded<Item>[]
+  : string extends keyof Type
+    ? Readonly<Type>
+    : { readonly [Key in keyof Type]?: DecodedField<Key, NonNullable<Type[Key]>> }
+type DecodedField<Key, Value> = [Key, Value] extends [AmountsField, Record<string, string>]
+  ? ExactAmounts
+  : Decoded<Value>
 
 const zero: Readonly<Record<string, unknown>> = {
   string: '',
@@ -59,19 +73,14 @@ function decodeFields(
 }
 
 type EmptyObjects = readonly (readonly [key: string, empty: unknown])[]
-const emptyObjects = new WeakMap<object, EmptyObjects>()
 
 /** A missing object is an empty one, unless its field is a pointer. */
-function emptyObjectsOf(fields: Readonly<Record<string, string>>): EmptyObjects {
-  const known =
-    emptyObjects.get(fields) ??
-    Object.entries(fields).flatMap(([key, type]) => {
-      const { isPointer, fields: inner } = kubernetesType(type)
-      return !isPointer && inner ? [[key, Object.fromEntries(emptyObjectsOf(inner))] as const] : []
-    })
-  emptyObjects.set(fields, known)
-  return known
-}
+const emptyObjectsOf = onceFor((fields: Readonly<Record<string, string>>): EmptyObjects =>
+  Object.entries(fields).flatMap(([key, type]) => {
+    const { isPointer, fields: inner } = kubernetesType(type)
+    return !isPointer && inner ? [[key, Object.fromEntries(emptyObjectsOf(inner))] as const] : []
+  }),
+)
 
 function findDuplicates({ item, keys }: KubernetesType, items: JsonArray, path: Path, report: Report): void {
   const seen = new Set<string>()

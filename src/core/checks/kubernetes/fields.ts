@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { type KubernetesType, kubernetesType } from '../../chart/facts/kubernetes-types.ts'
+import { onceFor } from '../../text/once-for.ts'
 import { address } from './addresses.ts'
 import {
   configKey,
@@ -202,19 +203,13 @@ const alsoNeeded: Readonly<Record<string, readonly string[]>> = {
   StorageOSVolumeSource: ['volumeName'],
 }
 
-const needed = new Map<string, readonly string[]>()
-
 /** Fields that must be present and not empty. */
-export function neededFields({ name, fields }: KubernetesType): readonly string[] {
-  const known = needed.get(name)
-  if (known) return known
+export const neededFields = onceFor(({ name, fields }: KubernetesType): readonly string[] => {
   const required = Object.entries(fields ?? {})
     .filter(([field, type]) => kubernetesType(type).isRequired && !mayBeEmpty.has(`${name}.${field}`))
     .map(([field]) => field)
-  const all = [...required, ...(alsoNeeded[name] ?? [])]
-  needed.set(name, all)
-  return all
-}
+  return [...required, ...(alsoNeeded[name] ?? [])]
+})
 
 /** The check of a field's value. */
 export function formatOf(

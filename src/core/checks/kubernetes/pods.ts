@@ -1,49 +1,18 @@
+import type * as Core from 'kubernetes-types/core/v1'
+import type { LabelSelector, LabelSelectorRequirement } from 'kubernetes-types/meta/v1'
 import { t } from '../../../i18n/index.ts'
 import { address } from './addresses.ts'
-import type { ExactAmounts } from './amounts.ts'
-import { checkLabels, type ChecksByType, hasTwice, type ObjectLabels, type ReportFault } from './checks.ts'
-import { checkContainers, type ContainersOfPod } from './containers.ts'
+import { checkLabels, type ChecksByType, hasTwice, type ReportFault } from './checks.ts'
+import { checkContainers, type DecodedPod } from './containers.ts'
+import type { Decoded } from './decode.ts'
 import { type FormatContext, labelKey, labelValue, searchDomain, subdomain } from './formats.ts'
 import { duplicate, exactlyOneReason, needed, needs, notWith, onlyWith, useOne } from './reasons.ts'
-import { checkResources, isHuge, type Resources } from './resources.ts'
+import { checkResources, isHuge } from './resources.ts'
 
 /** The specification of a pod, its scheduling and security. */
-interface PodSpec extends ContainersOfPod {
-  readonly serviceAccount?: string
-  readonly serviceAccountName?: string
-  readonly overhead?: ExactAmounts
-  readonly resources?: Resources
-  readonly dnsPolicy?: string
-  readonly dnsConfig?: { readonly nameservers?: readonly string[]; readonly searches?: readonly string[] }
-  readonly hostUsers?: boolean
-  readonly hostPID?: boolean
-  readonly hostIPC?: boolean
-  readonly shareProcessNamespace?: boolean
-  readonly securityContext?: { readonly sysctls?: readonly { readonly name?: string }[] }
-  readonly topologySpreadConstraints?: readonly Spread[]
-  readonly schedulingGates?: readonly { readonly name?: string }[]
-  readonly nodeSelector?: ObjectLabels
-}
-interface Requirement {
-  readonly key?: string
-  readonly operator?: string
-  readonly values?: readonly string[]
-}
-interface Spread {
-  readonly topologyKey?: string
-  readonly whenUnsatisfiable?: string
-  readonly maxSkew?: number
-  readonly minDomains?: number
-  readonly matchLabelKeys?: readonly string[]
-  readonly mismatchLabelKeys?: readonly string[]
-  readonly labelSelector?: {
-    readonly matchLabels?: ObjectLabels
-    readonly matchExpressions?: readonly Requirement[]
-  }
-}
 
 function checkDns(
-  { dnsPolicy, dnsConfig = {} }: PodSpec,
+  { dnsPolicy, dnsConfig = {} }: DecodedPod,
   reportFault: ReportFault,
   context: FormatContext,
 ): void {
@@ -62,7 +31,7 @@ function checkDns(
 const ofHostNetwork = /^net[./]/
 const ofHostIpc = /^(kernel[./](shm|msg|sem)|fs[./]mqueue[./])/
 
-function checkHost(pod: PodSpec, reportFault: ReportFault): void {
+function checkHost(pod: DecodedPod, reportFault: ReportFault): void {
   const sysctls = pod.securityContext?.sysctls ?? []
   if (pod.hostUsers === false)
     for (const key of ['hostNetwork', 'hostPID', 'hostIPC'] as const)
@@ -80,7 +49,7 @@ function checkHost(pod: PodSpec, reportFault: ReportFault): void {
     reportFault(t`procMount: Unmasked is only possible with hostUsers: false`, 'containers')
 }
 
-function checkPodResources({ resources = {}, containers = [] }: PodSpec, reportFault: ReportFault): void {
+function checkPodResources({ resources = {}, containers = [] }: DecodedPod, reportFault: ReportFault): void {
   const { limits = {}, requests = {} } = resources
   for (const [list, map] of Object.entries({ limits, requests }))
     for (const [name, amount] of Object.entries(map)) {
@@ -96,7 +65,7 @@ function checkPodResources({ resources = {}, containers = [] }: PodSpec, reportF
 }
 
 function checkRequirement(
-  { operator = '', values = [] }: Requirement,
+  { operator = '', values = [] }: Decoded<Core.NodeSelectorRequirement>,
   reportFault: ReportFault,
   { isLoose }: FormatContext,
 ): void {
@@ -111,7 +80,7 @@ function checkRequirement(
 
 const checkKeys =
   (isSpread: boolean) =>
-  (term: Spread, reportFault: ReportFault, { kube, labels }: FormatContext): void => {
+  (term: Decoded<Core.PodAffinityTerm>, reportFault: ReportFault, { kube, labels }: FormatContext): void => {
     const { matchLabelKeys = [], mismatchLabelKeys = [], labelSelector } = term
     for (const [field, keys] of Object.entries({ matchLabelKeys, mismatchLabelKeys }))
       if (keys.length > 0)
@@ -130,24 +99,20 @@ const checkKeys =
       reportFault.pod(twice, 'matchLabelKeys')
   }
 
-interface Profile {
-  readonly type?: string
-  readonly localhostProfile?: string
-}
-function checkProfile({ type, localhostProfile }: Profile, reportFault: ReportFault): void {
+function checkProfile(
+  { type, localhostProfile }: Decoded<Core.SeccompProfile>,
+  reportFault: ReportFault,
+): void {
   if (type === 'Localhost' && localhostProfile === undefined) reportFault(needs('localhostProfile'), 'type')
   if (type !== 'Localhost' && localhostProfile !== undefined)
     reportFault(onlyWith('type: Localhost'), 'localhostProfile')
 }
 
-interface Toleration extends Requirement {
-  readonly value?: string
-  readonly effect?: string
-  readonly tolerationSeconds?: number
-}
+const isName = ({ key, operator = '', values }: Decoded<Core.NodeSelectorRequirement>): boolean =>
+  key === 'metadata.name' && operator.endsWith('In') && values?.length === 1
 
 export const ofPods: ChecksByType = {
-  PodSpec(pod: PodSpec, reportFault, context) {
+  PodSpec(pod: DecodedPod, reportFault, context) {
     checkContainers(pod, reportFault, context)
     checkDns(pod, reportFault, context)
     checkHost(pod, reportFault)
@@ -166,7 +131,7 @@ export const ofPods: ChecksByType = {
       reportFault(duplicate(), 'topologySpreadConstraints')
   },
   SeccompProfile: checkProfile,
-  AppArmorProfile(profile: Profile, reportFault) {
+  AppArmorProfile(profile: Decoded<Core.AppArmorProfile>, reportFault) {
     checkProfile(profile, reportFault)
     if (profile.type === 'Localhost' && profile.localhostProfile === '')
       reportFault(needed(), 'localhostProfile')
@@ -180,15 +145,13 @@ export const ofPods: ChecksByType = {
     if (kube >= 34 && !resourceClaimName === !resourceClaimTemplateName)
       reportFault(exactlyOneReason(['resourceClaimName', 'resourceClaimTemplateName']))
   },
-  LabelSelector({ matchLabels }: { readonly matchLabels?: ObjectLabels }, reportFault) {
+  LabelSelector({ matchLabels }: Decoded<LabelSelector>, reportFault) {
     checkLabels(matchLabels, reportFault, 'matchLabels')
   },
-  LabelSelectorRequirement: (entry: Requirement, reportFault, context) =>
+  LabelSelectorRequirement: (entry: Decoded<LabelSelectorRequirement>, reportFault, context) =>
     checkRequirement(entry, reportFault, { ...context, isLoose: false }),
   NodeSelectorRequirement: checkRequirement,
-  NodeSelectorTerm({ matchFields = [] }: { readonly matchFields?: readonly Requirement[] }, reportFault) {
-    const isName = ({ key, operator = '', values }: Requirement): boolean =>
-      key === 'metadata.name' && operator.endsWith('In') && values?.length === 1
+  NodeSelectorTerm({ matchFields = [] }: Decoded<Core.NodeSelectorTerm>, reportFault) {
     if (!matchFields.every(isName))
       reportFault(t`only metadata.name with one value is possible`, 'matchFields')
     else
@@ -198,13 +161,16 @@ export const ofPods: ChecksByType = {
       )
   },
   PodAffinityTerm: checkKeys(false),
-  TopologySpreadConstraint(one: Spread, reportFault, context) {
+  TopologySpreadConstraint(one: Decoded<Core.TopologySpreadConstraint>, reportFault, context) {
     checkKeys(true)(one, reportFault, context)
     if ((one.maxSkew ?? 0) < 0) reportFault(t`it must not be negative`, 'maxSkew')
     if (one.minDomains !== undefined && one.whenUnsatisfiable !== 'DoNotSchedule')
       reportFault(onlyWith('whenUnsatisfiable: DoNotSchedule'), 'minDomains')
   },
-  Toleration({ key = '', operator = '', value = '', effect, tolerationSeconds }: Toleration, reportFault) {
+  Toleration(
+    { key = '', operator = '', value = '', effect, tolerationSeconds }: Decoded<Core.Toleration>,
+    reportFault,
+  ) {
     if (operator === 'Exists' && value) reportFault(notWith('operator: Exists'), 'value')
     else reportFault(labelValue(value), 'value')
     if (!key && operator !== 'Exists') reportFault(t`without a key, the operator must be Exists`, 'operator')

@@ -1,15 +1,12 @@
+import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { type ExactAmounts, parseAmount, thousandths, unit } from './amounts.ts'
 import { type ChecksByType, hasTwice, reportInside, type ReportFault } from './checks.ts'
+import type { Decoded } from './decode.ts'
 import { type FormatContext, labelKey } from './formats.ts'
 import { atMost, duplicate, needs, notFound, notWith, onlyWith, useOne } from './reasons.ts'
 
 /** Requests, limits, quotas and limit ranges. */
-export interface Resources {
-  readonly limits?: ExactAmounts
-  readonly requests?: ExactAmounts
-  readonly claims?: readonly { readonly name?: string }[]
-}
 
 const counted =
   'pods resourcequotas services replicationcontrollers secrets configmaps persistentvolumeclaims services.nodeports services.loadbalancers'.split(
@@ -43,7 +40,7 @@ function faultOfAmount(name: string, amount: bigint): string {
 }
 
 export function checkResources(
-  { limits = {}, requests = {}, claims = [] }: Resources,
+  { limits = {}, requests = {}, claims = [] }: Decoded<Core.ResourceRequirements>,
   reportFault: ReportFault,
   context: FormatContext,
 ): void {
@@ -74,25 +71,6 @@ export function checkResources(
     if (!context.claims?.includes(name)) reportFault(notFound(`resourceClaims "${name}"`), 'claims')
 }
 
-interface ScopeRequirement {
-  readonly scopeName?: string
-  readonly operator?: string
-  readonly values?: readonly string[]
-}
-interface Quota {
-  readonly hard?: ExactAmounts
-  readonly scopes?: readonly string[]
-  readonly scopeSelector?: { readonly matchExpressions?: readonly ScopeRequirement[] }
-}
-export interface LimitItem {
-  readonly type?: string
-  readonly max?: ExactAmounts
-  readonly min?: ExactAmounts
-  readonly default?: ExactAmounts
-  readonly defaultRequest?: ExactAmounts
-  readonly maxLimitRequestRatio?: ExactAmounts
-}
-
 const ofPods = ['pods', 'cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory']
 /** What a quota with a scope can count. */
 const byScope: Readonly<Record<string, readonly string[]>> = {
@@ -107,7 +85,7 @@ const byScope: Readonly<Record<string, readonly string[]>> = {
 const withValues = ['PriorityClass', 'VolumeAttributesClass']
 
 function faultOfScope(
-  { scopeName = '', operator = '', values = [] }: ScopeRequirement,
+  { scopeName = '', operator = '', values = [] }: Decoded<Core.ScopedResourceSelectorRequirement>,
   hard: ExactAmounts,
 ): string {
   const allowed = Object.hasOwn(byScope, scopeName) ? byScope[scopeName] : undefined
@@ -120,7 +98,10 @@ function faultOfScope(
 }
 
 /** The limits that a pod gets, as defaults fill them in. */
-export function completed(item: LimitItem): { readonly limit: ExactAmounts; readonly request: ExactAmounts } {
+export function completed(item: Decoded<Core.LimitRangeItem>): {
+  readonly limit: ExactAmounts
+  readonly request: ExactAmounts
+} {
   if (item.type !== 'Container') return { limit: item.default ?? {}, request: item.defaultRequest ?? {} }
   const limit = { ...item.max, ...item.default }
   return { limit, request: { ...item.min, ...limit, ...item.defaultRequest } }
@@ -128,7 +109,7 @@ export function completed(item: LimitItem): { readonly limit: ExactAmounts; read
 
 const limitFields = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 
-function checkLimits(item: LimitItem, reportFault: ReportFault): void {
+function checkLimits(item: Decoded<Core.LimitRangeItem>, reportFault: ReportFault): void {
   const { type = '', max = {}, min = {}, maxLimitRequestRatio: ratios = {} } = item
   const { limit, request } = completed(item)
   const pairs = [
@@ -161,7 +142,7 @@ function checkLimits(item: LimitItem, reportFault: ReportFault): void {
 
 export const ofResources: ChecksByType = {
   ResourceRequirements: checkResources,
-  ResourceQuotaSpec({ hard = {}, scopes = [], scopeSelector }: Quota, reportFault) {
+  ResourceQuotaSpec({ hard = {}, scopes = [], scopeSelector }: Decoded<Core.ResourceQuotaSpec>, reportFault) {
     for (const [name, amount] of Object.entries(hard)) {
       const isKnown = name.includes('/') || inQuota.includes(name) || /^(requests\.)?hugepages-/.test(name)
       const reason =
@@ -177,7 +158,7 @@ export const ofResources: ChecksByType = {
         if (names.has(name) && names.has(`Not${name}`)) reportFault(notWith(`Not${name}`), at)
     }
   },
-  LimitRangeSpec({ limits = [] }: { readonly limits?: readonly LimitItem[] }, reportFault) {
+  LimitRangeSpec({ limits = [] }: Decoded<Core.LimitRangeSpec>, reportFault) {
     if (hasTwice(limits, ({ type }) => type)) reportFault(duplicate(), 'limits')
     for (const [index, item] of limits.entries()) {
       const { type = '', min = {}, max = {} } = item

@@ -1,40 +1,18 @@
+import type { Service, ServicePort, ServiceSpec } from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { isLocalAddress, parseIpAddress } from '../../text/formats/ip.ts'
 import { address, cidr } from './addresses.ts'
 import { checkLabels, type ChecksByType, hasTwice, type ReportFault } from './checks.ts'
+import type { Decoded } from './decode.ts'
 import { type FormatContext, labelKey, range, subdomain } from './formats.ts'
 import { duplicate, needed, notWith, onlyWith } from './reasons.ts'
 
 /** Services. */
-interface ServicePort {
-  readonly name?: string
-  readonly port?: number
-  readonly protocol?: string
-  readonly nodePort?: number
-}
-interface ServiceSpec {
-  readonly type?: string
-  readonly selector?: Readonly<Record<string, string>>
-  readonly ports?: readonly ServicePort[]
-  readonly clusterIP?: string
-  readonly clusterIPs?: readonly string[]
-  readonly ipFamilies?: readonly string[]
-  readonly ipFamilyPolicy?: string
-  readonly externalIPs?: readonly string[]
-  readonly externalName?: string
-  readonly externalTrafficPolicy?: string
-  readonly sessionAffinity?: string
-  readonly sessionAffinityConfig?: { readonly clientIP?: { readonly timeoutSeconds?: number } }
-  readonly loadBalancerSourceRanges?: readonly string[]
-  readonly loadBalancerClass?: string
-  readonly allocateLoadBalancerNodePorts?: boolean
-  readonly healthCheckNodePort?: number
-}
 
-const addressesOf = ({ clusterIP, clusterIPs }: ServiceSpec): readonly string[] =>
+const addressesOf = ({ clusterIP, clusterIPs }: Decoded<ServiceSpec>): readonly string[] =>
   clusterIPs ?? (clusterIP ? [clusterIP] : [])
 
-function checkExternalName(spec: ServiceSpec, reportFault: ReportFault): void {
+function checkExternalName(spec: Decoded<ServiceSpec>, reportFault: ReportFault): void {
   const { externalName = '', ipFamilies = [], ipFamilyPolicy } = spec
   const other = notWith('type: ExternalName')
   if (addressesOf(spec).length > 0) reportFault(other, 'clusterIP')
@@ -43,7 +21,7 @@ function checkExternalName(spec: ServiceSpec, reportFault: ReportFault): void {
   reportFault(externalName ? subdomain(externalName.replace(/\.$/, '')) : needed(), 'externalName')
 }
 
-function checkClusterIps(spec: ServiceSpec, reportFault: ReportFault, context: FormatContext): void {
+function checkClusterIps(spec: Decoded<ServiceSpec>, reportFault: ReportFault, context: FormatContext): void {
   const { clusterIP = '', ipFamilies = [], ipFamilyPolicy, selector } = spec
   const ips = addressesOf(spec)
   const isHeadless = ips[0] === 'None'
@@ -72,7 +50,10 @@ function checkClusterIps(spec: ServiceSpec, reportFault: ReportFault, context: F
     )
 }
 
-function checkPorts(ports: readonly ServicePort[], type: string, reportFault: ReportFault): void {
+const keyOf = ({ protocol }: Decoded<ServicePort>, port: number | undefined): string | undefined =>
+  port ? `${protocol || 'TCP'}/${port}` : undefined
+
+function checkPorts(ports: readonly Decoded<ServicePort>[], type: string, reportFault: ReportFault): void {
   const inRange = range(30_000, 32_767)
   for (const [index, { name, nodePort }] of ports.entries()) {
     if (ports.length > 1 && !name)
@@ -81,8 +62,6 @@ function checkPorts(ports: readonly ServicePort[], type: string, reportFault: Re
     const reason = type === 'ClusterIP' ? onlyWith('type: NodePort') : inRange(nodePort)
     reportFault(reason, 'ports', String(index), 'nodePort')
   }
-  const keyOf = ({ protocol }: ServicePort, port: number | undefined): string | undefined =>
-    port ? `${protocol || 'TCP'}/${port}` : undefined
   const isTwice =
     hasTwice(ports, ({ name }) => name || undefined) ||
     hasTwice(ports, (one) => keyOf(one, one.port)) ||
@@ -95,7 +74,7 @@ function checkPorts(ports: readonly ServicePort[], type: string, reportFault: Re
 }
 
 function checkBalancer(
-  spec: ServiceSpec,
+  spec: Decoded<ServiceSpec>,
   type: string,
   reportFault: ReportFault,
   context: FormatContext,
@@ -123,13 +102,9 @@ function checkBalancer(
 }
 
 const rangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges'
-interface Service {
-  readonly metadata: { readonly annotations?: Readonly<Record<string, string>> }
-  readonly spec?: ServiceSpec
-}
 
 export const ofServices: ChecksByType = {
-  ServiceSpec(spec: ServiceSpec, reportFault, context) {
+  ServiceSpec(spec: Decoded<ServiceSpec>, reportFault, context) {
     const { ports = [], externalIPs = [] } = spec
     const type = spec.type || 'ClusterIP'
     const isHeadless = addressesOf(spec)[0] === 'None'
@@ -154,8 +129,8 @@ export const ofServices: ChecksByType = {
         reportFault(t`this address is only valid on one machine`, 'externalIPs', String(index))
     }
   },
-  Service({ metadata, spec }: Service, reportFault, context) {
-    const text = metadata.annotations?.[rangesAnnotation]
+  Service({ metadata, spec }: Decoded<Service>, reportFault, context) {
+    const text = metadata?.annotations?.[rangesAnnotation]
     if (text === undefined || spec?.loadBalancerSourceRanges?.length) return
     const faults = text.trim() ? text.split(',').map((one) => cidr(one.trim(), context)) : []
     const reason = spec?.type === 'LoadBalancer' ? faults.find(Boolean) : onlyWith('type: LoadBalancer')

@@ -1,12 +1,14 @@
+import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
+import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { languageId, t } from '../../../i18n/index.ts'
 import { isKnownKind, kubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { ofAccess } from './access.ts'
-import { admit, type Decoded } from './admission.ts'
+import { admit, type ValidObject } from './admission.ts'
 import { checkLabels, type ChecksByType, isEmpty, type ObjectLabels, type ReportFault } from './checks.ts'
 import { ofContainers } from './containers.ts'
 import { checkFinalizers, ofData } from './data.ts'
-import { decode, type Report, type Stage } from './decode.ts'
+import { decode, type Report, type Stage, type Decoded } from './decode.ts'
 import { formatOf, neededFields } from './fields.ts'
 import { type FormatContext, label, pathSegment, prefixOf, serviceName, subdomain } from './formats.ts'
 import { isServed } from './kinds.ts'
@@ -99,13 +101,7 @@ function walk(text: string, value: unknown, path: Path, report: Report, outer: F
   }
 }
 
-interface Metadata {
-  readonly name?: string
-  readonly generateName?: string
-  readonly namespace?: string
-  readonly finalizers?: readonly string[]
-  readonly labels?: ObjectLabels
-}
+type Metadata = Decoded<ObjectMeta>
 
 function formatOfName(kind: string): (text: string, context: FormatContext) => string {
   if (kind === 'Service') return serviceName
@@ -126,22 +122,14 @@ function checkMetadata(metadata: Metadata, kind: string, report: Report, context
   walk('ObjectMeta', metadata, ['metadata'], report, context)
 }
 
-interface Volume {
-  readonly name?: string
-}
-interface StatefulSetSpec {
-  readonly volumeClaimTemplates?: readonly { readonly metadata?: Volume }[]
-  readonly template?: { readonly spec?: { readonly volumes?: readonly Volume[] } }
-}
-
 /** The pods of a StatefulSet have its claims as volumes, which replace others of the same name. The controller sets their host names. */
 function withClaims(object: Fields): Fields {
-  const spec = object['spec'] as StatefulSetSpec | undefined
+  const spec = object['spec'] as Decoded<StatefulSetSpec> | undefined
   if (!spec?.template?.spec) return object
   const names = [...new Set((spec.volumeClaimTemplates ?? []).map(({ metadata }) => metadata?.name))]
   const claims = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
-  const { hostname: _, subdomain: __, ...pod } = spec.template.spec as StatefulSetSpec & Fields
-  const given = (pod['volumes'] ?? []) as readonly Volume[]
+  const { hostname: _, subdomain: __, ...pod } = spec.template.spec
+  const given = pod.volumes ?? []
   // Positions in the list stay the same.
   const own = given.map((volume) => (names.includes(volume.name) ? undefined : volume))
   const volumes = [...own, ...claims]
@@ -191,7 +179,7 @@ function validateObject(object: JsonObject, kube: number): ObjectResult {
 interface ObjectResult {
   readonly rejections: readonly Rejection[]
   /** The object as the API server reads it; null if it cannot. */
-  readonly decoded: Decoded | null
+  readonly decoded: ValidObject | null
 }
 
 /** Judgements of recent objects, by their content: an edit changes few of them, and checking one takes longer than writing it as text. */

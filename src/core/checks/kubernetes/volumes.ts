@@ -1,35 +1,16 @@
+import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
-import type { ExactAmounts } from './amounts.ts'
 import { checkAnnotations, checkLabels, type ChecksByType, isEmpty, type ObjectLabels } from './checks.ts'
+import type { Decoded } from './decode.ts'
 import { subdomain } from './formats.ts'
 import { duplicate, exactlyOneReason, needed, notWith } from './reasons.ts'
 
 /** Volumes and volume claims. */
 type Fields = Readonly<Record<string, unknown>>
-interface Items {
-  readonly items?: readonly { readonly path?: string }[]
-}
-interface Source {
-  readonly secret?: Items
-  readonly configMap?: Items
-  readonly downwardAPI?: Items
-}
-interface Reference {
-  readonly apiGroup?: string
-  readonly kind?: string
-  readonly name?: string
-  readonly namespace?: string
-}
-interface Claim {
-  readonly accessModes?: readonly string[]
-  readonly resources?: { readonly requests?: ExactAmounts }
-  readonly dataSource?: Reference
-  readonly dataSourceRef?: Reference
-}
 
 /** The API server removes a `dataSource` that is neither a claim nor a snapshot, but only from a claim itself, not from a template. */
 export function withKnownSource(object: Fields): Fields {
-  const { dataSource, ...spec } = object['spec'] as Claim
+  const { dataSource, ...spec } = object['spec'] as Decoded<Core.PersistentVolumeClaimSpec>
   const source = `${dataSource?.apiGroup ?? ''}/${dataSource?.kind}`
   const isKnown = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'].includes(source)
   return isKnown || spec.dataSourceRef ? object : { ...object, spec }
@@ -43,22 +24,13 @@ export const ofVolumes: ChecksByType = {
   VolumeProjection(source: Fields, reportFault) {
     if (Object.keys(source).length > 1) reportFault(exactlyOneReason(Object.keys(source)))
   },
-  ProjectedVolumeSource({ sources = [] }: { readonly sources?: readonly Source[] }, reportFault) {
+  ProjectedVolumeSource({ sources = [] }: Decoded<Core.ProjectedVolumeSource>, reportFault) {
     const files = sources
       .flatMap(({ secret, configMap, downwardAPI }) => [secret, configMap, downwardAPI])
       .flatMap((one) => one?.items ?? [])
     if (new Set(files.map(({ path }) => path)).size < files.length) reportFault(duplicate(), 'sources')
   },
-  DownwardAPIVolumeFile(
-    {
-      fieldRef,
-      resourceFieldRef,
-    }: {
-      readonly fieldRef?: { readonly fieldPath?: string }
-      readonly resourceFieldRef?: { readonly containerName?: string }
-    },
-    reportFault,
-  ) {
+  DownwardAPIVolumeFile({ fieldRef, resourceFieldRef }: Decoded<Core.DownwardAPIVolumeFile>, reportFault) {
     if (!fieldRef === !resourceFieldRef) reportFault(exactlyOneReason(['fieldRef', 'resourceFieldRef']))
     if (resourceFieldRef && !resourceFieldRef.containerName)
       reportFault(needed(), 'resourceFieldRef', 'containerName')
@@ -70,10 +42,7 @@ export const ofVolumes: ChecksByType = {
     // Older versions ignore image volumes unless a feature gate is on.
     if (kube >= 35 && !reference) reportFault.pod(needed(), 'reference')
   },
-  CSIVolumeSource(
-    { nodePublishSecretRef: secret }: { readonly nodePublishSecretRef?: Reference },
-    reportFault,
-  ) {
+  CSIVolumeSource({ nodePublishSecretRef: secret }: Decoded<Core.CSIVolumeSource>, reportFault) {
     if (secret) reportFault(secret.name ? subdomain(secret.name) : needed(), 'nodePublishSecretRef', 'name')
   },
   PersistentVolumeClaimTemplate({ metadata = {} }: { readonly metadata?: Fields }, reportFault) {
@@ -83,7 +52,7 @@ export const ofVolumes: ChecksByType = {
     checkLabels(labels as ObjectLabels, reportFault, 'metadata', 'labels')
     checkAnnotations(annotations as ObjectLabels, reportFault, 'metadata', 'annotations')
   },
-  PersistentVolumeClaimSpec(claim: Claim, reportFault) {
+  PersistentVolumeClaimSpec(claim: Decoded<Core.PersistentVolumeClaimSpec>, reportFault) {
     const { accessModes = [], resources = {}, dataSource, dataSourceRef } = claim
     if (accessModes.length === 0) reportFault(needed(), 'accessModes')
     else if (accessModes.includes('ReadWriteOncePod') && new Set(accessModes).size > 1)

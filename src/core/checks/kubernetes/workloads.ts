@@ -1,3 +1,8 @@
+import type { DeploymentSpec, StatefulSet, StatefulSetSpec } from 'kubernetes-types/apps/v1'
+import type { HorizontalPodAutoscalerSpec } from 'kubernetes-types/autoscaling/v2'
+import type { JobSpec } from 'kubernetes-types/batch/v1'
+import type { LabelSelectorRequirement } from 'kubernetes-types/meta/v1'
+import type { PodDisruptionBudgetSpec } from 'kubernetes-types/policy/v1'
 import { t } from '../../../i18n/index.ts'
 import {
   checkAnnotations,
@@ -8,39 +13,18 @@ import {
   type ObjectLabels,
   type ReportFault,
 } from './checks.ts'
+import type { Decoded } from './decode.ts'
 import { oneOf } from './formats.ts'
 import { between, needed, notWith, onlyWith, useOne } from './reasons.ts'
 
 /** Workloads, which create pods from a template, and what scales and protects them. */
-interface Expression {
-  readonly key?: string
-  readonly operator?: string
-  readonly values?: readonly string[]
-}
-interface Strategy {
-  readonly type?: string
-  readonly rollingUpdate?: { readonly maxUnavailable?: number | string; readonly maxSurge?: number | string }
-}
-interface Workload {
-  readonly selector?: {
-    readonly matchLabels?: ObjectLabels
-    readonly matchExpressions?: readonly Expression[]
-  }
-  readonly template?: {
-    readonly metadata?: { readonly labels?: ObjectLabels }
-    readonly spec?: {
-      readonly restartPolicy?: string
-      readonly activeDeadlineSeconds?: number
-      readonly ephemeralContainers?: readonly unknown[]
-    }
-  }
-  readonly strategy?: Strategy
-  readonly updateStrategy?: Strategy
-  readonly progressDeadlineSeconds?: number
-  readonly minReadySeconds?: number
-}
 
-function isMatch({ key = '', operator = '', values = [] }: Expression, labels: ObjectLabels): boolean {
+type Workload = Decoded<DeploymentSpec & StatefulSetSpec>
+
+function isMatch(
+  { key = '', operator = '', values = [] }: Decoded<LabelSelectorRequirement>,
+  labels: ObjectLabels,
+): boolean {
   const value = Object.hasOwn(labels, key) ? labels[key] : undefined
   if (operator === 'In') return value !== undefined && values.includes(value)
   if (operator === 'NotIn') return value === undefined || !values.includes(value)
@@ -82,7 +66,7 @@ const check =
     const { progressDeadlineSeconds = 600, minReadySeconds = 0 } = workload
     if (progressDeadlineSeconds <= minReadySeconds)
       reportFault(between(minReadySeconds + 1, Infinity), 'progressDeadlineSeconds')
-    const { maxUnavailable = '25%', maxSurge = '25%' } = rollingUpdate ?? {}
+    const { maxUnavailable = '25%', maxSurge = '25%' } = workload.strategy?.rollingUpdate ?? {}
     if (numberOf(maxUnavailable) === 0 && numberOf(maxSurge) === 0)
       reportFault(t`maxUnavailable and maxSurge cannot both be 0`, 'strategy', 'rollingUpdate')
   }
@@ -90,20 +74,11 @@ const check =
 /** Pods get a label with the name of their StatefulSet and a hash of up to 10 digits. */
 const longestName = 52
 
-interface StatefulSet {
-  readonly metadata: { readonly name?: string }
-  readonly spec?: {
-    readonly volumeClaimTemplates?: readonly {
-      readonly metadata?: { readonly labels?: ObjectLabels; readonly annotations?: ObjectLabels }
-    }[]
-  }
-}
-
 export const ofWorkloads: ChecksByType = {
   StatefulSetSpec: check('updateStrategy', 'OnDelete'),
   DeploymentSpec: check('strategy', 'Recreate'),
-  StatefulSet({ metadata, spec }: StatefulSet, reportFault) {
-    if ((metadata.name?.length ?? 0) > longestName)
+  StatefulSet({ metadata, spec }: Decoded<StatefulSet>, reportFault) {
+    if ((metadata?.name?.length ?? 0) > longestName)
       reportFault.pod(
         t`a StatefulSet can have at most ${longestName} characters in its name`,
         'metadata',
@@ -115,20 +90,17 @@ export const ofWorkloads: ChecksByType = {
       checkAnnotations(claim.metadata?.annotations, pod, 'annotations')
     }
   },
-  JobSpec({ template }: Workload, reportFault) {
+  JobSpec({ template }: Decoded<JobSpec>, reportFault) {
     // The default of a pod, Always, is not valid here.
     if ((template?.spec?.restartPolicy || 'Always') === 'Always')
       reportFault(useOne(['OnFailure', 'Never']), 'template', 'spec', 'restartPolicy')
   },
-  PodDisruptionBudgetSpec(
-    { minAvailable, maxUnavailable }: { readonly minAvailable?: unknown; readonly maxUnavailable?: unknown },
-    reportFault,
-  ) {
+  PodDisruptionBudgetSpec({ minAvailable, maxUnavailable }: Decoded<PodDisruptionBudgetSpec>, reportFault) {
     if (minAvailable !== undefined && maxUnavailable !== undefined)
       reportFault(notWith('minAvailable'), 'maxUnavailable')
   },
   HorizontalPodAutoscalerSpec(
-    { minReplicas = 1, maxReplicas = 0 }: { readonly minReplicas?: number; readonly maxReplicas?: number },
+    { minReplicas = 1, maxReplicas = 0 }: Decoded<HorizontalPodAutoscalerSpec>,
     reportFault,
   ) {
     if (minReplicas < 1) reportFault(between(1, Infinity), 'minReplicas')
