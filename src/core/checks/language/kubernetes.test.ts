@@ -76,3 +76,7 @@ it('stops at the limit', () => {
   const many = Array.from({ length: 1000 }, () => ({ nonsense: 1 }))
   expect(checkKubernetes('[]Toleration', many)).toHaveLength(100)
 })
+
+it('rejects a very long number with a wrong unit without timing out', () => {
+  expect(found('{}quantity', { cpu: `${'1'.repeat(400_000)}x` })).toEqual(['wrong-type cpu'])
+})

@@ -161,7 +161,7 @@ const fits: Readonly<Record<KubernetesForm, (value: Json) => boolean>> = {
 
 /** Decimal number with an SI, binary or exponent suffix (k8s.io/apimachinery pkg/api/resource). Most suffixes alone are zero. */
 const isQuantity = (text: string): boolean =>
-  /^(?!$|[+-]?\.?[PE]i$)[+-]?\d*\.?\d*(?:[KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?$/.test(text)
+  /^(?!$|[+-]?\.?[PE]i$)[+-]?\d*(?:\.\d*)?(?:[KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?$/.test(text)
 
 const isTemplated = (value: Json): boolean => typeof value === 'string' && value.includes('{{')
 
