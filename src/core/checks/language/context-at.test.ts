@@ -7,8 +7,8 @@ function seen(source: string): string | null {
   const { text, offset } = marked(source)
   const context = contextAt(text, offset)
   if (!context) return null
-  const { kind, path, prefix, start, end } = context
-  return `${kind} ${path.join('/') || '.'} "${prefix}" "${text.slice(start, end)}"`
+  const { kind, path, start, end } = context
+  return `${kind} ${path.join('/') || '.'} "${text.slice(start, offset)}" "${text.slice(start, end)}"`
 }
 
 describe('keys', () => {

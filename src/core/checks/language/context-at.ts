@@ -18,21 +18,19 @@ interface Frame {
   readonly keys: { readonly text: string; readonly start: number }[]
 }
 
-/** The place of an offset inside a flow value. */
-interface FlowPlace {
-  readonly kind: 'key' | 'value'
-  /** Relative to the flow value. */
-  readonly path: readonly string[]
-  readonly start: number
-  readonly end: number
-  readonly present: readonly string[]
-  readonly follows: 'nothing' | 'colon'
+/** The place of an offset inside a flow value, to which its path is relative. */
+type FlowPlace = Omit<CursorContext, 'column' | 'isFlow'>
+
+/** The innermost frame as it was at the offset. */
+interface Found extends Pick<Frame, 'key' | 'wordStart'> {
+  readonly frame: Frame
+  readonly path: Path
 }
 
 /** Finds an offset inside the flow value between two others; null if it is outside the brackets or in a comment. */
 function flowContext(text: string, start: number, end: number, offset: number): FlowPlace | null {
   const frames: Frame[] = []
-  let found: { frame: Frame; path: readonly string[]; key: string | null; wordStart: number } | null = null
+  let found: Found | null = null
   for (let at = start; at < end; at++) {
     if (at === offset && !found) {
       const frame = frames.at(-1)
@@ -90,12 +88,7 @@ function wordAt(text: string, from: number): number {
 
 function placeOf(
   text: string,
-  {
-    frame,
-    path,
-    key,
-    wordStart,
-  }: { frame: Frame; path: readonly string[]; key: string | null; wordStart: number },
+  { frame, path, key, wordStart }: Found,
   limit: number,
   offset: number,
 ): FlowPlace {
@@ -134,7 +127,7 @@ export function contextAt(source: string, offset: number): CursorContext | null 
   switch (line.kind) {
     case 'blank':
     case 'comment':
-      return lineContext(parsed, index, offset - line.start, offset, offset, '')
+      return lineContext(parsed, index, offset - line.start, offset, offset)
     case 'loose':
       return looseContext(parsed, index, line, offset)
     case 'flow':
@@ -154,7 +147,7 @@ function looseContext(parsed: TolerantTree, index: number, line: Line, offset: n
   if (offset < start || /["'&*!|>%@`[\]{}]/.test(text[start] ?? '')) return null
   const end = start + text.slice(start, line.comment).trimEnd().length
   if (offset > end) return null
-  return lineContext(parsed, index, line.indent, start, end, text.slice(start, offset))
+  return lineContext(parsed, index, line.indent, start, end)
 }
 
 /** An empty line, or the start of a word. */
@@ -164,7 +157,6 @@ function lineContext(
   column: number,
   start: number,
   end: number,
-  prefix: string,
 ): CursorContext | null {
   const next = parsed.lines.slice(index + 1).find(({ kind }) => kind !== 'blank' && kind !== 'comment')
   const hasBody = next?.kind === 'entries' && next.indent > column
@@ -174,7 +166,7 @@ function lineContext(
   if (!parent) return null
   const siblings = parent.children.filter((child) => child.column === column)
   const follows = hasBody ? ('body' as const) : ('nothing' as const)
-  const word = { prefix, start, end, column, follows, isFlow: false }
+  const word = { start, end, column, follows, isFlow: false }
   const path = pathOfTolerantNode(parent)
   if (siblings.some((child) => !child.isItem) || (!parent.parent && siblings.length === 0))
     return { kind: 'key', path, present: keysOf(siblings), ...word }
@@ -194,25 +186,23 @@ function parentAt({ root, lines }: TolerantTree, index: number, column: number):
 }
 
 function entryContext(parsed: TolerantTree, line: Line, offset: number): CursorContext | null {
-  const { text } = parsed
   for (const node of line.nodes.toReversed()) {
     if (offset < node.start) continue
     if (node.isItem) return offset > node.end ? itemContext(parsed, line, node, offset) : null
-    if (offset <= node.end) return keyContext(text, node, offset)
-    if (offset <= text.indexOf(':', node.end)) return null
+    if (offset <= node.end) return keyContext(node)
+    if (offset <= parsed.text.indexOf(':', node.end)) return null
     return valueContext(parsed, line, node, offset)
   }
   return null
 }
 
-function keyContext(text: string, node: TolerantNode, offset: number): CursorContext | null {
+function keyContext(node: TolerantNode): CursorContext | null {
   const { parent, start, end, column } = node
   if (!parent) return null
   const siblings = parent.children.filter((child) => child !== node)
   return {
     kind: 'key',
     path: pathOfTolerantNode(parent),
-    prefix: text.slice(start, offset),
     start,
     end,
     column,
@@ -240,7 +230,6 @@ function valueContext(
   node: TolerantNode,
   offset: number,
 ): CursorContext | null {
-  const { text } = parsed
   const { value, valueStart, valueEnd } = node
   if (value === 'flow' && offset > valueStart) return inFlow(parsed, node, offset)
   if (value === 'block' && offset >= valueStart) return null
@@ -251,7 +240,6 @@ function valueContext(
   return {
     kind: 'value',
     path: pathOfTolerantNode(node),
-    prefix: text.slice(start, offset),
     start,
     end: isInside ? valueEnd : offset,
     column: node.column + 2,
@@ -267,7 +255,6 @@ function inFlow({ text }: TolerantTree, node: TolerantNode, offset: number): Cur
     found && {
       ...found,
       path: [...pathOfTolerantNode(node), ...found.path],
-      prefix: text.slice(found.start, offset),
       column: 0,
       isFlow: true,
     }
@@ -285,8 +272,6 @@ export interface CursorContext {
    */
   readonly kind: 'key' | 'value' | 'content'
   readonly path: Path
-  /** The text between the start of the word and the offset. */
-  readonly prefix: string
   /** Offsets of the word that an answer replaces. */
   readonly start: number
   readonly end: number

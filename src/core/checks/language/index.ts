@@ -6,7 +6,6 @@ export {
   hoverAt,
   symbolsOf,
 } from './complete.ts'
-export type { CursorContext } from './context-at.ts'
 export { rejectedValues } from './rejected-values.ts'
 export { type Language } from './setting-at.ts'
 export type { TextFix } from '../../text/values/mistakes.ts'

@@ -85,13 +85,7 @@ export const kubernetesFields: Group = {
   ...each(['controlPlane.advanced.serviceAccount', 'controlPlane.advanced.workloadServiceAccount'], {
     imagePullSecrets: '[]LocalObjectReference',
   }),
-  ...under('controlPlane.advanced.konnectivity.agent', {
-    extraEnv: '[]EnvVar',
-    imagePullPolicy: 'Container.imagePullPolicy',
-    nodeSelector: '{}string',
-    tolerations: '[]Toleration',
-  }),
-  ...under('deploy.kubeProxy', {
+  ...each(['controlPlane.advanced.konnectivity.agent', 'deploy.kubeProxy'], {
     extraEnv: '[]EnvVar',
     imagePullPolicy: 'Container.imagePullPolicy',
     nodeSelector: '{}string',
