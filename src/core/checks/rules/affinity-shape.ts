@@ -3,6 +3,7 @@ import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
 import { type AffinityTerm, affinityTermsOf, workloadsOf } from '../../cluster/topology/scheduling.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext, Problem } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 import { shown } from './wording.ts'
@@ -76,9 +77,8 @@ const textComparisons = (context: RuleContext): readonly Problem[] =>
 
 const own = { labelSelector: { matchLabels: { app: 'vcluster' } } }
 const perNode = { ...own, topologyKey: 'kubernetes.io/hostname' }
-const scheduled = (podAntiAffinity: JsonObject): Example => ({
-  overrides: { controlPlane: { statefulSet: { scheduling: { affinity: { podAntiAffinity } } } } },
-})
+const scheduled = (podAntiAffinity: JsonObject): Example =>
+  exampleWith.statefulSet({ scheduling: { affinity: { podAntiAffinity } } })
 const withRequired = (...terms: readonly JsonObject[]): Example =>
   scheduled({ requiredDuringSchedulingIgnoredDuringExecution: terms })
 const withPreferred = (...terms: readonly JsonObject[]): Example =>

@@ -9,10 +9,11 @@ import {
 import { selects } from '../../cluster/topology/selector.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import type { Edit } from '../../config.ts'
-import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { isObject, type JsonObject } from '../../text/json.ts'
 import { read, set } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { nodeNames, nodesFor, nodesIn, otherNodes, zonesFor } from './host-nodes.ts'
-import type { Rule, RuleContext, Fix, Problem } from './rule.ts'
+import type { Rule, RuleContext, Fix, Problem, Example } from './rule.ts'
 import { editList, fix, editFix } from './fixes.ts'
 import { keepApartFix, selectorToWrite } from './keep-apart.ts'
 import { selectorText } from './wording.ts'
@@ -27,16 +28,6 @@ const selectsItself = ({ term, workload }: AffinityTerm): boolean =>
 /** Path from the list item to the affinity term itself. */
 const inner = ({ isRequired }: AffinityTerm): readonly string[] => (isRequired ? [] : ['podAffinityTerm'])
 
-function withItem(
-  context: RuleContext,
-  { path, item }: AffinityTerm,
-  below: readonly string[],
-  value: Json,
-): Fix['patch'] {
-  const changed = isObject(item) ? set(item, below, value) : item
-  return { edits: [editList.replace(context, path, changed)] }
-}
-
 /** Whether there are enough nodes for the term once it selects the right pods. */
 function isFeasible({ cluster }: RuleContext, { isRequired, topologyKey, workload }: AffinityTerm): boolean {
   return (
@@ -46,8 +37,9 @@ function isFeasible({ cluster }: RuleContext, { isRequired, topologyKey, workloa
 
 function selectOwnPods(context: RuleContext, term: AffinityTerm): Fix {
   const matchLabels = selectorToWrite(context, term.workload)
-  const patch = withItem(context, term, [...inner(term), 'labelSelector'], { matchLabels })
-  return { kind: 'safe', title: t`Select ${selectorText(matchLabels)}`, patch }
+  const { path, item } = term
+  const changed = isObject(item) ? set(item, [...inner(term), 'labelSelector'], { matchLabels }) : item
+  return fix.safe(t`Select ${selectorText(matchLabels)}`, editList.replace(context, path, changed))
 }
 
 function preferTitle({ name }: WorkloadSettings): string {
@@ -127,18 +119,8 @@ const preferred = (labels: JsonObject): JsonObject => ({
   ],
 })
 const ownLabels = { app: 'vcluster', release: 'my-vcluster' }
-const etcdAffinity = (podAntiAffinity: JsonObject, replicas = 3): JsonObject => ({
-  controlPlane: {
-    backingStore: {
-      etcd: {
-        deploy: {
-          enabled: true,
-          statefulSet: { highAvailability: { replicas }, scheduling: { affinity: { podAntiAffinity } } },
-        },
-      },
-    },
-  },
-})
+const etcdAffinity = (podAntiAffinity: JsonObject, replicas = 3): Example =>
+  exampleWith.etcd({ highAvailability: { replicas }, scheduling: { affinity: { podAntiAffinity } } })
 
 /** Anti-affinity terms without effect, or that keep pods Pending. */
 export const affinity: readonly Rule[] = [
@@ -174,7 +156,7 @@ export const affinity: readonly Rule[] = [
       bad: [
         { overrides: controlPlane(3, required({ app: 'vcluster', release: 'other' })) },
         { overrides: controlPlane(3, preferred({ 'app.kubernetes.io/name': 'vcluster' })) },
-        { overrides: etcdAffinity(required({ app: 'vcluster' })) },
+        etcdAffinity(required({ app: 'vcluster' })),
         { overrides: controlPlane(1, required({ app: 'other' })) },
         ...[1, 2].map((nodes) => ({
           overrides: controlPlane(2, required({ app: 'other' })),
@@ -184,7 +166,7 @@ export const affinity: readonly Rule[] = [
       good: [
         { overrides: controlPlane(3, required(ownLabels)) },
         { overrides: controlPlane(3, preferred({ app: 'vcluster' })) },
-        { overrides: etcdAffinity(required({ app: 'vcluster-etcd', release: 'my-vcluster' })) },
+        etcdAffinity(required({ app: 'vcluster-etcd', release: 'my-vcluster' })),
       ],
     },
   },
@@ -224,10 +206,10 @@ export const affinity: readonly Rule[] = [
       bad: [
         { overrides: controlPlane(3, required(ownLabels)), cluster: { nodes: 2 } },
         { overrides: controlPlane(3, required(ownLabels)) },
-        { overrides: etcdAffinity(required({ app: 'vcluster-etcd' })), cluster: { nodes: 1 } },
+        { ...etcdAffinity(required({ app: 'vcluster-etcd' })), cluster: { nodes: 1 } },
         { overrides: controlPlane(2, required(ownLabels)) },
-        { overrides: etcdAffinity(required({ app: 'vcluster-etcd' })), cluster: { nodes: 2 } },
-        { overrides: etcdAffinity(required({ app: 'vcluster-etcd' }), 4), cluster: { nodes: 2 } },
+        { ...etcdAffinity(required({ app: 'vcluster-etcd' })), cluster: { nodes: 2 } },
+        { ...etcdAffinity(required({ app: 'vcluster-etcd' }), 4), cluster: { nodes: 2 } },
         {
           overrides: controlPlane(3, {
             requiredDuringSchedulingIgnoredDuringExecution: ['vcluster', 'other'].map((app) => ({

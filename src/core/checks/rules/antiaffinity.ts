@@ -3,6 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { workloadsOf, type WorkloadSettings } from '../../cluster/topology/scheduling.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { keepApartFix } from './keep-apart.ts'
 import { isHeldApart, ownPlacementRules, sharingText } from './worst-placement.ts'
@@ -15,14 +16,8 @@ const three: Example['overrides'] = {
     statefulSet: { highAvailability: { replicas: 3 } },
   },
 }
-const scheduled = (scheduling: NonNullable<Example['overrides']>, replicas = 3): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: { etcd: { deploy: { enabled: true } } },
-      statefulSet: { highAvailability: { replicas }, scheduling },
-    },
-  },
-})
+const scheduled = (scheduling: NonNullable<Example['overrides']>, replicas = 3): Example =>
+  exampleWith.store({ etcd: { deploy: { enabled: true } } }, { highAvailability: { replicas }, scheduling })
 const selector = { matchLabels: { app: 'vcluster', release: 'my-vcluster' } }
 const nodeAffinity = {
   requiredDuringSchedulingIgnoredDuringExecution: {
@@ -107,10 +102,7 @@ const etcdAffinityPath = [...paths.etcd, 'scheduling', 'affinity']
 const docs = ['loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1']
 
 function etcd(affinity: JsonObject, replicas = 3): Example {
-  const statefulSet = { highAvailability: { replicas }, scheduling: { affinity } }
-  return {
-    overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet } } } } },
-  }
+  return exampleWith.etcd({ highAvailability: { replicas }, scheduling: { affinity } })
 }
 function etcdSpread(rest: JsonObject): Example {
   const constraint = {
@@ -120,13 +112,10 @@ function etcdSpread(rest: JsonObject): Example {
     labelSelector: { matchLabels: { app: 'vcluster-etcd' } },
     ...rest,
   }
-  const statefulSet = {
+  return exampleWith.etcd({
     highAvailability: { replicas: 3 },
     scheduling: { topologySpreadConstraints: [constraint] },
-  }
-  return {
-    overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet } } } } },
-  }
+  })
 }
 
 const podAffinity = {

@@ -4,6 +4,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { budgetManifest } from '../../chart/generators/disruption-budget.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix, addHostManifest } from './fixes.ts'
 import { listed } from './wording.ts'
@@ -29,7 +30,7 @@ export function budgetExample(
   rest: JsonObject = base,
 ): Example {
   const statefulSet = { highAvailability: { replicas } }
-  return { overrides: { controlPlane: { ...rest, statefulSet, advanced: { podDisruptionBudget } } } }
+  return exampleWith.controlPlane({ ...rest, statefulSet, advanced: { podDisruptionBudget } })
 }
 const embedded = { backingStore: { etcd: { embedded: { enabled: true } } } }
 
@@ -171,14 +172,14 @@ export const budgetEffect: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: { ...base, statefulSet: { highAvailability: { replicas: 3 } } } } },
+        exampleWith.controlPlane({ ...base, statefulSet: { highAvailability: { replicas: 3 } } }),
         {
           overrides: {
             controlPlane: { ...base, statefulSet: { highAvailability: { replicas: 3 } } },
             experimental: { deploy: { host: { manifestsTemplate: 'apiVersion: v1\nkind: ConfigMap' } } },
           },
         },
-        { overrides: { controlPlane: { ...base, statefulSet: { highAvailability: { replicas: 2 } } } } },
+        exampleWith.controlPlane({ ...base, statefulSet: { highAvailability: { replicas: 2 } } }),
       ],
       good: [{}, { chart: '0.36', ...budgetExample({ enabled: true, maxUnavailable: 1 }) }],
     },

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { bareHost, hostIn, isAddress, isHostName } from '../../text/formats/host-name.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 
@@ -155,11 +156,11 @@ export const certificate: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: withSans('https://api.example.com:443') } },
-        { overrides: { controlPlane: withSans('api.example.com', '203.0.113.7:6443') } },
-        { overrides: { controlPlane: withSans('10.0.0.0/8') } },
+        exampleWith.controlPlane(withSans('https://api.example.com:443')),
+        exampleWith.controlPlane(withSans('api.example.com', '203.0.113.7:6443')),
+        exampleWith.controlPlane(withSans('10.0.0.0/8')),
       ],
-      good: [{}, { overrides: { controlPlane: withSans('*.example.com', '203.0.113.7', '2001:db8::7') } }],
+      good: [{}, exampleWith.controlPlane(withSans('*.example.com', '203.0.113.7', '2001:db8::7'))],
     },
   },
 ]

@@ -3,6 +3,8 @@ import { type Claim, claimsOf } from '../../cluster/topology/volumes.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { Json, JsonArray, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
+import { meantBytes } from './resource-units.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { componentText, shown } from './wording.ts'
@@ -35,18 +37,8 @@ function problems(
     })
 }
 
-function claimed(...accessModes: JsonArray): Example {
-  return { overrides: { controlPlane: { statefulSet: { persistence: { volumeClaim: { accessModes } } } } } }
-}
-const onEtcd = (...accessModes: JsonArray): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: {
-        etcd: { deploy: { enabled: true, statefulSet: { persistence: { volumeClaim: { accessModes } } } } },
-      },
-    },
-  },
-})
+const claimed = (...accessModes: JsonArray): Example => exampleWith.claim({ accessModes })
+const onEtcd = (...accessModes: JsonArray): Example => exampleWith.etcdClaim({ accessModes })
 
 /** Access modes of the volume claims. */
 export const accessModeRules: readonly Rule[] = [
@@ -127,37 +119,18 @@ function sizesOf(context: RuleContext): readonly Size[] {
     })
 }
 
-/** Reads `10 GB`, `10gb` and `10 g` as 10Gi; null without a known unit. */
-function normalised(configured: Json): string | null {
-  const match = /^\s*(\d+(?:\.\d+)?)\s*([kmgt])i?b?\s*$/i.exec(
-    typeof configured === 'string' ? configured : '',
-  )
-  return match ? `${match[1] ?? ''}${(match[2] ?? '').toUpperCase()}i` : null
-}
-
 /** The default size holds the largest etcd database with its WAL, so more is only advice. */
 const severityOfSize = (bytes: number | null): Pick<Problem, 'severity'> =>
   (bytes ?? 0) >= 5 * gibibyte ? { severity: 'info' } : {}
 
 const setTo = (path: Path, size: string) => fix.safe(t`Use ${size}`, editFix.set(path, size))
 
-const withSize = (size: Json, etcd: 'deploy' | 'embedded' | null = null): Example => ({
-  overrides: {
-    controlPlane: {
-      ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
-      statefulSet: { persistence: { volumeClaim: { size } } },
-    },
-  },
-})
-const withEtcdSize = (size: Json): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: {
-        etcd: { deploy: { enabled: true, statefulSet: { persistence: { volumeClaim: { size } } } } },
-      },
-    },
-  },
-})
+const withSize = (size: Json, etcd: 'deploy' | 'embedded' | null = null): Example =>
+  exampleWith.controlPlane({
+    ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
+    statefulSet: { persistence: { volumeClaim: { size } } },
+  })
+const withEtcdSize = (size: Json): Example => exampleWith.etcdClaim({ size })
 const production = { cluster: { intent: 'production' } } as const
 
 /** Sizes of the volume claims. */
@@ -203,7 +176,7 @@ export const claimSize: readonly Rule[] = [
       sizesOf(context)
         .filter(({ bytes }) => bytes === null || bytes <= 0)
         .map(({ claim, path, configured }) => {
-          const meant = normalised(configured)
+          const meant = meantBytes(read.text(configured, []))
           return {
             paths: [path],
             message: t`${JSON.stringify(configured).slice(0, 40)} is not a valid volume size for ${componentText(claim)}.`,

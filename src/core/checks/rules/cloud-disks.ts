@@ -6,13 +6,14 @@ import { missingUntil } from '../../chart/facts/platform.ts'
 import { betterClass, ebsDriverOf, unfitMachines } from '../../cluster/needs/fitting-class.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import { get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 import { classAdvice, replaceClass, usedClassesOf } from './used-classes.ts'
 
 const hyperdiskDocs = ['https://cloud.google.com/kubernetes-engine/docs/concepts/hyperdisk']
 
 const on = (storageClass: string, cluster: Partial<Cluster>): Example => ({
-  overrides: { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
+  ...exampleWith.claim({ storageClass }),
   cluster,
 })
 const gke = { platform: 'gke' } as const

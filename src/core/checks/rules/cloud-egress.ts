@@ -13,6 +13,7 @@ import {
   type PolicySide,
   publicEgressReaches,
 } from './egress.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { blockedProblems } from './unreachable.ts'
 
@@ -53,7 +54,7 @@ const dnsConditions: Readonly<Partial<Record<Platform, () => string>>> = {
 }
 
 const isolatedOn = (platform: Platform, policy: JsonObject = {}, rest: JsonObject = {}): Example => ({
-  overrides: { policies: { networkPolicy: { enabled: true, ...policy } }, ...rest },
+  ...exampleWith.networkPolicy(policy, rest),
   cluster: { platform },
 })
 const current = (example: Example): Example => ({ ...example, chart: '0.36' })

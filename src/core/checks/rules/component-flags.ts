@@ -4,6 +4,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import { isObject, type Json, type JsonArray } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { argsOf, flagComponents, flagName, replaceFlag } from './flags/extra-args.ts'
 import { featureGateRules } from './flags/feature-gates.ts'
 import { flagFileMissing } from './flags/flag-files.ts'
@@ -65,17 +66,11 @@ function setFlags(context: RuleContext, ...flags: readonly string[]) {
   return list.length === 0 ? editFix.unset(apiArgs) : editFix.set(apiArgs, list)
 }
 
-const api = (...extraArgs: JsonArray): Example => ({
-  overrides: { controlPlane: { distro: { k8s: { apiServer: { extraArgs } } } } },
-})
-const busy = (limits: Readonly<Record<string, string>>): Example => ({
-  overrides: {
-    controlPlane: {
-      distro: { k8s: { apiServer: { extraArgs: [`${reads}=2000`] } } },
-      statefulSet: { resources: { limits } },
-    },
-  },
-})
+const busy = (limits: Readonly<Record<string, string>>): Example =>
+  exampleWith.controlPlane({
+    distro: { k8s: { apiServer: { extraArgs: [`${reads}=2000`] } } },
+    statefulSet: { resources: { limits } },
+  })
 
 /** Flags of the API server, the controller manager and the scheduler. */
 export const componentFlags: readonly Rule[] = [
@@ -123,24 +118,16 @@ export const componentFlags: readonly Rule[] = [
       }),
     examples: {
       bad: [
-        api('--v=2', '--v=4'),
-        api('--v', '2', '--v=4'),
-        api('--etcd-servers=https://etcd:2379'),
-        api('--secure-port=7443'),
+        exampleWith.apiArgs('--v=2', '--v=4'),
+        exampleWith.apiArgs('--v', '2', '--v=4'),
+        exampleWith.apiArgs('--etcd-servers=https://etcd:2379'),
+        exampleWith.apiArgs('--secure-port=7443'),
       ],
       good: [
-        api('--v=2'),
-        {
-          overrides: {
-            controlPlane: {
-              distro: {
-                k8s: { apiServer: { command: ['/binaries/own'], extraArgs: ['--secure-port=7443'] } },
-              },
-            },
-          },
-        },
-        api('--feature-gates=WatchList=true', '--feature-gates=AllBeta=true'),
-        api('--api-audiences', 'a', '--api-audiences', 'b', '--oidc-client-id', 'a'),
+        exampleWith.apiArgs('--v=2'),
+        exampleWith.k8s({ apiServer: { command: ['/binaries/own'], extraArgs: ['--secure-port=7443'] } }),
+        exampleWith.apiArgs('--feature-gates=WatchList=true', '--feature-gates=AllBeta=true'),
+        exampleWith.apiArgs('--api-audiences', 'a', '--api-audiences', 'b', '--oidc-client-id', 'a'),
         {},
       ],
     },
@@ -171,8 +158,17 @@ export const componentFlags: readonly Rule[] = [
         }),
       ),
     examples: {
-      bad: [api('v=4'), api('--v = 4'), api('--profiling', 'false'), api('--audit-log-path /tmp/audit.log')],
-      good: [api('--v=4', '--profiling'), api('--oidc-client-id', 'kube', '-v=4'), {}],
+      bad: [
+        exampleWith.apiArgs('v=4'),
+        exampleWith.apiArgs('--v = 4'),
+        exampleWith.apiArgs('--profiling', 'false'),
+        exampleWith.apiArgs('--audit-log-path /tmp/audit.log'),
+      ],
+      good: [
+        exampleWith.apiArgs('--v=4', '--profiling'),
+        exampleWith.apiArgs('--oidc-client-id', 'kube', '-v=4'),
+        {},
+      ],
     },
   },
   {
@@ -199,12 +195,12 @@ export const componentFlags: readonly Rule[] = [
     },
     examples: {
       bad: [
-        api(`${reads}=2000`, `${writes}=1000`),
-        api(`${reads}=801`, `${writes}=400`),
+        exampleWith.apiArgs(`${reads}=2000`, `${writes}=1000`),
+        exampleWith.apiArgs(`${reads}=801`, `${writes}=400`),
         busy({ cpu: '3900m', memory: '8Gi' }),
         busy({ cpu: '4', memory: '8191Mi' }),
       ],
-      good: [api(`${reads}=800`, `${writes}=400`), {}, busy({ cpu: '4', memory: '8Gi' })],
+      good: [exampleWith.apiArgs(`${reads}=800`, `${writes}=400`), {}, busy({ cpu: '4', memory: '8Gi' })],
     },
   },
   {
@@ -227,16 +223,16 @@ export const componentFlags: readonly Rule[] = [
     },
     examples: {
       bad: [
-        api(`${reads}=300`, `${writes}=100`),
-        api(`${reads}=399`),
-        api(`${writes}=199`),
-        api(`${reads}=1`, `${writes}=0`),
+        exampleWith.apiArgs(`${reads}=300`, `${writes}=100`),
+        exampleWith.apiArgs(`${reads}=399`),
+        exampleWith.apiArgs(`${writes}=199`),
+        exampleWith.apiArgs(`${reads}=1`, `${writes}=0`),
       ],
       good: [
         {},
-        api(`${reads}=800`, `${writes}=400`),
-        api(`${reads}=400`, `${writes}=200`),
-        api(`${reads}=0`, `${writes}=0`),
+        exampleWith.apiArgs(`${reads}=800`, `${writes}=400`),
+        exampleWith.apiArgs(`${reads}=400`, `${writes}=200`),
+        exampleWith.apiArgs(`${reads}=0`, `${writes}=0`),
       ],
     },
   },
@@ -265,7 +261,10 @@ export const componentFlags: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [api(reads, '-1'), api(`${writes}=many`)], good: [api(`${reads}=400`), {}] },
+    examples: {
+      bad: [exampleWith.apiArgs(reads, '-1'), exampleWith.apiArgs(`${writes}=many`)],
+      good: [exampleWith.apiArgs(`${reads}=400`), {}],
+    },
   },
   {
     id: 'inflight-ratio',
@@ -284,8 +283,15 @@ export const componentFlags: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [api(`${reads}=200`, `${writes}=400`), api(`${reads}=400`, `${writes}=401`)],
-      good: [api(`${reads}=400`, `${writes}=200`), {}, api(`${reads}=400`, `${writes}=400`)],
+      bad: [
+        exampleWith.apiArgs(`${reads}=200`, `${writes}=400`),
+        exampleWith.apiArgs(`${reads}=400`, `${writes}=401`),
+      ],
+      good: [
+        exampleWith.apiArgs(`${reads}=400`, `${writes}=200`),
+        {},
+        exampleWith.apiArgs(`${reads}=400`, `${writes}=400`),
+      ],
     },
   },
   {
@@ -307,8 +313,8 @@ export const componentFlags: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [api(`${reads}=0`, `${writes}=0`)],
-      good: [api(`${reads}=0`), {}, api(`${reads}=1`, `${writes}=0`)],
+      bad: [exampleWith.apiArgs(`${reads}=0`, `${writes}=0`)],
+      good: [exampleWith.apiArgs(`${reads}=0`), {}, exampleWith.apiArgs(`${reads}=1`, `${writes}=0`)],
     },
   },
 ]

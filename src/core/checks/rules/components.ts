@@ -3,6 +3,7 @@ import { distroOf } from '../../cluster/topology/distro.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -22,17 +23,14 @@ function faultOf(client: Json): string | null {
   return null
 }
 
-const webhook = (clientConfig: JsonObject): Example => ({
-  overrides: {
-    policies: {
-      centralAdmission: {
-        validatingWebhooks: [
-          { metadata: { name: 'policy' }, webhooks: [{ name: 'policy.example.com', clientConfig }] },
-        ],
-      },
+const webhook = (clientConfig: JsonObject): Example =>
+  exampleWith.policies({
+    centralAdmission: {
+      validatingWebhooks: [
+        { metadata: { name: 'policy' }, webhooks: [{ name: 'policy.example.com', clientConfig }] },
+      ],
     },
-  },
-})
+  })
 
 export const centralAdmissionRule: Rule = {
   id: 'central-admission',
@@ -80,12 +78,8 @@ const validation = 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'
 
 const hasScheduler = ({ values }: RuleContext): boolean =>
   read.flag(values, virtualScheduler) || read.flag(values, scheduler)
-const k8s = (settings: JsonObject): Example => ({
-  overrides: { controlPlane: { distro: { k8s: settings } } },
-})
-const advanced = (rest: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { advanced: { virtualScheduler: { enabled: true } } }, ...rest },
-})
+const advanced = (rest: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ advanced: { virtualScheduler: { enabled: true } } }, rest)
 
 /** API server, controller manager and scheduler of the virtual cluster. */
 export const componentRules: readonly Rule[] = [
@@ -106,7 +100,7 @@ export const componentRules: readonly Rule[] = [
             },
           ]
         : [],
-    examples: { bad: [k8s({ apiServer: { enabled: false } })], good: [{}] },
+    examples: { bad: [exampleWith.k8s({ apiServer: { enabled: false } })], good: [{}] },
   },
   {
     id: 'controllermanager-off',
@@ -125,7 +119,7 @@ export const componentRules: readonly Rule[] = [
             },
           ]
         : [],
-    examples: { bad: [k8s({ controllerManager: { enabled: false } })], good: [{}] },
+    examples: { bad: [exampleWith.k8s({ controllerManager: { enabled: false } })], good: [{}] },
   },
   {
     id: 'custom-command',
@@ -144,8 +138,8 @@ export const componentRules: readonly Rule[] = [
           fix: fix.confirm(t`Remove the command`, editFix.unset(path)),
         })),
     examples: {
-      bad: [k8s({ apiServer: { command: ['/binaries/kube-apiserver', '--v=4'] } })],
-      good: [{}, k8s({ apiServer: { extraArgs: ['--v=4'] } })],
+      bad: [exampleWith.k8s({ apiServer: { command: ['/binaries/kube-apiserver', '--v=4'] } })],
+      good: [{}, exampleWith.k8s({ apiServer: { extraArgs: ['--v=4'] } })],
     },
   },
   {
@@ -244,9 +238,7 @@ export const componentRules: readonly Rule[] = [
         advanced({ sync: { fromHost: { nodes: { enabled: true } } } }),
         {
           chart: '0.28',
-          overrides: {
-            controlPlane: { distro: { k3s: { enabled: true }, k8s: { scheduler: { enabled: true } } } },
-          },
+          ...exampleWith.distro({ k3s: { enabled: true }, k8s: { scheduler: { enabled: true } } }),
         },
       ],
     },
@@ -269,6 +261,6 @@ export const componentRules: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [k8s({ scheduler: { extraArgs: ['--v=4'] } })], good: [{}] },
+    examples: { bad: [exampleWith.k8s({ scheduler: { extraArgs: ['--v=4'] } })], good: [{}] },
   },
 ]

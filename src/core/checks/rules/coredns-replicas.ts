@@ -5,6 +5,7 @@ import { dnsIn } from '../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { sharingTitle } from './antiaffinity.ts'
 import { runsPods, withCoredns } from './coredns.ts'
+import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import { keepApartFix, scaleUpEdits } from './keep-apart.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
@@ -95,8 +96,8 @@ export const corednsReplicas: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: ha } },
-        { overrides: { controlPlane: { ...ha, statefulSet: { highAvailability: { replicas: 2 } } } } },
+        exampleWith.controlPlane(ha),
+        exampleWith.controlPlane({ ...ha, statefulSet: { highAvailability: { replicas: 2 } } }),
         withCoredns({ deployment: { topologySpreadConstraints: [] } }, ha),
       ],
       good: [withCoredns({ deployment: { replicas: 2 } }, ha), withCoredns({ embedded: true }, ha), {}],

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -17,9 +18,8 @@ const docs = ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/compo
 export const runsPods = (values: JsonObject): boolean =>
   read.word(values, podSync) !== 'false' || read.flag(values, pathOf('privateNodes.enabled'))
 
-export const withCoredns = (settings: JsonObject, controlPlane: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { ...controlPlane, coredns: settings } },
-})
+export const withCoredns = (settings: JsonObject, controlPlane: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ ...controlPlane, coredns: settings })
 
 const overwriteConfig = [...paths.coredns, 'overwriteConfig']
 

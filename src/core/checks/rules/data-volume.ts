@@ -6,6 +6,7 @@ import { claimsToName } from '../../cluster/topology/missing-values.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix, oneReplicaEdits } from './fixes.ts'
 
@@ -37,9 +38,7 @@ const onNode: JsonArray = [{ name: 'data', hostPath: { path: '/srv/vcluster' } }
 const existing: JsonArray = [{ name: 'data', persistentVolumeClaim: { claimName: 'my-existing-claim' } }]
 function mounted(dataVolume: JsonArray, enabled: Json = false, rest: JsonObject = {}, replicas = 1): Example {
   const persistence = { volumeClaim: { enabled }, dataVolume }
-  return {
-    overrides: { controlPlane: { ...rest, statefulSet: { highAvailability: { replicas }, persistence } } },
-  }
+  return exampleWith.controlPlane({ ...rest, statefulSet: { highAvailability: { replicas }, persistence } })
 }
 const onEtcd = { backingStore: { etcd: { deploy: { enabled: true } } } }
 const onEmbedded = { backingStore: { etcd: { embedded: { enabled: true } } } }

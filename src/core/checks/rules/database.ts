@@ -5,15 +5,12 @@ import { isMounted } from '../../cluster/topology/volumes.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix, editList } from './fixes.ts'
 
 function withDatabase(external: JsonObject, statefulSet: JsonObject = {}): Example {
-  return {
-    overrides: {
-      controlPlane: { backingStore: { database: { external: { enabled: true, ...external } } }, statefulSet },
-    },
-  }
+  return exampleWith.externalDatabase(external, statefulSet)
 }
 
 const docs = [

@@ -3,6 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 
 /** Lists that the chart copies to its pods. */
@@ -69,7 +70,7 @@ function fieldsIn({ values, cluster }: RuleContext) {
 }
 
 const inPods = (statefulSet: NonNullable<Example['overrides']>, kubeVersion: string): Example => ({
-  overrides: { controlPlane: { statefulSet } },
+  ...exampleWith.statefulSet(statefulSet),
   cluster: { kubeVersion },
 })
 const withImage = {

@@ -1,7 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { parseIpAddress } from '../../text/formats/ip.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
+import { isGoAddress } from '../startup-validation/index.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -19,12 +20,6 @@ function serversOf({ values }: RuleContext): string {
   return isUnused ? '' : read.text(values, fallbackDns).trim()
 }
 
-function isIpAddress(text: string): boolean {
-  const plain = text.replace(/%[^%]*$/, '')
-  const hasLeadingZero = !plain.includes(':') && /(?:^|\.)0\d/.test(plain)
-  return !hasLeadingZero && parseIpAddress(plain) !== null
-}
-
 /**
  * Whether CoreDNS starts with this server: an IP address, optionally with a port, or a file such as resolv.conf. The embedded CoreDNS can
  * read files of the control plane, others only their own. Sources: coredns/coredns plugin/pkg/parse/host.go and plugin/forward/setup.go,
@@ -35,7 +30,7 @@ function isServer(text: string, isEmbedded: boolean): boolean {
   if (scheme !== 'dns' && scheme !== 'tls') return false
   if (rest.startsWith('/')) return isEmbedded || /^\/etc\/(?:resolv\.conf$|coredns\/)/.test(rest)
   const [, bracketed, plain] = /^(?:\[([^\]]*)\](?::[^:]*)?|([^:]*):[^:]*)$/.exec(rest) ?? []
-  return isIpAddress(bracketed ?? plain ?? rest)
+  return isGoAddress((bracketed ?? plain ?? rest).replace(/%[^%]*$/, ''))
 }
 
 /** From 1.14.4 on, CoreDNS also accepts host names. The images of vCluster 0.36 are older. */
@@ -116,7 +111,7 @@ export const dnsForwarding: readonly Rule[] = [
           'tls://1.1.1.1',
           '/etc/resolv.conf',
         ].map((servers) => withPolicy({ fallbackDns: servers })),
-        { overrides: { policies: { networkPolicy: { fallbackDns: 'dns.example.org' } } } },
+        exampleWith.policies({ networkPolicy: { fallbackDns: 'dns.example.org' } }),
         withPolicy({ fallbackDns: 'dns.example.org' }, { deployment: { image: 'coredns/coredns:1.14.4' } }),
         withPolicy({ fallbackDns: 'dns.example.org' }, { enabled: false }),
       ],

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { parseYaml } from '../../text/values/yaml.ts'
+import { onceFor } from '../../text/once-for.ts'
 import type { Example } from './rule.ts'
 
 export const initPaths = {
@@ -87,18 +88,12 @@ export function readInitManifests(text: string, path: Path): readonly InitManife
   })
 }
 
-const known = new WeakMap<JsonObject, readonly InitManifest[]>()
-
 /** The manifests that the control plane applies in the virtual cluster. Several rules need them, so they are read once. */
-export function initManifestsOf(values: JsonObject): readonly InitManifest[] {
-  const manifests =
-    known.get(values) ??
-    [initPaths.manifests, initPaths.template].flatMap((path) =>
-      readInitManifests(read.text(values, path), path),
-    )
-  known.set(values, manifests)
-  return manifests
-}
+export const initManifestsOf = onceFor((values: JsonObject): readonly InitManifest[] =>
+  [initPaths.manifests, initPaths.template].flatMap((path) =>
+    readInitManifests(read.text(values, path), path),
+  ),
+)
 
 /** Whether a part of a manifest contains text that is filled in later. */
 export const isMasked = (value: Json): boolean => JSON.stringify(value).includes(mask)

@@ -6,6 +6,7 @@ import { budgetManifest } from '../../chart/generators/disruption-budget.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { etcdBudgetEdits } from './keep-apart.ts'
@@ -19,11 +20,8 @@ const size = [...paths.etcdClaim, 'size']
 const resources = [...paths.etcd, 'resources']
 const template = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 
-const etcd = (statefulSet: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: {
-    controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet, ...rest } } } },
-  },
-})
+const etcd = (statefulSet: JsonObject, rest: JsonObject = {}): Example =>
+  exampleWith.store({ etcd: { deploy: { enabled: true, statefulSet, ...rest } } })
 
 /** Settings of deployed etcd. */
 export const etcdDeployment: readonly Rule[] = [
@@ -200,9 +198,8 @@ function versionOf(text: string): readonly [minor: number, patch: number] | null
 const hasHealthEndpoints = ([minor, patch]: readonly [minor: number, patch: number]): boolean =>
   minor > 5 || (minor === 5 && patch >= 11) || (minor === 4 && patch >= 29)
 
-const withImage = (settings: JsonObject): NonNullable<Example['overrides']> => ({
-  controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet: { image: settings } } } } },
-})
+const withImage = (settings: JsonObject): Example => exampleWith.etcd({ image: settings })
+
 /** The image of deployed etcd. */
 export const etcdImage: readonly Rule[] = [
   {
@@ -230,13 +227,10 @@ export const etcdImage: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: withImage({ tag: 'v3.6.4' }) },
-        { overrides: withImage({ registry: 'quay.io', repository: 'coreos/etcd', tag: '3.6.4-0' }) },
+        withImage({ tag: 'v3.6.4' }),
+        withImage({ registry: 'quay.io', repository: 'coreos/etcd', tag: '3.6.4-0' }),
       ],
-      good: [
-        { overrides: withImage({ tag: '3.6.4-0' }) },
-        { overrides: withImage({ registry: 'registry.example.com', tag: 'my-etcd' }) },
-      ],
+      good: [withImage({ tag: '3.6.4-0' }), withImage({ registry: 'registry.example.com', tag: 'my-etcd' })],
     },
   },
   {
@@ -257,12 +251,12 @@ export const etcdImage: readonly Rule[] = [
       return [{ paths: [tag], message, fix: fix.safe(t`Use the default tag`, editFix.unset(tag)) }]
     },
     examples: {
-      bad: [{ overrides: withImage({ tag: '3.5.10-0' }) }, { overrides: withImage({ tag: '3.4.28-0' }) }],
+      bad: [withImage({ tag: '3.5.10-0' }), withImage({ tag: '3.4.28-0' })],
       good: [
-        { overrides: withImage({ tag: '3.5.11-0' }) },
-        { overrides: withImage({ tag: '3.4.29-0' }) },
+        withImage({ tag: '3.5.11-0' }),
+        withImage({ tag: '3.4.29-0' }),
         {},
-        { overrides: withImage({ tag: '3.6.0-0' }) },
+        withImage({ tag: '3.6.0-0' }),
       ],
     },
   },
@@ -292,7 +286,7 @@ export const etcdNoPdb: Rule = {
   },
   examples: {
     bad: [
-      { overrides: { controlPlane } },
+      exampleWith.controlPlane(controlPlane),
       {
         overrides: {
           controlPlane,

@@ -2,7 +2,7 @@ import { plural, t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { workloadsOf } from '../../cluster/topology/scheduling.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
-import type { JsonObject } from '../../text/json.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Fix, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { scaleUpEdits } from './keep-apart.ts'
@@ -13,12 +13,7 @@ const docs = [
 const path = paths.replicas
 
 const embedded = (replicas: number, cluster: Example['cluster'] = {}): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: { etcd: { embedded: { enabled: true } } },
-      statefulSet: { highAvailability: { replicas } },
-    },
-  } satisfies JsonObject,
+  ...exampleWith.store({ etcd: { embedded: { enabled: true } } }, { highAvailability: { replicas } }),
   cluster,
 })
 
@@ -148,14 +143,9 @@ function threeMembers(context: RuleContext): Fix {
   return edits ? fix.confirm(setTo(3).title, ...edits) : setTo(3)
 }
 
-function withMembers(replicas: number, controlPlane = 1): NonNullable<Example['overrides']> {
+function withMembers(replicas: number, controlPlane = 1): Example {
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas } } }
-  return {
-    controlPlane: {
-      backingStore: { etcd: { deploy } },
-      statefulSet: { highAvailability: { replicas: controlPlane } },
-    },
-  }
+  return exampleWith.store({ etcd: { deploy } }, { highAvailability: { replicas: controlPlane } })
 }
 
 /** Number of members of deployed etcd. */
@@ -174,8 +164,8 @@ export const etcdReplicas: readonly Rule[] = [
       return [{ paths: [membersPath], message: evenText(members), ...fixesOf(counts, setTo) }]
     },
     examples: {
-      bad: [{ overrides: withMembers(2) }, { overrides: withMembers(4) }],
-      good: [{ overrides: withMembers(3) }, { overrides: withMembers(1) }],
+      bad: [withMembers(2), withMembers(4)],
+      good: [withMembers(3), withMembers(1)],
     },
   },
   {
@@ -196,8 +186,8 @@ export const etcdReplicas: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [{ overrides: withMembers(9) }, { overrides: withMembers(8) }],
-      good: [{ overrides: withMembers(7) }],
+      bad: [withMembers(9), withMembers(8)],
+      good: [withMembers(7)],
     },
   },
   {
@@ -224,12 +214,8 @@ export const etcdReplicas: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [
-        { overrides: withMembers(1, 3) },
-        { overrides: withMembers(1), cluster: { intent: 'production' } },
-        { overrides: withMembers(1, 2) },
-      ],
-      good: [{ overrides: withMembers(3, 3) }, { overrides: withMembers(1) }],
+      bad: [withMembers(1, 3), { ...withMembers(1), cluster: { intent: 'production' } }, withMembers(1, 2)],
+      good: [withMembers(3, 3), withMembers(1)],
     },
   },
 ]

@@ -3,6 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { repeatedIn } from '../../text/values/group-by.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { renderedObjects } from './rendered-objects.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
@@ -46,7 +47,7 @@ const isBuiltIn = (object: JsonObject): boolean =>
 
 const withAccounts = (...names: readonly string[]): Example => {
   const [serviceAccount = {}, workloadServiceAccount = {}] = names.map((name) => ({ name }))
-  return { overrides: { controlPlane: { advanced: { serviceAccount, workloadServiceAccount } } } }
+  return exampleWith.controlPlane({ advanced: { serviceAccount, workloadServiceAccount } })
 }
 const withManifest = (kind: string, name: string): Example => ({
   overrides: {
@@ -95,11 +96,7 @@ export const existingObjects: readonly Rule[] = [
         {},
         withAccounts('vcluster', 'workloads'),
         withManifest('ConfigMap', 'default'),
-        {
-          overrides: {
-            controlPlane: { advanced: { serviceAccount: { enabled: false, name: 'default' } } },
-          },
-        },
+        exampleWith.controlPlane({ advanced: { serviceAccount: { enabled: false, name: 'default' } } }),
       ],
     },
   },

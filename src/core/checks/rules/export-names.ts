@@ -1,8 +1,9 @@
 import { t } from '../../../i18n/index.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
+import type { Path } from '../../text/json.ts'
 import { label, subdomain } from '../kubernetes/formats.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
+import { exampleWith } from './example.ts'
+import type { Rule, RuleContext } from './rule.ts'
 import { editFix, fix, slug } from './fixes.ts'
 
 const secret = pathOf('exportKubeConfig.secret')
@@ -24,8 +25,6 @@ function invalidNames({ values }: RuleContext) {
     }),
   )
 }
-
-const exporting = (exportKubeConfig: JsonObject): Example => ({ overrides: { exportKubeConfig } })
 
 export const exportNames: Rule = {
   id: 'export-secret-name',
@@ -52,14 +51,20 @@ export const exportNames: Rule = {
     }),
   examples: {
     bad: [
-      exporting({ secret: { name: 'Blue_Config' } }),
-      { chart: '0.36', ...exporting({ additionalSecrets: [{ name: 'Blue_Config' }] }) },
-      { chart: '0.36', ...exporting({ additionalSecrets: [{ name: 'blue', namespace: 'Team A' }] }) },
+      exampleWith.kubeConfig({ secret: { name: 'Blue_Config' } }),
+      { chart: '0.36', ...exampleWith.kubeConfig({ additionalSecrets: [{ name: 'Blue_Config' }] }) },
+      {
+        chart: '0.36',
+        ...exampleWith.kubeConfig({ additionalSecrets: [{ name: 'blue', namespace: 'Team A' }] }),
+      },
     ],
     good: [
       {},
-      exporting({ secret: { name: 'blue.config' } }),
-      { chart: '0.36', ...exporting({ additionalSecrets: [{ name: 'blue', namespace: 'team-a' }] }) },
+      exampleWith.kubeConfig({ secret: { name: 'blue.config' } }),
+      {
+        chart: '0.36',
+        ...exampleWith.kubeConfig({ additionalSecrets: [{ name: 'blue', namespace: 'team-a' }] }),
+      },
     ],
   },
 }

@@ -3,6 +3,7 @@ import { lacksHost } from '../../cluster/topology/missing-values.ts'
 import { hostIn } from '../../text/formats/host-name.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { sanMatches } from './certificate.ts'
 import { editFix, editList, fix } from './fixes.ts'
@@ -43,12 +44,10 @@ const endsTlsOnPurpose = (context: RuleContext): boolean =>
       .list(context.values, [...ingress, 'spec', 'tls'])
       .some((one) => read.text(one, ['secretName']) !== ''))
 
-const withIngress = (settings: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { ingress: { enabled: true, ...settings } }, ...rest },
-})
-const withRoute = (settings: JsonObject, proxy: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { tlsRoute: { enabled: true, ...settings }, proxy } },
-})
+const withIngress = (settings: JsonObject, rest: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ ingress: { enabled: true, ...settings } }, rest)
+const withRoute = (settings: JsonObject, proxy: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ tlsRoute: { enabled: true, ...settings }, proxy })
 
 const team = 'https://team-a.example.com'
 const withSecret = (item: JsonObject, rest: JsonObject = {}): JsonObject => ({
@@ -98,24 +97,16 @@ export const exposureRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        {
-          overrides: {
-            exportKubeConfig: { secret: { name: 'a' }, additionalSecrets: [{ name: 'b', namespace: 'c' }] },
-          },
-        },
-        { overrides: { exportKubeConfig: { additionalSecrets: [{ server: 'https://a.example.com' }] } } },
-        {
-          overrides: {
-            exportKubeConfig: {
-              server: 'https://a.example.com',
-              context: 'a',
-              secret: { name: 'a' },
-              additionalSecrets: [{ name: 'b', server: 'https://b.example.com' }],
-            },
-          },
-        },
+        exampleWith.kubeConfig({ secret: { name: 'a' }, additionalSecrets: [{ name: 'b', namespace: 'c' }] }),
+        exampleWith.kubeConfig({ additionalSecrets: [{ server: 'https://a.example.com' }] }),
+        exampleWith.kubeConfig({
+          server: 'https://a.example.com',
+          context: 'a',
+          secret: { name: 'a' },
+          additionalSecrets: [{ name: 'b', server: 'https://b.example.com' }],
+        }),
       ],
-      good: [{}, { overrides: { exportKubeConfig: { additionalSecrets: [{ name: 'b' }] } } }],
+      good: [{}, exampleWith.kubeConfig({ additionalSecrets: [{ name: 'b' }] })],
     },
   },
   {
@@ -185,7 +176,7 @@ export const exposureRules: readonly Rule[] = [
     examples: {
       bad: [
         withIngress({ host: 'team-a.example.com' }),
-        { overrides: { controlPlane: { service: { spec: { type: 'LoadBalancer' } } } } },
+        exampleWith.controlPlane({ service: { spec: { type: 'LoadBalancer' } } }),
       ],
       good: [
         {},
@@ -216,8 +207,8 @@ export const exposureRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [{ overrides: { exportKubeConfig: { server: 'team-a.example.com' } } }],
-      good: [{}, { overrides: { exportKubeConfig: { server: 'https://team-a.example.com' } } }],
+      bad: [exampleWith.kubeConfig({ server: 'team-a.example.com' })],
+      good: [{}, exampleWith.kubeConfig({ server: 'https://team-a.example.com' })],
     },
   },
   {

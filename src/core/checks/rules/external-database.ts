@@ -3,6 +3,7 @@ import { dataSourceOf } from '../../cluster/topology/data-source.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix, oneReplicaEdits } from './fixes.ts'
 
@@ -15,19 +16,14 @@ const isOn = ({ values }: RuleContext): boolean => read.flag(values, paths.exter
 const source = (context: RuleContext): string =>
   isOn(context) ? read.text(context.values, paths.dataSource) : ''
 
-function database(dataSource: string, rest: JsonObject = {}): Example {
-  const external = { enabled: true, dataSource, ...rest }
-  return { overrides: { controlPlane: { backingStore: { database: { external } } } } }
-}
+const database = (dataSource: string, rest: JsonObject = {}): Example =>
+  exampleWith.externalDatabase({ dataSource, ...rest })
 const postgres = 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full'
-const sqliteFile = (replicas: number): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: { database: { external: { enabled: true, dataSource: 'sqlite:///data/state.db' } } },
-      statefulSet: { highAvailability: { replicas }, persistence: { volumeClaim: { enabled: true } } },
-    },
-  },
-})
+const sqliteFile = (replicas: number): Example =>
+  exampleWith.externalDatabase(
+    { dataSource: 'sqlite:///data/state.db' },
+    { highAvailability: { replicas }, persistence: { volumeClaim: { enabled: true } } },
+  )
 
 /** Address of an external database. */
 export const externalDatabase: readonly Rule[] = [

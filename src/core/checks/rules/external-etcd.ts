@@ -10,6 +10,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { isMounted } from '../../cluster/topology/volumes.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
 
@@ -60,11 +61,8 @@ const mounted = {
     addVolumeMounts: [{ name: 'etcd-client', mountPath: '/etc/etcd-client', readOnly: true }],
   },
 }
-const external = (settings: JsonObject, statefulSet: JsonObject = mounted): Example => ({
-  overrides: {
-    controlPlane: { backingStore: { etcd: { external: { enabled: true, ...settings } } }, statefulSet },
-  },
-})
+const external = (settings: JsonObject, statefulSet: JsonObject = mounted): Example =>
+  exampleWith.store({ etcd: { external: { enabled: true, ...settings } } }, statefulSet)
 
 /** An etcd cluster that the chart does not deploy. */
 export const externalEtcd: readonly Rule[] = [
@@ -234,13 +232,7 @@ export const externalEtcd: readonly Rule[] = [
       bad: [
         external({ endpoint: full.endpoint }, {}),
         external(full),
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: { etcd: { deploy: { enabled: true }, external: { endpoint: full.endpoint } } },
-            },
-          },
-        },
+        exampleWith.store({ etcd: { deploy: { enabled: true }, external: { endpoint: full.endpoint } } }),
       ],
       good: [{}],
     },

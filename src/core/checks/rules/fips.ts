@@ -10,6 +10,7 @@ import {
 import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 
@@ -76,14 +77,12 @@ function store({ values, topology, deployed }: RuleContext): readonly Problem[] 
 
 const withFips = (settings: JsonObject = {}, chart = '0.36'): Example => ({
   chart,
-  overrides: {
-    controlPlane: {
-      statefulSet: { image: { repository: fipsRepository } },
-      distro: { k8s: { image: { tag: 'v1.35.0-fips' } } },
-      coredns: { embedded: true },
-      ...settings,
-    },
-  },
+  ...exampleWith.controlPlane({
+    statefulSet: { image: { repository: fipsRepository } },
+    distro: { k8s: { image: { tag: 'v1.35.0-fips' } } },
+    coredns: { embedded: true },
+    ...settings,
+  }),
 })
 
 export const fipsRules: readonly Rule[] = [

@@ -6,6 +6,7 @@ import type { Fleet } from '../../config.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import { nameProblems, sharedAddresses, sharedSecrets } from './fleet-names.ts'
 import { nodesIn } from './host-nodes.ts'
@@ -68,11 +69,11 @@ const several = (count: number): Fleet => ({
 const shared = (controlPlane: JsonObject): Example => ({
   release: { name: 'shop' },
   cluster: { fleet: several(2) },
-  overrides: { controlPlane },
+  ...exampleWith.controlPlane(controlPlane),
 })
 const exported = (secret: JsonObject): Example => ({
   ...shared({}),
-  overrides: { exportKubeConfig: { additionalSecrets: [secret] } },
+  ...exampleWith.kubeConfig({ additionalSecrets: [secret] }),
 })
 const database = (name: string): JsonObject => ({
   backingStore: {
@@ -106,7 +107,7 @@ export const fleetRules: readonly Rule[] = [
         exported({ name: 'vc-each-vcluster', namespace: 'argocd' }),
         shared({ ingress: { enabled: true, host: 'each-vcluster.example.com' } }),
         shared(database('each-vcluster')),
-        { overrides: { controlPlane: database('kine') } },
+        exampleWith.controlPlane(database('kine')),
       ],
     },
   },
@@ -120,7 +121,7 @@ export const fleetRules: readonly Rule[] = [
     examples: {
       bad: [
         shared({ proxy: { extraSANs: ['shop.example.com'] } }),
-        { overrides: { controlPlane: { proxy: { extraSANs: ['each-vcluster.example.com'] } } } },
+        exampleWith.controlPlane({ proxy: { extraSANs: ['each-vcluster.example.com'] } }),
       ],
       good: [shared({ proxy: { extraSANs: ['workshop.example.com', 'each-vcluster.shop.example'] } }), {}],
     },

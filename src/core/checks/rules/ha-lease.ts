@@ -3,6 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { takeOver } from '../../chart/facts/failure-times.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -29,14 +30,7 @@ const setAll = (lease: number, renew: number, retry: number) =>
 
 function leased(times: JsonObject, replicas = 3): Example {
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } }
-  return {
-    overrides: {
-      controlPlane: {
-        backingStore: { etcd: { deploy } },
-        statefulSet: { highAvailability: { replicas, ...times } },
-      },
-    },
-  }
+  return exampleWith.store({ etcd: { deploy } }, { highAvailability: { replicas, ...times } })
 }
 const times = (lease: number, renew: number, retry: number): JsonObject => ({
   leaseDuration: lease,
@@ -78,12 +72,8 @@ export const haLease: readonly Rule[] = [
     check({ values, topology }) {
       if (topology.replicas <= 1) return []
       const wrong = timings.filter((path) => {
-        const configured = get(values, path)
-        return (
-          configured === undefined ||
-          configured === null ||
-          (typeof configured === 'number' && configured < 1)
-        )
+        const configured = get(values, path) ?? 0
+        return typeof configured === 'number' && configured < 1
       })
       if (wrong.length === 0) return []
       const names = wrong.map((path) => path.at(-1)).join(', ')
@@ -211,12 +201,7 @@ export const haLease: readonly Rule[] = [
 
 function typeProblem(values: JsonObject, path: Path): readonly Problem[] {
   const configured = get(values, path)
-  if (
-    configured === undefined ||
-    configured === null ||
-    (typeof configured === 'number' && Number.isInteger(configured))
-  )
-    return []
+  if (configured === undefined || configured === null || Number.isInteger(configured)) return []
   const name = path.at(-1) ?? ''
   const message = t`${name} takes a whole number of seconds, not ${JSON.stringify(configured).slice(0, 40)}.`
   const seconds = typeof configured === 'string' ? /^(\d{1,5})\s*s?$/.exec(configured)?.[1] : undefined

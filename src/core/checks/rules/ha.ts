@@ -2,6 +2,7 @@ import { plural, t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { storeName, storeSwitch } from '../../cluster/topology/stores.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 import { editFix, fix, oneReplicaEdits } from './fixes.ts'
 
@@ -95,8 +96,8 @@ export const haReplicas: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: -1 } } } } },
-        { overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: '3' } } } } },
+        exampleWith.statefulSet({ highAvailability: { replicas: -1 } }),
+        exampleWith.statefulSet({ highAvailability: { replicas: '3' } }),
         { overrides: onEtcd(-1) },
       ],
       good: [{ overrides: onEtcd(3) }, { overrides: onEtcd(0) }],
@@ -178,32 +179,24 @@ export const haSafety: readonly Rule[] = [
     },
     examples: {
       bad: [
-        {
-          overrides: {
-            controlPlane: {
-              ...ha,
-              statefulSet: {
-                highAvailability: { replicas: 3 },
-                probes: { readinessProbe: { enabled: false } },
-              },
-            },
+        exampleWith.controlPlane({
+          ...ha,
+          statefulSet: {
+            highAvailability: { replicas: 3 },
+            probes: { readinessProbe: { enabled: false } },
           },
-        },
-        {
-          overrides: {
-            controlPlane: {
-              ...ha,
-              statefulSet: {
-                highAvailability: { replicas: 2 },
-                probes: { livenessProbe: { enabled: false } },
-              },
-            },
+        }),
+        exampleWith.controlPlane({
+          ...ha,
+          statefulSet: {
+            highAvailability: { replicas: 2 },
+            probes: { livenessProbe: { enabled: false } },
           },
-        },
+        }),
       ],
       good: [
-        { overrides: { controlPlane: { statefulSet: { probes: { readinessProbe: { enabled: false } } } } } },
-        { overrides: { controlPlane: { ...ha, statefulSet: { highAvailability: { replicas: 3 } } } } },
+        exampleWith.statefulSet({ probes: { readinessProbe: { enabled: false } } }),
+        exampleWith.controlPlane({ ...ha, statefulSet: { highAvailability: { replicas: 3 } } }),
       ],
     },
   },
@@ -329,36 +322,23 @@ export const haSqliteReplicas: Rule = {
   },
   examples: {
     bad: [
-      { overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } } } },
-      {
-        overrides: {
-          controlPlane: {
-            backingStore: { database: { embedded: { enabled: true } } },
-            statefulSet: { highAvailability: { replicas: 2 } },
-          },
-        },
-      },
+      exampleWith.statefulSet({ highAvailability: { replicas: 3 } }),
+      exampleWith.store({ database: { embedded: { enabled: true } } }, { highAvailability: { replicas: 2 } }),
       ...['0.20', '0.21'].map((chart) => ({
         chart,
-        overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 2 } } } },
+        ...exampleWith.statefulSet({ highAvailability: { replicas: 2 } }),
       })),
       {
         chart: '0.36',
-        overrides: {
-          controlPlane: { standalone: { enabled: true }, statefulSet: { highAvailability: { replicas: 2 } } },
-        },
+        ...exampleWith.controlPlane({
+          standalone: { enabled: true },
+          statefulSet: { highAvailability: { replicas: 2 } },
+        }),
       },
     ],
     good: [
       {},
-      {
-        overrides: {
-          controlPlane: {
-            backingStore: { etcd: { deploy: { enabled: true } } },
-            statefulSet: { highAvailability: { replicas: 3 } },
-          },
-        },
-      },
+      exampleWith.store({ etcd: { deploy: { enabled: true } } }, { highAvailability: { replicas: 3 } }),
     ],
   },
 }

@@ -5,6 +5,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { k3sStorePath } from '../../cluster/topology/topology.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read, formatPath, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -47,9 +48,8 @@ function outdated(path: Path, overrides: JsonObject): Problem {
   }
 }
 
-const exposed = (spec: JsonObject): Example => ({
-  overrides: { controlPlane: { ingress: { enabled: true, host: 'a.example.com', spec } } },
-})
+const exposed = (spec: JsonObject): Example =>
+  exampleWith.controlPlane({ ingress: { enabled: true, host: 'a.example.com', spec } })
 const asUser = (runAsUser: number): JsonObject => ({
   controlPlane: { statefulSet: { security: { containerSecurityContext: { runAsUser } } } },
 })
@@ -99,7 +99,7 @@ export const hints: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [{ overrides: { sync: { toHost: { networkPolicies: { enabled: true } } } } }],
+      bad: [exampleWith.toHost({ networkPolicies: { enabled: true } })],
       good: [{}],
     },
   },
@@ -150,13 +150,9 @@ export const hints: readonly Rule[] = [
       bad: [exposed({ ingressClassName: 'nginx' })],
       good: [
         exposed({ ingressClassName: 'traefik' }),
-        {
-          overrides: {
-            controlPlane: {
-              ingress: { enabled: true, annotations: { 'ingress.cilium.io/tls-passthrough': 'enabled' } },
-            },
-          },
-        },
+        exampleWith.controlPlane({
+          ingress: { enabled: true, annotations: { 'ingress.cilium.io/tls-passthrough': 'enabled' } },
+        }),
         {},
       ],
     },
@@ -215,19 +211,11 @@ export const hints: readonly Rule[] = [
       bad: [
         {
           chart: '0.32',
-          overrides: {
-            controlPlane: {
-              statefulSet: { env: [{ name: 'K3S_DATASTORE_ENDPOINT', value: 'postgres://db' }] },
-            },
-          },
+          ...exampleWith.statefulSet({ env: [{ name: 'K3S_DATASTORE_ENDPOINT', value: 'postgres://db' }] }),
         },
         {
           chart: '0.30',
-          overrides: {
-            controlPlane: {
-              distro: { k3s: { enabled: true, extraArgs: ['--datastore-endpoint=mysql://db'] } },
-            },
-          },
+          ...exampleWith.distro({ k3s: { enabled: true, extraArgs: ['--datastore-endpoint=mysql://db'] } }),
         },
       ],
       good: [{}],

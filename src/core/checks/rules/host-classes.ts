@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { nearestKey } from '../../chart/catalog/fields.ts'
 import type { HostFacts } from '../../cluster/host/host-facts.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { nodesOf } from './setting-of.ts'
@@ -37,17 +38,17 @@ function missingClasses(context: RuleContext, kind: ClassKind): readonly Problem
 }
 
 const scheduled = (priorityClassName: string, host: Partial<HostFacts>): Example => ({
-  overrides: { controlPlane: { statefulSet: { scheduling: { priorityClassName } } } },
+  ...exampleWith.statefulSet({ scheduling: { priorityClassName } }),
   host,
 })
 const withIngress = (ingressClassName: string, host: Partial<HostFacts>): Example => ({
-  overrides: {
-    controlPlane: { ingress: { enabled: true, host: 'a.example.com', spec: { ingressClassName } } },
-  },
+  ...exampleWith.controlPlane({
+    ingress: { enabled: true, host: 'a.example.com', spec: { ingressClassName } },
+  }),
   host,
 })
 const withRuntime = (runtimeClassName: string, host: Partial<HostFacts>): Example => ({
-  overrides: { sync: { toHost: { pods: { runtimeClassName } } } },
+  ...exampleWith.toHost({ pods: { runtimeClassName } }),
   host,
 })
 

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { explainTemplateError } from '../../chart/catalog/template-errors.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { isObject, type JsonObject } from '../../text/json.ts'
+import { isObject } from '../../text/json.ts'
 import { read, formatPath, get } from '../../text/values/tree.ts'
 import { parseYaml } from '../../text/values/yaml.ts'
 import { renderedObjects } from './rendered-objects.ts'
@@ -67,8 +67,6 @@ function problemOf({ overrides }: RuleContext, rejection: TemplateRejection): Pr
     : { ...problem, fix: fix.confirm(t`Remove it`, editFix.unset(path)) }
 }
 
-const taken = (overrides: JsonObject): { readonly overrides: JsonObject } => ({ overrides })
-
 /** Errors of the chart templates that no other rule explains. */
 export const chartRejects: Rule = {
   id: 'chart-refuses',
@@ -85,11 +83,11 @@ export const chartRejects: Rule = {
   },
   examples: {
     bad: [
-      taken({ controlPlane: { ingress: null } }),
-      taken({ rbac: null }),
-      taken({ sync: null }),
-      taken({ experimental: { deploy: { host: { manifestsTemplate: '{{ fail "no" }}' } } } }),
+      { overrides: { controlPlane: { ingress: null } } },
+      { overrides: { rbac: null } },
+      { overrides: { sync: null } },
+      { overrides: { experimental: { deploy: { host: { manifestsTemplate: '{{ fail "no" }}' } } } } },
     ],
-    good: [taken({ controlPlane: { ingress: { labels: null } } }), {}],
+    good: [{ overrides: { controlPlane: { ingress: { labels: null } } } }, {}],
   },
 }

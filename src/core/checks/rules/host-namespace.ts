@@ -3,6 +3,7 @@ import { quantityOf } from '../../text/formats/quantity.ts'
 import type { HostFacts } from '../../cluster/host/host-facts.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { meetRestricted, rejectedPods } from './admission.ts'
+import { exampleWith } from './example.ts'
 import { quotaAmountText, quotaNeedOf } from './quota-use.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 
@@ -18,7 +19,7 @@ const inEveryNamespace = /^(?:count\/)?(?:configmaps|serviceaccounts)$/
 
 const namespace = 'vcluster-my-vcluster'
 const enforcing = (enforce: string, statefulSet: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { statefulSet } },
+  ...exampleWith.statefulSet(statefulSet),
   host: { namespaces: [{ name: namespace, enforce }] },
 })
 const limited = (hard: string, used: string): Partial<HostFacts> => ({

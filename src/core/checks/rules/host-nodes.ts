@@ -5,6 +5,7 @@ import { hasNodesOnDemand, hostClusterOf } from '../../cluster/host/host-cluster
 import type { HostNode } from '../../cluster/host/host-facts.ts'
 import { findFittingNodes, type NodeFit } from '../../cluster/needs/node-fit.ts'
 import { get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -74,7 +75,7 @@ const node = (rest: Partial<HostNode> = {}): HostNode => ({
 export const nodesIn = (...zones: readonly string[]): readonly HostNode[] =>
   zones.map((zone, index) => node({ name: `worker-${index + 1}`, zone }))
 const on = (nodes: readonly HostNode[], statefulSet: NonNullable<Example['overrides']>): Example => ({
-  overrides: { controlPlane: { statefulSet } },
+  ...exampleWith.statefulSet(statefulSet),
   host: { nodes },
 })
 const amd64 = { scheduling: { nodeSelector: { 'kubernetes.io/arch': 'amd64' } } }
@@ -126,7 +127,7 @@ export const hostNodes: readonly Rule[] = [
       good: [
         on([node({ arch: 'amd64' })], amd64),
         on([node(), { ...tainted, arch: 'amd64' }], tolerant),
-        { overrides: { controlPlane: { statefulSet: amd64 } } },
+        exampleWith.statefulSet(amd64),
       ],
     },
   },

@@ -3,6 +3,7 @@ import type { ClaimClass } from '../../cluster/topology/volumes.ts'
 import { drivers, hyperdisk, isDiskType } from '../../chart/facts/disks.ts'
 import type { HostFacts, HostStorageClass } from '../../cluster/host/host-facts.ts'
 import { googleDiskOf, missingDriverOf, unfitMachines } from '../../cluster/needs/fitting-class.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { classAdvice, replaceClass, usedClassesOf } from './used-classes.ts'
 import { componentText } from './wording.ts'
@@ -29,7 +30,7 @@ const classNamed = (name: string, rest: Partial<HostStorageClass> = {}): HostSto
   ...rest,
 })
 const on = (storageClass: string, host: Partial<HostFacts>): Example => ({
-  overrides: { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
+  ...exampleWith.claim({ storageClass }),
   host,
 })
 const gp3 = classNamed('gp3')

@@ -1,8 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { bareHost, isHostName } from '../../text/formats/host-name.ts'
-import type { JsonObject, Path } from '../../text/json.ts'
+import type { Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { imagePaths } from '../../cluster/topology/images.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -17,10 +18,7 @@ const registry = /^[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?(?::\d{1,5})?(?:\/[a-z0-9]+(?
 const nonEmptyStrings = ({ values }: RuleContext, paths: readonly Path[]) =>
   paths.map((path) => ({ path, text: read.text(values, path) })).filter(({ text }) => text !== '')
 
-const exposed = (host: string): Example => ({
-  overrides: { controlPlane: { ingress: { enabled: true, host } } },
-})
-const controlPlane = (settings: JsonObject): Example => ({ overrides: { controlPlane: settings } })
+const exposed = (host: string): Example => exampleWith.controlPlane({ ingress: { enabled: true, host } })
 
 /** Host names with a scheme, port or path where none is allowed. */
 export const hosts: readonly Rule[] = [
@@ -55,14 +53,14 @@ export const hosts: readonly Rule[] = [
         exposed('team_a.example.com/api'),
         {
           chart: '0.36',
-          ...controlPlane({ tlsRoute: { enabled: true, host: 'https://team-a.example.com/' } }),
+          ...exampleWith.controlPlane({ tlsRoute: { enabled: true, host: 'https://team-a.example.com/' } }),
         },
       ],
       good: [
         {},
         exposed('team-a.example.com'),
         exposed('*.example.com'),
-        controlPlane({ ingress: { enabled: false, host: 'https://team-a.example.com' } }),
+        exampleWith.controlPlane({ ingress: { enabled: false, host: 'https://team-a.example.com' } }),
       ],
     },
   },
@@ -89,13 +87,13 @@ export const hosts: readonly Rule[] = [
         }),
     examples: {
       bad: [
-        controlPlane({ advanced: { defaultImageRegistry: 'https://registry.example.com' } }),
-        controlPlane({ statefulSet: { image: { registry: 'https://registry.example.com:5000/mirror' } } }),
+        exampleWith.controlPlane({ advanced: { defaultImageRegistry: 'https://registry.example.com' } }),
+        exampleWith.statefulSet({ image: { registry: 'https://registry.example.com:5000/mirror' } }),
       ],
       good: [
         {},
-        controlPlane({ advanced: { defaultImageRegistry: 'registry.example.com:5000/mirror/' } }),
-        controlPlane({ statefulSet: { image: { registry: 'localhost:5000' } } }),
+        exampleWith.controlPlane({ advanced: { defaultImageRegistry: 'registry.example.com:5000/mirror/' } }),
+        exampleWith.statefulSet({ image: { registry: 'localhost:5000' } }),
       ],
     },
   },

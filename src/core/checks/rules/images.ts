@@ -5,6 +5,7 @@ import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, equals, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { shown } from './wording.ts'
@@ -23,9 +24,8 @@ function imageName(values: JsonObject): string {
   return `${host ? `${host}/` : ''}${repository}:${tag}`
 }
 
-const mirrored = (rest: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { advanced: { defaultImageRegistry: 'registry.example.com' } }, ...rest },
-})
+const mirrored = (rest: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ advanced: { defaultImageRegistry: 'registry.example.com' } }, rest)
 
 /** Settings that need attention without internet access. */
 export const airGapped: readonly Rule[] = [
@@ -73,9 +73,7 @@ const repositoryPath = [...controlPlaneImage, 'repository']
 const tagPath = [...controlPlaneImage, 'tag']
 const helper = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
 
-const controlPlane = (settings: JsonObject): Example => ({
-  overrides: { controlPlane: { statefulSet: { image: settings } } },
-})
+const controlPlane = (settings: JsonObject): Example => exampleWith.statefulSet({ image: settings })
 
 /** Image names and tags. */
 export const imageRules: readonly Rule[] = [
@@ -102,14 +100,10 @@ export const imageRules: readonly Rule[] = [
       bad: [
         controlPlane({ repository: 'loft-sh/vcluster' }),
         ...['0.24', '0.25'].map((chart) => ({ ...controlPlane({ repository: 'loft-sh/vcluster' }), chart })),
-        {
-          overrides: {
-            controlPlane: {
-              coredns: { embedded: true },
-              statefulSet: { image: { repository: 'loft-sh/vcluster' } },
-            },
-          },
-        },
+        exampleWith.controlPlane({
+          coredns: { embedded: true },
+          statefulSet: { image: { repository: 'loft-sh/vcluster' } },
+        }),
       ],
       good: [controlPlane({ repository: 'loft-sh/vcluster-oss' }), {}],
     },
@@ -267,19 +261,15 @@ export const imageRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [{ overrides: { controlPlane: { advanced: { defaultImageRegistry: 'registry.example.com' } } } }],
+      bad: [mirrored()],
       good: [
         {},
-        {
-          overrides: {
-            controlPlane: {
-              advanced: {
-                defaultImageRegistry: 'registry.example.com',
-                serviceAccount: { imagePullSecrets: [{ name: 'regcred' }] },
-              },
-            },
+        exampleWith.controlPlane({
+          advanced: {
+            defaultImageRegistry: 'registry.example.com',
+            serviceAccount: { imagePullSecrets: [{ name: 'regcred' }] },
           },
-        },
+        }),
       ],
     },
   },
@@ -298,12 +288,8 @@ export const imageRules: readonly Rule[] = [
       return [{ paths: [registryPath], message }]
     },
     examples: {
-      bad: [
-        {
-          overrides: { controlPlane: { advanced: { defaultImageRegistry: 'registry.internal.example' } } },
-        },
-      ],
-      good: [{ overrides: { controlPlane: { advanced: { defaultImageRegistry: 'registry.corp:5000' } } } }],
+      bad: [exampleWith.controlPlane({ advanced: { defaultImageRegistry: 'registry.internal.example' } })],
+      good: [exampleWith.controlPlane({ advanced: { defaultImageRegistry: 'registry.corp:5000' } })],
     },
   },
   {
@@ -318,7 +304,7 @@ export const imageRules: readonly Rule[] = [
       return [{ paths: [registryPath], message: t`etcd, for example, is pulled from ${registry}/etcd.` }]
     },
     examples: {
-      bad: [{ overrides: { controlPlane: { advanced: { defaultImageRegistry: 'registry.example.com' } } } }],
+      bad: [mirrored()],
       good: [{}],
     },
   },
@@ -350,9 +336,7 @@ export const imageRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        {
-          overrides: { controlPlane: { advanced: { defaultImageRegistry: 'registry.example.com/' } } },
-        },
+        exampleWith.controlPlane({ advanced: { defaultImageRegistry: 'registry.example.com/' } }),
         controlPlane({ registry: 'registry.example.com/' }),
       ],
       good: [controlPlane({ registry: 'registry.example.com:5000' }), {}],

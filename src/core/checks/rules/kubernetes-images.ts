@@ -1,6 +1,7 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { exampleWith } from './example.ts'
 import type { Example } from './rule.ts'
 
 export const version = [...paths.k8s, 'version']
@@ -22,6 +23,6 @@ export function kubernetesTags(
 
 /** An example with these settings of the distribution. */
 export const k8s = (settings: JsonObject, rest: Omit<Example, 'overrides'> = {}): Example => ({
-  overrides: { controlPlane: { distro: { k8s: settings } } },
+  ...exampleWith.k8s(settings),
   ...rest,
 })

@@ -3,7 +3,8 @@ import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resource
 import type { Json, Path } from '../../text/json.ts'
 import type { KubernetesProblem } from '../language/kubernetes.ts'
 import { get, isPrefix, read } from '../../text/values/tree.ts'
-import type { Example, Fix, Rule, RuleContext } from './rule.ts'
+import { exampleWith } from './example.ts'
+import type { Fix, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
 const policies: readonly Path[] = [quotaSwitches.quota, quotaSwitches.limits]
@@ -36,10 +37,6 @@ function fixFor({ overrides }: RuleContext, found: KubernetesProblem): Fix | nul
     : null
 }
 
-const statefulSet = (settings: Example['overrides']): Example => ({
-  overrides: { controlPlane: { statefulSet: settings ?? {} } },
-})
-
 /** Values that the chart copies to Kubernetes objects without checking them. */
 export const kubernetesValues: Rule = {
   id: 'kubernetes-rejects',
@@ -64,18 +61,18 @@ export const kubernetesValues: Rule = {
       }),
   examples: {
     bad: [
-      { overrides: { controlPlane: { distro: { k8s: { env: [{ name: 'DEBUG', value: true }] } } } } },
-      statefulSet({ imagePullPolicy: 'always' }),
-      statefulSet({ persistence: { addVolumes: [{ name: 'cache', emptydir: {} }] } }),
-      statefulSet({ security: { podSecurityContext: { fsGroup: '1000' } } }),
-      { overrides: { controlPlane: { service: { spec: { type: 'Loadbalancer' } } } } },
+      exampleWith.k8s({ env: [{ name: 'DEBUG', value: true }] }),
+      exampleWith.statefulSet({ imagePullPolicy: 'always' }),
+      exampleWith.statefulSet({ persistence: { addVolumes: [{ name: 'cache', emptydir: {} }] } }),
+      exampleWith.statefulSet({ security: { podSecurityContext: { fsGroup: '1000' } } }),
+      exampleWith.controlPlane({ service: { spec: { type: 'Loadbalancer' } } }),
     ],
     good: [
       {},
-      statefulSet({ imagePullPolicy: 'Always' }),
-      { overrides: { controlPlane: { ingress: { enabled: false, pathType: 'prefix' } } } },
+      exampleWith.statefulSet({ imagePullPolicy: 'Always' }),
+      exampleWith.controlPlane({ ingress: { enabled: false, pathType: 'prefix' } }),
       // The chart creates no quota here.
-      { overrides: { policies: { resourceQuota: { quota: { 'limits.cpu': 'two' } } } } },
+      exampleWith.policies({ resourceQuota: { quota: { 'limits.cpu': 'two' } } }),
     ],
   },
 }

@@ -3,6 +3,7 @@ import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { knows } from '../../chart/catalog/fields.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Rule } from './rule.ts'
 
 /** Top-level keys that exist only in charts before 0.20. */
@@ -94,6 +95,6 @@ export const legacyValuesFormat: Rule = {
       { overrides: { enableHA: true } },
       { overrides: { sync: { nodes: { enabled: true, syncAllNodes: true } } } },
     ],
-    good: [{ overrides: { controlPlane: { proxy: { extraSANs: ['a.example.com'] } } } }],
+    good: [exampleWith.controlPlane({ proxy: { extraSANs: ['a.example.com'] } })],
   },
 }

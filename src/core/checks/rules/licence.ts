@@ -4,6 +4,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { type FeatureInUse, proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
 import type { ProFeature } from '../../chart/facts/pro-features.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -15,7 +16,7 @@ const names = (features: readonly ProFeature[]): string =>
 const embedded = { backingStore: { etcd: { embedded: { enabled: true } } } }
 const oss = { image: { repository: 'loft-sh/vcluster-oss' } }
 const dns = (rest: Example = {}): Example => ({
-  overrides: { controlPlane: { coredns: { embedded: true } } },
+  ...exampleWith.controlPlane({ coredns: { embedded: true } }),
   ...rest,
 })
 
@@ -48,13 +49,10 @@ export const licence: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: { ...embedded, statefulSet: oss } } },
-        { overrides: { controlPlane: { coredns: { embedded: true }, statefulSet: oss } } },
+        exampleWith.controlPlane({ ...embedded, statefulSet: oss }),
+        exampleWith.controlPlane({ coredns: { embedded: true }, statefulSet: oss }),
       ],
-      good: [
-        { overrides: { controlPlane: embedded } },
-        { overrides: { controlPlane: { statefulSet: oss } } },
-      ],
+      good: [exampleWith.controlPlane(embedded), exampleWith.statefulSet(oss)],
     },
   },
   {
@@ -96,21 +94,21 @@ export const licence: readonly Rule[] = [
       bad: [
         dns(),
         dns({ cluster: { licence: 'none' } }),
-        { overrides: { controlPlane: embedded } },
+        exampleWith.controlPlane(embedded),
         {
           overrides: { integrations: { certManager: { enabled: true } } },
           cluster: { licence: 'free' },
           chart: '0.36',
         },
         {
-          overrides: { sync: { toHost: { services: { patches: [{ path: 'metadata', labels: {} }] } } } },
+          ...exampleWith.toHost({ services: { patches: [{ path: 'metadata', labels: {} }] } }),
           chart: '0.32',
         },
         { overrides: { sleep: { auto: { afterInactivity: '1h' } } }, chart: '0.36' },
-        { overrides: { controlPlane: { ...embedded, statefulSet: { highAvailability: { replicas: 2 } } } } },
+        exampleWith.controlPlane({ ...embedded, statefulSet: { highAvailability: { replicas: 2 } } }),
         ...['0.34', '0.35'].map((chart) => ({
           chart,
-          overrides: { sync: { toHost: { customResources: { 'widgets.example.com': { enabled: true } } } } },
+          ...exampleWith.toHost({ customResources: { 'widgets.example.com': { enabled: true } } }),
         })),
       ],
       good: [

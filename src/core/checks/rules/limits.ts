@@ -8,19 +8,15 @@ import {
   resourceNames,
 } from '../../cluster/topology/resources.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
-import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
-import type { Example, Rule, RuleContext, Problem } from './rule.ts'
+import { exampleWith } from './example.ts'
+import type { Rule, RuleContext, Problem } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { componentText, shown } from './wording.ts'
 
 const { limits: limitSwitch, quota: quotaSwitch } = quotaSwitches
 const limitDefaults = pathOf('policies.limitRange.default')
 const limitTemplate = 'loft-sh/vcluster chart/templates/limitrange.yaml@v0.36.1'
-
-const policies = (settings: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { policies: settings, ...rest },
-})
 
 /** Limits that leave room for usual load. */
 export const usualLimits: Partial<Record<SizedContainer['name'], Readonly<Record<string, string>>>> = {
@@ -69,19 +65,19 @@ export const limitRangeRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        policies(
+        exampleWith.policies(
           { limitRange: { enabled: true } },
           { controlPlane: { statefulSet: { resources: { requests: { cpu: '2' } } } } },
         ),
-        policies(
+        exampleWith.policies(
           { limitRange: { enabled: true } },
           { controlPlane: { statefulSet: { resources: { requests: { cpu: '1001m' } } } } },
         ),
       ],
       good: [
-        policies({ limitRange: { enabled: true } }),
-        { overrides: { controlPlane: { statefulSet: { resources: { requests: { cpu: '2' } } } } } },
-        policies(
+        exampleWith.policies({ limitRange: { enabled: true } }),
+        exampleWith.statefulSet({ resources: { requests: { cpu: '2' } } }),
+        exampleWith.policies(
           { limitRange: { enabled: true } },
           { controlPlane: { statefulSet: { resources: { requests: { cpu: '1' } } } } },
         ),
@@ -122,18 +118,18 @@ export const limitRangeRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        policies({ limitRange: { enabled: true } }),
-        policies({ resourceQuota: { enabled: true } }),
-        policies({ limitRange: { enabled: true, default: { cpu: '1999m' } } }),
+        exampleWith.policies({ limitRange: { enabled: true } }),
+        exampleWith.policies({ resourceQuota: { enabled: true } }),
+        exampleWith.policies({ limitRange: { enabled: true, default: { cpu: '1999m' } } }),
       ],
       good: [
         {},
-        policies({ limitRange: { enabled: true, default: { cpu: '4' } } }),
-        policies(
+        exampleWith.policies({ limitRange: { enabled: true, default: { cpu: '4' } } }),
+        exampleWith.policies(
           { limitRange: { enabled: true } },
           { controlPlane: { statefulSet: { resources: { limits: { cpu: '2' } } } } },
         ),
-        policies({ limitRange: { enabled: true, default: { cpu: '2' } } }),
+        exampleWith.policies({ limitRange: { enabled: true, default: { cpu: '2' } } }),
       ],
     },
   },
@@ -223,10 +219,10 @@ export const ownPods: readonly Rule[] = [
         ? missingAmounts(context)
         : [],
     examples: {
-      bad: [policies({ resourceQuota: { enabled: true }, limitRange: { enabled: false } })],
+      bad: [exampleWith.policies({ resourceQuota: { enabled: true }, limitRange: { enabled: false } })],
       good: [
-        policies({ resourceQuota: { enabled: true } }),
-        policies(
+        exampleWith.policies({ resourceQuota: { enabled: true } }),
+        exampleWith.policies(
           { resourceQuota: { enabled: true }, limitRange: { enabled: false } },
           { controlPlane: { statefulSet: { resources: { limits: { cpu: '2' } } } } },
         ),
@@ -243,15 +239,20 @@ export const ownPods: readonly Rule[] = [
     check: (context) => (isPolicyRendered(context, limitSwitch) ? beyondRange(context) : []),
     examples: {
       bad: [
-        { chart: '0.36', ...policies({ limitRange: { enabled: true, min: { cpu: '50m' } } }) },
-        { chart: '0.36', ...policies({ limitRange: { enabled: true, max: { memory: '4095Mi' } } }) },
-      ],
-      good: [
-        policies({ limitRange: { enabled: true, min: { cpu: '10m' } } }),
-        policies({ limitRange: { enabled: true } }),
+        { chart: '0.36', ...exampleWith.policies({ limitRange: { enabled: true, min: { cpu: '50m' } } }) },
         {
           chart: '0.36',
-          ...policies({ limitRange: { enabled: true, min: { cpu: '20m' }, max: { memory: '4Gi' } } }),
+          ...exampleWith.policies({ limitRange: { enabled: true, max: { memory: '4095Mi' } } }),
+        },
+      ],
+      good: [
+        exampleWith.policies({ limitRange: { enabled: true, min: { cpu: '10m' } } }),
+        exampleWith.policies({ limitRange: { enabled: true } }),
+        {
+          chart: '0.36',
+          ...exampleWith.policies({
+            limitRange: { enabled: true, min: { cpu: '20m' }, max: { memory: '4Gi' } },
+          }),
         },
       ],
     },

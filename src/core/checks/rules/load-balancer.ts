@@ -4,9 +4,10 @@ import { type Platform, platformFacts } from '../../chart/facts/platform.ts'
 import { apiNodePorts, hasLoadBalancer } from '../../cluster/topology/cloud-use.ts'
 import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { isPrefix, get, pathOf, read } from '../../text/values/tree.ts'
-import { isInside, parseRange } from '../../text/formats/ip.ts'
+import { rangeContains } from '../../text/formats/ip.ts'
+import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 
@@ -19,9 +20,8 @@ const quotaPorts = [...pathOf('policies.resourceQuota.quota'), 'services.nodepor
 const aws = 'service.beta.kubernetes.io/aws-load-balancer'
 const targetType = `${aws}-nlb-target-type`
 
-const textOf = (value: Json): string => (typeof value === 'object' ? '' : String(value))
 const annotationsIn = (values: JsonObject): readonly (readonly [key: string, text: string])[] =>
-  Object.entries(read.map(values, annotations)).map(([key, value]) => [key, textOf(value)])
+  Object.entries(read.map(values, annotations)).map(([key, value]) => [key, read.scalar(value, [])])
 const classIn = (values: JsonObject): string => read.text(values, [...spec, 'loadBalancerClass'])
 
 /** Each cloud reads only its own annotations. */
@@ -50,13 +50,8 @@ const privateBlocks = [
   'fc00::/7',
 ]
 
-function isPrivateAddress(text: string): boolean {
-  const address = parseRange(`${text}/${text.includes(':') ? 128 : 32}`)
-  return privateBlocks.some((block) => {
-    const range = parseRange(block)
-    return address !== null && range !== null && isInside(address, range)
-  })
-}
+const isPrivateAddress = (text: string): boolean =>
+  !text.includes('/') && privateBlocks.some((block) => rangeContains(block, text))
 
 /** The addresses that the Service asks for. MetalLB, kube-vip, Cilium and the clouds each have an annotation for them. */
 const addressesIn = (values: JsonObject): readonly string[] =>
@@ -130,11 +125,9 @@ function allocateFix(context: RuleContext): Fix {
 }
 
 const balanced = (platform: Platform | null, more: JsonObject = {}, notes?: JsonObject): Example => ({
-  overrides: {
-    controlPlane: {
-      service: { spec: { type: 'LoadBalancer', ...more }, ...(notes && { annotations: notes }) },
-    },
-  },
+  ...exampleWith.controlPlane({
+    service: { spec: { type: 'LoadBalancer', ...more }, ...(notes && { annotations: notes }) },
+  }),
   cluster: { platform },
 })
 const noPorts = { allocateLoadBalancerNodePorts: false }

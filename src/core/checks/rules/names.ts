@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { releaseNameLimit } from '../../cluster/topology/topology.ts'
 import { nameLimits } from '../../chart/facts/name-limits.ts'
 import { minorOf } from '../../text/formats/minor.ts'
+import { exampleWith } from './example.ts'
 import type { Fix, Rule, RuleContext, Problem } from './rule.ts'
 import { slug } from './fixes.ts'
 
@@ -28,7 +29,7 @@ const longRelease = {
 }
 const withNamespaceOf = (length: number) => ({
   release: { name: 'payments1', namespace: 'n'.repeat(length) },
-  overrides: { sync: { fromHost: { nodes: { enabled: true } } } },
+  ...exampleWith.fromHost({ nodes: { enabled: true } }),
 })
 
 export const clusterRoleName: Rule = {
@@ -51,7 +52,7 @@ export const clusterRoleName: Rule = {
       withNamespaceOf(50),
     ],
     good: [
-      { overrides: { sync: { fromHost: { nodes: { enabled: true } } } } },
+      exampleWith.fromHost({ nodes: { enabled: true } }),
       { release: longRelease, overrides: { rbac: { clusterRole: { enabled: false } } } },
       withNamespaceOf(48),
     ],
@@ -157,18 +158,11 @@ export const namespace: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/templates/service.yaml@v0.36.1'],
     check: ({ release }) =>
       release.name === 'kubernetes' && release.namespace === 'default'
-        ? [
-            {
-              paths: [],
-              field: 'release.name',
-              message: t`The namespace "default" already has a Service called "kubernetes".`,
-              fix: {
-                kind: 'safe',
-                title: t`Use the name "vc-kubernetes"`,
-                patch: { release: { name: 'vc-kubernetes' } },
-              },
-            },
-          ]
+        ? releaseNameProblem(t`The namespace "default" already has a Service called "kubernetes".`, {
+            kind: 'safe',
+            title: t`Use the name "vc-kubernetes"`,
+            patch: { release: { name: 'vc-kubernetes' } },
+          })
         : [],
     examples: {
       bad: [{ release: { name: 'kubernetes', namespace: 'default' } }],
@@ -214,10 +208,7 @@ export const releaseName: readonly Rule[] = [
     examples: {
       bad: [
         { release: { name: 'a'.repeat(53) } },
-        {
-          release: { name: 'b'.repeat(48) },
-          overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } },
-        },
+        { release: { name: 'b'.repeat(48) }, ...exampleWith.store({ etcd: { deploy: { enabled: true } } }) },
       ],
       good: [{ release: { name: 'a'.repeat(52) } }],
     },

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Platform } from '../../chart/facts/platform.ts'
 import { enforcementCheckId } from '../../cluster/needs/enforcement.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 
 const enabled = pathOf('policies.networkPolicy.enabled')
@@ -21,7 +22,7 @@ const ignoring: Readonly<Partial<Record<Platform, () => string>>> = {
 }
 
 const on = (platform: Platform | null): Example => ({
-  overrides: { policies: { networkPolicy: { enabled: true } } },
+  ...exampleWith.networkPolicy({}),
   cluster: { platform },
 })
 

@@ -6,6 +6,7 @@ import { formatPath, pathOf, read } from '../../text/values/tree.ts'
 import { destinationsOf } from '../../cluster/topology/destinations.ts'
 import { rangeContains } from '../../text/formats/ip.ts'
 import { egressRulesPath, isOnlyChartPolicy, publicEgressOf, publicEgressReaches } from './egress.ts'
+import { exampleWith } from './example.ts'
 import { replicationsOf } from './replicated-services.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
@@ -72,7 +73,7 @@ function routesIn(values: JsonObject): readonly Path[] {
 
 const isolated = (rest: JsonObject, networkPolicy: JsonObject = {}, chart?: string): Example => ({
   ...(chart !== undefined && { chart }),
-  overrides: { policies: { networkPolicy: { enabled: true, ...networkPolicy } }, ...rest },
+  ...exampleWith.networkPolicy(networkPolicy, rest),
 })
 const onEks = (example: Example): Example => ({ ...example, cluster: { platform: 'eks' } })
 const withIngresses = { sync: { toHost: { ingresses: { enabled: true } } } }

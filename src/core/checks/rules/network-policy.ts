@@ -3,6 +3,7 @@ import { dnsEgress } from '../../chart/facts/cloud-networks.ts'
 import { defects, hasDefect } from '../../chart/facts/defects.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { admitsPort, egressRulesPath, isOnlyDns, publicEgressOf } from './egress.ts'
 import { editList, fix } from './fixes.ts'
@@ -80,13 +81,7 @@ export const networkPolicyRules: readonly Rule[] = [
       good: [
         { ...plain, chart: '0.33' },
         {},
-        {
-          overrides: {
-            policies: {
-              networkPolicy: { enabled: true, controlPlane: { ingress: [{ ports: [{ port: 8443 }] }] } },
-            },
-          },
-        },
+        exampleWith.networkPolicy({ controlPlane: { ingress: [{ ports: [{ port: 8443 }] }] } }),
       ],
     },
   },
@@ -121,15 +116,10 @@ export const networkPolicyRules: readonly Rule[] = [
         {
           chart: '0.36',
           cluster: { platform: 'openshift' },
-          overrides: {
-            policies: {
-              networkPolicy: {
-                enabled: true,
-                controlPlane: { egress: [openshiftDns] },
-                workload: { egress: [openshiftDns] },
-              },
-            },
-          },
+          ...exampleWith.networkPolicy({
+            controlPlane: { egress: [openshiftDns] },
+            workload: { egress: [openshiftDns] },
+          }),
         },
       ],
     },
@@ -154,41 +144,17 @@ export const networkPolicyRules: readonly Rule[] = [
         plain,
         {
           chart: '0.36',
-          overrides: {
-            policies: {
-              networkPolicy: {
-                enabled: true,
-                workload: { egress: [{ ports: [{ port: 53 }, { port: 5353 }] }] },
-              },
-            },
-          },
+          ...exampleWith.networkPolicy({ workload: { egress: [{ ports: [{ port: 53 }, { port: 5353 }] }] } }),
         },
       ],
       good: [
         {},
-        {
-          chart: '0.36',
-          overrides: {
-            policies: { networkPolicy: { enabled: true, workload: { publicEgress: { enabled: false } } } },
-          },
-        },
+        { chart: '0.36', ...exampleWith.networkPolicy({ workload: { publicEgress: { enabled: false } } }) },
         {
           chart: '0.28',
-          overrides: {
-            policies: {
-              networkPolicy: {
-                enabled: true,
-                outgoingConnections: { ipBlock: { except: ['169.254.0.0/16'] } },
-              },
-            },
-          },
+          ...exampleWith.networkPolicy({ outgoingConnections: { ipBlock: { except: ['169.254.0.0/16'] } } }),
         },
-        {
-          chart: '0.31',
-          overrides: {
-            policies: { networkPolicy: { enabled: true, workload: { publicEgress: { enabled: false } } } },
-          },
-        },
+        { chart: '0.31', ...exampleWith.networkPolicy({ workload: { publicEgress: { enabled: false } } }) },
       ],
     },
   },
@@ -210,9 +176,7 @@ export const networkPolicyRules: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [
-        { overrides: { policies: { networkPolicy: { enabled: true } }, privateNodes: { enabled: true } } },
-      ],
+      bad: [exampleWith.networkPolicy({}, { privateNodes: { enabled: true } })],
       good: [plain],
     },
   },

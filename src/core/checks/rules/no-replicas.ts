@@ -5,6 +5,7 @@ import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { withCoredns } from './coredns.ts'
+import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import { scaleUpEdits } from './keep-apart.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
@@ -105,11 +106,7 @@ export const noReplicas: readonly Rule[] = [
         fix: restore(context, workload, wantsReplicas(context) ? 3 : 1),
       })),
     examples: {
-      bad: [
-        { overrides: { controlPlane: { statefulSet: count(0) } } },
-        onEtcd(0, 3),
-        { ...onEtcd(0, 3, 2), cluster: { nodes: 2 } },
-      ],
+      bad: [exampleWith.statefulSet(count(0)), onEtcd(0, 3), { ...onEtcd(0, 3, 2), cluster: { nodes: 2 } }],
       good: [{}],
     },
   },

@@ -6,6 +6,7 @@ import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 
 const controlPlane = [...paths.controlPlane, 'scheduling']
@@ -27,14 +28,12 @@ function restriction(values: JsonObject, path: Path, matches: (need: LabelNeed) 
 
 const placed = (scheduling: JsonObject, ofEtcd?: JsonObject): Example => ({
   cluster: { intent: 'production' },
-  overrides: {
-    controlPlane: {
-      statefulSet: { scheduling },
-      ...(ofEtcd && {
-        backingStore: { etcd: { deploy: { enabled: true, statefulSet: { scheduling: ofEtcd } } } },
-      }),
-    },
-  },
+  ...exampleWith.controlPlane({
+    statefulSet: { scheduling },
+    ...(ofEtcd && {
+      backingStore: { etcd: { deploy: { enabled: true, statefulSet: { scheduling: ofEtcd } } } },
+    }),
+  }),
 })
 const onPool = { nodeSelector: { pool: 'system' } }
 const onSpot = { nodeSelector: { 'cloud.google.com/gke-spot': 'true' } }

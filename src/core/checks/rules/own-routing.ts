@@ -3,6 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { workloadsOf } from '../../cluster/topology/scheduling.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -53,10 +54,10 @@ function leadsToApi(context: RuleContext, backend: Json): boolean {
   return isOwn && hasPort(context, target['port'])
 }
 
-const controlPlane = (settings: JsonObject): Example => ({ overrides: { controlPlane: settings } })
-const withSelector = (selector: JsonObject): Example => controlPlane({ service: { spec: { selector } } })
+const withSelector = (selector: JsonObject): Example =>
+  exampleWith.controlPlane({ service: { spec: { selector } } })
 const withRules = (...list: readonly JsonObject[]): Example =>
-  controlPlane({ ingress: { enabled: true, host: 'team-a.example.com', spec: { rules: list } } })
+  exampleWith.controlPlane({ ingress: { enabled: true, host: 'team-a.example.com', spec: { rules: list } } })
 const toService = (name: string, port: JsonObject): JsonObject => ({
   host: 'team-a.example.com',
   http: { paths: [{ path: '/', pathType: 'Prefix', backend: { service: { name, port } } }] },
@@ -87,13 +88,13 @@ export const ownRouting: readonly Rule[] = [
       bad: [
         withSelector({ app: 'gateway' }),
         withSelector({ app: 'vcluster', tier: 'api' }),
-        controlPlane({ coredns: { service: { spec: { selector: { app: 'dns' } } } } }),
+        exampleWith.controlPlane({ coredns: { service: { spec: { selector: { app: 'dns' } } } } }),
       ],
       good: [
         {},
         withSelector({ app: 'vcluster' }),
         withSelector({ app: 'vcluster', release: 'team-a' }),
-        controlPlane({
+        exampleWith.controlPlane({
           service: { spec: { selector: { tier: 'api' } } },
           statefulSet: { pods: { labels: { tier: 'api' } } },
         }),
@@ -120,10 +121,12 @@ export const ownRouting: readonly Rule[] = [
           ]
     },
     examples: {
-      bad: [controlPlane({ service: { spec: { ports: [{ name: 'https', port: 443 }] } } })],
+      bad: [exampleWith.controlPlane({ service: { spec: { ports: [{ name: 'https', port: 443 }] } } })],
       good: [
         {},
-        controlPlane({ service: { spec: { ports: [{ name: 'https', port: 443, targetPort: 8443 }] } } }),
+        exampleWith.controlPlane({
+          service: { spec: { ports: [{ name: 'https', port: 443, targetPort: 8443 }] } },
+        }),
       ],
     },
   },

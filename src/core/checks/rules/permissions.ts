@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { type JsonObject, type Path, isObject } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { formatPath, get, pathOf, read, unset } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { addHostManifest, editFix, fix } from './fixes.ts'
 
@@ -25,10 +26,7 @@ const grantsWith = ({ objectsWith }: RuleContext, overrides: JsonObject): readon
     const kind = read.text(object, ['kind'])
     if (kind !== 'Role' && kind !== 'ClusterRole') return []
     const namespace = kind === 'Role' ? read.text(object, ['metadata', 'namespace']) : null
-    return read
-      .list(object, ['rules'])
-      .filter(isObject)
-      .map((rule) => ({ rule, namespace }))
+    return read.maps(object, ['rules']).map((rule) => ({ rule, namespace }))
   })
 
 const strings = (rule: JsonObject, key: string): readonly string[] =>
@@ -195,18 +193,18 @@ export const permissions: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { exportKubeConfig: { secret: { name: 'team-a', namespace: 'argocd' } } } },
+        exampleWith.kubeConfig({ secret: { name: 'team-a', namespace: 'argocd' } }),
         {
           chart: '0.36',
-          overrides: { exportKubeConfig: { additionalSecrets: [{ name: 'team-a', namespace: 'argocd' }] } },
+          ...exampleWith.kubeConfig({ additionalSecrets: [{ name: 'team-a', namespace: 'argocd' }] }),
         },
       ],
       good: [
         {},
-        { overrides: { exportKubeConfig: { secret: { name: 'team-a' } } } },
+        exampleWith.kubeConfig({ secret: { name: 'team-a' } }),
         {
           release: { namespace: 'argocd' },
-          overrides: { exportKubeConfig: { secret: { name: 'team-a', namespace: 'argocd' } } },
+          ...exampleWith.kubeConfig({ secret: { name: 'team-a', namespace: 'argocd' } }),
         },
         {
           overrides: {

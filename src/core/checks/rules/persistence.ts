@@ -5,6 +5,7 @@ import { claimsOf } from '../../cluster/topology/volumes.ts'
 import type { JsonArray, JsonObject, Json } from '../../text/json.ts'
 import { read, pathOf, get } from '../../text/values/tree.ts'
 import { controlPlaneData } from './data-volume.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -18,9 +19,8 @@ const template = (name: string): JsonObject => ({
   metadata: { name },
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '5Gi' } } },
 })
-const templated = (volumeClaimTemplates: JsonArray, volumeClaim: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { statefulSet: { persistence: { volumeClaimTemplates, volumeClaim } } } },
-})
+const templated = (volumeClaimTemplates: JsonArray, volumeClaim: JsonObject = {}): Example =>
+  exampleWith.statefulSet({ persistence: { volumeClaimTemplates, volumeClaim } })
 
 /** Custom volume claim templates. */
 export const claimTemplates: readonly Rule[] = [
@@ -69,10 +69,7 @@ export const claimTemplates: readonly Rule[] = [
         }),
     examples: {
       bad: [templated([template('data')], { size: '10Gi' })],
-      good: [
-        templated([template('data')]),
-        { overrides: { controlPlane: { statefulSet: { persistence: { volumeClaim: { size: '10Gi' } } } } } },
-      ],
+      good: [templated([template('data')]), exampleWith.claim({ size: '10Gi' })],
     },
   },
 ]
@@ -85,14 +82,10 @@ const toClaim = ({ topology }: RuleContext) =>
 const isInPod = (context: RuleContext): boolean => controlPlaneData(context)?.kind === 'emptyDir'
 
 function claimed(value: Json, etcd: 'deploy' | 'embedded' | null = null): Example {
-  return {
-    overrides: {
-      controlPlane: {
-        ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
-        statefulSet: { persistence: { volumeClaim: { enabled: value } } },
-      },
-    },
-  }
+  return exampleWith.controlPlane({
+    ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
+    statefulSet: { persistence: { volumeClaim: { enabled: value } } },
+  })
 }
 
 /** Persistent storage of the control plane. */
@@ -142,19 +135,10 @@ export const persistenceRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } } },
-        { overrides: { controlPlane: { statefulSet: { labels: { team: 'a' } } } } },
+        exampleWith.store({ etcd: { deploy: { enabled: true } } }),
+        exampleWith.statefulSet({ labels: { team: 'a' } }),
       ],
-      good: [
-        {},
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: { etcd: { deploy: { enabled: true }, embedded: { enabled: true } } },
-            },
-          },
-        },
-      ],
+      good: [{}, exampleWith.store({ etcd: { deploy: { enabled: true }, embedded: { enabled: true } } })],
     },
   },
   {
@@ -290,17 +274,11 @@ export const volumeSnapshotRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { sync: { toHost: { volumeSnapshots: { enabled: true } } } } },
-        { overrides: { sync: { toHost: { volumeSnapshotContents: { enabled: true } } } } },
+        exampleWith.toHost({ volumeSnapshots: { enabled: true } }),
+        exampleWith.toHost({ volumeSnapshotContents: { enabled: true } }),
       ],
       good: [
-        {
-          overrides: {
-            sync: {
-              toHost: { volumeSnapshots: { enabled: true }, volumeSnapshotContents: { enabled: true } },
-            },
-          },
-        },
+        exampleWith.toHost({ volumeSnapshots: { enabled: true }, volumeSnapshotContents: { enabled: true } }),
       ],
     },
   },

@@ -3,6 +3,7 @@ import type { Cluster } from '../../config.ts'
 import { firstVersions, isOlder, platformFacts } from '../../chart/facts/platform.ts'
 import { testedKubernetes } from '../../chart/facts/support.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 
 const serviceType = pathOf('controlPlane.service.spec.type')
@@ -23,19 +24,17 @@ function withoutNginx({ platform, kubeVersion }: Cluster): string | null {
 }
 
 const balanced = (cluster: Partial<Cluster>): Example => ({
-  overrides: { controlPlane: { service: { spec: { type: 'LoadBalancer' } } } },
+  ...exampleWith.controlPlane({ service: { spec: { type: 'LoadBalancer' } } }),
   cluster,
 })
 const routed = (cluster: Partial<Cluster>): Example => ({
-  overrides: { controlPlane: { ingress: { enabled: true, host: 'a.example.com' } } },
+  ...exampleWith.controlPlane({ ingress: { enabled: true, host: 'a.example.com' } }),
   cluster,
 })
 const onK3sPort = (port: number): Example => ({
-  overrides: {
-    controlPlane: {
-      service: { spec: { type: 'LoadBalancer', ports: [{ name: 'https', port, targetPort: 8443 }] } },
-    },
-  },
+  ...exampleWith.controlPlane({
+    service: { spec: { type: 'LoadBalancer', ports: [{ name: 'https', port, targetPort: 8443 }] } },
+  }),
   cluster: { platform: 'k3s' },
 })
 

@@ -1,9 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { enabledDistros } from '../../cluster/topology/distro.ts'
 import { type JsonObject, type Path, isObject, type Json } from '../../text/json.ts'
-import { isHostPort } from '../startup-validation/index.ts'
+import { isHostPort, kubeOvnNeeds, sharedNodeFeatures } from '../startup-validation/index.ts'
 import { repeatedIn } from '../../text/values/group-by.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { rangeContains } from '../../text/formats/ip.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext, Problem } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -11,17 +12,7 @@ const podCidr = pathOf('networking.podCIDR')
 const serviceCidr = pathOf('networking.serviceCIDR')
 const enabled = pathOf('privateNodes.enabled')
 
-function rangeOf(cidr: string): readonly [first: number, last: number] | null {
-  const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})\/(\d{1,2})$/.exec(cidr)
-  if (!match) return null
-  const numbers = match.slice(1).map(Number)
-  const [bits = 0, ...octets] = [numbers[4], ...numbers.slice(0, 4)]
-  if (bits > 32 || octets.some((octet) => (octet ?? 0) > 255)) return null
-  const size = 2 ** (32 - bits)
-  const address = octets.reduce<number>((sum, octet) => sum * 256 + (octet ?? 0), 0)
-  const first = Math.floor(address / size) * size
-  return [first, first + size - 1]
-}
+const isIpv4Range = (cidr: string): boolean => /^\d{1,3}(?:\.\d{1,3}){3}\/\d{1,2}$/.test(cidr)
 
 const networks = (networking: JsonObject): Example => ({
   overrides: { privateNodes: { enabled: true }, networking },
@@ -37,9 +28,8 @@ export const privateNetworks: Rule = {
   docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
   check({ values }) {
     const [pods, services] = [read.text(values, podCidr), read.text(values, serviceCidr)]
-    const [first, second] = [rangeOf(pods), rangeOf(services)]
-    if (!read.flag(values, enabled) || !first || !second) return []
-    if (first[1] < second[0] || second[1] < first[0]) return []
+    if (!read.flag(values, enabled) || !isIpv4Range(pods) || !isIpv4Range(services)) return []
+    if (!rangeContains(pods, services) && !rangeContains(services, pods)) return []
     return [
       {
         paths: [podCidr, serviceCidr],
@@ -106,20 +96,8 @@ const isOn = ({ values }: Pick<RuleContext, 'values'>): boolean => read.flag(val
 
 /** Features that private nodes do not support. */
 function conflictsOf({ values, minor }: RuleContext): readonly Path[] {
-  const switches = [
-    'integrations.metricsServer.enabled',
-    'integrations.certManager.enabled',
-    'integrations.externalSecrets.enabled',
-    'integrations.istio.enabled',
-    'integrations.kubeVirt.enabled',
-    'controlPlane.coredns.embedded',
-    'controlPlane.hostPathMapper.enabled',
-    'sync.toHost.namespaces.enabled',
-    ...(minor <= 27 ? ['experimental.isolatedControlPlane.enabled'] : []),
-  ].map(pathOf)
-  const distros = enabledDistros(values).filter((distro) => distro !== 'k8s' && minor <= 32)
-  const others = distros.map((distro) => pathOf(`controlPlane.distro.${distro}.enabled`))
-  return [...switches, ...others].filter((path) => read.flag(values, path))
+  const switches = [...sharedNodeFeatures(minor), ...(minor <= 32 ? ['controlPlane.distro.k0s.enabled'] : [])]
+  return switches.map(pathOf).filter((path) => read.flag(values, path))
 }
 
 const balanced = { controlPlane: { service: { spec: { type: 'LoadBalancer' } } } }
@@ -148,7 +126,7 @@ export const privateNodeRules: readonly Rule[] = [
         { ...withNodes({ experimental: { isolatedControlPlane: { enabled: true } } }), chart: '0.27' },
         { ...withNodes({ controlPlane: { distro: { k3s: { enabled: true } } } }), chart: '0.32' },
       ],
-      good: [withNodes(), { overrides: { controlPlane: { coredns: { embedded: true } } } }],
+      good: [withNodes(), exampleWith.controlPlane({ coredns: { embedded: true } })],
     },
   },
   {
@@ -178,7 +156,7 @@ export const privateNodeRules: readonly Rule[] = [
     examples: {
       bad: [
         withNodes({ controlPlane: { endpoint: 'https://a.example.com' } }),
-        { overrides: { controlPlane: { endpoint: 'a.example.com:443' } } },
+        exampleWith.controlPlane({ endpoint: 'a.example.com:443' }),
       ],
       good: [withNodes({ controlPlane: { endpoint: 'a.example.com:443' } }), {}],
     },
@@ -321,24 +299,12 @@ export const autoNodesRule: Rule = {
 
 const kubeOvn = pathOf('controlPlane.advanced.cloudControllerManager.kubeOvn')
 
-/** Required settings of Kube-OVN. Its routes to pods need more, which is not checked here. */
-function missingForKubeOvn({ values }: RuleContext): readonly Path[] {
-  const own = [...kubeOvn, 'loadBalancers']
-  const routes = read.flag(values, [...kubeOvn, 'podRoutes', 'enabled'])
-  const needed = [
-    [...kubeOvn, 'vpc'],
-    [...own, 'externalSubnet'],
-    ...(routes ? [podCidr, [...own, 'backendSubnet']] : []),
-  ]
-  return needed.filter((path) => read.text(values, path) === '')
-}
-
 const ovn = (settings: JsonObject, rest: JsonObject = { privateNodes: { enabled: true } }): Example => ({
   chart: '0.37',
-  overrides: {
-    controlPlane: { advanced: { cloudControllerManager: { kubeOvn: { enabled: true, ...settings } } } },
-    ...rest,
-  },
+  ...exampleWith.controlPlane(
+    { advanced: { cloudControllerManager: { kubeOvn: { enabled: true, ...settings } } } },
+    rest,
+  ),
 })
 const subnets = { vpc: 'team', loadBalancers: { externalSubnet: 'out' } }
 
@@ -350,17 +316,15 @@ export const kubeOvnSetup: Rule = {
   title: 'Incomplete Kube-OVN settings',
   why: 'Kube-OVN needs private nodes, a VPC and subnets. Otherwise the control plane exits at startup.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.37.0-rc.1'],
-  check(context) {
-    const { values } = context
+  check({ values }) {
     if (!read.flag(values, [...kubeOvn, 'enabled'])) return []
     if (!read.flag(values, enabled))
       return [
         { paths: [[...kubeOvn, 'enabled'], enabled], message: t`Kube-OVN works with private nodes only.` },
       ]
-    return missingForKubeOvn(context).map((path) => ({
-      paths: [path],
-      message: t`Kube-OVN needs ${path.join('.')}.`,
-    }))
+    return kubeOvnNeeds(values)
+      .filter((path) => read.text(values, pathOf(path)) === '')
+      .map((path) => ({ paths: [pathOf(path)], message: t`Kube-OVN needs ${path}.` }))
   },
   examples: {
     bad: [ovn({}), ovn(subnets, {}), ovn({ ...subnets, podRoutes: { enabled: true } })],

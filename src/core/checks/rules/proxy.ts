@@ -9,6 +9,7 @@ import {
 } from '../../cluster/topology/proxy.ts'
 import { hostIn } from '../../text/formats/host-name.ts'
 import type { JsonArray, JsonObject } from '../../text/json.ts'
+import { exampleWith } from './example.ts'
 import { expansionPieces } from './expansion.ts'
 import { editFix, editList, fix, isNameUnknown } from './fixes.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
@@ -108,16 +109,14 @@ const exempt = (value: string): JsonObject => ({ name: 'NO_PROXY', value })
 const deployed = { etcd: { deploy: { enabled: true } } }
 const withEnv = (env: JsonArray, backingStore?: JsonObject): Example => ({
   release: { name: 'shop' },
-  overrides: { controlPlane: { ...(backingStore && { backingStore }), statefulSet: { env } } },
+  ...exampleWith.controlPlane({ ...(backingStore && { backingStore }), statefulSet: { env } }),
 })
 const embeddedWith = (replicas: number): Example => ({
   release: { name: 'shop' },
-  overrides: {
-    controlPlane: {
-      backingStore: { etcd: { embedded: { enabled: true } } },
-      statefulSet: { env: [https, exempt('$(KUBERNETES_SERVICE_HOST)')], highAvailability: { replicas } },
-    },
-  },
+  ...exampleWith.store(
+    { etcd: { embedded: { enabled: true } } },
+    { env: [https, exempt('$(KUBERNETES_SERVICE_HOST)')], highAvailability: { replicas } },
+  ),
 })
 
 const withPodIdentity = (entries: string): Example => ({

@@ -3,6 +3,7 @@ import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resource
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { isFeatureOn, schedulesInside } from './host-sync.ts'
 import { quotaNeedOf, writtenQuota } from './quota-use.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
@@ -19,10 +20,6 @@ const amountsOf = (context: RuleContext): JsonObject =>
 
 const moveTo = (key: string, from: string, amount: Json) =>
   fix.confirm(t`Use ${key}`, editFix.unset([...quota, from]), editFix.set([...quota, key], amount))
-
-const limited = (amounts: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { policies: { resourceQuota: { enabled: true, quota: amounts } }, ...rest },
-})
 
 /** Built-in kinds that stay in the virtual cluster, with or without their API group. */
 const neverSynced =
@@ -62,14 +59,17 @@ const quotaNeverCounts: Rule = {
   },
   examples: {
     bad: [
-      limited({ 'count/deployments.apps': 10 }),
-      limited({ 'count/jobs.batch': 10 }),
-      limited({ 'limits.nvidia.com/gpu': 2 }),
-      limited({ 'nvidia.com/gpu': 2, 'requests.nvidia.com/gpu': 2 }),
+      exampleWith.quota({ 'count/deployments.apps': 10 }),
+      exampleWith.quota({ 'count/jobs.batch': 10 }),
+      exampleWith.quota({ 'limits.nvidia.com/gpu': 2 }),
+      exampleWith.quota({ 'nvidia.com/gpu': 2, 'requests.nvidia.com/gpu': 2 }),
     ],
     good: [
-      limited({ 'requests.nvidia.com/gpu': 2, 'gp3.storageclass.storage.k8s.io/requests.storage': '50Gi' }),
-      limited({ 'count/ingresses.networking.k8s.io': 5 }),
+      exampleWith.quota({
+        'requests.nvidia.com/gpu': 2,
+        'gp3.storageclass.storage.k8s.io/requests.storage': '50Gi',
+      }),
+      exampleWith.quota({ 'count/ingresses.networking.k8s.io': 5 }),
     ],
   },
 }
@@ -105,12 +105,16 @@ const quotaDefaultTwinWins: Rule = {
     })
   },
   examples: {
-    bad: [limited({ pods: 200 }), limited({ memory: '64Gi' }), limited({ pods: 21 })],
+    bad: [
+      exampleWith.quota({ pods: 200 }),
+      exampleWith.quota({ memory: '64Gi' }),
+      exampleWith.quota({ pods: 21 }),
+    ],
     good: [
-      limited({ 'count/pods': 200 }),
-      limited({ pods: 10 }),
-      limited({ pods: 200, 'count/pods': 300 }),
-      limited({ pods: 20 }),
+      exampleWith.quota({ 'count/pods': 200 }),
+      exampleWith.quota({ pods: 10 }),
+      exampleWith.quota({ pods: 200, 'count/pods': 300 }),
+      exampleWith.quota({ pods: 20 }),
     ],
   },
 }
@@ -125,7 +129,9 @@ const seesAllNodes = (values: JsonObject): boolean =>
     (schedulesInside(values) && Object.keys(read.map(values, [...selector, 'labels'])).length === 0))
 
 const withNodes = (nodes: number, amounts: JsonObject = {}): Example => ({
-  ...limited(amounts, { sync: { fromHost: { nodes: { enabled: true, selector: { all: true } } } } }),
+  ...exampleWith.quota(amounts, {
+    sync: { fromHost: { nodes: { enabled: true, selector: { all: true } } } },
+  }),
   cluster: { nodes },
 })
 

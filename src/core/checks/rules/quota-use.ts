@@ -5,9 +5,10 @@ import { dnsIn } from '../../cluster/topology/workloads.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import { renderedObjects } from './rendered-objects.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
+import type { Rule, RuleContext } from './rule.ts'
 import { shown } from './wording.ts'
 
 const quota = pathOf('policies.resourceQuota.quota')
@@ -118,9 +119,6 @@ export function quotaAmountText(key: string, amount: number): string {
   return mebibytes >= 1024 ? `${Math.ceil((mebibytes / 1024) * 100) / 100}Gi` : `${Math.ceil(mebibytes)}Mi`
 }
 
-const limited = (map: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { policies: { resourceQuota: { enabled: true, quota: map } }, ...rest },
-})
 const size = { cpu: '4', memory: '8Gi' }
 const twoReplicas = {
   controlPlane: {
@@ -148,15 +146,15 @@ export const quotaTooSmall: Rule = {
   },
   examples: {
     bad: [
-      limited({ 'count/pods': 1 }),
-      limited({ 'requests.storage': '1Gi' }),
-      limited({ 'count/secrets': 3 }),
-      limited({ secrets: 2 }),
-      limited({ 'count/statefulsets.apps': 0 }),
-      limited({ 'count/services': 2 }),
-      limited({ 'count/configmaps': 0 }),
-      limited({ persistentvolumeclaims: 0 }),
-      limited(
+      exampleWith.quota({ 'count/pods': 1 }),
+      exampleWith.quota({ 'requests.storage': '1Gi' }),
+      exampleWith.quota({ 'count/secrets': 3 }),
+      exampleWith.quota({ secrets: 2 }),
+      exampleWith.quota({ 'count/statefulsets.apps': 0 }),
+      exampleWith.quota({ 'count/services': 2 }),
+      exampleWith.quota({ 'count/configmaps': 0 }),
+      exampleWith.quota({ persistentvolumeclaims: 0 }),
+      exampleWith.quota(
         {},
         {
           controlPlane: {
@@ -165,24 +163,29 @@ export const quotaTooSmall: Rule = {
           },
         },
       ),
-      limited({ 'count/serviceaccounts': 2 }),
-      limited({ 'count/controllerrevisions.apps': 0 }),
-      limited({ 'count/replicasets.apps': 0 }, twoReplicas),
-      limited({ 'count/leases.coordination.k8s.io': 0 }, twoReplicas),
+      exampleWith.quota({ 'count/serviceaccounts': 2 }),
+      exampleWith.quota({ 'count/controllerrevisions.apps': 0 }),
+      exampleWith.quota({ 'count/replicasets.apps': 0 }, twoReplicas),
+      exampleWith.quota({ 'count/leases.coordination.k8s.io': 0 }, twoReplicas),
     ],
     good: [
-      limited({}),
-      limited({ 'count/pods': 2, 'count/secrets': 4, 'count/services': 3, 'count/statefulsets.apps': 1 }),
-      limited({ 'count/deployments.apps': 0, 'count/widgets.example.com': 0 }),
+      exampleWith.quota({}),
+      exampleWith.quota({
+        'count/pods': 2,
+        'count/secrets': 4,
+        'count/services': 3,
+        'count/statefulsets.apps': 1,
+      }),
+      exampleWith.quota({ 'count/deployments.apps': 0, 'count/widgets.example.com': 0 }),
       {},
-      limited({
+      exampleWith.quota({
         'count/leases.coordination.k8s.io': 0,
         'count/serviceaccounts': 3,
         'count/controllerrevisions.apps': 1,
       }),
-      { ...limited({ 'count/configmaps': 3 }), chart: '0.36' },
-      limited({ 'count/leases.coordination.k8s.io': 1, 'count/replicasets.apps': 1 }, twoReplicas),
-      { ...limited({ 'count/secrets': 3 }), cluster: { tool: 'argo-cd' } },
+      { ...exampleWith.quota({ 'count/configmaps': 3 }), chart: '0.36' },
+      exampleWith.quota({ 'count/leases.coordination.k8s.io': 1, 'count/replicasets.apps': 1 }, twoReplicas),
+      { ...exampleWith.quota({ 'count/secrets': 3 }), cluster: { tool: 'argo-cd' } },
     ],
   },
 }
@@ -220,10 +223,14 @@ export const quotaWithoutRoom: Rule = {
   },
   examples: {
     bad: [
-      limited({ 'limits.cpu': 2 }, withCpuLimit('1')),
-      limited({ 'count/pods': 2 }),
-      limited({ pods: 2 }),
+      exampleWith.quota({ 'limits.cpu': 2 }, withCpuLimit('1')),
+      exampleWith.quota({ 'count/pods': 2 }),
+      exampleWith.quota({ pods: 2 }),
     ],
-    good: [limited({ 'limits.cpu': 3 }, withCpuLimit('1')), limited({ 'count/pods': 3 }), limited({})],
+    good: [
+      exampleWith.quota({ 'limits.cpu': 3 }, withCpuLimit('1')),
+      exampleWith.quota({ 'count/pods': 3 }),
+      exampleWith.quota({}),
+    ],
   },
 }

@@ -9,7 +9,8 @@ import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resource
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
-import type { Example, Rule, RuleContext } from './rule.ts'
+import { exampleWith } from './example.ts'
+import type { Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { balancerPlatform } from './load-balancer.ts'
 import { tenantPods, writtenQuota } from './quota-use.ts'
@@ -36,13 +37,8 @@ function podsByDefault(context: RuleContext): readonly { readonly key: string; r
   })
 }
 
-const policies = (settings: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { policies: settings, ...rest },
-})
 const service = (spec: JsonObject): JsonObject => ({ controlPlane: { service: { spec } } })
 
-const withQuota = (amounts: JsonObject, rest: JsonObject = {}): Example =>
-  policies({ resourceQuota: { enabled: true, quota: amounts } }, rest)
 const raised = {
   'count/pods': 100,
   'requests.ephemeral-storage': '400Gi',
@@ -76,8 +72,11 @@ export const tenantQuota: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [policies({ resourceQuota: { enabled: true } }), policies({ limitRange: { enabled: true } })],
-      good: [{}, policies({ resourceQuota: { enabled: true }, limitRange: { enabled: true } })],
+      bad: [
+        exampleWith.policies({ resourceQuota: { enabled: true } }),
+        exampleWith.policies({ limitRange: { enabled: true } }),
+      ],
+      good: [{}, exampleWith.policies({ resourceQuota: { enabled: true }, limitRange: { enabled: true } })],
     },
   },
   {
@@ -105,13 +104,13 @@ export const tenantQuota: readonly Rule[] = [
     },
     examples: {
       bad: [
-        policies({ resourceQuota: { enabled: true } }),
-        withQuota(raised),
-        withQuota({ ...raised, 'limits.ephemeral-storage': '800Gi' }),
+        exampleWith.policies({ resourceQuota: { enabled: true } }),
+        exampleWith.quota(raised),
+        exampleWith.quota({ ...raised, 'limits.ephemeral-storage': '800Gi' }),
       ],
       good: [
         {},
-        withQuota({
+        exampleWith.quota({
           ...raised,
           'limits.cpu': 110,
           'count/services': 110,
@@ -119,9 +118,9 @@ export const tenantQuota: readonly Rule[] = [
           'limits.ephemeral-storage': '900Gi',
           'limits.memory': '60Gi',
         }),
-        withQuota({ 'count/pods': 10 }),
-        withQuota({ pods: 10 }),
-        withQuota({ 'limits.cpu': 8 }),
+        exampleWith.quota({ 'count/pods': 10 }),
+        exampleWith.quota({ pods: 10 }),
+        exampleWith.quota({ 'limits.cpu': 8 }),
       ],
     },
   },
@@ -149,13 +148,8 @@ export const tenantQuota: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [
-        policies(
-          { resourceQuota: { enabled: true, quota: { 'services.loadbalancers': 0 } } },
-          service({ type: 'LoadBalancer' }),
-        ),
-      ],
-      good: [policies({ resourceQuota: { enabled: true } }, service({ type: 'LoadBalancer' }))],
+      bad: [exampleWith.quota({ 'services.loadbalancers': 0 }, service({ type: 'LoadBalancer' }))],
+      good: [exampleWith.policies({ resourceQuota: { enabled: true } }, service({ type: 'LoadBalancer' }))],
     },
   },
   {
@@ -189,17 +183,17 @@ export const tenantQuota: readonly Rule[] = [
     },
     examples: {
       bad: [
-        withQuota({ 'services.loadbalancers': 3 }),
-        withQuota(
+        exampleWith.quota({ 'services.loadbalancers': 3 }),
+        exampleWith.quota(
           { 'services.loadbalancers': 2, 'services.nodeports': 1 },
           service({ type: 'LoadBalancer' }),
         ),
-        withQuota({ 'services.loadbalancers': 2, 'services.nodeports': 1 }),
+        exampleWith.quota({ 'services.loadbalancers': 2, 'services.nodeports': 1 }),
       ],
       good: [
-        policies({ resourceQuota: { enabled: true } }),
-        withQuota({ 'services.loadbalancers': 0 }),
-        withQuota({ 'services.loadbalancers': 3, 'services.nodeports': 3 }),
+        exampleWith.policies({ resourceQuota: { enabled: true } }),
+        exampleWith.quota({ 'services.loadbalancers': 0 }),
+        exampleWith.quota({ 'services.loadbalancers': 3, 'services.nodeports': 3 }),
       ],
     },
   },
@@ -220,8 +214,8 @@ export const tenantQuota: readonly Rule[] = [
       return [{ paths: [quota], message: t`Default limits still apply to ${shownKeys}.` }]
     },
     examples: {
-      bad: [policies({ resourceQuota: { enabled: true, quota: { 'count/pods': 100 } } })],
-      good: [policies({ resourceQuota: { enabled: true } }), {}],
+      bad: [exampleWith.quota({ 'count/pods': 100 })],
+      good: [exampleWith.policies({ resourceQuota: { enabled: true } }), {}],
     },
   },
   {
@@ -245,13 +239,13 @@ export const tenantQuota: readonly Rule[] = [
       bad: [
         {
           chart: '0.36',
-          overrides: {
-            policies: { resourceQuota: { enabled: true }, limitRange: { enabled: false } },
-            controlPlane: { statefulSet: { resources: { limits: { cpu: '2' } } } },
-          },
+          ...exampleWith.policies(
+            { resourceQuota: { enabled: true }, limitRange: { enabled: false } },
+            { controlPlane: { statefulSet: { resources: { limits: { cpu: '2' } } } } },
+          ),
         },
       ],
-      good: [policies({ resourceQuota: { enabled: true } })],
+      good: [exampleWith.policies({ resourceQuota: { enabled: true } })],
     },
   },
   {
@@ -287,12 +281,12 @@ export const tenantQuota: readonly Rule[] = [
     },
     examples: {
       bad: [
-        policies({ resourceQuota: { enabled: true } }, service({ type: 'NodePort' })),
-        policies({ resourceQuota: { enabled: true } }, service({ type: 'LoadBalancer' })),
+        exampleWith.policies({ resourceQuota: { enabled: true } }, service({ type: 'NodePort' })),
+        exampleWith.policies({ resourceQuota: { enabled: true } }, service({ type: 'LoadBalancer' })),
       ],
       good: [
-        policies({ resourceQuota: { enabled: true } }),
-        policies(
+        exampleWith.policies({ resourceQuota: { enabled: true } }),
+        exampleWith.policies(
           { resourceQuota: { enabled: true } },
           service({ type: 'LoadBalancer', allocateLoadBalancerNodePorts: false }),
         ),

@@ -6,6 +6,7 @@ import { newestKnown, type Rejection, validateObjects } from '../kubernetes/vali
 import { groupBy } from '../../text/values/group-by.ts'
 import { placeholdersIn } from '../../text/values/placeholders.ts'
 import { formatPath, get, pathOf, unset } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { renderedObjects } from './rendered-objects.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { idOf, nodesOf, type TrialOutcome, settingOf } from './setting-of.ts'
@@ -89,15 +90,9 @@ function problems(
     })
 }
 
-const labelled = (labels: JsonObject): Example => ({
-  overrides: { controlPlane: { statefulSet: { labels } } },
-})
-const withAccount = (serviceAccount: JsonObject): Example => ({
-  overrides: { controlPlane: { advanced: { serviceAccount } } },
-})
-const withEnv = (...env: readonly JsonObject[]): Example => ({
-  overrides: { controlPlane: { statefulSet: { env } } },
-})
+const labelled = (labels: JsonObject): Example => exampleWith.statefulSet({ labels })
+const withAccount = (serviceAccount: JsonObject): Example =>
+  exampleWith.controlPlane({ advanced: { serviceAccount } })
 const validation = 'kubernetes/kubernetes pkg/apis/core/validation/validation.go@v1.36.2'
 
 /** Faults that the API server finds in the rendered objects, and that no other rule explains. */
@@ -150,8 +145,8 @@ export const rejectedObjects: readonly Rule[] = [
         (field, object, reason) => t`Helm 4 cannot install ${field} of ${object}, but Helm 3 can: ${reason}.`,
       ),
     examples: {
-      bad: [withEnv({ name: 'A', value: '1' }, { name: 'A', value: '2' })],
-      good: [withEnv({ name: 'A', value: '1' }, { name: 'B', value: '2' })],
+      bad: [exampleWith.env({ name: 'A', value: '1' }, { name: 'A', value: '2' })],
+      good: [exampleWith.env({ name: 'A', value: '1' }, { name: 'B', value: '2' })],
     },
   },
 ]

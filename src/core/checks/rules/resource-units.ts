@@ -3,20 +3,15 @@ import { amountOf, containersOf } from '../../cluster/topology/resources.ts'
 import { quantityOf, mebibyte } from '../../text/formats/quantity.ts'
 import type { JsonObject, Json } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { componentText, shown } from './wording.ts'
 
 const quantities = 'https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'
 
-const withResources = (resources: JsonObject): Example => ({
-  overrides: { controlPlane: { statefulSet: { resources } } },
-})
-const onEtcd = (resources: JsonObject): Example => ({
-  overrides: {
-    controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet: { resources } } } } },
-  },
-})
+const withResources = (resources: JsonObject): Example => exampleWith.statefulSet({ resources })
+const onEtcd = (resources: JsonObject): Example => exampleWith.etcd({ resources })
 
 /** Requests and limits of every container, as written. */
 function configuredAmounts(context: RuleContext) {
@@ -34,10 +29,13 @@ function configuredAmounts(context: RuleContext) {
 
 /** The quantity that was probably meant: `512MB` and `512 mi` become 512Mi. Null if unclear. */
 function normalised(resource: string, text: string): string | null {
-  if (resource === 'cpu') {
-    const [, amount, milli] = /^\s*(\d+(?:\.\d+)?)\s*(?:(m)|cores?|cpus?)\s*$/i.exec(text) ?? []
-    return amount === undefined ? null : `${amount}${milli ? 'm' : ''}`
-  }
+  if (resource !== 'cpu') return meantBytes(text)
+  const [, amount, milli] = /^\s*(\d+(?:\.\d+)?)\s*(?:(m)|cores?|cpus?)\s*$/i.exec(text) ?? []
+  return amount === undefined ? null : `${amount}${milli ? 'm' : ''}`
+}
+
+/** Reads `10 GB`, `10gb` and `10 g` as 10Gi; null without a known unit. */
+export function meantBytes(text: string): string | null {
   const bytes = /^\s*(\d+(?:\.\d+)?)\s*([kmgt])i?b?\s*$/i.exec(text)
   return bytes ? `${bytes[1] ?? ''}${(bytes[2] ?? '').toUpperCase()}i` : null
 }

@@ -5,6 +5,7 @@ import { controlPlaneMemory } from '../../chart/facts/control-plane-memory.ts'
 import { gibibyte, mebibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { starvesControlPlane, usualLimits } from './limits.ts'
 import type { Example, Rule, Problem, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
@@ -14,9 +15,8 @@ const equal: JsonObject = {
   requests: { cpu: '2', memory: '4Gi' },
   limits: { cpu: '2', memory: '4Gi' },
 }
-const withResources = (resources: JsonObject, init: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { statefulSet: { resources }, distro: { k8s: { resources: init } } } },
-})
+const withResources = (resources: JsonObject, init: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ statefulSet: { resources }, distro: { k8s: { resources: init } } })
 
 export const qosNote: Rule = {
   id: 'resources-qos-note',
@@ -66,14 +66,9 @@ const memoryLimit = [...main, 'limits', 'memory']
 const env = [...paths.controlPlane, 'env']
 const production = { cluster: { intent: 'production' } } as const
 
-const withMainResources = (resources: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { statefulSet: { resources, ...rest } } },
-})
-const onEtcd = (resources: JsonObject): Example => ({
-  overrides: {
-    controlPlane: { backingStore: { etcd: { deploy: { enabled: true, statefulSet: { resources } } } } },
-  },
-})
+const withMainResources = (resources: JsonObject, rest: JsonObject = {}): Example =>
+  exampleWith.statefulSet({ resources, ...rest })
+const onEtcd = (resources: JsonObject): Example => exampleWith.etcd({ resources })
 
 export const resourceRules: readonly Rule[] = [
   {
@@ -188,7 +183,7 @@ export const resourceRules: readonly Rule[] = [
     examples: {
       bad: [
         production,
-        { overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } } } },
+        exampleWith.statefulSet({ highAvailability: { replicas: 3 } }),
         withMainResources({}, { highAvailability: { replicas: 2 } }),
         ...['1023Mi', '1Gi'].map((memory) => ({
           ...withMainResources({ limits: { memory } }),

@@ -4,6 +4,7 @@ import { claimsOf } from '../../cluster/topology/volumes.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import type { Json } from '../../text/json.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { shown } from './wording.ts'
@@ -14,6 +15,8 @@ const etcd = [...paths.etcdClaim, 'retentionPolicy']
 const etcdStatefulSet = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 const isUnset = (configured: Json | undefined): boolean =>
   configured === undefined || configured === null || configured === ''
+const isValid = (configured: Json | undefined): boolean =>
+  isUnset(configured) || configured === 'Retain' || configured === 'Delete'
 
 /** Retention policies of all workloads with volume claims. */
 function policiesOf(context: RuleContext) {
@@ -25,20 +28,8 @@ function policiesOf(context: RuleContext) {
     })
 }
 
-const retained = (retentionPolicy: string): Example => ({
-  overrides: { controlPlane: { statefulSet: { persistence: { volumeClaim: { retentionPolicy } } } } },
-})
-const etcdRetained = (retentionPolicy: string): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: {
-        etcd: {
-          deploy: { enabled: true, statefulSet: { persistence: { volumeClaim: { retentionPolicy } } } },
-        },
-      },
-    },
-  },
-})
+const retained = (retentionPolicy: string): Example => exampleWith.claim({ retentionPolicy })
+const etcdRetained = (retentionPolicy: string): Example => exampleWith.etcdClaim({ retentionPolicy })
 const production = { intent: 'production' } as const
 
 /** Whether volumes remain when their workload is deleted. */
@@ -86,8 +77,7 @@ export const retention: readonly Rule[] = [
     docs: [etcdStatefulSet],
     check({ topology, values }) {
       const configured = get(values, etcd)
-      if (!topology.etcd || isUnset(configured) || configured === 'Retain' || configured === 'Delete')
-        return []
+      if (!topology.etcd || isValid(configured)) return []
       const meant = shown(configured).toLowerCase() === 'delete' ? 'Delete' : 'Retain'
       const message = t`"${shown(configured)}" is treated as Retain.`
       const kind = meant === 'Delete' ? fix.confirm : fix.safe
@@ -104,13 +94,7 @@ export const retention: readonly Rule[] = [
     docs: [statefulSet],
     check({ topology, values }) {
       const configured = get(values, controlPlane)
-      if (
-        topology.kind !== 'StatefulSet' ||
-        isUnset(configured) ||
-        configured === 'Retain' ||
-        configured === 'Delete'
-      )
-        return []
+      if (topology.kind !== 'StatefulSet' || isValid(configured)) return []
       const message = t`"${shown(configured)}" is not a valid retention policy: use Retain or Delete.`
       return [
         {

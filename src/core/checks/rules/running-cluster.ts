@@ -8,6 +8,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { bySeverity, type Severity } from '../../cluster/topology/severity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isPrefix, set, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { fix, editFix } from './fixes.ts'
 
@@ -375,21 +376,7 @@ export const migrateFlagAlone: Rule = {
         ]
       : [],
   examples: {
-    bad: [
-      {
-        overrides: {
-          controlPlane: { backingStore: { etcd: { embedded: { migrateFromDeployedEtcd: true } } } },
-        },
-      },
-    ],
-    good: [
-      {
-        overrides: {
-          controlPlane: {
-            backingStore: { etcd: { embedded: { enabled: true, migrateFromDeployedEtcd: true } } },
-          },
-        },
-      },
-    ],
+    bad: [exampleWith.store({ etcd: { embedded: { migrateFromDeployedEtcd: true } } })],
+    good: [exampleWith.store({ etcd: { embedded: { enabled: true, migrateFromDeployedEtcd: true } } })],
   },
 }

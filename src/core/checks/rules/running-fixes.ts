@@ -46,14 +46,14 @@ export function fixesForRunning(all: readonly Finding[], context: RuleContext): 
   })
 }
 
-interface ClassifiedScalar {
+interface ClassifiedFix {
   readonly fix: Fix
   readonly outcome: Outcome
 }
 
 function adapted(
   finding: Finding,
-  classified: readonly ClassifiedScalar[],
+  classified: readonly ClassifiedFix[],
   { deployed, release }: RuleContext,
 ): Finding {
   // Only with the running values is a harmful fix certain to be one.

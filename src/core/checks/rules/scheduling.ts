@@ -3,6 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { workloadsOf } from '../../cluster/topology/scheduling.ts'
 import { type Path, isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
 import { shown } from './wording.ts'
@@ -11,28 +12,13 @@ const podManagementPath = [...paths.controlPlane, 'scheduling', 'podManagementPo
 const etcdPath = [...paths.etcd, 'scheduling', 'podManagementPolicy']
 const parallel = (at: Path) => fix.safe(t`Use Parallel`, editFix.set(at, 'Parallel'))
 
-const ordered = (etcd: 'embedded' | 'deploy' | null, podManagementPolicy = 'OrderedReady'): Example => ({
-  overrides: {
-    controlPlane: {
-      ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
-      statefulSet: { scheduling: { podManagementPolicy } },
-    },
-  },
-})
-const etcdOrdered = (replicas: number, podManagementPolicy = 'OrderedReady'): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: {
-        etcd: {
-          deploy: {
-            enabled: true,
-            statefulSet: { highAvailability: { replicas }, scheduling: { podManagementPolicy } },
-          },
-        },
-      },
-    },
-  },
-})
+const ordered = (etcd: 'embedded' | 'deploy' | null, podManagementPolicy = 'OrderedReady'): Example =>
+  exampleWith.controlPlane({
+    ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
+    statefulSet: { scheduling: { podManagementPolicy } },
+  })
+const etcdOrdered = (replicas: number, podManagementPolicy = 'OrderedReady'): Example =>
+  exampleWith.etcd({ highAvailability: { replicas }, scheduling: { podManagementPolicy } })
 
 const stateful = ({ topology }: RuleContext): readonly Path[] => [
   ...(topology.kind === 'StatefulSet' ? [podManagementPath] : []),
@@ -176,12 +162,10 @@ function quoted({ written }: RuleContext, path: Path, item: Json): JsonObject | 
 }
 
 const scheduled = (scheduling: JsonObject, release: Example['release'] = {}): Example => ({
-  overrides: { controlPlane: { statefulSet: { scheduling } } },
+  ...exampleWith.statefulSet({ scheduling }),
   release,
 })
-const labelled = (labels: JsonObject): Example => ({
-  overrides: { controlPlane: { statefulSet: { pods: { labels } } } },
-})
+const labelled = (labels: JsonObject): Example => exampleWith.statefulSet({ pods: { labels } })
 
 /** Node selectors, labels, priority classes and tolerations. */
 export const scheduling: readonly Rule[] = [
@@ -213,13 +197,10 @@ export const scheduling: readonly Rule[] = [
       })
     },
     examples: {
-      bad: [
-        scheduled({ nodeSelector: { dedicated: true } }),
-        { overrides: { controlPlane: { statefulSet: { env: [{ name: 'GOGC', value: 200 }] } } } },
-      ],
+      bad: [scheduled({ nodeSelector: { dedicated: true } }), exampleWith.env({ name: 'GOGC', value: 200 })],
       good: [
         scheduled({ nodeSelector: { dedicated: 'true' } }),
-        { overrides: { controlPlane: { statefulSet: { env: [{ name: 'GOGC', value: '200' }] } } } },
+        exampleWith.env({ name: 'GOGC', value: '200' }),
       ],
     },
   },
@@ -302,12 +283,10 @@ export const scheduling: readonly Rule[] = [
         scheduled({ priorityClassName: 'system-cluster-critical' }),
         {
           chart: '0.36',
-          overrides: {
-            controlPlane: {
-              statefulSet: { scheduling: { priorityClassName: 'system-cluster-critical' } },
-              coredns: { priorityClassName: 'system-cluster-critical' },
-            },
-          },
+          ...exampleWith.controlPlane({
+            statefulSet: { scheduling: { priorityClassName: 'system-cluster-critical' } },
+            coredns: { priorityClassName: 'system-cluster-critical' },
+          }),
         },
       ],
       good: [

@@ -3,6 +3,7 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { claimsOf } from '../../cluster/topology/volumes.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
 import { listed, shown } from './wording.ts'
@@ -37,9 +38,8 @@ export function initContextOf(values: JsonObject): Path {
 const userOf = ({ values }: Pick<RuleContext, 'values'>): number =>
   read.number(values, [...container, 'runAsUser']) ?? read.number(values, [...pod, 'runAsUser']) ?? 0
 
-const secured = (security: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { ...rest, statefulSet: { security } } },
-})
+const secured = (security: JsonObject, rest: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ ...rest, statefulSet: { security } })
 const rootless = { runAsNonRoot: true, runAsUser: 12345, runAsGroup: 12345 }
 const initContexts = { distro: { k8s: { securityContext: rootless } } }
 
@@ -109,8 +109,8 @@ export const securityContext: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [{ overrides: { policies: { podSecurityStandard: 'strict' } } }],
-      good: [{}, { overrides: { policies: { podSecurityStandard: 'restricted' } } }],
+      bad: [exampleWith.policies({ podSecurityStandard: 'strict' })],
+      good: [{}, exampleWith.policies({ podSecurityStandard: 'restricted' })],
     },
   },
   {

@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { listed, shown } from './wording.ts'
@@ -19,9 +20,7 @@ const portsOf = ({ values }: RuleContext) =>
     .map((path) => ({ path, port: read.number(values, path) ?? 0 }))
     .filter(({ port }) => port !== 0)
 
-const withService = (settings: JsonObject): Example => ({
-  overrides: { controlPlane: { service: settings } },
-})
+const withService = (settings: JsonObject): Example => exampleWith.controlPlane({ service: settings })
 
 /** The Service of the control plane. */
 export const serviceRules: readonly Rule[] = [
@@ -154,7 +153,7 @@ export const serviceRules: readonly Rule[] = [
         },
       ]
     },
-    examples: { bad: [{ overrides: { controlPlane: { proxy: { port: 6443 } } } }], good: [{}] },
+    examples: { bad: [exampleWith.controlPlane({ proxy: { port: 6443 } })], good: [{}] },
   },
   {
     id: 'service-disabled',

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Fix, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { unlessPrivateNodes } from './synced-only.ts'
@@ -51,19 +52,13 @@ function narrowed(mappings: JsonObject, key: string): Fix {
 }
 
 const on = { enabled: true }
-const toHost = (kinds: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { sync: { toHost: kinds }, ...rest },
-})
 const mapping = (map: JsonObject): Example => ({
   release: { namespace: 'team' },
-  overrides: { sync: { fromHost: { secrets: { ...on, mappings: { byName: map } } } } },
+  ...exampleWith.fromHost({ secrets: { ...on, mappings: { byName: map } } }),
 })
-const withNodes = (settings: JsonObject): Example => ({
-  overrides: { sync: { fromHost: { nodes: settings } } },
-})
-const withHostPriorities = (settings: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { sync: { fromHost: { priorityClasses: { ...on, ...settings } } }, ...rest },
-})
+const withNodes = (settings: JsonObject): Example => exampleWith.fromHost({ nodes: settings })
+const withHostPriorities = (settings: JsonObject, rest: JsonObject = {}): Example =>
+  exampleWith.fromHost({ priorityClasses: { ...on, ...settings } }, rest)
 const baseline = { policies: { podSecurityStandard: 'baseline' } }
 const quota = { policies: { resourceQuota: on } }
 const namespaces = { ...on, mappings: { byName: { 'team-*': 'host-*' } } }
@@ -118,8 +113,10 @@ const rules: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [toHost({ persistentVolumes: on }, baseline)],
-      good: [toHost({ persistentVolumes: on }, { policies: { podSecurityStandard: 'privileged' } })],
+      bad: [exampleWith.toHost({ persistentVolumes: on }, baseline)],
+      good: [
+        exampleWith.toHost({ persistentVolumes: on }, { policies: { podSecurityStandard: 'privileged' } }),
+      ],
     },
   },
   {
@@ -156,8 +153,11 @@ const rules: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [toHost({ priorityClasses: on }, baseline), toHost({ priorityClasses: on }, quota)],
-      good: [toHost({ priorityClasses: on })],
+      bad: [
+        exampleWith.toHost({ priorityClasses: on }, baseline),
+        exampleWith.toHost({ priorityClasses: on }, quota),
+      ],
+      good: [exampleWith.toHost({ priorityClasses: on })],
     },
   },
   {
@@ -216,10 +216,10 @@ const rules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { chart: '0.36', ...toHost({ namespaces }, quota) },
+        { chart: '0.36', ...exampleWith.toHost({ namespaces }, quota) },
         { chart: '0.25', overrides: { ...multiNamespace, policies: { networkPolicy: on } } },
       ],
-      good: [{ chart: '0.36', ...toHost({ namespaces }, baseline) }, { overrides: quota }],
+      good: [{ chart: '0.36', ...exampleWith.toHost({ namespaces }, baseline) }, { overrides: quota }],
     },
   },
   {
@@ -295,10 +295,13 @@ const rules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { chart: '0.36', ...toHost({ namespaces, networkPolicies: on }) },
-        { chart: '0.20', ...toHost({ networkPolicies: on }, multiNamespace) },
+        { chart: '0.36', ...exampleWith.toHost({ namespaces, networkPolicies: on }) },
+        { chart: '0.20', ...exampleWith.toHost({ networkPolicies: on }, multiNamespace) },
       ],
-      good: [toHost({ networkPolicies: on }), { chart: '0.36', ...toHost({ namespaces }) }],
+      good: [
+        exampleWith.toHost({ networkPolicies: on }),
+        { chart: '0.36', ...exampleWith.toHost({ namespaces }) },
+      ],
     },
   },
 ]

@@ -3,6 +3,7 @@ import { type SpreadConstraint, spreadConstraintsOf } from '../../cluster/topolo
 import { isObject, type JsonObject } from '../../text/json.ts'
 import { repeatedIn } from '../../text/values/group-by.ts'
 import { read, unset } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 import { withSpread } from './spread.ts'
@@ -66,9 +67,8 @@ const perNode = (whenUnsatisfiable: string, maxSkew = 1): JsonObject => ({
   whenUnsatisfiable,
   labelSelector: { matchLabels: { app: 'vcluster' } },
 })
-const withConstraints = (...topologySpreadConstraints: readonly JsonObject[]): Example => ({
-  overrides: { controlPlane: { statefulSet: { scheduling: { topologySpreadConstraints } } } },
-})
+const withConstraints = (...topologySpreadConstraints: readonly JsonObject[]): Example =>
+  exampleWith.statefulSet({ scheduling: { topologySpreadConstraints } })
 
 export const spreadDuplicate: Rule = {
   id: 'spread-duplicate',
@@ -86,10 +86,7 @@ export const spreadDuplicate: Rule = {
       .map(({ path, topologyKey, whenUnsatisfiable }) => ({
         paths: [path],
         message: t`A constraint for ${topologyKey || t`no key`} with ${whenUnsatisfiable || t`nothing`} already exists.`,
-        fix: {
-          ...fix.safe(t`Remove the second constraint`, editList.remove(context, path)),
-          kind: 'confirm' as const,
-        },
+        fix: fix.confirm(t`Remove the second constraint`, editList.remove(context, path)),
       }))
   },
   examples: {

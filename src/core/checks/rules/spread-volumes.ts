@@ -6,6 +6,7 @@ import { classifyStorageClass } from '../../chart/facts/storage-classes.ts'
 import type { HostStorageClass } from '../../cluster/host/host-facts.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { findClass, isZoneRedundant } from '../../cluster/needs/fitting-class.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 
 const zone = 'topology.kubernetes.io/zone'
@@ -13,27 +14,24 @@ const zone = 'topology.kubernetes.io/zone'
 /** Storage types whose volumes cannot leave their zone. */
 const zonal: readonly string[] = ['ssd', 'ssd-burst', 'hdd']
 
-const withZonalVolumes = (claim: JsonObject, zoneKey = zone): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: { etcd: { embedded: { enabled: true } } },
-      statefulSet: {
-        highAvailability: { replicas: 3 },
-        persistence: { volumeClaim: claim },
-        scheduling: {
-          topologySpreadConstraints: [
-            {
-              topologyKey: zoneKey,
-              maxSkew: 1,
-              whenUnsatisfiable: 'ScheduleAnyway',
-              labelSelector: { matchLabels: { app: 'vcluster', release: 'my-vcluster' } },
-            },
-          ],
-        },
+const withZonalVolumes = (claim: JsonObject, zoneKey = zone): Example =>
+  exampleWith.store(
+    { etcd: { embedded: { enabled: true } } },
+    {
+      highAvailability: { replicas: 3 },
+      persistence: { volumeClaim: claim },
+      scheduling: {
+        topologySpreadConstraints: [
+          {
+            topologyKey: zoneKey,
+            maxSkew: 1,
+            whenUnsatisfiable: 'ScheduleAnyway',
+            labelSelector: { matchLabels: { app: 'vcluster', release: 'my-vcluster' } },
+          },
+        ],
       },
     },
-  },
-})
+  )
 const gke = { platform: 'gke', zones: 3 } as const
 const aks = { platform: 'aks', zones: 3 } as const
 

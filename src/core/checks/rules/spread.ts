@@ -3,6 +3,7 @@ import { type SpreadConstraint, spreadConstraintsOf } from '../../cluster/topolo
 import { selects } from '../../cluster/topology/selector.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { read, set, unset } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { nodesFor, nodesIn, zonesFor } from './host-nodes.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
@@ -60,14 +61,10 @@ export function withSpread(constraint: JsonObject, replicas = 3, etcd = 'deploy'
     labelSelector: own,
     ...constraint,
   }
-  return {
-    overrides: {
-      controlPlane: {
-        backingStore: { etcd: { [etcd]: { enabled: true } } },
-        statefulSet: { highAvailability: { replicas }, scheduling: { topologySpreadConstraints: [full] } },
-      },
-    },
-  }
+  return exampleWith.store(
+    { etcd: { [etcd]: { enabled: true } } },
+    { highAvailability: { replicas }, scheduling: { topologySpreadConstraints: [full] } },
+  )
 }
 
 /** Topology spread constraints without effect, or that keep pods Pending. */
@@ -187,24 +184,20 @@ export const spreadConstraints: readonly Rule[] = [
       bad: [
         withSpread({ labelSelector: null }),
         withSpread({ labelSelector: { matchLabels: { app: 'vcluster-etcd' } } }),
-        {
-          overrides: {
-            controlPlane: {
-              coredns: {
-                deployment: {
-                  topologySpreadConstraints: [
-                    {
-                      maxSkew: 1,
-                      topologyKey: zone,
-                      whenUnsatisfiable: 'ScheduleAnyway',
-                      labelSelector: own,
-                    },
-                  ],
+        exampleWith.controlPlane({
+          coredns: {
+            deployment: {
+              topologySpreadConstraints: [
+                {
+                  maxSkew: 1,
+                  topologyKey: zone,
+                  whenUnsatisfiable: 'ScheduleAnyway',
+                  labelSelector: own,
                 },
-              },
+              ],
             },
           },
-        },
+        }),
         withSpread({ labelSelector: null }, 2),
       ],
       good: [{}, withSpread({}), withSpread({ labelSelector: { matchLabels: { app: 'vcluster' } } })],

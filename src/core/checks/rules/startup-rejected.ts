@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../text/json.ts'
 import { createRejections, startRejections, type StartupRejection } from '../startup-validation/index.ts'
 import { formatPath, isPrefix } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Fix, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -47,13 +48,13 @@ export const startChecks: readonly Rule[] = [
       rejectionProblems(startRejections(context), context).filter((one) => !isForUpgrade(one, context)),
     examples: {
       bad: [
-        { overrides: { sync: { toHost: { pods: { enforceTolerations: ['a:b:c'] } } } } },
+        exampleWith.toHost({ pods: { enforceTolerations: ['a:b:c'] } }),
         { overrides: { networking: { resolveDNS: [{ service: 'a/b' }] } } },
         { chart: '0.36', overrides: { sleep: { auto: { afterInactivity: '1d' } } } },
         { chart: '0.36', overrides: { sync: { toHost: { pods: { patches: [{ path: 'spec.a' }] } } } } },
       ],
       good: [
-        { overrides: { sync: { toHost: { pods: { enforceTolerations: ['a=b:NoSchedule'] } } } } },
+        exampleWith.toHost({ pods: { enforceTolerations: ['a=b:NoSchedule'] } }),
         { chart: '0.36', overrides: { sleep: { auto: { afterInactivity: '24h' } } } },
         {},
       ],
@@ -71,19 +72,10 @@ export const startChecks: readonly Rule[] = [
       bad: [
         {
           release: { name: 'my-vcluster', namespace: 'team-x' },
-          overrides: {
-            sync: { toHost: { namespaces: { enabled: true, mappings: { byName: { a: 'team-x' } } } } },
-          },
+          ...exampleWith.toHost({ namespaces: { enabled: true, mappings: { byName: { a: 'team-x' } } } }),
         },
       ],
-      good: [
-        {
-          overrides: {
-            sync: { toHost: { namespaces: { enabled: true, mappings: { byName: { a: 'other' } } } } },
-          },
-        },
-        {},
-      ],
+      good: [exampleWith.toHost({ namespaces: { enabled: true, mappings: { byName: { a: 'other' } } } }), {}],
     },
   },
 ]

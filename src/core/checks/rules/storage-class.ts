@@ -3,6 +3,7 @@ import { type ClaimClass, storageClassesOf } from '../../cluster/topology/volume
 import type { Cluster } from '../../config.ts'
 import { platformFacts } from '../../chart/facts/platform.ts'
 import { ssdInsteadOf, type StorageKind } from '../../chart/facts/storage-classes.ts'
+import { exampleWith } from './example.ts'
 import { betterText, replaceClass, usedClassesOf } from './used-classes.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
@@ -51,17 +52,11 @@ const holdsEtcd = ({ topology }: RuleContext, { claim }: ClaimClass): boolean =>
   claim.name === 'etcd' || topology.store === 'embedded-etcd'
 
 const etcdOn = (storageClass: string, cluster: Partial<Cluster> = {}): Example => ({
-  overrides: {
-    controlPlane: {
-      backingStore: {
-        etcd: { deploy: { enabled: true, statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
-      },
-    },
-  },
+  ...exampleWith.etcdClaim({ storageClass }),
   cluster,
 })
 const sqliteOn = (storageClass: string, cluster: Partial<Cluster> = {}): Example => ({
-  overrides: { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
+  ...exampleWith.claim({ storageClass }),
   cluster,
 })
 
@@ -110,23 +105,10 @@ export const storageClass: readonly Rule[] = [
         etcdOn('standard', { platform: 'gke' }),
         etcdOn('slow-hdd'),
         sqliteOn('st1', { platform: 'eks' }),
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: {
-                etcd: {
-                  deploy: {
-                    enabled: true,
-                    statefulSet: {
-                      highAvailability: { replicas: 2 },
-                      persistence: { volumeClaim: { storageClass: 'standard' } },
-                    },
-                  },
-                },
-              },
-            },
-          },
-        },
+        exampleWith.etcd({
+          highAvailability: { replicas: 2 },
+          persistence: { volumeClaim: { storageClass: 'standard' } },
+        }),
       ],
       good: [etcdOn('premium-rwo', { platform: 'gke' }), etcdOn('standard'), sqliteOn('standard')],
     },
@@ -256,9 +238,7 @@ export const storageClass: readonly Rule[] = [
         sqliteOn('gp3'),
         { cluster: { platform: 'gke' } },
         { cluster: { platform: 'k3s' } },
-        {
-          overrides: { controlPlane: { statefulSet: { persistence: { volumeClaim: { enabled: false } } } } },
-        },
+        exampleWith.claim({ enabled: false }),
       ],
     },
   },

@@ -3,6 +3,7 @@ import { enabledDistros, type Distro } from '../../cluster/topology/distro.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { storeName, storeSwitch } from '../../cluster/topology/stores.ts'
 import { read, pathOf, get } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Rule, Problem, RuleContext } from './rule.ts'
 import { editFix, fix, oneReplicaEdits } from './fixes.ts'
 import { listed } from './wording.ts'
@@ -24,7 +25,7 @@ export const storeChoice: readonly Rule[] = [
         : [{ paths: [], message: t`No store is chosen, so all data is in a SQLite file.` }],
     examples: {
       bad: [{}],
-      good: [{ overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } } }],
+      good: [exampleWith.store({ etcd: { deploy: { enabled: true } } })],
     },
   },
   {
@@ -54,25 +55,11 @@ export const storeChoice: readonly Rule[] = [
     },
     examples: {
       bad: [
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: {
-                database: { embedded: { enabled: true, dataSource: 'mysql://u:p@tcp(db:3306)/vc' } },
-              },
-            },
-          },
-        },
+        exampleWith.store({
+          database: { embedded: { enabled: true, dataSource: 'mysql://u:p@tcp(db:3306)/vc' } },
+        }),
       ],
-      good: [
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: { database: { embedded: { dataSource: 'sqlite:///data/state.db' } } },
-            },
-          },
-        },
-      ],
+      good: [exampleWith.store({ database: { embedded: { dataSource: 'sqlite:///data/state.db' } } })],
     },
   },
   {
@@ -98,29 +85,11 @@ export const storeChoice: readonly Rule[] = [
     },
     examples: {
       bad: [
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: {
-                database: { external: { dataSource: 'postgres://vc@db.example.com:5432/team' } },
-              },
-            },
-          },
-        },
+        exampleWith.store({
+          database: { external: { dataSource: 'postgres://vc@db.example.com:5432/team' } },
+        }),
       ],
-      good: [
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: {
-                database: {
-                  external: { enabled: true, dataSource: 'postgres://vc@db.example.com:5432/team' },
-                },
-              },
-            },
-          },
-        },
-      ],
+      good: [exampleWith.externalDatabase({ dataSource: 'postgres://vc@db.example.com:5432/team' })],
     },
   },
   {
@@ -154,36 +123,14 @@ export const storeChoice: readonly Rule[] = [
     },
     examples: {
       bad: [
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: { etcd: { deploy: { enabled: true }, embedded: { enabled: true } } },
-            },
-          },
-        },
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: {
-                database: { embedded: { enabled: true } },
-                etcd: { deploy: { enabled: true } },
-              },
-            },
-          },
-        },
-        {
-          overrides: {
-            controlPlane: {
-              backingStore: {
-                database: { embedded: { enabled: true } },
-                etcd: { deploy: { enabled: true } },
-              },
-              statefulSet: { highAvailability: { replicas: 2 } },
-            },
-          },
-        },
+        exampleWith.store({ etcd: { deploy: { enabled: true }, embedded: { enabled: true } } }),
+        exampleWith.store({ database: { embedded: { enabled: true } }, etcd: { deploy: { enabled: true } } }),
+        exampleWith.store(
+          { database: { embedded: { enabled: true } }, etcd: { deploy: { enabled: true } } },
+          { highAvailability: { replicas: 2 } },
+        ),
       ],
-      good: [{ overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } } }],
+      good: [exampleWith.store({ etcd: { deploy: { enabled: true } } })],
     },
   },
   {
@@ -217,10 +164,7 @@ export const storeChoice: readonly Rule[] = [
       bad: [{ cluster: { intent: 'production' } }],
       good: [
         {},
-        {
-          cluster: { intent: 'production' },
-          overrides: { controlPlane: { backingStore: { etcd: { deploy: { enabled: true } } } } },
-        },
+        { cluster: { intent: 'production' }, ...exampleWith.store({ etcd: { deploy: { enabled: true } } }) },
       ],
     },
   },
@@ -267,13 +211,13 @@ export const distroRules: readonly Rule[] = [
     check: (context) => leaving(context, 'k0s', 26),
     examples: {
       bad: [
-        { overrides: { controlPlane: { distro: { k0s: { enabled: true } } } } },
+        exampleWith.distro({ k0s: { enabled: true } }),
         ...['0.24', '0.25', '0.26'].map((chart) => ({
           chart,
-          overrides: { controlPlane: { distro: { k0s: { enabled: true } } } },
+          ...exampleWith.distro({ k0s: { enabled: true } }),
         })),
       ],
-      good: [{ overrides: { controlPlane: { distro: { k8s: { enabled: true } } } } }],
+      good: [exampleWith.distro({ k8s: { enabled: true } })],
     },
   },
   {
@@ -287,14 +231,14 @@ export const distroRules: readonly Rule[] = [
     check: (context) => leaving(context, 'k3s', 33),
     examples: {
       bad: [
-        { overrides: { controlPlane: { distro: { k3s: { enabled: true } } } } },
+        exampleWith.distro({ k3s: { enabled: true } }),
         ...['0.24', '0.25', '0.32', '0.33'].map((chart) => ({
           chart,
-          overrides: { controlPlane: { distro: { k3s: { enabled: true } } } },
+          ...exampleWith.distro({ k3s: { enabled: true } }),
         })),
         { chart: '0.33', overrides: { controlPlane: { distro: { k3s: { enabled: false } } } } },
       ],
-      good: [{ overrides: { controlPlane: { distro: { k8s: { enabled: true } } } } }],
+      good: [exampleWith.distro({ k8s: { enabled: true } })],
     },
   },
   {
@@ -315,8 +259,8 @@ export const distroRules: readonly Rule[] = [
       return [{ paths: on.map(switchOf), message, fix: fix.confirm(t`Keep ${keep}`, ...edits) }]
     },
     examples: {
-      bad: [{ overrides: { controlPlane: { distro: { k8s: { enabled: true }, k3s: { enabled: true } } } } }],
-      good: [{ overrides: { controlPlane: { distro: { k3s: { enabled: true } } } } }],
+      bad: [exampleWith.distro({ k8s: { enabled: true }, k3s: { enabled: true } })],
+      good: [exampleWith.distro({ k3s: { enabled: true } })],
     },
   },
   {
@@ -338,11 +282,11 @@ export const distroRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: { distro: { k8s: { apiServer: { extraArgs: ['--v=2'] } } } } } },
-        { overrides: { controlPlane: { distro: { k8s: { enabled: false } } } } },
-        { overrides: { controlPlane: { distro: { k8s: { enabled: null } } } } },
+        exampleWith.distro({ k8s: { apiServer: { extraArgs: ['--v=2'] } } }),
+        exampleWith.distro({ k8s: { enabled: false } }),
+        exampleWith.distro({ k8s: { enabled: null } }),
       ],
-      good: [{ overrides: { controlPlane: { distro: { k8s: { enabled: true } } } } }, {}],
+      good: [exampleWith.distro({ k8s: { enabled: true } }), {}],
     },
   },
 ]

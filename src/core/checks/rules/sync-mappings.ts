@@ -2,13 +2,13 @@ import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { gateways, namespaces, objectMappings } from '../startup-validation/index.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { rejectionProblems } from './startup-rejected.ts'
 
-const sync = (settings: JsonObject): Example => ({
-  overrides: { sync: { fromHost: { gateways: { enabled: true, ...settings } } } },
-})
+const sync = (settings: JsonObject): Example =>
+  exampleWith.fromHost({ gateways: { enabled: true, ...settings } })
 const mapped = (map: JsonObject): JsonObject => ({ mappings: { byName: map } })
 
 export const syncGatewaysRule: Rule = {
@@ -36,12 +36,10 @@ export const syncGatewaysRule: Rule = {
 
 const kinds = ['configMaps', 'secrets']
 
-const configMapsExample = (byName: JsonObject): Example => ({
-  overrides: { sync: { fromHost: { configMaps: { enabled: true, mappings: { byName } } } } },
-})
-const namespacesExample = (byName: JsonObject): Example => ({
-  overrides: { sync: { toHost: { namespaces: { enabled: true, mappings: { byName } } } } },
-})
+const configMapsExample = (byName: JsonObject): Example =>
+  exampleWith.fromHost({ configMaps: { enabled: true, mappings: { byName } } })
+const namespacesExample = (byName: JsonObject): Example =>
+  exampleWith.toHost({ namespaces: { enabled: true, mappings: { byName } } })
 
 /** Mappings between objects of the host cluster and the virtual cluster. */
 export const syncMappings: readonly Rule[] = [

@@ -3,6 +3,7 @@ import { parseDnsLabel, parseDnsSubdomain, parseLabelKey } from '../../text/form
 import type { JsonObject, Path } from '../../text/json.ts'
 import { formatPath, get, pathOf, read } from '../../text/values/tree.ts'
 import { isToleration } from '../startup-validation/index.ts'
+import { exampleWith } from './example.ts'
 import { comesFromHost, isFeatureOn } from './host-sync.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, editList, fix } from './fixes.ts'
@@ -11,15 +12,13 @@ import { shown } from './wording.ts'
 
 const on = { enabled: true }
 const off = { enabled: false }
-const toHost = (kinds: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { sync: { toHost: kinds }, ...rest },
-})
 const enable = (path: Path) =>
   fix.confirm(t`Enable ${formatPath(path.slice(0, -1))}`, editFix.set(path, true))
 
 const tolerations = pathOf('sync.toHost.pods.enforceTolerations')
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
-const tolerating = (...enforceTolerations: string[]): Example => toHost({ pods: { enforceTolerations } })
+const tolerating = (...enforceTolerations: string[]): Example =>
+  exampleWith.toHost({ pods: { enforceTolerations } })
 
 function tolerationProblems(context: RuleContext, text: string, path: Path): readonly Problem[] {
   // The control plane itself rejects other forms.
@@ -120,8 +119,8 @@ const basicSyncOff: Rule = {
       return [{ paths: [path, pathOf('sync.toHost.pods.enabled')], message: message(), fix: enable(path) }]
     }),
   examples: {
-    bad: Object.keys(withoutSync).map((kind) => toHost({ [kind]: off })),
-    good: [toHost({ pods: off, services: off, configMaps: off }), {}],
+    bad: Object.keys(withoutSync).map((kind) => exampleWith.toHost({ [kind]: off })),
+    good: [exampleWith.toHost({ pods: off, services: off, configMaps: off }), {}],
   },
 }
 
@@ -148,10 +147,13 @@ const workloadAccountUnused: Rule = {
     }),
   examples: {
     bad: [
-      toHost({ serviceAccounts: on }, pullSecrets),
-      toHost({ serviceAccounts: on }, withAccount({ annotations: { 'example.com/role': 'reader' } })),
+      exampleWith.toHost({ serviceAccounts: on }, pullSecrets),
+      exampleWith.toHost(
+        { serviceAccounts: on },
+        withAccount({ annotations: { 'example.com/role': 'reader' } }),
+      ),
     ],
-    good: [toHost({ serviceAccounts: on }), { overrides: pullSecrets }],
+    good: [exampleWith.toHost({ serviceAccounts: on }), { overrides: pullSecrets }],
   },
 }
 
@@ -185,9 +187,12 @@ const routesWithoutGateway: Rule = {
     return [{ paths: [...paths, classes], message, fix: enable(classes) }]
   },
   examples: {
-    bad: [toHost({ gatewayApi: { httpRoutes: on } }), toHost({ gatewayApi: { gateways: on } })],
+    bad: [
+      exampleWith.toHost({ gatewayApi: { httpRoutes: on } }),
+      exampleWith.toHost({ gatewayApi: { gateways: on } }),
+    ],
     good: [
-      toHost({ gatewayApi: { ...on, tlsRoutes: on } }),
+      exampleWith.toHost({ gatewayApi: { ...on, tlsRoutes: on } }),
       { overrides: { sync: { toHost: { gatewayApi: { gateways: on } }, fromHost: { gatewayClasses: on } } } },
     ],
   },
@@ -244,7 +249,7 @@ function isResourceKey(key: string, minor: number): boolean {
   return name.includes('.') && parseDnsSubdomain(name).ok && isVersionValid && more === undefined
 }
 
-const syncing = (key: string): Example => toHost({ customResources: { [key]: on } })
+const syncing = (key: string): Example => exampleWith.toHost({ customResources: { [key]: on } })
 
 const customResourceKey: Rule = {
   id: 'custom-resource-key',
@@ -287,7 +292,7 @@ const customResourceKey: Rule = {
       syncing('servicemonitors.monitoring.coreos.com'),
       { chart: '0.26', ...syncing('virtualmachines/status.kubevirt.io') },
       { chart: '0.27', ...syncing('servicemonitors.monitoring.coreos.com/v1') },
-      toHost({ customResources: { ServiceMonitor: off } }),
+      exampleWith.toHost({ customResources: { ServiceMonitor: off } }),
     ],
   },
 }

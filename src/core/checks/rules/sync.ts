@@ -2,16 +2,15 @@ import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { customResourceChecks } from '../startup-validation/index.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { rejectionProblems } from './startup-rejected.ts'
 
-const syncedToHost = (resource: JsonObject, rest: JsonObject = {}): Example => ({
-  overrides: { sync: { toHost: { customResources: { 'certificates.cert-manager.io': resource } } }, ...rest },
-})
-const syncedFromHost = (resource: JsonObject): Example => ({
-  overrides: { sync: { fromHost: { customResources: { 'teams.example.com': resource } } } },
-})
+const syncedToHost = (resource: JsonObject, rest: JsonObject = {}): Example =>
+  exampleWith.toHost({ customResources: { 'certificates.cert-manager.io': resource } }, rest)
+const syncedFromHost = (resource: JsonObject): Example =>
+  exampleWith.fromHost({ customResources: { 'teams.example.com': resource } })
 
 export const syncCustomResources: Rule = {
   id: 'sync-customresources',

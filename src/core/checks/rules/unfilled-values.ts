@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { omittedSecret, omittedSecrets } from '../../cluster/topology/missing-values.ts'
 import { formatPath, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Rule, Example } from './rule.ts'
 
 export const filledLater: Rule = {
@@ -30,15 +31,11 @@ export const filledLater: Rule = {
   },
   examples: {
     bad: [
-      { overrides: { controlPlane: { statefulSet: { image: { tag: '${TAG}' } } } } },
-      {
-        overrides: {
-          controlPlane: { statefulSet: { image: { registry: '${REGISTRY}', tag: '{{ .Release.Name }}' } } },
-        },
-      },
-      { overrides: { controlPlane: { statefulSet: { image: { tag: '{{ .Release.Name }}' } } } } },
+      exampleWith.statefulSet({ image: { tag: '${TAG}' } }),
+      exampleWith.statefulSet({ image: { registry: '${REGISTRY}', tag: '{{ .Release.Name }}' } }),
+      exampleWith.statefulSet({ image: { tag: '{{ .Release.Name }}' } }),
     ],
-    good: [{}, { overrides: { controlPlane: { statefulSet: { image: { tag: '0.36.0' } } } } }],
+    good: [{}, exampleWith.statefulSet({ image: { tag: '0.36.0' } })],
   },
 }
 
@@ -66,12 +63,8 @@ export const valueToFillIn: Rule = {
   },
 }
 
-const database = (dataSource: string): Example => ({
-  overrides: { controlPlane: { backingStore: { database: { external: { enabled: true, dataSource } } } } },
-})
-const withVariable = (value: string): Example => ({
-  overrides: { controlPlane: { statefulSet: { env: [{ name: 'DB_PASSWORD', value }] } } },
-})
+const database = (dataSource: string): Example => exampleWith.externalDatabase({ dataSource })
+const withVariable = (value: string): Example => exampleWith.env({ name: 'DB_PASSWORD', value })
 
 export const secretPlaceholderLeft: Rule = {
   id: 'secret-placeholder-left',

@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { distroOf } from '../../cluster/topology/distro.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { equals, formatPath, get, isPrefix, pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import type { RuleId } from './rule-ids.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
@@ -58,9 +59,7 @@ function withoutSwitch(context: RuleContext): readonly Problem[] {
   })
 }
 
-const policies = (settings: JsonObject): Example => ({ overrides: { policies: settings } })
 const fromHost = (kinds: JsonObject): Example => ({ chart: '0.36', overrides: { sync: { fromHost: kinds } } })
-const controlPlane = (settings: JsonObject): Example => ({ overrides: { controlPlane: settings } })
 const threeMembers = { statefulSet: { highAvailability: { replicas: 3 } } }
 const largerClaim = { persistence: { volumeClaim: { size: '20Gi' } } }
 const quota = { 'requests.cpu': 4 }
@@ -77,23 +76,23 @@ export const optionsWithoutSwitch: Rule = {
   check: withoutSwitch,
   examples: {
     bad: [
-      policies({ resourceQuota: { quota } }),
-      policies({ limitRange: { default: { cpu: '2' } } }),
+      exampleWith.policies({ resourceQuota: { quota } }),
+      exampleWith.policies({ limitRange: { default: { cpu: '2' } } }),
       fromHost({ storageClasses: { selector: { matchLabels: { team: 'a' } } } }),
       fromHost({ secrets: { mappings: { byName: { 'shared/login': 'default/login' } } } }),
       fromHost({ nodes: { selector: { all: true } } }),
-      controlPlane({ backingStore: { etcd: { deploy: threeMembers } } }),
-      controlPlane({ backingStore: { etcd: { deploy: { enabled: true } } }, statefulSet: largerClaim }),
-      controlPlane({ serviceMonitor: { labels: { release: 'prometheus' } } }),
+      exampleWith.store({ etcd: { deploy: threeMembers } }),
+      exampleWith.store({ etcd: { deploy: { enabled: true } } }, largerClaim),
+      exampleWith.controlPlane({ serviceMonitor: { labels: { release: 'prometheus' } } }),
     ],
     good: [
-      policies({ resourceQuota: { quota }, limitRange: { enabled: true } }),
-      policies({ resourceQuota: { enabled: false, quota } }),
-      policies({ resourceQuota: { quota: { 'count/pods': 20 } } }),
+      exampleWith.policies({ resourceQuota: { quota }, limitRange: { enabled: true } }),
+      exampleWith.policies({ resourceQuota: { enabled: false, quota } }),
+      exampleWith.policies({ resourceQuota: { quota: { 'count/pods': 20 } } }),
       fromHost({ nodes: { selector: { labels: { pool: 'a' } } } }),
-      controlPlane({ backingStore: { etcd: { deploy: { enabled: true, ...threeMembers } } } }),
-      controlPlane({ statefulSet: largerClaim }),
-      controlPlane({ ingress: { host: 'a.example.com' } }),
+      exampleWith.store({ etcd: { deploy: { enabled: true, ...threeMembers } } }),
+      exampleWith.statefulSet(largerClaim),
+      exampleWith.controlPlane({ ingress: { host: 'a.example.com' } }),
       fromHost({ storageClasses: { selector: { matchLabels: {} } } }),
     ],
   },
@@ -112,7 +111,6 @@ const behaviour = [
   'scheduler.extraArgs',
 ]
 
-const distros = (distro: JsonObject): Example => ({ overrides: { controlPlane: { distro } } })
 const resources = { limits: { memory: '640Mi' } }
 const extraArgs = ['--service-cidr=10.48.0.0/16']
 
@@ -147,15 +145,15 @@ export const otherDistroOptions: Rule = {
   },
   examples: {
     bad: [
-      distros({ k3s: { extraArgs } }),
-      distros({ k3s: { enabled: true }, k8s: { apiServer: { extraArgs: ['--v=2'] } } }),
-      distros({ k3s: { resources } }),
+      exampleWith.distro({ k3s: { extraArgs } }),
+      exampleWith.distro({ k3s: { enabled: true }, k8s: { apiServer: { extraArgs: ['--v=2'] } } }),
+      exampleWith.distro({ k3s: { resources } }),
     ],
     good: [
-      distros({ k3s: { enabled: true, extraArgs } }),
-      distros({ k3s: { enabled: false, extraArgs } }),
-      distros({ k3s: { resources }, k8s: { resources } }),
-      distros({ k3s: { image: { registry: 'registry.example.com' } } }),
+      exampleWith.distro({ k3s: { enabled: true, extraArgs } }),
+      exampleWith.distro({ k3s: { enabled: false, extraArgs } }),
+      exampleWith.distro({ k3s: { resources }, k8s: { resources } }),
+      exampleWith.distro({ k3s: { image: { registry: 'registry.example.com' } } }),
     ],
   },
 }

@@ -8,6 +8,7 @@ import { removedInPatch } from '../../chart/facts/patch-settings.ts'
 import { minorOf, patchOf } from '../../text/formats/minor.ts'
 import { type Json, type Path, type JsonObject } from '../../text/json.ts'
 import { equals, formatPath, get, pathOf, set, unset } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Rule, Problem, RuleContext, SchemaRejection, Fix } from './rule.ts'
 import { editFix, fitting, fix } from './fixes.ts'
 import { switchedOffTarget } from './switched-parts.ts'
@@ -141,7 +142,7 @@ export const schema: readonly Rule[] = [
     },
     examples: {
       bad: [
-        { overrides: { controlPlane: { statefulSet: { highAvailability: { leaseDuratoin: 60 } } } } },
+        exampleWith.statefulSet({ highAvailability: { leaseDuratoin: 60 } }),
         { overrides: { controlPlain: {} } },
         { overrides: { sync: { ingresses: { enabled: true } } } },
         { chart: '0.24', overrides: { controlPlane: { distro: { k8s: { image: { tag: 'v1.32.1' } } } } } },
@@ -151,10 +152,10 @@ export const schema: readonly Rule[] = [
         { chart: '0.36', overrides: { external: { platform: { project: 'team', own: true } } } },
         {
           chart: '0.36',
-          overrides: { policies: { networkPolicy: { outgoingConnections: { platform: true } } } },
+          ...exampleWith.policies({ networkPolicy: { outgoingConnections: { platform: true } } }),
         },
       ],
-      good: [{ overrides: { controlPlane: { statefulSet: { labels: { team: 'a' } } } } }],
+      good: [exampleWith.statefulSet({ labels: { team: 'a' } })],
     },
   },
   {
@@ -174,7 +175,7 @@ export const schema: readonly Rule[] = [
         })),
     examples: {
       bad: [
-        { overrides: { controlPlane: { statefulSet: { env: 'GOGC=200' } } } },
+        exampleWith.statefulSet({ env: 'GOGC=200' }),
         {
           overrides: {
             experimental: { deploy: { vcluster: { helm: [{ chart: { name: 'a', version: 1 } }] } } },
@@ -182,12 +183,12 @@ export const schema: readonly Rule[] = [
         },
         {
           chart: '0.27',
-          overrides: {
-            sync: { toHost: { pods: { rewriteHosts: { initContainer: { image: 'library/alpine:3.20' } } } } },
-          },
+          ...exampleWith.toHost({
+            pods: { rewriteHosts: { initContainer: { image: 'library/alpine:3.20' } } },
+          }),
         },
       ],
-      good: [{ overrides: { controlPlane: { statefulSet: { env: [{ name: 'GOGC', value: '200' }] } } } }],
+      good: [exampleWith.statefulSet({ env: [{ name: 'GOGC', value: '200' }] })],
     },
   },
 ]

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { envVariables, proxyVariable } from '../../cluster/topology/proxy.ts'
-import type { JsonArray } from '../../text/json.ts'
 import { isPrefix, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import { expansionPieces } from './expansion.ts'
 import { editFix, fix } from './fixes.ts'
-import type { Example, Problem, Rule, RuleContext } from './rule.ts'
+import type { Problem, Rule, RuleContext } from './rule.ts'
 
 function usedTooEarly({ values }: RuleContext): readonly Problem[] {
   const variables = envVariables(values)
@@ -81,7 +81,6 @@ const lostDollars = ({ values }: RuleContext): readonly Problem[] =>
     }
   })
 
-const withEnv = (...env: JsonArray): Example => ({ overrides: { controlPlane: { statefulSet: { env } } } })
 const proxyAs = (login: string) => ({ name: 'HTTP_PROXY', value: `http://${login}@proxy.example.com:3128` })
 const login = { name: 'LOGIN', valueFrom: { secretKeyRef: { name: 'proxy', key: 'login' } } }
 
@@ -96,8 +95,8 @@ export const variableRules: readonly Rule[] = [
     ],
     check: usedTooEarly,
     examples: {
-      bad: [withEnv(proxyAs('$(LOGIN)'), login)],
-      good: [withEnv(login, proxyAs('$(LOGIN)')), withEnv(proxyAs('$$(LOGIN)'), login)],
+      bad: [exampleWith.env(proxyAs('$(LOGIN)'), login)],
+      good: [exampleWith.env(login, proxyAs('$(LOGIN)')), exampleWith.env(proxyAs('$$(LOGIN)'), login)],
     },
   },
   {
@@ -110,13 +109,16 @@ export const variableRules: readonly Rule[] = [
     ],
     check: lostDollars,
     examples: {
-      bad: [withEnv(proxyAs('bob:pa$$word')), withEnv({ name: 'DB_PASSWORD', value: 'ca$$$h' })],
+      bad: [
+        exampleWith.env(proxyAs('bob:pa$$word')),
+        exampleWith.env({ name: 'DB_PASSWORD', value: 'ca$$$h' }),
+      ],
       good: [
-        withEnv(proxyAs('bob:pa$$$$word')),
-        withEnv(proxyAs('bob:pa$word')),
-        withEnv(proxyAs('$$(LOGIN)')),
-        withEnv({ name: 'PROMPT', value: 'echo $$HOME' }),
-        withEnv({ name: 'PASSWORD_HASH', value: '$$2y$$10$$abc' }),
+        exampleWith.env(proxyAs('bob:pa$$$$word')),
+        exampleWith.env(proxyAs('bob:pa$word')),
+        exampleWith.env(proxyAs('$$(LOGIN)')),
+        exampleWith.env({ name: 'PROMPT', value: 'echo $$HOME' }),
+        exampleWith.env({ name: 'PASSWORD_HASH', value: '$$2y$$10$$abc' }),
       ],
     },
   },
@@ -128,8 +130,8 @@ export const variableRules: readonly Rule[] = [
     docs: ['https://pkg.go.dev/net/url#Parse', 'https://pkg.go.dev/golang.org/x/net/http/httpproxy'],
     check: invalidLogins,
     examples: {
-      bad: [withEnv(proxyAs('CORP\\bob')), withEnv(proxyAs('100%'))],
-      good: [withEnv(proxyAs('CORP%5Cbob')), withEnv(proxyAs('bob@corp'))],
+      bad: [exampleWith.env(proxyAs('CORP\\bob')), exampleWith.env(proxyAs('100%'))],
+      good: [exampleWith.env(proxyAs('CORP%5Cbob')), exampleWith.env(proxyAs('bob@corp'))],
     },
   },
 ]

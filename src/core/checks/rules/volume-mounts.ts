@@ -3,6 +3,7 @@ import { distroOf } from '../../cluster/topology/distro.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { type Json, type JsonArray, type JsonObject, type Path, isObject } from '../../text/json.ts'
 import { read, get, set } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
@@ -81,9 +82,7 @@ const renamed = (list: JsonArray, from: string, to: string): JsonArray =>
   list.map((item) => (isObject(item) && nameOf(item) === from ? set(item, ['name'], to) : item))
 
 function volumes(addVolumes: JsonArray, addVolumeMounts: JsonArray = [], rest: JsonObject = {}): Example {
-  return {
-    overrides: { controlPlane: { statefulSet: { persistence: { addVolumes, addVolumeMounts, ...rest } } } },
-  }
+  return exampleWith.statefulSet({ persistence: { addVolumes, addVolumeMounts, ...rest } })
 }
 const secret = (name: string): JsonObject => ({ name, secret: { secretName: 'extra' } })
 const mount = (name: string, mountPath: string): JsonObject => ({ name, mountPath })

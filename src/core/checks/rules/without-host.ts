@@ -8,15 +8,15 @@ import {
 } from '../../cluster/topology/without-host.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { formatPath, get, pathOf, read } from '../../text/values/tree.ts'
+import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
 const manual = 'loft-sh/vcluster-docs deploy/control-plane/binary'
 const driver = 'loft-sh/vcluster pkg/cli/create_docker.go@v0.37.0-rc.1'
 
-const alone = (controlPlane: JsonObject = {}): Example => ({
-  overrides: { controlPlane: { standalone: { enabled: true }, ...controlPlane } },
-})
+const alone = (controlPlane: JsonObject = {}): Example =>
+  exampleWith.controlPlane({ standalone: { enabled: true }, ...controlPlane })
 const withoutSwitch: Example = {
   chart: '0.36',
   overrides: { controlPlane: { standalone: { joinNode: { enabled: false } } } },
@@ -114,7 +114,7 @@ const noEffect: Rule = {
       : [],
   examples: {
     bad: [alone({ service: { spec: { type: 'LoadBalancer' } } })],
-    good: [alone(), { overrides: { controlPlane: { service: { spec: { type: 'NodePort' } } } } }],
+    good: [alone(), exampleWith.controlPlane({ service: { spec: { type: 'NodePort' } } })],
   },
 }
 
@@ -153,10 +153,7 @@ const store: Rule = {
   },
   examples: {
     bad: [withStore(deployedEtcd)],
-    good: [
-      withStore({ etcd: { embedded: { enabled: true } } }),
-      { overrides: { controlPlane: { backingStore: deployedEtcd } } },
-    ],
+    good: [withStore({ etcd: { embedded: { enabled: true } } }), exampleWith.store(deployedEtcd)],
   },
 }
 

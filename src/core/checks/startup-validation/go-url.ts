@@ -1,4 +1,4 @@
-import { isIPv6 } from './grammars.ts'
+import { isGoAddress } from './grammars.ts'
 
 /**
  * Whether Go's `net/url` parses a text. It accepts nearly everything: relative paths, missing hosts, unknown schemes.
@@ -34,7 +34,8 @@ function isAuthority(text: string, isStrict: boolean): boolean {
 function isBracketed(host: string): boolean {
   const close = host.lastIndexOf(']')
   const [address = '', zone] = host.slice(1, close).split('%25')
-  return close > 0 && /^(?::\d*)?$/.test(host.slice(close + 1)) && zone !== '' && isIPv6(address)
+  const isIPv6 = address.includes(':') && isGoAddress(address)
+  return close > 0 && /^(?::\d*)?$/.test(host.slice(close + 1)) && zone !== '' && isIPv6
 }
 
 // oxlint-disable-next-line no-control-regex

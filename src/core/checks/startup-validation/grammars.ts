@@ -1,4 +1,5 @@
 import { parseDnsLabel, parseDnsSubdomain, parseLabelValue } from '../../text/formats/names.ts'
+import { parseIpAddress } from '../../text/formats/ip.ts'
 
 /** How the control plane reads texts, where that differs from the formats of Kubernetes. */
 
@@ -36,26 +37,15 @@ export function isHostPort(text: string): boolean {
   return end >= 0 && end + 1 === last && !text.slice(1).includes('[') && !text.slice(last).includes(']')
 }
 
-/** An IPv6 address without zone. */
-export function isIPv6(text: string): boolean {
-  const tail = /^(.*:)(\d+\.\d+\.\d+\.\d+)$/.exec(text)
-  if (tail) return isIPv4(tail[2] ?? '') && isIPv6(`${tail[1] ?? ''}0:0`)
-  const halves = text.split('::')
-  if (halves.length > 2) return false
-  const groups = halves.flatMap((half) => (half === '' ? [] : half.split(':')))
-  const fits = halves.length === 2 ? groups.length < 8 : groups.length === 8
-  return fits && groups.every((group) => /^[0-9A-Fa-f]{1,4}$/.test(group))
-}
-
-const isIPv4 = (text: string): boolean =>
-  /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/.test(text)
+/** An IP address without zone. Go rejects leading zeros in IPv4, but accepts it mapped to IPv6. */
+export const isGoAddress = (text: string): boolean => parseIpAddress(text, !text.includes(':')) !== null
 
 /** The number of host bits of an address range such as `10.96.0.0/12`; null if it is not one. */
 export function hostBits(text: string): number | null {
   const [address = '', mask = '', ...more] = text.split('/')
-  const size = isIPv4(address) ? 32 : isIPv6(address) ? 128 : 0
+  const size = address.includes(':') ? 128 : 32
   const isRange = more.length === 0 && /^\d{1,3}$/.test(mask) && Number(mask) <= size
-  return size > 0 && isRange ? size - Number(mask) : null
+  return isGoAddress(address) && isRange ? size - Number(mask) : null
 }
 
 /** The API group in the key of a custom resource: `example.com` for `teams.example.com/v1`. */

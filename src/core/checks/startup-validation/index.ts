@@ -16,9 +16,10 @@ import { webhookChecks } from './webhooks.ts'
 export { customResourceChecks } from './custom-resources.ts'
 export { gateways } from './gateways.ts'
 export { objectMappings } from './mappings.ts'
-export { apiGroupOf, isHostPort, isToleration } from './grammars.ts'
+export { apiGroupOf, isGoAddress, isHostPort, isToleration } from './grammars.ts'
 export { manifestsTemplateFault } from './manifests-template.ts'
 export { namespaces } from './namespaces.ts'
+export { kubeOvnNeeds, sharedNodeFeatures } from './private-nodes.ts'
 export type { StartupRejection } from './rejection.ts'
 
 /**

@@ -64,7 +64,6 @@ export function syncingIntegration(
       resource === key &&
       side === direction &&
       minor >= from &&
-      minor >= 25 &&
       minor <= to &&
       isEnabledAt(values, `integrations.${integration}`) &&
       (sync === '' || isEnabledAt(values, `integrations.${integration}.${sync}`)),

@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { pathOf } from '../../text/values/tree.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { misfits, securityShapes } from './free-form.ts'
 import { isHostPort } from './grammars.ts'
 import { isEnabledAt, places, settingText, type StartupRejection, type StartupInput } from './rejection.ts'
@@ -8,19 +9,27 @@ import { missing, wrongForm } from './wording.ts'
 const kubeOvn = 'controlPlane.advanced.cloudControllerManager.kubeOvn'
 const needs = [pathOf('privateNodes.enabled')]
 
-/** Features that need the nodes of the host cluster, and their last minor version. */
-const shared: readonly (readonly [path: string, to?: number])[] = [
-  ['integrations.metricsServer.enabled'],
-  ['integrations.certManager.enabled'],
-  ['integrations.externalSecrets.enabled'],
-  ['integrations.istio.enabled'],
-  ['integrations.kubeVirt.enabled'],
-  ['controlPlane.coredns.embedded'],
-  ['controlPlane.hostPathMapper.enabled'],
-  ['sync.toHost.namespaces.enabled'],
-  ['experimental.isolatedControlPlane.enabled', 27],
-  ['controlPlane.distro.k3s.enabled', 32],
+/** Features that need the nodes of the host cluster. */
+export const sharedNodeFeatures = (minor: number): readonly string[] => [
+  'integrations.metricsServer.enabled',
+  'integrations.certManager.enabled',
+  'integrations.externalSecrets.enabled',
+  'integrations.istio.enabled',
+  'integrations.kubeVirt.enabled',
+  'controlPlane.coredns.embedded',
+  'controlPlane.hostPathMapper.enabled',
+  'sync.toHost.namespaces.enabled',
+  ...(minor <= 27 ? ['experimental.isolatedControlPlane.enabled'] : []),
+  ...(minor <= 32 ? ['controlPlane.distro.k3s.enabled'] : []),
 ]
+
+/** Required settings of Kube-OVN. Its routes to pods need more, which is not checked here. */
+export function kubeOvnNeeds(values: JsonObject): readonly string[] {
+  const forPods = isEnabledAt(values, `${kubeOvn}.podRoutes`)
+    ? ['networking.podCIDR', `${kubeOvn}.loadBalancers.backendSubnet`]
+    : []
+  return [`${kubeOvn}.vpc`, `${kubeOvn}.loadBalancers.externalSubnet`, ...forPods]
+}
 
 /** Settings that depend on whether the virtual cluster has its own nodes. */
 export function* privateNodeChecks(start: StartupInput): Generator<StartupRejection> {
@@ -51,15 +60,11 @@ function* withNodes({ values, minor }: StartupInput): Generator<StartupRejection
   const endpoint = settingText(values, 'controlPlane.endpoint')
   if (endpoint !== '' && !isHostPort(endpoint))
     yield { path: pathOf('controlPlane.endpoint'), message: wrongForm(endpoint, 'HOST:PORT') }
-  if (minor >= 37 && isEnabledAt(values, kubeOvn)) {
-    const pods = isEnabledAt(values, `${kubeOvn}.podRoutes`)
-      ? ['networking.podCIDR', `${kubeOvn}.loadBalancers.backendSubnet`]
-      : []
-    for (const path of [`${kubeOvn}.vpc`, `${kubeOvn}.loadBalancers.externalSubnet`, ...pods])
+  if (minor >= 37 && isEnabledAt(values, kubeOvn))
+    for (const path of kubeOvnNeeds(values))
       if (settingText(values, path) === '') yield { path: pathOf(path), message: missing(path) }
-  }
-  for (const [path, to = Infinity] of shared)
-    if (minor <= to && settingText(values, path) === 'true')
+  for (const path of sharedNodeFeatures(minor))
+    if (settingText(values, path) === 'true')
       yield { path: pathOf(path), message: t`${path} cannot be used with private nodes: disable it.` }
   if (minor >= 34)
     for (const [key, shape] of Object.entries(securityShapes))

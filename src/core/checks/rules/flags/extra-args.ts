@@ -6,6 +6,7 @@ import type { Json, JsonArray, Path } from '../../../text/json.ts'
 import { pathOf, read } from '../../../text/values/tree.ts'
 import type { Example, RuleContext } from '../rule.ts'
 import { editFix, editList } from '../fixes.ts'
+import { exampleWith } from '../example.ts'
 
 export const flagComponents = ['apiServer', 'controllerManager', 'scheduler'] as const
 export type Component = (typeof flagComponents)[number]
@@ -69,5 +70,5 @@ export const maxFindings = 20
 /** An example with flags for the API server of a Kubernetes release. */
 export const withApiFlags = (tag: string, ...extraArgs: JsonArray): Example => ({
   chart: '0.36',
-  overrides: { controlPlane: { distro: { k8s: { image: { tag }, apiServer: { extraArgs } } } } },
+  ...exampleWith.k8s({ image: { tag }, apiServer: { extraArgs } }),
 })

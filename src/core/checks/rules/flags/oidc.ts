@@ -1,14 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import { apiFlag } from '../../../cluster/topology/api-flags.ts'
 import { missingOidcFlags } from '../../../cluster/topology/missing-values.ts'
-import type { JsonArray } from '../../../text/json.ts'
 import { fix } from '../fixes.ts'
-import type { Example, Problem, Rule, RuleContext } from '../rule.ts'
+import type { Problem, Rule, RuleContext } from '../rule.ts'
+import { exampleWith } from '../example.ts'
 import { type Flag, flagsOf, replaceFlag } from './extra-args.ts'
-
-const api = (...extraArgs: JsonArray): Example => ({
-  overrides: { controlPlane: { distro: { k8s: { apiServer: { extraArgs } } } } },
-})
 
 const issuer = '--oidc-issuer-url=https://login.example.com'
 const client = '--oidc-client-id=kubernetes'
@@ -53,11 +49,15 @@ export const oidcFlags: Rule = {
   },
   examples: {
     bad: [
-      api(issuer),
-      api('--oidc-groups-claim=groups'),
-      api('--oidc-issuer-url=login.example.com', client),
-      api(issuer, client, '--authentication-config=/data/authentication.yaml'),
+      exampleWith.apiArgs(issuer),
+      exampleWith.apiArgs('--oidc-groups-claim=groups'),
+      exampleWith.apiArgs('--oidc-issuer-url=login.example.com', client),
+      exampleWith.apiArgs(issuer, client, '--authentication-config=/data/authentication.yaml'),
     ],
-    good: [api(issuer, client), api(issuer, '--oidc-client-id', 'kubernetes'), {}],
+    good: [
+      exampleWith.apiArgs(issuer, client),
+      exampleWith.apiArgs(issuer, '--oidc-client-id', 'kubernetes'),
+      {},
+    ],
   },
 }
