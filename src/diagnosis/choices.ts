@@ -5,6 +5,7 @@ import { namesFor } from './names.ts'
 import type { DiagnosisInput } from './question.ts'
 import { describeRelease } from './selectors.ts'
 import { logCommand } from '../core/exchange/targets/log-command.ts'
+import { inVcluster, syncerLog } from './symptoms/commands.ts'
 import { isAboutHost, hostlessCommand } from './without-host.ts'
 
 /** A symptom to choose for people who have no error text. */
@@ -91,8 +92,7 @@ export const symptomChoices: readonly {
       {
         id: 'slow',
         title: 'Everything is slow',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=500 --namespace=$NS',
+        check: syncerLog('--tail=500'),
         words: ['slow', 'langsam', 'latency', 'takes long'],
       },
       {
@@ -115,21 +115,21 @@ export const symptomChoices: readonly {
       {
         id: 'workload-pending',
         title: 'Pods stay Pending',
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get events --all-namespaces',
+        check: inVcluster('kubectl get events --all-namespaces'),
         words: ['creating', 'workload', 'pods stay'],
       },
       {
         id: 'deployments',
         title: 'Deployments never become ready',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=200 --namespace=$NS',
+        check: syncerLog('--tail=200'),
         words: ['deployment', 'never become ready', 'but running'],
       },
       {
         id: 'dns',
         title: 'DNS names do not resolve',
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl logs --selector=k8s-app=vcluster-kube-dns --tail=50 --namespace=kube-system',
+        check: inVcluster(
+          'kubectl logs --selector=k8s-app=vcluster-kube-dns --tail=50 --namespace=kube-system',
+        ),
         words: ['dns', 'resolve', 'lookup', 'namen auflösen', 'name resolution', 'names', 'namensauflösung'],
       },
       {
@@ -146,13 +146,13 @@ export const symptomChoices: readonly {
       {
         id: 'namespace',
         title: 'Namespace cannot be deleted',
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get namespaces --output=yaml',
+        check: inVcluster('kubectl get namespaces --output=yaml'),
         words: ['namespace cannot', 'terminating', 'namespace löschen'],
       },
       {
         id: 'nodes',
         title: 'Old nodes are still listed',
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get nodes',
+        check: inVcluster('kubectl get nodes'),
         words: ['old nodes', 'nodes stay', 'alte knoten'],
         otherwise: 'old-nodes',
       },

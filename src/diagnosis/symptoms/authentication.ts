@@ -1,4 +1,10 @@
-import type { Symptom } from './symptom.ts'
+import { syncerLog } from './commands.ts'
+import type { RepairStep, Symptom } from './symptom.ts'
+
+const connectAgain: RepairStep = {
+  text: 'Connect again, which creates a new kubeconfig.',
+  commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+}
 
 /**
  * Certificates, credentials and kubeconfigs. Source: the sources and issues of vCluster and kubectl.
@@ -15,8 +21,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The certificates of the control plane have expired',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=20 --namespace=$NS',
+        check: syncerLog('--tail=20'),
         expected: 'The log names expired certificates as well.',
         never:
           'Never delete the Secret $VC-certs: it also holds the certificate authority, without which every kubeconfig and every pod loses access.',
@@ -40,12 +45,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
         also: [/Unable to authenticate the request.*certificate has expired/],
         check: 'vcluster certs check $VC --namespace=$NS',
         expected: 'All certificates of the control plane are valid.',
-        steps: [
-          {
-            text: 'Connect again, which creates a new kubeconfig.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
-          },
-        ],
+        steps: [connectAgain],
       },
       {
         title: 'The clock of a node is wrong',
@@ -173,12 +173,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
         title: 'Your kubeconfig belongs to an earlier cluster',
         check: 'kubectl get pods --namespace=$NS',
         expected: 'The pod of the control plane is younger than your kubeconfig.',
-        steps: [
-          {
-            text: 'Connect again, which creates a new kubeconfig.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
-          },
-        ],
+        steps: [connectAgain],
       },
     ],
   },
@@ -228,12 +223,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
         title: 'Your kubeconfig belongs to an earlier cluster',
         check: 'kubectl config current-context',
         expected: 'The context names the virtual cluster, which was recreated or restored.',
-        steps: [
-          {
-            text: 'Connect again, which creates a new kubeconfig.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
-          },
-        ],
+        steps: [connectAgain],
       },
     ],
   },

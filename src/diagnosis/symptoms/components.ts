@@ -1,4 +1,17 @@
-import type { Symptom } from './symptom.ts'
+import { inVcluster, syncerLog } from './commands.ts'
+import type { Cause, Symptom } from './symptom.ts'
+
+const wrongFlag: Omit<Cause, 'title'> = {
+  settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
+  check: 'helm get values $VC --namespace=$NS',
+  expected: 'extraArgs contains the flag in the message.',
+  steps: [
+    {
+      text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
+      edits: true,
+    },
+  ],
+}
 
 /**
  * Components of Kubernetes that fail in the control plane. Source: the sources and issues of vCluster.
@@ -39,8 +52,7 @@ export const componentSymptoms: readonly Symptom[] = [
           'controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs',
         ],
         rule: 'flag-format',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected: 'The log names the flag.',
         steps: [
           {
@@ -63,28 +75,12 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'A feature gate is locked, removed or misspelled',
         also: [/unrecognized feature gate|cannot set feature gate|missing bool value for/],
-        settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'extraArgs contains the flag in the message.',
-        steps: [
-          {
-            text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-            edits: true,
-          },
-        ],
+        ...wrongFlag,
       },
       {
         title: 'An admission plugin has another name, or was removed',
         also: [/-admission-plugins plugin/],
-        settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'extraArgs contains the flag in the message.',
-        steps: [
-          {
-            text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-            edits: true,
-          },
-        ],
+        ...wrongFlag,
       },
       {
         title: 'A file that a flag names is not in the container',
@@ -102,55 +98,23 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'A configuration file has an unknown kind or version',
         also: [/no kind "[^"]*" is registered/],
-        settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'extraArgs contains the flag in the message.',
-        steps: [
-          {
-            text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-            edits: true,
-          },
-        ],
+        ...wrongFlag,
       },
       {
         title: 'The OIDC settings are incomplete, or the issuer does not use https',
         also: [
           /URL scheme must be https|must be specified together when any oidc|invalid authentication configuration/,
         ],
-        settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'extraArgs contains the flag in the message.',
-        steps: [
-          {
-            text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-            edits: true,
-          },
-        ],
+        ...wrongFlag,
       },
       {
         title: 'runtime-config names an API that this Kubernetes version does not have',
         also: [/unknown api groups|has not been registered/],
-        settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'extraArgs contains the flag in the message.',
-        steps: [
-          {
-            text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-            edits: true,
-          },
-        ],
+        ...wrongFlag,
       },
       {
         title: 'The value of a flag is not valid',
-        settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'extraArgs contains the flag in the message.',
-        steps: [
-          {
-            text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-            edits: true,
-          },
-        ],
+        ...wrongFlag,
       },
     ],
   },
@@ -211,8 +175,7 @@ export const componentSymptoms: readonly Symptom[] = [
           'controlPlane.statefulSet.resources',
         ],
         rule: 'storageclass-network-file',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=200 --namespace=$NS',
+        check: syncerLog('--tail=200'),
         expected: 'The log contains "Slow SQL" or "slow fdatasync".',
         never: 'Do not disable persistence to make it faster: the data would be lost with the pod.',
         steps: [
@@ -225,8 +188,7 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'A webhook of the virtual cluster does not answer',
         also: [/webhook/],
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
+        check: inVcluster('kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations'),
         expected: 'A webhook belongs to a service that is not running.',
         steps: [{ text: 'Repair this service.' }],
       },
@@ -246,8 +208,7 @@ export const componentSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The backing store is unreachable or too slow',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected: 'Lines of etcd or kine above the message contain an error.',
         steps: [{ text: 'Diagnose the lines of etcd or kine as well: they name the cause.' }],
       },
@@ -255,8 +216,7 @@ export const componentSymptoms: readonly Symptom[] = [
         title: 'A flag of the API server is wrong',
         also: [/exit status 1/],
         when: [['controlPlane.distro.k8s.apiServer.extraArgs', 'set']],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected: 'The log contains "unknown flag" or "invalid argument".',
         steps: [{ text: 'Remove the flag from controlPlane.distro.k8s.apiServer.extraArgs.', edits: true }],
       },
@@ -313,8 +273,7 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'It lost its lease, because the API server answered too slowly',
         also: [/renew lease|leader ?election lost/],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected: 'The log contains "leaderelection lost" above the message.',
         steps: [
           {

@@ -1,3 +1,4 @@
+import { inVcluster, syncerLog } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
 /**
@@ -206,7 +207,7 @@ export const connectionSymptoms: readonly Symptom[] = [
       {
         title: 'The load balancer controller runs inside the virtual cluster',
         also: [/(?:metallb|cloud-controller)\S*-x-/],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get pods --all-namespaces',
+        check: inVcluster('kubectl get pods --all-namespaces'),
         expected: 'The list contains metallb or a cloud-controller.',
         steps: [{ text: 'Install it on the host cluster, which overwrites the status from inside.' }],
       },
@@ -258,9 +259,7 @@ export const connectionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Diagnose the log of the control plane.',
-            commands: [
-              'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=50 --namespace=$NS',
-            ],
+            commands: [syncerLog('--tail=50')],
           },
         ],
       },
@@ -354,8 +353,7 @@ export const connectionSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The API server is restarting, or its backing store is too slow',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=50 --namespace=$NS',
+        check: syncerLog('--tail=50'),
       },
     ],
   },

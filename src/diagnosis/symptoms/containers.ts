@@ -1,3 +1,4 @@
+import { inVcluster, syncerLog } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
 /**
@@ -40,8 +41,7 @@ export const containerSymptoms: readonly Symptom[] = [
         title: 'CoreDNS has too little memory for the number of Services',
         of: ['coredns'],
         settings: ['controlPlane.coredns.deployment.resources.limits.memory'],
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get pods --namespace=kube-system',
+        check: inVcluster('kubectl get pods --namespace=kube-system'),
         expected: 'The pods of CoreDNS restart.',
         steps: [
           {
@@ -270,8 +270,7 @@ export const containerSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane is still starting, or is waiting for its backing store',
         of: ['control-plane', 'etcd'],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=50 --namespace=$NS',
+        check: syncerLog('--tail=50'),
       },
       {
         title: 'The control plane is overloaded',
@@ -322,8 +321,7 @@ export const containerSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane cannot reach its backing store, or etcd has no leader',
         of: ['control-plane', 'etcd'],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=50 --namespace=$NS',
+        check: syncerLog('--tail=50'),
       },
     ],
   },

@@ -1,3 +1,4 @@
+import { restartControlPlane, syncerLog } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
 /**
@@ -265,8 +266,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'This version of vCluster has a bug',
         also: [/loft-sh\/vcluster(?:-pro)?[/@]|"component": "vcluster"/],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected: 'The log ends with "goroutine" and a list of functions.',
         never: 'Do not go back by more than a patch release: the data may already have a newer format.',
         steps: [
@@ -347,9 +347,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Add the CA certificate to additionalCA in the values of the platform, and restart the control plane.',
-            commands: [
-              'kubectl rollout restart statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
-            ],
+            commands: [restartControlPlane],
           },
         ],
       },
@@ -391,8 +389,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       {
         title: 'A manifest is not valid, or a chart cannot be downloaded',
         settings: ['experimental.deploy.vcluster'],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=200 --namespace=$NS',
+        check: syncerLog('--tail=200'),
         expected: 'The log names the manifest or the chart.',
         steps: [
           {

@@ -1,4 +1,11 @@
-import type { Symptom } from './symptom.ts'
+import type { RepairStep, Symptom } from './symptom.ts'
+
+const stopEmptyCluster: RepairStep = {
+  text: 'If tenants could write to the empty cluster, stop the control plane first.',
+  commands: [
+    'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS',
+  ],
+}
 
 /**
  * The data of the control plane: its volume, SQLite, and changes of the store or the distribution. Source: the sources and issues of
@@ -188,12 +195,7 @@ export const dataSymptoms: readonly Symptom[] = [
         expected: 'database.external has a dataSource, but not enabled: true.',
         never: 'Do not recreate objects in the empty cluster: they would be missing later.',
         steps: [
-          {
-            text: 'If tenants could write to the empty cluster, stop the control plane first.',
-            commands: [
-              'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS',
-            ],
-          },
+          stopEmptyCluster,
           {
             text: 'Set controlPlane.backingStore.database.external.enabled: true. The old data is still in the database.',
             edits: true,
@@ -211,12 +213,7 @@ export const dataSymptoms: readonly Symptom[] = [
         expected: 'database.external has a connector, but not enabled: true.',
         never: 'Do not recreate objects in the empty cluster: they would be missing later.',
         steps: [
-          {
-            text: 'If tenants could write to the empty cluster, stop the control plane first.',
-            commands: [
-              'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS',
-            ],
-          },
+          stopEmptyCluster,
           {
             text: 'Set controlPlane.backingStore.database.external.enabled: true, and use 0.25.1 or later.',
             edits: true,

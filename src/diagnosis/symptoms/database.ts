@@ -1,3 +1,4 @@
+import { syncerLog } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
 /**
@@ -43,8 +44,7 @@ export const databaseSymptoms: readonly Symptom[] = [
         title: 'The user, password or allowed addresses are wrong',
         settings: ['controlPlane.backingStore.database.external.dataSource'],
         rule: 'db-postgres-format',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected: 'The message names the user and the address that the database saw.',
         steps: [
           {
@@ -83,8 +83,7 @@ export const databaseSymptoms: readonly Symptom[] = [
       {
         title: 'The address is wrong, or the database is down',
         rule: 'db-localhost',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected:
           'The message names another address than that of the database, or shows that the connection failed.',
         never: 'Do not remove the external database from the values: the cluster would start empty.',
@@ -113,8 +112,7 @@ export const databaseSymptoms: readonly Symptom[] = [
         title: 'dataSource is not a valid address',
         settings: ['controlPlane.backingStore.database.external.dataSource'],
         rule: 'db-mysql-format',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --previous --tail=50 --namespace=$NS',
+        check: syncerLog('--previous --tail=50'),
         expected: 'The message names the part that is wrong.',
         steps: [
           {

@@ -1,3 +1,4 @@
+import { inVcluster, syncerLog } from './commands.ts'
 import { ifRestored, standaloneCauses } from './standalone.ts'
 import type { Symptom } from './symptom.ts'
 
@@ -39,8 +40,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         title: 'CoreDNS is disabled or not deployed yet',
         likelyIf: [['controlPlane.coredns.enabled', 'is', false]],
         rule: 'coredns-disabled',
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get service/kube-dns --namespace=kube-system',
+        check: inVcluster('kubectl get service/kube-dns --namespace=kube-system'),
         expected: 'The answer is "not found".',
         steps: [
           {
@@ -125,15 +125,12 @@ export const dnsSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'CoreDNS still uses an old token',
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get pods --namespace=kube-system',
+        check: inVcluster('kubectl get pods --namespace=kube-system'),
         expected: 'CoreDNS is older than the last restore or change of certificates.',
         steps: [
           {
             text: 'Restart CoreDNS.',
-            commands: [
-              'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl rollout restart deployment coredns --namespace=kube-system',
-            ],
+            commands: [inVcluster('kubectl rollout restart deployment coredns --namespace=kube-system')],
           },
         ],
       },
@@ -178,8 +175,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         also: [/[Nn]etworkPolicy/],
         when: [['sync.toHost.networkPolicies.enabled', 'is', true]],
         rule: 'tenant-dns-port',
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get networkpolicy --all-namespaces',
+        check: inVcluster('kubectl get networkpolicy --all-namespaces'),
         expected: 'An egress rule allows port 53, but not 1053.',
         steps: [
           {
@@ -191,8 +187,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         title: 'CoreDNS is not running, or is overloaded',
         also: [/SERVFAIL|coredns\S*\s+0\/1/],
         settings: ['controlPlane.coredns.deployment.replicas', 'controlPlane.coredns.deployment.resources'],
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get pods --namespace=kube-system',
+        check: inVcluster('kubectl get pods --namespace=kube-system'),
         expected: 'The pods of CoreDNS are not ready, or restart.',
         steps: [
           {
@@ -283,9 +278,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Wait 2 minutes, or diagnose the log of the control plane.',
-            commands: [
-              'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=50 --namespace=$NS',
-            ],
+            commands: [syncerLog('--tail=50')],
           },
         ],
       },

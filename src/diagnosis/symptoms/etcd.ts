@@ -1,5 +1,20 @@
+import { restartControlPlane, syncerLog } from './commands.ts'
 import { ifRestored, standaloneCauses } from './standalone.ts'
-import type { Symptom } from './symptom.ts'
+import type { RepairStep, SettingCondition, Symptom } from './symptom.ts'
+
+const startsInOrder: SettingCondition = [
+  'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
+  'is',
+  'OrderedReady',
+]
+
+const replaceMember: readonly RepairStep[] = [
+  { text: 'Back up the data of the healthy members.', runbook: 'back-up' },
+  {
+    text: 'Replace the member with an empty one, which copies the data from the others.',
+    members: 'replace-one',
+  },
+]
 
 /**
  * What etcd reports, and what others report about it. Source: the sources and manual of etcd.
@@ -59,13 +74,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         check: 'etcdctl endpoint health --cluster',
         expected: 'A majority of the members is healthy.',
         never: 'Do not delete the volumes of the other members: they hold the only copy.',
-        steps: [
-          { text: 'Back up the data of the healthy members.', runbook: 'back-up' },
-          {
-            text: 'Replace the member with an empty one, which copies the data from the others.',
-            members: 'replace-one',
-          },
-        ],
+        steps: replaceMember,
       },
       ifRestored(standaloneCauses.oldMembers),
     ],
@@ -285,13 +294,7 @@ export const etcdSymptoms: readonly Symptom[] = [
         check: 'etcdctl endpoint health --cluster',
         expected: 'A majority of the members is healthy.',
         never: 'Delete nothing before a majority is healthy.',
-        steps: [
-          { text: 'Back up the data of the healthy members.', runbook: 'back-up' },
-          {
-            text: 'Replace the member with an empty one, which copies the data from the others.',
-            members: 'replace-one',
-          },
-        ],
+        steps: replaceMember,
       },
       ifRestored(standaloneCauses.oldMembers),
     ],
@@ -419,8 +422,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       {
         title: 'Two controllers change the same synced object again and again',
         also: [/ingress|rancher/],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=200 --namespace=$NS',
+        check: syncerLog('--tail=200'),
         expected: 'The log updates the same object every few seconds.',
         never: 'Do not delete the volume or files of etcd, and do not defragment all members at once.',
         steps: [
@@ -461,7 +463,7 @@ export const etcdSymptoms: readonly Symptom[] = [
             commands: [
               'kubectl rollout restart statefulset/$ETCD --namespace=$NS',
               'kubectl rollout status statefulset/$ETCD --namespace=$NS',
-              'kubectl rollout restart statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
+              restartControlPlane,
             ],
           },
         ],
@@ -501,13 +503,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The missing members are started one after the other',
-        when: [
-          [
-            'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
-            'is',
-            'OrderedReady',
-          ],
-        ],
+        when: [startsInOrder],
         proof: 'OrderedReady',
         rule: 'etcd-ordered-ready',
         check:
@@ -600,13 +596,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The other members are never started',
-        when: [
-          [
-            'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
-            'is',
-            'OrderedReady',
-          ],
-        ],
+        when: [startsInOrder],
         rule: 'etcd-ordered-ready',
         check:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',
@@ -681,8 +671,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A ConfigMap, Secret or custom resource is too large',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=50 --namespace=$NS',
+        check: syncerLog('--tail=50'),
         expected: 'The log names the object.',
         steps: [{ text: 'Split the object, or store the data elsewhere.' }],
       },

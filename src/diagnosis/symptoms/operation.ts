@@ -1,4 +1,10 @@
-import type { Symptom } from './symptom.ts'
+import { inVcluster } from './commands.ts'
+import type { RepairStep, Symptom } from './symptom.ts'
+
+const connectWithoutNodePort: RepairStep = {
+  text: 'Connect without the NodePort.',
+  commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+}
 
 /**
  * Functions that fail while the virtual cluster runs. Source: the sources, issues and manuals of vCluster and Kubernetes.
@@ -123,15 +129,13 @@ export const operationSymptoms: readonly Symptom[] = [
       {
         title: 'The server behind an API service is gone or does not answer',
         proof: 'ServiceNotFound|MissingEndpoints|FailedDiscoveryCheck',
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get apiservice',
+        check: inVcluster('kubectl get apiservice'),
         expected: 'AVAILABLE is False, often for metrics.k8s.io.',
         never: 'Do not clear the finalizers of the namespace: objects would stay on the host cluster.',
         steps: [
           {
             text: 'Repair the service behind it, or delete the APIService of a removed tool. The namespace then disappears automatically.',
-            commands: [
-              'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl delete apiservice API_SERVICE',
-            ],
+            commands: [inVcluster('kubectl delete apiservice API_SERVICE')],
           },
         ],
       },
@@ -164,8 +168,7 @@ export const operationSymptoms: readonly Symptom[] = [
       {
         title: 'The metrics-server integration is disabled',
         when: [['integrations.metricsServer.enabled', 'not', true]],
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get apiservice v1beta1.metrics.k8s.io',
+        check: inVcluster('kubectl get apiservice v1beta1.metrics.k8s.io'),
         expected: 'The answer is "not found".',
         steps: [
           {
@@ -204,8 +207,7 @@ export const operationSymptoms: readonly Symptom[] = [
         title: 'The tunnel to a private node is down',
         when: [['privateNodes.enabled', 'is', true]],
         rule: 'private-nodes-reach',
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get pods --namespace=kube-system',
+        check: inVcluster('kubectl get pods --namespace=kube-system'),
         expected: 'The konnectivity agent is not Running.',
         steps: [{ text: 'Repair the agent, or allow port 10250 from the control plane to the node.' }],
       },
@@ -213,12 +215,7 @@ export const operationSymptoms: readonly Symptom[] = [
         title: 'The node cannot reach a NodePort',
         check: 'kubectl get service --namespace=$NS',
         expected: 'The kubeconfig uses the NodePort of this list.',
-        steps: [
-          {
-            text: 'Connect without the NodePort.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
-          },
-        ],
+        steps: [connectWithoutNodePort],
       },
     ],
   },
@@ -255,12 +252,7 @@ export const operationSymptoms: readonly Symptom[] = [
         also: [/error dialing backend/],
         check: 'kubectl get service --namespace=$NS',
         expected: 'The kubeconfig uses the NodePort of this list.',
-        steps: [
-          {
-            text: 'Connect without the NodePort.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
-          },
-        ],
+        steps: [connectWithoutNodePort],
       },
     ],
   },
@@ -291,13 +283,13 @@ export const operationSymptoms: readonly Symptom[] = [
       {
         title: 'The node selector was added later',
         when: [['sync.fromHost.nodes.selector.labels', 'set']],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get nodes',
+        check: inVcluster('kubectl get nodes'),
         expected: 'The list contains nodes without the labels in sync.fromHost.nodes.selector.',
         never: 'Run this in the virtual cluster only, never on the host cluster.',
         steps: [
           {
             text: 'Delete the old node objects inside the virtual cluster.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS -- kubectl delete node/OLD_NODE'],
+            commands: [inVcluster('kubectl delete node/OLD_NODE')],
           },
         ],
       },

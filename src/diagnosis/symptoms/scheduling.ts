@@ -1,4 +1,13 @@
-import type { Symptom } from './symptom.ts'
+import { inVcluster } from './commands.ts'
+import type { Cause, Symptom } from './symptom.ts'
+
+const cordonedNode: Cause = {
+  title: 'A node that could take the pod may be cordoned for maintenance',
+  also: [/node\(s\) were unschedulable/],
+  check: 'kubectl get nodes',
+  expected: 'STATUS contains SchedulingDisabled.',
+  steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
+}
 
 /**
  * Why the scheduler finds no node for a pod. Source: the sources of Kubernetes, and the manuals of the platforms.
@@ -39,13 +48,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
         expected: 'UP-TO-DATE is less than the number of replicas.',
         steps: [{ text: 'Add a node for the time of the update, or soften the rule.' }],
       },
-      {
-        title: 'A node that could take the pod may be cordoned for maintenance',
-        also: [/node\(s\) were unschedulable/],
-        check: 'kubectl get nodes',
-        expected: 'STATUS contains SchedulingDisabled.',
-        steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
-      },
+      cordonedNode,
     ],
   },
   // Source: interpodaffinity.
@@ -275,7 +278,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
       {
         title: 'No private node has joined',
         when: [['privateNodes.enabled', 'is', true]],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get nodes',
+        check: inVcluster('kubectl get nodes'),
         expected: 'The list is empty.',
         steps: [
           {
@@ -308,13 +311,7 @@ export const schedulingSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      {
-        title: 'A node that could take the pod may be cordoned for maintenance',
-        also: [/node\(s\) were unschedulable/],
-        check: 'kubectl get nodes',
-        expected: 'STATUS contains SchedulingDisabled.',
-        steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
-      },
+      cordonedNode,
       {
         title: 'The nodes lack the label that topologyKey names',
         also: [/spread constraints \(missing required label\)/],

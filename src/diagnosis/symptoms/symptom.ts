@@ -73,7 +73,7 @@ export interface Cause {
   readonly title: string
   /** Only for objects with these roles. `other` alone is the advice while the owner is unknown. */
   readonly of?: readonly Role[]
-  /** Only for these deployment modes. Other causes are adapted to the mode (`core/operate/diagnose/without-host.ts`). */
+  /** Only for these deployment modes. Other causes are adapted to the mode (`diagnosis/without-host.ts`). */
   readonly deploymentModes?: readonly DeploymentMode[]
   /** A message from one of these log sources makes this cause more likely. */
   readonly by?: readonly LogSource[]

@@ -1,3 +1,4 @@
+import { inVcluster, restartControlPlane, syncerLog } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
 /**
@@ -38,16 +39,13 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'An old mapping of a recreated object is left',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=50 --namespace=$NS',
+        check: syncerLog('--tail=50'),
         expected: 'The message names both objects.',
         never: 'Do not clear all mappings of a running cluster.',
         steps: [
           {
             text: 'Restart the control plane. If the message returns, rename one of the objects.',
-            commands: [
-              'kubectl rollout restart statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
-            ],
+            commands: [restartControlPlane],
           },
         ],
       },
@@ -100,15 +98,13 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
       {
         title: 'The Gateway accepts no routes from this namespace',
         also: [/allowedRoutes|parentRefs/],
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get gateways --all-namespaces --output=yaml',
+        check: inVcluster('kubectl get gateways --all-namespaces --output=yaml'),
         expected: 'allowedRoutes excludes the namespace.',
         steps: [{ text: 'Allow the namespace in allowedRoutes.' }],
       },
       {
         title: 'A ReferenceGrant is missing',
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get referencegrants --all-namespaces',
+        check: inVcluster('kubectl get referencegrants --all-namespaces'),
         expected: 'No grant exists in the namespace of the Service or certificate.',
         steps: [{ text: 'Create a ReferenceGrant there.' }],
       },
@@ -162,7 +158,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
       {
         title: 'The class is not synced, or another Gateway has this name',
         settings: ['sync.fromHost.gatewayClasses'],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get gatewayclasses',
+        check: inVcluster('kubectl get gatewayclasses'),
         expected: 'The class in the message is missing.',
         steps: [{ text: 'Enable sync.fromHost.gatewayClasses, or rename the Gateway.', edits: true }],
       },
@@ -214,7 +210,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
       {
         title: 'Only objects that pods use are synced',
         settings: ['sync.toHost.configMaps.all', 'sync.toHost.secrets.all'],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get configmap,secret',
+        check: inVcluster('kubectl get configmap,secret'),
         expected: 'The object exists in the virtual cluster.',
         steps: [{ text: 'Set sync.toHost.configMaps.all or sync.toHost.secrets.all to true.', edits: true }],
       },
@@ -293,7 +289,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
       {
         title: 'The node is not synced',
         settings: ['sync.fromHost.nodes'],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get nodes',
+        check: inVcluster('kubectl get nodes'),
         expected: 'The node in the message is missing.',
         steps: [
           {
@@ -331,8 +327,7 @@ export const syncedObjectSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The virtual cluster rejects the change',
-        check:
-          'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get events --field-selector=type=Warning --all-namespaces',
+        check: inVcluster('kubectl get events --field-selector=type=Warning --all-namespaces'),
       },
     ],
   },

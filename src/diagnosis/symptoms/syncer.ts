@@ -1,4 +1,5 @@
 import { defects } from '../../core/chart/facts/defects.ts'
+import { inVcluster, restartControlPlane, syncerLog } from './commands.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
 /** A cause with the title and the workaround from the table of defects. */
@@ -139,9 +140,7 @@ export const syncerSymptoms: readonly Symptom[] = [
           },
           {
             text: 'Restart the control plane, which then reads the new range.',
-            commands: [
-              'kubectl rollout restart statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
-            ],
+            commands: [restartControlPlane],
           },
         ],
       },
@@ -156,8 +155,7 @@ export const syncerSymptoms: readonly Symptom[] = [
         ...defectCause('service-range-fallback'),
         also: [/valid IPs is 10\.96\.0\.0\/12|failed to detect service CIDR/],
         proof: 'failed to detect service CIDR',
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=-1 --namespace=$NS',
+        check: syncerLog('--tail=-1'),
         expected: 'The log contains "failed to detect service CIDR".',
       },
     ],
@@ -327,7 +325,7 @@ export const syncerSymptoms: readonly Symptom[] = [
       {
         title: 'The host cluster does not have the class',
         also: [/couldn't be reached/],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get ingressclass,storageclass',
+        check: inVcluster('kubectl get ingressclass,storageclass'),
         expected: 'The class in the message is missing.',
         steps: [{ text: 'Correct the name in the workload.' }],
       },
@@ -343,7 +341,7 @@ export const syncerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The virtual cluster already has a CRD with these names',
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get crd',
+        check: inVcluster('kubectl get crd'),
         expected: 'The list contains a CRD of the same kind.',
         never: 'Deleting a CRD deletes all its objects.',
         steps: [{ text: 'Turn off the CRD in the tool that installed it, and let vCluster provide it.' }],

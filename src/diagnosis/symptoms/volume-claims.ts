@@ -1,4 +1,14 @@
-import type { Symptom } from './symptom.ts'
+import { inVcluster } from './commands.ts'
+import type { RepairStep, Symptom } from './symptom.ts'
+
+const deletePendingClaim: RepairStep = {
+  text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod. Repeat the last two commands for each other member whose claim is Pending: the next step recreates them.',
+  commands: [
+    'kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS',
+    'kubectl delete pvc/$PVC --wait=false --namespace=$NS',
+    'kubectl delete pod/$MEMBER --namespace=$NS',
+  ],
+}
 
 /**
  * Why a volume claim gets no volume. Source: the sources of Kubernetes, and the manuals of the platforms.
@@ -58,14 +68,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
             text: 'Set controlPlane.statefulSet.persistence.volumeClaim.storageClass to a class from this list, or ask an administrator to mark one as the default.',
             edits: true,
           },
-          {
-            text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod. Repeat the last two commands for each other member whose claim is Pending: the next step recreates them.',
-            commands: [
-              'kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS',
-              'kubectl delete pvc/$PVC --wait=false --namespace=$NS',
-              'kubectl delete pod/$MEMBER --namespace=$NS',
-            ],
-          },
+          deletePendingClaim,
         ],
       },
       {
@@ -111,14 +114,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
             text: 'Set controlPlane.statefulSet.persistence.volumeClaim.storageClass to a class from this list.',
             edits: true,
           },
-          {
-            text: 'Kubernetes cannot change the class of an existing StatefulSet or claim. Delete the StatefulSet object, its pending claim and its pod. Repeat the last two commands for each other member whose claim is Pending: the next step recreates them.',
-            commands: [
-              'kubectl delete statefulset/$STS --cascade=orphan --namespace=$NS',
-              'kubectl delete pvc/$PVC --wait=false --namespace=$NS',
-              'kubectl delete pod/$MEMBER --namespace=$NS',
-            ],
-          },
+          deletePendingClaim,
         ],
       },
       {
@@ -126,7 +122,7 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
         of: ['workload', 'other'],
         also: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m, /persistent-volume-claim-syncer/],
         settings: ['sync.fromHost.storageClasses.enabled'],
-        check: 'vcluster connect $VC --driver=helm --namespace=$NS -- kubectl get storageclass',
+        check: inVcluster('kubectl get storageclass'),
         expected: 'The class exists here, but not on the host cluster.',
         steps: [
           {

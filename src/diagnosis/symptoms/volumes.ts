@@ -1,3 +1,4 @@
+import { syncerLog } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
 /**
@@ -263,8 +264,7 @@ export const volumeSymptoms: readonly Symptom[] = [
         title: 'CoreDNS is waiting for its list of nodes',
         also: [/NodeHosts/],
         settings: ['sync.fromHost.nodes.enabled'],
-        check:
-          'kubectl logs --selector=app=vcluster,release=$VC --container=syncer --tail=30 --namespace=$NS',
+        check: syncerLog('--tail=30'),
         expected:
           'The log shows an error of the control plane. Without one, the entry follows after the first workload has started.',
         steps: [{ text: 'If it stays, set sync.fromHost.nodes.enabled to true.', edits: true }],

@@ -1,0 +1,11 @@
+// Commands that several tables use.
+
+export const syncerLog = (options: string): string =>
+  `kubectl logs --selector=app=vcluster,release=$VC --container=syncer ${options} --namespace=$NS`
+
+/** A command for the API server of the virtual cluster. */
+export const inVcluster = (command: string): string =>
+  `vcluster connect $VC --driver=helm --namespace=$NS -- ${command}`
+
+export const restartControlPlane =
+  'kubectl rollout restart statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS'
