@@ -76,8 +76,6 @@ export function printCommand(text: string, names: CommandNames, context?: string
   return parseCommand(forEveryShape(text, names), (word) => fill(word, names), ...options)
 }
 
-const isEtcdctl = (text: string): boolean => text.startsWith('etcdctl ')
-
 type EtcdContext = Pick<CommandContext, 'names' | 'isEmbedded' | 'context'>
 
 export const diagnosedEtcd = ({ names, isEmbedded, context }: EtcdContext): EtcdAccess =>
@@ -107,16 +105,11 @@ function inEtcd(text: string, etcdContext: EtcdContext): Command {
 /** A command of the tables as this installation needs it. Without a record of Helm, the Argo CD Application has the values. */
 export function adaptCommand(
   text: string,
-  {
-    installer,
-    names,
-    isEmbedded,
-    context,
-    deploymentMode,
-  }: Pick<CommandContext, 'installer' | 'names' | 'isEmbedded' | 'context' | 'deploymentMode'>,
+  commandContext: EtcdContext & Pick<CommandContext, 'installer' | 'deploymentMode'>,
 ): Command {
+  const { installer, names, context, deploymentMode } = commandContext
   if (text === 'log') return verbatim(logCommand(deploymentMode ?? 'standalone', names.VC), 'nothing')
-  if (isEtcdctl(text)) return inEtcd(text, { names, isEmbedded, context })
+  if (text.startsWith('etcdctl ')) return inEtcd(text, commandContext)
   if (!text.startsWith('helm ')) return printCommand(text, names, context)
   const namespace = recordNamespace(installer, { namespace: names.NS })
   if (namespace === null && /^helm (?:get|history|list)\b/.test(text))

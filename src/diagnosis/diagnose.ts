@@ -17,7 +17,6 @@ import { describeSymptom, findingFor } from './findings.ts'
 import { findProblems, type ObjectSymptom, problemAt, type DiagnosisContext } from './causes/problems.ts'
 import type { DiagnosisInput } from './question.ts'
 import { findSymptomMatches, type SymptomMatch } from './causes/symptom-matches.ts'
-import { symptomWith } from './causes/symptom-patterns.ts'
 import { describeUnknownFailure, type UnknownFailure, readFailure } from './unknown-failure.ts'
 import { withoutFailure } from './health.ts'
 import { isBefore } from './symptoms/stages.ts'
@@ -57,7 +56,7 @@ function diagnoseText(question: DiagnosisInput, facts: ErrorFacts): Diagnosis {
   const chosen = otherwiseOf(choice)
   return chosen === undefined
     ? withoutFailure(symptomMatches, run)
-    : known(problemAt(0, symptomWith(chosen), context), [], run)
+    : known(problemAt(chosen, 0, context), [], run)
 }
 
 function readContext({ text, values, release = {} }: DiagnosisInput): DiagnosisContext {
@@ -105,7 +104,7 @@ function withRejectedConfig(
 ): readonly ObjectSymptom[] {
   const isEarlier = problems[0] && isBefore(problems[0].symptom.stage, 'store')
   return failure?.known?.from === 'start-check' && !isEarlier
-    ? [problemAt(failure.line, symptomWith('config-refused'), context), ...problems]
+    ? [problemAt('config-refused', failure.line, context), ...problems]
     : problems
 }
 

@@ -2,6 +2,7 @@ import type { CauseAnswer } from './answers.ts'
 import type { Choice } from './choices.ts'
 import type { Excerpt } from './excerpt.ts'
 import type { Setting } from './setting.ts'
+import type { Role } from './symptoms/symptom.ts'
 
 /** A symptom in the text, in words. */
 export interface Seen {
@@ -15,7 +16,7 @@ export interface Seen {
 export interface About {
   readonly name: string | null
   readonly namespace: string | null
-  readonly role: 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'other' | 'unknown'
+  readonly role: Role
   /** The virtual cluster that it belongs to. */
   readonly cluster: string | null
 }

@@ -1,5 +1,5 @@
 import { t, translate } from '../i18n/index.ts'
-import type { Cause, Symptom } from './symptoms/symptom.ts'
+import type { Symptom } from './symptoms/symptom.ts'
 import { answerFor, type CauseAnswer } from './answers.ts'
 import type { Case, DiagnosisRun } from './case.ts'
 import { problemDetailsOf } from './causes/circumstances.ts'
@@ -7,7 +7,7 @@ import { isAboutVcluster } from './claims.ts'
 import type { DiagnosedMessage, Seen } from './diagnosis.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import { excerptAt } from './excerpt.ts'
-import { findLikelyCauses, type LikelyCause } from './causes/likely-causes.ts'
+import { findLikelyCauses, unknownCause } from './causes/likely-causes.ts'
 import { fill, namesFor } from './names.ts'
 import { hasOutputOf } from './known-output.ts'
 import { findNextOutput } from './next-output.ts'
@@ -31,22 +31,8 @@ export function describeSymptom(
 }
 
 /** The advice for a problem without a cause in the tables, such as one of an object that is not vCluster's. */
-const unknownCause = ({ symptom, subject }: ObjectSymptom): LikelyCause => {
-  const cause: Cause = {
-    title: symptom.means,
-    check:
-      subject.kind === 'release'
-        ? 'helm history $VC --namespace=$NS'
-        : 'kubectl describe pod/$POD --namespace=$NS',
-  }
-  return { cause, index: symptom.causes?.length ?? 0, isShown: false, isGuess: false }
-}
-
-/** Of a guess, only the command that reads is left. */
-const onlyCheck = ({ cause }: LikelyCause, problem: ObjectSymptom): LikelyCause => ({
-  ...unknownCause(problem),
-  cause: { title: problem.symptom.means, check: cause.check },
-})
+const generalCheck = ({ kind }: LineSubject): string =>
+  kind === 'release' ? 'helm history $VC --namespace=$NS' : 'kubectl describe pod/$POD --namespace=$NS'
 
 /** Whether a check shows only a part of what the description of the whole release shows. */
 const isPartOfRelease = (check: string, { role, isTenant }: LineSubject): boolean =>
@@ -83,8 +69,9 @@ export function findingFor(
   const likely = findLikelyCauses(details, file)
   const possible = causesFor(context.deploymentMode, likely ?? [], problem)
   const isGuess = possible[0]?.isGuess ?? symptom.isAmbiguous === true
-  const [likeliest = unknownCause(problem), ...rest] = isGuess
-    ? possible.slice(0, 1).map((guess) => onlyCheck(guess, problem))
+  // Of a guess, only the command that reads is left.
+  const [likeliest = unknownCause(symptom, generalCheck(subject)), ...rest] = isGuess
+    ? possible.slice(0, 1).map(({ cause }) => unknownCause(symptom, cause.check))
     : possible
   const first = answerFor(likeliest, one, file)
   const { command } = first.check

@@ -1,5 +1,5 @@
 import { t } from '../i18n/index.ts'
-import { get, pathOf } from '../core/text/values/tree.ts'
+import { get } from '../core/text/values/tree.ts'
 import type { DiagnosisRun } from './case.ts'
 import { describeState } from './cluster-state.ts'
 import type { Healthy, Unknown } from './diagnosis.ts'
@@ -9,6 +9,7 @@ import { type LineSubject, subjectOf } from './evidence/subject.ts'
 import { describeSymptom } from './findings.ts'
 import type { DiagnosisContext } from './causes/problems.ts'
 import type { SymptomMatch } from './causes/symptom-matches.ts'
+import { replicaSettings } from './setting.ts'
 import { withoutOutput } from './unknown-failure.ts'
 
 /** The answer to a text without any mark of failure. It is healthy only with a ready control plane, and nothing that is not ready. */
@@ -26,7 +27,7 @@ export function withoutFailure(
   const proofs = [...readyControlPlanes(owned, context), ...startInLog(symptomMatches, context)]
   if (proofs.length > 0 && isComplete(owned, run))
     return { kind: 'healthy', because: [...new Set([...proofs, ...state])], harmless }
-  const unknown = { ...withoutOutput(evidence.lines.join(' '), run), also: harmless }
+  const unknown = { ...withoutOutput(run), also: harmless }
   if (evidence.objects.length > 0 && evidence.objects.every((one) => one.hadFailed && one.isReady))
     return {
       ...unknown,
@@ -79,17 +80,12 @@ function startInLog(symptomMatches: readonly SymptomMatch[], context: DiagnosisC
   return isOwn && !isOver ? [t`The control plane has started, and no line reports a failure.`] : []
 }
 
-const replicaSettings = [
-  ['control-plane', pathOf('controlPlane.statefulSet.highAvailability.replicas')],
-  ['etcd', pathOf('controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas')],
-] as const
-
 const isDown = ({ object: { kind, isReady, replicas }, role }: OwnedObject): boolean =>
   isReady === false || (role === 'etcd' && kind === 'statefulset' && replicas?.desired === 0)
 
 /** Nothing is stopped or not ready, and a list of pods has all that the values ask for. */
 function isComplete(owned: readonly OwnedObject[], { question: { values } }: DiagnosisRun): boolean {
-  const lacksPods = replicaSettings.some(([role, path]) => {
+  const lacksPods = Object.entries(replicaSettings).some(([role, path]) => {
     const own = owned.filter((one) => one.role === role)
     const pods = new Set(own.filter(isRunningPod).map(({ object }) => object.name))
     const wanted = values && get(values, path)

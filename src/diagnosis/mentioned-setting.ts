@@ -1,5 +1,6 @@
 import { redact } from '../core/cluster/secrets/redact.ts'
-import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../core/text/json.ts'
+import type { JsonObject, Path } from '../core/text/json.ts'
+import { scalarsWithPaths } from '../core/text/values/leaves.ts'
 import { masked } from './excerpt.ts'
 import type { Setting } from './setting.ts'
 
@@ -19,13 +20,6 @@ const namesIn = (message: string): readonly string[] =>
       (/[.-]/.test(word) || message.includes(`"${word}"`) || message.includes(`"${word}\\"`)),
   )
 
-function* stringsIn(value: Json, path: Path): Generator<readonly [Path, string]> {
-  if (typeof value === 'string') yield [path, value]
-  else if (isObject(value) || Array.isArray(value))
-    for (const [key, child] of Object.entries(value as JsonObject | JsonArray))
-      yield* stringsIn(child, [...path, key])
-}
-
 /**
  * The setting whose value has the longest address or name of a message, with that line of the value; null if there is none. The names of
  * the release are ignored.
@@ -38,8 +32,8 @@ export function findMentionedSetting(
   const names = new Set(namesIn(message).filter((name) => !ignored.includes(name)))
   if (names.size === 0) return null
   let best: { readonly path: Path; readonly line: string; readonly name: string } | undefined
-  for (const [path, text] of stringsIn(redact(values).values, []))
-    for (const line of text.split('\n'))
+  for (const [path, value] of scalarsWithPaths(redact(values).values))
+    for (const line of typeof value === 'string' ? value.split('\n') : [])
       for (const name of wordsIn(line))
         if (names.has(name) && name.length > (best?.name.length ?? 0)) best = { path, line, name }
   return best ? { path: best.path, value: masked(best.line.trim()).slice(0, 400), versions: null } : null

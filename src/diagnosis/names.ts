@@ -1,8 +1,9 @@
 import type { JsonObject } from '../core/text/json.ts'
-import { get, pathOf } from '../core/text/values/tree.ts'
+import { get } from '../core/text/values/tree.ts'
 import { syncedName, type VirtualCluster } from './evidence/clusters.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { LineSubject } from './evidence/subject.ts'
+import { replicaSettings } from './setting.ts'
 
 /**
  * Names for texts and commands. `$VC` is the release, `$ETCD` the StatefulSet of etcd, `$POD` any pod with a fault, and `$MEMBER` one of the
@@ -120,11 +121,9 @@ function claimsOf(
   statefulSet: string,
   { evidence, values, subject, isEmbedded }: NameSources,
 ): readonly string[] {
-  const owner =
-    subject.role === 'etcd' && !isEmbedded ? 'controlPlane.backingStore.etcd.deploy' : 'controlPlane'
+  const owner = subject.role === 'etcd' && !isEmbedded ? 'etcd' : 'control-plane'
   const shown = evidence?.named(statefulSet).findLast(({ replicas }) => replicas)?.replicas?.desired
-  const count =
-    shown ?? Number(get(values ?? {}, pathOf(`${owner}.statefulSet.highAvailability.replicas`)) ?? 1)
+  const count = shown ?? Number(get(values ?? {}, replicaSettings[owner]) ?? 1)
   const isShown = (name: string): boolean => (evidence?.named(name).length ?? 0) > 0
   return Array.from({ length: maxMembers }, (_, index) => `${statefulSet}-${index}`)
     .filter((pod, index) => index === 0 || index < count || isShown(pod) || isShown(`data-${pod}`))

@@ -1,15 +1,11 @@
 import { t } from '../i18n/index.ts'
 import type { JsonObject } from '../core/text/json.ts'
 import { commandText } from '../core/text/shell/command.ts'
-import { get, pathOf } from '../core/text/values/tree.ts'
-import type { VirtualCluster } from './evidence/clusters.ts'
+import { get } from '../core/text/values/tree.ts'
+import { isInNamespace, type VirtualCluster } from './evidence/clusters.ts'
 import type { Evidence, SeenObject } from './evidence/evidence.ts'
+import { replicaSettings } from './setting.ts'
 import type { WordedStep } from './steps.ts'
-
-const replicas = [
-  'controlPlane.statefulSet.highAvailability.replicas',
-  'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas',
-]
 
 /** The pods of a control plane and its etcd, as far as the text shows them. */
 const membersIn = ({ objects }: Evidence, { name, namespace }: VirtualCluster): readonly SeenObject[] =>
@@ -18,13 +14,13 @@ const membersIn = ({ objects }: Evidence, { name, namespace }: VirtualCluster): 
       one.kind === 'pod' &&
       one.name.startsWith(name) &&
       /^(?:-etcd)?-\d+$/.test(one.name.slice(name.length)) &&
-      (one.namespace === undefined || namespace === undefined || one.namespace === namespace),
+      isInNamespace(one, namespace),
   )
 
 /** Whether the control plane or its etcd has several pods, by the values or, without them, by the pods in the text. */
 const isHighlyAvailable = (members: readonly SeenObject[], values: JsonObject | null): boolean =>
   values
-    ? replicas.some((path) => Number(get(values, pathOf(path)) ?? 1) > 1)
+    ? Object.values(replicaSettings).some((path) => Number(get(values, path) ?? 1) > 1)
     : members.some(({ name }) => !name.endsWith('-0'))
 
 /** A highly available cluster without one of its members. Any change of the values would restart the others. */

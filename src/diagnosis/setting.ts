@@ -147,3 +147,9 @@ export const withOwnPaths = (text: string, pathFor: (path: string) => string | n
 /** Whether a text of the tables has a setting that the object in the message lacks. */
 export const hasForeignPath = (text: string, pathFor: (path: string) => string | null): boolean =>
   (text.match(sections) ?? []).some((path) => pathFor(path) === null)
+
+/** The settings with the number of pods. */
+export const replicaSettings = {
+  'control-plane': pathOf(`${controlPlane}highAvailability.replicas`),
+  etcd: pathOf(`${deployed}highAvailability.replicas`),
+}

@@ -1,4 +1,7 @@
 import { t } from '../i18n/index.ts'
+import type { DiagnosisContext } from './causes/problems.ts'
+import type { Evidence } from './evidence/evidence.ts'
+import type { DiagnosisInput } from './question.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 import type { DiagnosisRun } from './case.ts'
 import { findChoices } from './choices.ts'
@@ -9,7 +12,6 @@ import { innermostMessage } from './causes/failures.ts'
 import { describeOrigin, findMessage, type KnownMessage } from './causes/known-messages.ts'
 import { findNextOutput } from './next-output.ts'
 import { describeConflict } from './notes.ts'
-import { isPlainText, isProse } from './evidence/prose.ts'
 import { findMentionedSetting } from './mentioned-setting.ts'
 import { describeSetting, type Setting, settingIn } from './setting.ts'
 import { logSourceOf } from './evidence/log-sources.ts'
@@ -56,8 +58,7 @@ export function describeUnknownFailure(
   { question, context, facts }: DiagnosisRun,
 ): Unknown {
   const { evidence } = context
-  const text = evidence.lines.join(' ')
-  if (!known && isProse(evidence)) return withoutOutput(text, { question, context, facts })
+  if (!known && isProse(evidence)) return withoutOutput({ question, context, facts })
   const subject = subjectOf(line, evidence, context.clusters)
   const { name } = subject.cluster ?? {}
   const isOther = name !== undefined && ![undefined, name].includes(question.release?.name)
@@ -73,7 +74,7 @@ export function describeUnknownFailure(
     setting: settingOf(message, known, isOther, { question, context, facts }),
     reason: null,
     next: findNextOutput(context, subject, line),
-    choices: isPlainText(evidence) ? findChoices(text, question.release, context.deploymentMode) : [],
+    choices: describedChoices(question, context),
     state: describeState(context),
     also,
     conflict: isOther ? describeConflict(name, question) : null,
@@ -97,20 +98,41 @@ function settingOf(
 }
 
 /** The answer to a text that proves nothing. */
-export function withoutOutput(text: string, { question, context }: DiagnosisRun): Unknown {
-  const { evidence } = context
+export function withoutOutput({ question, context }: DiagnosisRun): Unknown {
   return {
     kind: 'unknown',
     finding: null,
     message: null,
     setting: null,
-    reason: isProse(evidence)
+    reason: isProse(context.evidence)
       ? t`This text describes or asks. It contains no output that could prove a cause.`
       : t`This text shows neither a failure nor a healthy state.`,
     next: findNextOutput(context),
-    choices: isPlainText(evidence) ? findChoices(text, question.release, context.deploymentMode) : [],
+    choices: describedChoices(question, context),
     state: [],
     also: [],
     conflict: null,
   }
 }
+
+const describedChoices = ({ release }: DiagnosisInput, { evidence, deploymentMode }: DiagnosisContext) =>
+  isPlainText(evidence) ? findChoices(evidence.lines.join(' '), release, deploymentMode) : []
+
+/** Words without the marks of an output. */
+const isPlainText = ({ lines, rows, objects }: Evidence): boolean =>
+  rows.size === 0 &&
+  objects.length === 0 &&
+  lines.every(
+    (line) =>
+      line.trim() === '' ||
+      (/^["'(]?\p{L}[^=|{}<>\t"]*$/u.test(line) && !/: .*: |\S\/\S+\/|\.go\b/.test(line)),
+  )
+
+/** Somebody describes or asks, in English or German. */
+const isProse = (evidence: Evidence): boolean =>
+  isPlainText(evidence) &&
+  evidence.lines.some((line) =>
+    /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i.test(
+      line,
+    ),
+  )

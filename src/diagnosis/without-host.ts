@@ -1,6 +1,6 @@
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import type { Cause, RepairStep } from './symptoms/symptom.ts'
-import type { LikelyCause } from './causes/likely-causes.ts'
+import { type LikelyCause, unknownCause } from './causes/likely-causes.ts'
 import type { ObjectSymptom } from './causes/problems.ts'
 import type { LineSubject } from './evidence/subject.ts'
 
@@ -54,13 +54,7 @@ export function causesFor(
       )
       .map((one) => ({ ...one, cause: adapted(one.cause, deploymentMode, hasPod) })),
   ]
-  const unknown = {
-    cause: { title: symptom.means, check: 'log' },
-    index: symptom.causes?.length ?? 0,
-    isShown: false,
-    isGuess: false,
-  }
-  return causes.length > 0 || hasPod ? causes : [unknown]
+  return causes.length > 0 || hasPod ? causes : [unknownCause(symptom, 'log')]
 }
 
 function adapted(cause: Cause, deploymentMode: DeploymentMode, hasPod: boolean): Cause {

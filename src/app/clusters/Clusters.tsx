@@ -206,13 +206,8 @@ function Table({ clusters, faults, words }: TableProps): React.JSX.Element {
   )
 }
 
-interface WorstProps {
-  readonly clusters: readonly SurveyedCluster[]
-  readonly faults: readonly Fault[]
-}
-
 /** What is most urgent, in one line. */
-function Worst({ clusters, faults }: WorstProps): React.JSX.Element {
+function Worst({ clusters, faults }: Omit<TableProps, 'words'>): React.JSX.Element {
   const ended = clusters.filter(({ support }) => support?.state === 'ended').length
   const blocked = clusters.filter(({ state }) => state === 'blocked').length
   const gaps = faults.filter(({ isUninstalled }) => !isUninstalled).length

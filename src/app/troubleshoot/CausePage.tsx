@@ -1,5 +1,6 @@
 import { useId, useRef, useState } from 'react'
 import type { Fix } from '../../core/index.ts'
+import type { CauseAnswer } from '../../diagnosis/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/CopyButton.tsx'
 import commandStyles from '../../ui/CopyButton.module.css'
@@ -13,7 +14,6 @@ import { useWizard } from '../base/state/store.ts'
 import { openFailedNode } from '../base/state/what-if.ts'
 import styles from './Troubleshoot.module.css'
 import {
-  type CauseAnswer,
   type ExplainedMessage,
   isFileOpen,
   readMore,
@@ -35,7 +35,7 @@ interface CausePageProps {
 export function CausePage({ found, answer, at }: CausePageProps): React.JSX.Element {
   const output = useDiagnosisState((state) => state.output)
   const id = useId()
-  const { title, condition, setting, check, never, steps, notes } = answer
+  const { title, condition, setting, check, steps, notes } = answer
   const { means, excerpt, conflict, also } = found
   return (
     <>
@@ -77,7 +77,7 @@ export function CausePage({ found, answer, at }: CausePageProps): React.JSX.Elem
           </div>
         </div>
       </Panel>
-      <ToDo answer={answer} never={never} isOther={conflict !== null} />
+      <ToDo answer={answer} isOther={conflict !== null} />
       <SeenList title={messages.also()} all={also} />
     </>
   )
@@ -98,15 +98,14 @@ function Remark({ text }: { readonly text: string }): React.JSX.Element {
 
 interface ToDoProps {
   readonly answer: CauseAnswer
-  readonly never: readonly string[]
   /** The open file is about another cluster. */
   readonly isOther: boolean
 }
 
 /** The steps, after what must not be done. */
-function ToDo({ answer, never, isOther }: ToDoProps): React.JSX.Element | null {
+function ToDo({ answer, isOther }: ToDoProps): React.JSX.Element | null {
   const heading = useRef<HTMLHeadingElement>(null)
-  const { steps, failedNode, rule } = answer
+  const { steps, never, failedNode, rule } = answer
   if (steps.length + never.length === 0 && rule === null) return null
   return (
     <section className={styles['toDo']}>

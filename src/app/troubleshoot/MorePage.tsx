@@ -13,7 +13,8 @@ import { Symptoms } from './Symptoms.tsx'
 
 /** What the page asks for: its title and reason, and the command whose output shows the cause. */
 interface Wanted {
-  readonly title: string
+  /** Of a chosen symptom. */
+  readonly title?: string | undefined
   readonly lead?: string
   /** Null if the error message itself is needed. */
   readonly command: string | null
@@ -22,37 +23,25 @@ interface Wanted {
 
 function useWanted(): Wanted {
   const { text, found, unknown, choice, enteredNames, at } = useDiagnosisState()
-  if (unknown)
-    return {
-      title: messages.noneLeft(),
-      lead: unknown.reason ?? messages.noKnown(),
-      command: unknown.next,
-    }
+  if (unknown) return { lead: unknown.reason ?? messages.noKnown(), command: unknown.next }
   const answer = found?.answers[at]
   const last = found?.answers.at(-1)
   if (found && answer)
     return {
-      title: messages.noneLeft(),
       lead: messages.onlyShows(found.means),
       command: (at === 0 ? found.next : null) ?? answer.check.command,
       never: answer.never,
     }
-  if (last)
-    return {
-      title: messages.noneLeft(),
-      lead: messages.noneLeftHelp(),
-      command: last.check.command,
-      never: last.never,
-    }
+  if (last) return { lead: messages.noneLeftHelp(), command: last.check.command, never: last.never }
   const { release, values } = questionAbout(text, { choice, enteredNames })
   const chosen = choicesFor(release, deploymentModeIn(values ?? {})).find(({ id }) => id === choice)
-  return { title: chosen?.title ?? messages.noneLeft(), command: chosen?.command ?? null }
+  return { title: chosen?.title, command: chosen?.command ?? null }
 }
 
 /** Asks for one more output, because the text does not show the cause. */
 export function MorePage(): React.JSX.Element {
   const { output, found, unknown } = useDiagnosisState()
-  const { title, lead, command, never = [] } = useWanted()
+  const { title = messages.noneLeft(), lead, command, never = [] } = useWanted()
   const id = useId()
   const { also = [], conflict = null } = found ?? unknown ?? {}
   return (

@@ -1,10 +1,8 @@
 import { create } from 'zustand'
 import type {
-  CauseAnswer,
   Diagnosis,
   DiagnosedMessage,
   Healthy,
-  KnownCause,
   DiagnosisInput,
   Seen,
   Unknown,
@@ -14,8 +12,6 @@ import type { Dropped } from '../base/state/dropped.ts'
 import { current } from '../base/state/store.ts'
 import { newConfig } from '../base/state/support.ts'
 import { askDiagnosis } from './ask-diagnosis.ts'
-
-export type { CauseAnswer }
 
 /** A known message, with its causes. */
 export interface ExplainedMessage extends DiagnosedMessage {
@@ -135,21 +131,11 @@ async function ask(text: string, choice: string | null): Promise<Result | null> 
 }
 
 function resultOf(diagnosis: Diagnosis | Unread): Result {
-  if (diagnosis.kind === 'cause') return { ...foundIn(diagnosis, diagnosis.finding), next: null }
-  return diagnosis.kind === 'unknown' && diagnosis.finding
-    ? { ...foundIn(diagnosis, diagnosis.finding), next: diagnosis.next }
-    : diagnosis
+  if (diagnosis.kind !== 'cause' && diagnosis.kind !== 'unknown') return diagnosis
+  const rest = { kind: 'found', also: diagnosis.also, conflict: diagnosis.conflict } as const
+  if (diagnosis.kind === 'cause') return { ...diagnosis.finding, ...rest, next: null }
+  return diagnosis.finding ? { ...diagnosis.finding, ...rest, next: diagnosis.next } : diagnosis
 }
-
-const foundIn = (
-  { also, conflict }: KnownCause | Unknown,
-  finding: DiagnosedMessage,
-): Omit<ExplainedMessage, 'next'> => ({
-  ...finding,
-  kind: 'found',
-  also,
-  conflict,
-})
 
 type Change = Partial<DiagnosisState>
 

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import type { Seen } from '../../diagnosis/index.ts'
+import type { Excerpt, Seen } from '../../diagnosis/index.ts'
 import { Button, classNames } from '../../ui/Button.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { Fold } from '../../ui/Group.tsx'
@@ -116,10 +116,7 @@ export function Never({ texts }: { readonly texts: readonly string[] }): React.J
   )
 }
 
-interface ExcerptProps {
-  readonly text: string
-  readonly start: number
-  readonly end: number
+interface ExcerptProps extends Omit<Excerpt, 'line'> {
   readonly isSmall?: boolean
 }
 

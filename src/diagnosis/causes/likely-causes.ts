@@ -1,4 +1,4 @@
-import type { Cause } from '../symptoms/symptom.ts'
+import type { Cause, Symptom } from '../symptoms/symptom.ts'
 import { fitsValues } from './conditions.ts'
 import type { ProblemDetails } from './circumstances.ts'
 import { isAboutVcluster } from '../claims.ts'
@@ -118,3 +118,11 @@ export function findLikelyCauses(details: ProblemDetails, file: FileFacts): read
       isGuess: !isShown && (isLacking || isAmbiguous),
     }))
 }
+
+/** Stands in for a cause that the tables do not have: what the message proves, and a command that reads. */
+export const unknownCause = ({ means, causes = [] }: Symptom, check: string): LikelyCause => ({
+  cause: { title: means, check },
+  index: causes.length,
+  isShown: false,
+  isGuess: false,
+})

@@ -120,17 +120,17 @@ export function findProblems(
 }
 
 /** Reports a symptom at a line that was found by other evidence, not by the patterns of the symptom. */
-export const problemAt = (
-  line: number,
-  symptom: Symptom,
-  { evidence, clusters }: DiagnosisContext,
-): ObjectSymptom => ({
-  symptom,
+export const problemOf = (id: string, line: number, subject: LineSubject): ObjectSymptom => ({
+  symptom: symptomWith(id),
   logSources: new Set(),
   line,
   last: line,
-  subject: subjectOf(line, evidence, clusters),
+  subject,
 })
+
+/** The same for the object that the line is about. */
+export const problemAt = (id: string, line: number, context: DiagnosisContext): ObjectSymptom =>
+  problemOf(id, line, subjectOf(line, context.evidence, context.clusters))
 
 const apiCall =
   /Get "https:\/\/(\d+\.\d+\.\d+\.\d+):443\/api\/v1\/.*(?:no route to host|i\/o timeout|refused)/
@@ -152,7 +152,7 @@ function findOldAddress(context: DiagnosisContext): ObjectSymptom | null {
     const call = calls.find(({ text }) => !text.includes(address))
     if (call)
       return {
-        ...problemAt(call.line, symptomWith('old-service-address'), context),
+        ...problemAt('old-service-address', call.line, context),
         because: t`The Service ${name} has the address ${address}.`,
       }
   }

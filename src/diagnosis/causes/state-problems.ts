@@ -1,18 +1,9 @@
 import type { SeenObject } from '../evidence/evidence.ts'
-import type { ObjectSymptom, DiagnosisContext } from './problems.ts'
+import { type DiagnosisContext, type ObjectSymptom, problemOf } from './problems.ts'
 import { type OwnedObject, ownedObjects } from '../evidence/owned-objects.ts'
 import { provenOwner } from '../evidence/owner.ts'
 import type { LineSubject } from '../evidence/subject.ts'
 import { type SymptomMatch, timeIn } from './symptom-matches.ts'
-import { symptomWith } from './symptom-patterns.ts'
-
-const problemOf = (id: string, line: number, subject: LineSubject): ObjectSymptom => ({
-  symptom: symptomWith(id),
-  logSources: new Set(),
-  line,
-  last: line,
-  subject,
-})
 
 const controlPlaneOf = (cluster: LineSubject['cluster'], namespace: string | undefined): LineSubject => ({
   kind: '',

@@ -1,11 +1,12 @@
 import type { JsonObject } from '../../core/text/json.ts'
+import { lineIndexAt } from '../../core/text/values/positions.ts'
 import { symptoms } from '../symptoms/index.ts'
 import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import type { LogSource, Symptom } from '../symptoms/symptom.ts'
-import { type Evidence, lastBefore } from '../evidence/evidence.ts'
+import type { Evidence } from '../evidence/evidence.ts'
 import { fitsValues } from './conditions.ts'
 import { withDecidingReasons } from './scheduler-reasons.ts'
-import { patternIndex, symptomWith } from './symptom-patterns.ts'
+import { candidatePatterns, symptomWith } from './symptom-patterns.ts'
 import { logSourceOf } from '../evidence/log-sources.ts'
 import { isBefore } from '../symptoms/stages.ts'
 
@@ -90,7 +91,7 @@ export function findSymptomMatches(
   const isPossible = ({ needsValues, causes = [] }: Symptom): boolean =>
     !needsValues || causes.some(({ when }) => when && values && fitsValues(when, values))
   for (const [number, line] of lines.map(withDecidingReasons).entries())
-    for (const { symptom, pattern } of new Set(patternIndex().candidates(line))) {
+    for (const { symptom, pattern } of candidatePatterns(line)) {
       const match = isPossible(symptom) ? pattern.exec(line) : null
       if (match) symptomMatches.add(symptom, number, match)
     }
@@ -107,17 +108,6 @@ export function findSymptomMatches(
   return withoutOver(withLasting(all, lines), evidence)
 }
 
-/** Where each line begins in the joined text, and where the text ends. */
-function startsOf(lines: readonly string[], between: number): Uint32Array {
-  const starts = new Uint32Array(lines.length + 1)
-  for (const [index, line] of lines.entries())
-    starts[index + 1] = (starts[index] ?? 0) + line.length + between
-  return starts
-}
-
-const lineAt = (starts: Uint32Array, position: number): number =>
-  lastBefore(starts.length - 1, (line) => (starts[line] ?? 0) <= position)
-
 /** Matches that begin on one line and end on one of the next two. If the text is clear without them, only whole phrases count. */
 function searchAcrossLines(
   lines: readonly string[],
@@ -127,13 +117,14 @@ function searchAcrossLines(
 ): void {
   const trimmed = lines.map((line) => line.trim())
   const whole = trimmed.join(between)
-  const starts = startsOf(trimmed, between.length)
-  for (const { symptom, pattern, isPhrase } of new Set(patternIndex().candidates(whole))) {
+  const starts = [0]
+  for (const line of trimmed.slice(0, -1)) starts.push((starts.at(-1) ?? 0) + line.length + between.length)
+  for (const { symptom, pattern, isPhrase } of candidatePatterns(whole)) {
     const isOpen = !symptomMatches.has(symptom) && !symptom.needsValues && !pattern.source.startsWith('^')
     const match = isOpen && (isPhrase || !isClear) ? pattern.exec(whole) : null
     if (!match) continue
-    const first = lineAt(starts, match.index)
-    const distance = lineAt(starts, match.index + match[0].length - 1) - first
+    const first = lineIndexAt(starts, match.index)
+    const distance = lineIndexAt(starts, match.index + match[0].length - 1) - first
     if (distance === 1 || distance === 2) symptomMatches.add(symptom, first, match)
   }
 }

@@ -25,28 +25,25 @@ const indexPattern = (symptom: Symptom, { source: whole, flags }: RegExp): reado
     }
   })
 
-/** The patterns of all symptoms. */
-class PatternIndex {
-  readonly patterns = symptoms.flatMap((symptom) => symptom.seen.flatMap((one) => indexPattern(symptom, one)))
-  readonly #indexed = this.patterns.filter(({ words }) => words !== '')
-  readonly #others = this.patterns.filter(({ words }) => words === '')
-  readonly #search = new WordSearch(this.#indexed.map(({ words }) => words))
-
-  /** The patterns that may match a text, each at least once. */
-  candidates(text: string): readonly IndexedPattern[] {
-    const found = [...this.#others]
-    this.#search.search(text, (word) => {
-      const one = this.#indexed[word]
-      if (one) found.push(one)
-    })
-    return found
-  }
+function buildIndex() {
+  const patterns = symptoms.flatMap((symptom) => symptom.seen.flatMap((seen) => indexPattern(symptom, seen)))
+  const indexed = patterns.filter(({ words }) => words !== '')
+  const others = patterns.filter(({ words }) => words === '')
+  return { indexed, others, search: new WordSearch(indexed.map(({ words }) => words)) }
 }
 
-let index: PatternIndex | undefined
+let index: ReturnType<typeof buildIndex> | undefined
 
-/** Prepared on first use. */
-export const patternIndex = (): PatternIndex => (index ??= new PatternIndex())
+/** The patterns of all symptoms that may match a text. */
+export function candidatePatterns(text: string): ReadonlySet<IndexedPattern> {
+  const { indexed, others, search } = (index ??= buildIndex())
+  const found = new Set(others)
+  search.search(text, (word) => {
+    const pattern = indexed[word]
+    if (pattern) found.add(pattern)
+  })
+  return found
+}
 
 export function symptomWith(id: string): Symptom {
   const found = symptoms.find((one) => one.id === id)

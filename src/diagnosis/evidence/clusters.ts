@@ -9,8 +9,8 @@ export interface VirtualCluster {
 export type VirtualClusters = ReadonlyMap<string, VirtualCluster>
 
 /** True unless both namespaces are known and differ. */
-export const isInNamespace = (cluster: VirtualCluster, namespace: string | undefined): boolean =>
-  cluster.namespace === undefined || namespace === undefined || cluster.namespace === namespace
+export const isInNamespace = (object: Pick<VirtualCluster, 'namespace'>, namespace?: string): boolean =>
+  object.namespace === undefined || namespace === undefined || object.namespace === namespace
 
 /** An image of vCluster, also in a mirror. */
 export const vclusterImage = /(?:^|\/)(?:loft-sh\/)?vcluster(?:-pro|-oss|-cli)?(?:[:@]|$)|loft-sh\/kubernetes/

@@ -1,4 +1,6 @@
 import { plainLine } from '../../core/text/paste/clean-output.ts'
+import { groupBy } from '../../core/text/values/group-by.ts'
+import { lineIndexAt } from '../../core/text/values/positions.ts'
 import { describeObjects } from './describe-objects.ts'
 import { eventOfRow } from './events.ts'
 import { findPastEvents } from './history.ts'
@@ -73,30 +75,13 @@ function addNamespaces(lines: readonly string[], named: Evidence['named']): void
 }
 
 function finderOf(sections: readonly OutputSection[]): Evidence['sectionAt'] {
-  return (line) => {
-    const index = lastBefore(sections.length, (at) => (sections[at]?.start ?? 0) <= line)
-    return sections[index] ?? { start: 0, command: null, object: null, table: null }
-  }
-}
-
-/** The last of `count` positions for which a condition holds that holds for all before it; 0 if it holds for none. */
-export function lastBefore(count: number, holds: (at: number) => boolean): number {
-  let [low, high] = [0, Math.max(0, count - 1)]
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2)
-    if (holds(middle)) low = middle
-    else high = middle - 1
-  }
-  return low
+  const starts = sections.map(({ start }) => start)
+  return (line) =>
+    sections[lineIndexAt(starts, line)] ?? { start: 0, command: null, object: null, table: null }
 }
 
 function byName(objects: readonly SeenObject[]): Evidence['named'] {
-  const named = new Map<string, SeenObject[]>()
-  for (const one of objects) {
-    const same = named.get(one.name)
-    if (!same) named.set(one.name, [one])
-    // Outputs that are repeated thousands of times say nothing new.
-    else if (same.push(one) > 20) same.shift()
-  }
-  return (name) => named.get(name) ?? []
+  const named = groupBy(objects, ({ name }) => name)
+  // Outputs that are repeated thousands of times say nothing new.
+  return (name) => named.get(name)?.slice(-20) ?? []
 }

@@ -32,9 +32,7 @@ export function provenOwner(
       role: of === 'kube-system' && name.startsWith('coredns') ? 'coredns' : 'workload',
       cluster: clusters.get(owner) ?? { name: owner, namespace: undefined },
     }
-  const same = named(name).filter(
-    (one) => namespace === undefined || one.namespace === undefined || one.namespace === namespace,
-  )
+  const same = named(name).filter((other) => isInNamespace(other, namespace))
   const images = same.flatMap((one) => one.images)
   const labels = same.map((one) => one.labels).join(' ')
   const [, app] = /(?<![\w./-])app=(vcluster(?:-etcd)?)(?![\w-])/.exec(labels) ?? []

@@ -176,9 +176,8 @@ class SectionReader {
   /** A row without its heading, or an event without its description. */
   #readFragment(index: number, line: string): void {
     const { events, rows, objects } = this.#text
-    const bare = readBareRow(line)
-    if (bare) {
-      const object = { ...emptyObject(bare.kind, bare.name, index), ...bare }
+    const object = readBareRow(line, index)
+    if (object) {
       rows.set(index, object)
       objects.push(object)
       return

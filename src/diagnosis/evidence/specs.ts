@@ -21,12 +21,12 @@ const output =
   /^(?:Error|error|fatal|Name:\s|NAME\b|\S*[$❯➜] |(?:kubectl|helm) |\d{4}-\d\d-\d\d|\[?\d\d:\d\d:\d\d|[EWF]\d{4} )/
 
 /** The line after a field and all that is nested in it. The items of a list in YAML may begin in the column of their key. */
-export function endOfField(lines: readonly string[], start: number, limit = lines.length): number {
+export function endOfField(lines: readonly string[], start: number): number {
   const first = lines[start] ?? ''
   const indent = first.search(/[^\s-]/)
   const isYaml = /[a-z]/.test(first.charAt(indent))
   let end = start + 1
-  for (; end < limit; end++) {
+  for (; end < lines.length; end++) {
     const line = lines[end] ?? ''
     const column = line.trim() === '' ? -1 : indentOf(line)
     if (column <= indent && !(isYaml && column === indent && line.startsWith('- ', column))) break

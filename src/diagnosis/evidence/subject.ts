@@ -1,17 +1,14 @@
-import type { Role } from '../symptoms/symptom.ts'
-import { connectedContext, type VirtualCluster, type VirtualClusters } from './clusters.ts'
+import { connectedContext, type VirtualClusters } from './clusters.ts'
 import { type Evidence, podWithNamespace, type OutputSection, type SeenObject } from './evidence.ts'
 import { type ObjectOwner, provenOwner } from './owner.ts'
 
 /** The object that a line is about. */
-export interface LineSubject {
+export interface LineSubject extends ObjectOwner {
   readonly name?: string | undefined
   /** Empty if unknown. */
   readonly kind: string
   /** On the host cluster. */
   readonly namespace?: string | undefined
-  readonly role: Role
-  readonly cluster?: VirtualCluster | undefined
   /** Its namespace in the virtual cluster, if the output is from there. */
   readonly inside?: string | undefined
   /** It belongs to a tenant, whose namespaces are not those of the host cluster. */

@@ -130,21 +130,19 @@ const bareNode = new RegExp(`^(${name})\\s+((?:Not)?Ready\\S*)\\s+\\S+\\s+\\d+\\
 const bareClaim = new RegExp(`^(${name})\\s+(Pending|Lost|Terminating)\\s*$`)
 
 /** A row without its heading, as people cut it out: of pods, nodes, or volume claims with their status. */
-export function readBareRow(
-  line: string,
-): ({ readonly kind: string; readonly name: string; readonly namespace?: string } & Health) | null {
+export function readBareRow(line: string, index: number): SeenObject | null {
   const [, namespace, pod, ready = '', status = ''] = barePod.exec(line) ?? []
   if (pod !== undefined)
     return {
-      kind: 'pod',
-      name: pod,
-      ...(namespace !== undefined && { namespace }),
+      ...emptyObject('pod', pod, index),
+      namespace,
       ...healthOf('pod', { READY: ready, STATUS: status }),
     }
   const [, node, condition = ''] = bareNode.exec(line) ?? []
-  if (node !== undefined) return { kind: 'node', name: node, ...healthOf('node', { STATUS: condition }) }
+  if (node !== undefined)
+    return { ...emptyObject('node', node, index), ...healthOf('node', { STATUS: condition }) }
   const [, claim, pending = ''] = bareClaim.exec(line) ?? []
   return claim === undefined
     ? null
-    : { kind: 'persistentvolumeclaim', name: claim, status: pending, isReady: false }
+    : { ...emptyObject('persistentvolumeclaim', claim, index), status: pending, isReady: false }
 }
