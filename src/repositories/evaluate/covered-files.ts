@@ -1,7 +1,6 @@
 import { isKustomizationFile, pathsMatching } from './named-paths.ts'
-import { joinPath, type Repository } from './read-folder.ts'
+import { isTemplate, joinPath, type Repository } from './read-folder.ts'
 import { patchesOf } from './starts.ts'
-import { isTemplate } from './templates.ts'
 import { baseName, folderOf } from '../../core/text/basics.ts'
 
 /** What the evaluation did with the files. */

@@ -79,16 +79,14 @@ export function versionFields(version: TracedText | null): Pick<FoundCluster, 'v
   return { version: isExact ? version : null, versionRange: isExact ? null : version }
 }
 
+/** The texts and values that determine a virtual cluster. */
+export const clusterLeaves = ({ name, namespace, version, versionRange, values }: FoundCluster): Traced[] => [
+  ...[name, namespace, version, versionRange].filter((text) => text !== null),
+  ...[...leavesOf(values)].map(([, leaf]) => leaf),
+]
+
 /** The files that determine something about a virtual cluster. */
-export const clusterFiles = ({
-  file,
-  name,
-  namespace,
-  version,
-  versionRange,
-  values,
-}: FoundCluster): readonly string[] => [
-  file,
-  ...[name, namespace, version, versionRange].flatMap((text) => text?.at.file ?? []),
-  ...[...leavesOf(values)].map(([, { at }]) => at.file),
+export const clusterFiles = (cluster: FoundCluster): readonly string[] => [
+  cluster.file,
+  ...clusterLeaves(cluster).map(({ at }) => at.file),
 ]

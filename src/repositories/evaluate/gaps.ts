@@ -1,8 +1,8 @@
 import { installsVcluster, namesVcluster, withoutComments } from './about-vcluster.ts'
 import type { Unevaluated } from './found-cluster.ts'
+import { memoize } from './memoize.ts'
 import { isKustomizationFile, pathsNamedBy, reachable } from './named-paths.ts'
-import type { Repository } from './read-folder.ts'
-import { isTemplate } from './templates.ts'
+import { isTemplate, type Repository } from './read-folder.ts'
 
 /** Whether the source of an object is named after vCluster. The name of an Application may be that of its destination. */
 const namesSource = (text: string): boolean =>
@@ -118,14 +118,10 @@ interface DocumentLine {
 
 /** Finds the document around a line. A file can have objects that have nothing to do with each other. */
 function documentFinder({ files }: Repository): (file: string, line: number) => DocumentLine {
-  const known = new Map<string, readonly DocumentLine[]>()
-  return (file, line) => {
-    const lines =
-      known.get(file) ??
-      withoutComments(files.get(file) ?? '')
-        .split(/\n(?=---\s)/)
-        .flatMap((text) => text.split('\n').map((own) => ({ text, own })))
-    known.set(file, lines)
-    return lines[line - 1] ?? { text: files.get(file) ?? '', own: '' }
-  }
+  const linesOf = memoize((file) =>
+    withoutComments(files.get(file) ?? '')
+      .split(/\n(?=---\s)/)
+      .flatMap((text) => text.split('\n').map((own) => ({ text, own }))),
+  )
+  return (file, line) => linesOf(file)[line - 1] ?? { text: files.get(file) ?? '', own: '' }
 }

@@ -1,4 +1,5 @@
 import { t } from '../../i18n/index.ts'
+import { groupBy } from '../../core/text/values/group-by.ts'
 import { installsVcluster } from './about-vcluster.ts'
 import { copiedVersion } from './argo/repository-chart.ts'
 import { clustersOfChart } from './argo/wrapper-charts.ts'
@@ -7,8 +8,7 @@ import { findClusters } from './find-clusters.ts'
 import { clusterFiles, type FoundCluster, type Unevaluated } from './found-cluster.ts'
 import { relevantGaps } from './gaps.ts'
 import { isKustomizationFile, pathsNamedBy, reachable } from './named-paths.ts'
-import { openRepository, type Repository } from './read-folder.ts'
-import { isTemplate } from './templates.ts'
+import { isTemplate, openRepository, type Repository } from './read-folder.ts'
 import type { TracedMap } from './traced.ts'
 import type { UnreadFile } from './unread-files.ts'
 
@@ -94,12 +94,11 @@ const peerPattern = (path: string): string => path.split('/').toSpliced(-2, 1, '
 
 /** Clusters that share an object are told apart by the file with their own name or namespace. */
 function withOwnFiles(clusters: readonly FoundCluster[]): readonly FoundCluster[] {
-  const counts = new Map<string, number>()
-  for (const { file } of clusters) counts.set(file, (counts.get(file) ?? 0) + 1)
+  const byFile = groupBy(clusters, ({ file }) => file)
   return clusters.map((cluster) => {
     const { file, name, namespace } = cluster
     const own = [name, namespace].map((text) => text?.at.file ?? file).find((one) => one !== file)
-    return own !== undefined && (counts.get(file) ?? 0) > 1 ? { ...cluster, file: own } : cluster
+    return own !== undefined && (byFile.get(file)?.length ?? 0) > 1 ? { ...cluster, file: own } : cluster
   })
 }
 

@@ -8,9 +8,10 @@ import { expandResourceSet, isResourceSet } from './flux/resource-set.ts'
 import { isFluxKustomization } from './flux/sources.ts'
 import type { FoundCluster, InstalledContent } from './found-cluster.ts'
 import { installRenderedChart, isRenderedChart } from './kustomize/chart-cluster.ts'
+import { memoize } from './memoize.ts'
 import { withOwners } from './ownership.ts'
 import { namespacePath, type Repository, objectTitle } from './read-folder.ts'
-import { placeText, setInMap, textIn, type TracedMap, type TracedText } from './traced.ts'
+import { placeText, setInMap, stringIn, textIn, type TracedMap, type TracedText } from './traced.ts'
 
 /** All that follows from some objects. */
 export interface AppliedObjects {
@@ -70,8 +71,7 @@ class Installer implements AppliedObjects {
   readonly paths = new Set<string>()
   readonly children: TracedMap[] = []
   private readonly repository: Repository
-  private readonly fallback: Fallback | undefined
-  private readonly stores = new Map<string, ObjectStore>()
+  private readonly storeOf: (host: string) => ObjectStore
   private readonly done = new Set<string>()
   /** Releases come last, because any other object may provide their values. */
   private readonly waiting = {
@@ -82,7 +82,7 @@ class Installer implements AppliedObjects {
 
   constructor(repository: Repository, fallback: Fallback | undefined) {
     this.repository = repository
-    this.fallback = fallback
+    this.storeOf = memoize(() => new ObjectStore(fallback))
   }
 
   /** An object that is applied twice exists once, in the form in which it is applied last. */
@@ -195,18 +195,12 @@ class Installer implements AppliedObjects {
     const above = parent ? lineageOf(parent) : []
     this.repository.spend(above.length)
     if (above.filter(({ at }) => placeText(at) === place).length < maxRepetitions) return false
-    const kind = textIn(object, ['kind'])?.value ?? ''
+    const kind = stringIn(object, ['kind'])
     this.repository.report({
       ...object.at,
       reason: t`This ${kind} keeps installing itself under new names. It is not followed further.`,
     })
     return true
-  }
-
-  private storeOf(host: string): ObjectStore {
-    const store = this.stores.get(host) ?? new ObjectStore(this.fallback)
-    this.stores.set(host, store)
-    return store
   }
 }
 

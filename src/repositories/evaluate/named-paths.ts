@@ -2,8 +2,7 @@ import { TemplateError } from '../../core/text/go/template-error.ts'
 import { withoutComments } from './about-vcluster.ts'
 import { matchingPaths } from './argo/path-pattern.ts'
 import { kustomizationIn } from './kustomize/kustomize.ts'
-import { joinPath, type Repository, TooMuchWork } from './read-folder.ts'
-import { isTemplate } from './templates.ts'
+import { isTemplate, joinPath, type Repository, TooMuchWork } from './read-folder.ts'
 import { folderOf } from '../../core/text/basics.ts'
 
 export const isKustomizationFile = (path: string): boolean =>

@@ -3,7 +3,7 @@ import type { Path } from '../../core/text/json.ts'
 import { limits } from '../../core/text/values/limits.ts'
 import type { Unevaluated } from './found-cluster.ts'
 import { hasWords, type ReadDocuments, type Reader, readTracedFile } from './read-traced.ts'
-import { type Traced, type TracedMap, textIn, itemsIn } from './traced.ts'
+import { itemsIn, stringIn, textIn, type Traced, type TracedMap } from './traced.ts'
 import { followLinks, LinkedTexts, type UnreadFile, unreadReasonAt } from './unread-files.ts'
 import { folderOf } from '../../core/text/basics.ts'
 
@@ -35,6 +35,13 @@ export interface Repository {
    * @throws TooMuchWork
    */
   readonly spend: (steps: number) => void
+}
+
+/** Where a tool evaluates an object. */
+export interface InstallSite {
+  readonly repository: Repository
+  /** Receives the files and charts that are installed, even if they cannot be evaluated. */
+  readonly paths: Set<string>
 }
 
 /** Ends an evaluation that takes far longer than the size of the repository explains. */
@@ -157,7 +164,7 @@ function expand(document: Traced): readonly TracedMap[] {
 
 /** Whether an object has a kind of an API group, in any version. */
 export function isKind(object: Traced, group: string, kind: string): boolean {
-  const api = textIn(object, ['apiVersion'])?.value ?? ''
+  const api = stringIn(object, ['apiVersion'])
   return textIn(object, ['kind'])?.value === kind && (api === group || api.startsWith(`${group}/`))
 }
 
@@ -166,4 +173,11 @@ export const namespacePath: Path = ['metadata', 'namespace']
 
 /** The kind and name of an object, for messages. */
 export const objectTitle = (object: TracedMap): string =>
-  `${textIn(object, ['kind'])?.value ?? ''} ${textIn(object, namePath)?.value ?? ''}`.trim()
+  `${stringIn(object, ['kind'])} ${stringIn(object, namePath)}`.trim()
+
+/** Whether a file is a template of a chart or of a project generator, which puts placeholders into paths. */
+export const isTemplate = ({ files }: Repository, path: string): boolean =>
+  path.includes('{{') ||
+  [...path.matchAll(/(?<=^|\/)templates\//g)].some(({ index }) =>
+    files.has(joinPath(path.slice(0, index), 'Chart.yaml')),
+  )

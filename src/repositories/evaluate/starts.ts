@@ -1,14 +1,24 @@
+import { groupBy } from '../../core/text/values/group-by.ts'
 import { isArgoObject } from './argo/index.ts'
 import { findRootCharts, renderRootChart } from './argo/root-charts.ts'
 import { buildFolder } from './build-folder.ts'
-import { applicationsInResourceSets } from './cluster-resource-sets.ts'
 import { appliedFolder, isFluxKustomization, pathOfKustomization } from './flux/sources.ts'
 import { type Fallback, nearestOf } from './flux/object-store.ts'
 import { isInstaller } from './install.ts'
 import { kustomizationIn } from './kustomize/kustomize.ts'
-import { joinPath, namePath, objectsInFile, type Repository } from './read-folder.ts'
-import { isTemplate } from './templates.ts'
-import { itemsIn, placeText, textIn, textsIn, type TracedMap } from './traced.ts'
+import { reachable } from './named-paths.ts'
+import { isKind, isTemplate, joinPath, namePath, objectsInFile, type Repository } from './read-folder.ts'
+import { readTracedScalar } from './read-traced.ts'
+import {
+  getTraced,
+  isTracedMap,
+  itemsIn,
+  placeText,
+  stringIn,
+  textIn,
+  textsIn,
+  type TracedMap,
+} from './traced.ts'
 import { folderOf } from '../../core/text/basics.ts'
 
 /** Objects that are applied together, by hand or by a program outside of the repository, unless another start installs them. */
@@ -54,20 +64,18 @@ export function findStarts(repository: Repository): readonly EntryPoint[] {
   const entryKeys = new Set(entries.flatMap((entry) => entry.paths.flatMap(entry.objectsAt)).map(keyOf))
   const builtWithoutEntries = (file: string): readonly TracedMap[] =>
     built(file).filter((object) => isNoEntry(object) || !entryKeys.has(keyOf(object)))
+  const looseStart = (own: readonly string[], read: EntryPoint['objectsAt']): EntryPoint => ({
+    kind: 'files',
+    paths: own,
+    objectsAt: read,
+    fallback: anyLoose,
+  })
   return [
     ...entries,
-    ...groupsOf(loose.filter(isInstaller).filter(isNoEntry)).map((files): EntryPoint => ({
-      kind: 'files',
-      paths: files,
-      objectsAt,
-      fallback: anyLoose,
-    })),
-    ...[...applicationsInResourceSets(written)].map(([holder, applications]): EntryPoint => ({
-      kind: 'files',
-      paths: [placeText(holder.at)],
-      objectsAt: () => applications,
-      fallback: anyLoose,
-    })),
+    ...groupsOf(loose.filter(isInstaller).filter(isNoEntry)).map((files) => looseStart(files, objectsAt)),
+    ...[...applicationsInResourceSets(written)].map(([holder, applications]) =>
+      looseStart([placeText(holder.at)], () => applications),
+    ),
     ...rootsAmong(uses, used)
       .filter((file) => !isComponent(file))
       .map((file): EntryPoint => ({
@@ -76,12 +84,9 @@ export function findStarts(repository: Repository): readonly EntryPoint[] {
         objectsAt: builtWithoutEntries,
         fallback: anySource,
       })),
-    ...findRootCharts(repository).map((folder): EntryPoint => ({
-      kind: 'files',
-      paths: [folder],
-      objectsAt: () => renderRootChart(repository, folder),
-      fallback: anyLoose,
-    })),
+    ...findRootCharts(repository).map((folder) =>
+      looseStart([folder], () => renderRootChart(repository, folder)),
+    ),
   ]
 }
 
@@ -119,13 +124,10 @@ function rootsAmong(
 ): readonly string[] {
   const files = [...uses.keys()]
   const reached = new Set<string>()
+  const next = (path: string): readonly string[] => (reached.has(path) ? [] : (uses.get(path) ?? []))
   return [...files.filter((file) => !used.has(file)), ...files].filter((file) => {
     if (reached.has(file)) return false
-    const next = [file]
-    for (const path of next) {
-      if (!reached.has(path)) for (const below of uses.get(path) ?? []) next.push(below)
-      reached.add(path)
-    }
+    for (const path of reachable([file], next)) reached.add(path)
     return true
   })
 }
@@ -149,17 +151,39 @@ function entriesAmong(kustomizations: readonly TracedMap[], repository: Reposito
     }))
 }
 
-const isBootstrap = (object: TracedMap): boolean =>
-  /^flux(?:-system)?$/.test(textIn(object, namePath)?.value ?? '')
+const isBootstrap = (object: TracedMap): boolean => /^flux(?:-system)?$/.test(stringIn(object, namePath))
 
 /** The Flux Kustomizations in a folder belong to one host cluster. All other files are applied alone. */
 function groupsOf(installers: readonly TracedMap[]): readonly (readonly string[])[] {
   const flux = new Set(installers.filter(isFluxKustomization).map(({ at }) => at.file))
-  const groups = new Map<string, Set<string>>()
   const rank = (object: TracedMap): number => (flux.has(object.at.file) ? 0 : isArgoObject(object) ? 1 : 2)
-  for (const { at } of installers.toSorted((a, b) => rank(a) - rank(b))) {
-    const key = flux.has(at.file) ? `${folderOf(at.file)}/` : at.file
-    groups.set(key, (groups.get(key) ?? new Set<string>()).add(at.file))
-  }
-  return [...groups.values()].map((files) => [...files])
+  const files = new Set(installers.toSorted((a, b) => rank(a) - rank(b)).map(({ at }) => at.file))
+  return [...groupBy([...files], (file) => (flux.has(file) ? `${folderOf(file)}/` : file)).values()]
+}
+
+/** For each ConfigMap that a ClusterResourceSet of Cluster API applies to its clusters, the objects of Argo CD in it. */
+function applicationsInResourceSets(
+  objects: readonly TracedMap[],
+): ReadonlyMap<TracedMap, readonly TracedMap[]> {
+  const names = new Set(
+    objects
+      .filter((object) => isKind(object, 'addons.cluster.x-k8s.io', 'ClusterResourceSet'))
+      .flatMap((set) => itemsIn(set, ['spec', 'resources']))
+      .flatMap((resource) => textIn(resource, ['name'])?.value ?? []),
+  )
+  return new Map(
+    objects
+      .filter((object) => isKind(object, 'v1', 'ConfigMap') && names.has(stringIn(object, namePath)))
+      .map((holder) => [holder, applicationsIn(holder)] as const)
+      .filter(([, applications]) => applications.length > 0),
+  )
+}
+
+function applicationsIn(holder: TracedMap): readonly TracedMap[] {
+  const data = getTraced(holder, ['data'])
+  return (data?.kind === 'map' ? [...data.entries.values()] : []).flatMap((text) => {
+    if (text.kind !== 'scalar' || !String(text.value).includes('argoproj.io/')) return []
+    const read = readTracedScalar(text)
+    return read.ok ? read.documents.filter(isTracedMap).filter(isArgoObject) : []
+  })
 }

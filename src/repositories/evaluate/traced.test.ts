@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { linesByPath } from './argo/repository.fixture.ts'
 import { buildFolder } from './build-folder.ts'
 import { versionFields } from './found-cluster.ts'
 import { openRepository } from './read-folder.ts'
@@ -6,7 +7,6 @@ import { readTracedFile, readTracedValues } from './read-traced.ts'
 import {
   getTraced,
   leavesOf,
-  linesByPath,
   mergeTraced,
   plainJson,
   setTraced,

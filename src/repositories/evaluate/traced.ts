@@ -1,4 +1,4 @@
-import type { Json, Path } from '../../core/text/json.ts'
+import type { Json, JsonObject, Path } from '../../core/text/json.ts'
 import { put } from '../../core/text/values/tree.ts'
 
 /** A line of a file, from 1. */
@@ -44,7 +44,18 @@ export const tracedMap = (at: FileLine, entries: Iterable<readonly [string, Trac
   at,
 })
 
+/** A map with fixed keys. Those without a value are left out. */
+export const tracedObject = (at: FileLine, fields: Record<string, Traced | null | undefined>): TracedMap =>
+  tracedMap(
+    at,
+    Object.entries(fields).flatMap(([key, value]) => (value ? [[key, value] as const] : [])),
+  )
+
+export const isTracedMap = (node: Traced): node is TracedMap => node.kind === 'map'
+
 /** A value that one line determines as a whole. */
+export function traceJson(value: JsonObject, at: FileLine): TracedMap
+export function traceJson(value: Json, at: FileLine): Traced
 export function traceJson(value: Json, at: FileLine): Traced {
   if (value === null || typeof value !== 'object') return { kind: 'scalar', value, at }
   if (Array.isArray(value))
@@ -92,6 +103,9 @@ export function textIn(root: Traced | undefined, path: Path): TracedText | null 
   return { ...found, value: String(found.value) }
 }
 
+/** The string at a path without its place; empty if there is none. */
+export const stringIn = (root: Traced | undefined, path: Path): string => textIn(root, path)?.value ?? ''
+
 /** A string with the line that determines it. */
 export type TracedText = TracedScalar & { readonly value: string }
 
@@ -112,9 +126,28 @@ export function itemsIn(root: Traced | undefined, path: Path): readonly Traced[]
   return found?.kind === 'list' ? found.items : []
 }
 
+export const mapsIn = (root: Traced | undefined, path: Path): readonly TracedMap[] =>
+  itemsIn(root, path).filter(isTracedMap)
+
 /** The strings of the list at a path. Numbers become strings. */
+export const tracedTextsIn = (root: Traced | undefined, path: Path): readonly TracedText[] =>
+  itemsIn(root, path).flatMap((item) => textIn(item, []) ?? [])
+
 export const textsIn = (root: Traced | undefined, path: Path): readonly string[] =>
-  itemsIn(root, path).flatMap((item) => textIn(item, [])?.value ?? [])
+  tracedTextsIn(root, path).map(({ value }) => value)
+
+type Entries = readonly (readonly [key: string, value: Traced])[]
+
+/** The entries of a map for some keys, as far as it has them. */
+export const entriesIn = (map: TracedMap | null, keys: readonly string[]): Entries =>
+  keys.flatMap((key) => {
+    const value = map?.entries.get(key)
+    return value ? [[key, value] as const] : []
+  })
+
+/** The entries of a map, or the items of a list by their index. */
+export const tracedChildren = (node: Traced): Entries =>
+  node.kind === 'map' ? [...node.entries] : itemsIn(node, []).map((item, index) => [String(index), item])
 
 /** A key of a map, or an index of a list. */
 export type KeyPath = readonly (string | number)[]
@@ -172,19 +205,25 @@ export function sizeOf(node: Traced): number {
   return size
 }
 
-/** The tree with each scalar changed. Parts that stay the same are shared. */
-export function mapScalars(node: TracedMap, change: (scalar: TracedScalar) => Traced): TracedMap
-export function mapScalars(node: Traced, change: (scalar: TracedScalar) => Traced): Traced
-export function mapScalars(node: Traced, change: (scalar: TracedScalar) => Traced): Traced {
+type ScalarChange = (scalar: TracedScalar) => Traced
+type KeyChange = (key: TracedText) => string
+
+/** The tree with each scalar changed, and optionally each key. Parts that stay the same are shared. */
+export function mapScalars(node: TracedMap, change: ScalarChange, rename?: KeyChange): TracedMap
+export function mapScalars(node: Traced, change: ScalarChange, rename?: KeyChange): Traced
+export function mapScalars(node: Traced, change: ScalarChange, rename?: KeyChange): Traced {
   if (node.kind === 'scalar') return change(node)
   if (node.kind === 'list') {
-    const items = node.items.map((item) => mapScalars(item, change))
+    const items = node.items.map((item) => mapScalars(item, change, rename))
     return items.every((item, index) => item === node.items[index]) ? node : { ...node, items }
   }
-  const entries = [...node.entries].map(([key, value]) => [key, mapScalars(value, change)] as const)
-  return entries.every(([key, value]) => value === node.entries.get(key)) ? node : tracedMap(node.at, entries)
+  let isChanged = false
+  const entries = new Map<string, Traced>()
+  for (const [key, value] of node.entries) {
+    const name = rename?.({ kind: 'scalar', value: key, at: value.at }) ?? key
+    const next = mapScalars(value, change, rename)
+    isChanged ||= next !== value || name !== key
+    entries.set(name, next)
+  }
+  return isChanged ? { ...node, entries } : node
 }
-
-/** The line that determines each value, by its path. */
-export const linesByPath = (root: Traced, path = ''): Record<string, string> =>
-  Object.fromEntries([...leavesOf(root, path)].map(([name, { at }]) => [name, placeText(at)]))

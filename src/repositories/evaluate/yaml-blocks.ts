@@ -1,4 +1,5 @@
 import type { Path } from '../../core/text/json.ts'
+import { onceFor } from '../../core/text/once-for.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 import { groupBy } from '../../core/text/values/group-by.ts'
 import { repeatedKeys, type YamlNode } from '../../core/text/values/nodes.ts'
@@ -59,12 +60,8 @@ interface TextFile {
   readonly text: string
 }
 
-const indexes = new WeakMap<TextFile, ReadonlyMap<string, readonly Entry[]>>()
-
 /** The entries of a file by their line and key. */
-function indexOf(file: TextFile): ReadonlyMap<string, readonly Entry[]> {
-  const known = indexes.get(file)
-  if (known) return known
+const indexOf = onceFor((file: TextFile): ReadonlyMap<string, readonly Entry[]> => {
   const entries: Entry[] = []
   let end = 0
   for (const { text, line } of splitDocuments(file.text)) {
@@ -72,10 +69,8 @@ function indexOf(file: TextFile): ReadonlyMap<string, readonly Entry[]> {
     end = start + text.length
     addEntries({ text, indent: 0, start, end }, line, entries)
   }
-  const index = groupBy(entries, ({ line, path }) => `${line} ${path.at(-1)}`)
-  indexes.set(file, index)
-  return index
-}
+  return groupBy(entries, ({ line, path }) => `${line} ${path.at(-1)}`)
+})
 
 /** The block that has a key on this line whose path ends with `path`, and the keys above. */
 export function blockWith(

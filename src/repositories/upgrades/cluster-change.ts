@@ -1,13 +1,12 @@
 import { type ChangedFile, changeMarkdown } from './markdown.ts'
 import type { NextStep } from './next-step.ts'
 import { stepFile, type StepFile } from './step-file.ts'
-import { leavesOf, placeText } from '../evaluate/index.ts'
+import { type FileLine, type FoundCluster, leavesOf, placeText } from '../evaluate/index.ts'
 import { groupBy } from '../../core/text/values/group-by.ts'
 import { equals } from '../../core/text/values/tree.ts'
 import type { NamedFile } from './identify.ts'
 import type { FoundInRepository } from './open-clusters.ts'
 import type { SurveyedCluster } from './survey.ts'
-import { versionPlace, withVersionLine } from './version-line.ts'
 
 /** The file of a virtual cluster before and after its next step. */
 export interface ClusterChange extends ChangedFile, Pick<StepFile, 'kind' | 'hasVersion'> {}
@@ -106,4 +105,31 @@ export function versionGroups(
     ([key, group]) => key !== '' && group.length > 1,
   )
   return new Map(groups.flatMap(([, group]) => group.map((one) => [one, group] as const)))
+}
+
+/** The line that determines the chart version of a virtual cluster; null if there is none. */
+const versionPlace = ({ version, versionRange }: FoundCluster): FileLine | null =>
+  (version ?? versionRange)?.at ?? null
+
+/** The text of a file with another chart version in the line that determines it. Null if the line does not contain it as such. */
+function withVersionLine(text: string, found: FoundCluster, version: string): string | null {
+  const place = versionPlace(found)
+  const old = (found.version ?? found.versionRange)?.value
+  const next = found.version ? version : old && widened(old, version)
+  if (!place || !old || !next) return null
+  const lines = text.split('\n')
+  const line = lines[place.line - 1] ?? ''
+  // Other fields of the same line may have the same version.
+  const key = /\b(?:version|tag|semver|targetRevision)["']?[ \t]*[:=]/.exec(line)?.index ?? 0
+  const at = line.indexOf(old, line.indexOf(old, key) < 0 ? 0 : key)
+  if (at < 0) return null
+  return lines.with(place.line - 1, line.slice(0, at) + next + line.slice(at + old.length)).join('\n')
+}
+
+/** A range for the next minor version in the same form: `0.34.x`, `~0.34.2`. Null for others, which a person has to decide about. */
+function widened(range: string, version: string): string | null {
+  const [whole, sign = '', patch = ''] = /^([~^]?v?)\d+\.\d+(\.(?:\d+|[xX*]))?$/.exec(range) ?? []
+  if (whole === undefined) return null
+  const minor = version.split('.', 2).join('.')
+  return `${sign}${/\d/.test(patch) ? version : `${minor}${patch}`}`
 }

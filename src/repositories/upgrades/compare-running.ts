@@ -1,12 +1,12 @@
 import { t } from '../../i18n/index.ts'
 import type { HostFacts, RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
 import { type RunningOutcome, runningOutcomes } from '../../core/cluster/host/running-outcomes.ts'
+import { readInput } from '../../core/exchange/import/index.ts'
 import { inlineCommand } from '../../core/text/shell/command.ts'
 import { groupBy } from '../../core/text/values/group-by.ts'
 import { isLiveText } from './identity.ts'
 import { uniqueLabels } from './labels.ts'
 import { type SurveyedCluster, clusterOf, findRunning, type SurveyOptions } from './survey.ts'
-import { surveyRunning } from './survey-running.ts'
 
 /** A virtual cluster of a repository, of the host cluster, or of both. */
 export interface ComparedCluster extends SurveyedCluster {
@@ -124,3 +124,35 @@ function blocked(
 /** What runs of a virtual cluster, and how it differs from its file; null if that is not known. */
 export const runningText = ({ health, difference }: ComparedCluster): string | null =>
   [health?.text, difference].filter(Boolean).join('; ') || null
+
+/** Running virtual clusters that no file installs, with the next safe step of each. Of their values, only the distribution and store are known. */
+async function surveyRunning(
+  running: readonly RunningVirtualCluster[],
+  inFiles: readonly SurveyedCluster[],
+  options: SurveyOptions,
+): Promise<readonly SurveyedCluster[]> {
+  const known = new Set(inFiles.map((cluster) => findRunning(running, cluster)))
+  const clusters: SurveyedCluster[] = []
+  for (const one of running) {
+    if (known.has(one)) continue
+    const text = JSON.stringify({
+      controlPlane: {
+        distro: { [one.distro ?? 'k8s']: { enabled: true } },
+        ...(one.etcd && { backingStore: { etcd: { deploy: { enabled: true } } } }),
+      },
+    })
+    const input = await readInput(text, {})
+    if (!input.ok) continue
+    const { name, namespace } = one
+    const installer = { tool: one.installer ?? ('helm' as const) }
+    const file = { name: '', text: '', encoding: null }
+    const release = { ...input, version: null, release: { name, namespace }, installer }
+    clusters.push(
+      await clusterOf(
+        { file, input: release, release: null, found: null, label: name, isInstalled: true },
+        { ...options, chart: one.chart ?? undefined },
+      ),
+    )
+  }
+  return clusters
+}

@@ -1,8 +1,9 @@
 import { type LineSpan, locateValues, type Installation } from '../../core/exchange/import/index.ts'
 import { type FileLine, type Traced, type TracedMap, traceJson } from '../evaluate/index.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../core/text/json.ts'
+import { isObject, type Json, type JsonObject, listOf, type Path } from '../../core/text/json.ts'
 import type { Locator } from '../../core/text/values/locate.ts'
 import { equals, get } from '../../core/text/values/tree.ts'
+import { memoize } from '../evaluate/memoize.ts'
 
 /** A command or block in a file. */
 export interface FileSpan extends LineSpan {
@@ -31,12 +32,8 @@ export type WordFinder = (
 ) => FileLine | null
 
 export function wordFinder(texts: ReadonlyMap<string, string>): WordFinder {
-  const known = new Map<string, ReturnType<typeof wordLines>>()
-  const linesOf = (file: string, word: string): readonly number[] => {
-    const words = known.get(file) ?? wordLines(texts.get(file) ?? '')
-    known.set(file, words)
-    return words.get(word) ?? []
-  }
+  const wordsOf = memoize((file) => wordLines(texts.get(file) ?? ''))
+  const linesOf = (file: string, word: string): readonly number[] => wordsOf(file).get(word) ?? []
   return (word, spans, others) => {
     for (const { file, line: first, lastLine } of spans) {
       const line = linesOf(file, word).find((one) => one > first && one <= lastLine + 1)
@@ -77,13 +74,9 @@ export function traceValues(
   const trace = (value: Json, path: Path): Traced => {
     const at = placeOf(value, path)
     if (isObject(value)) return { kind: 'map', at, entries: entriesOf(value, path) }
-    return Array.isArray(value)
-      ? {
-          kind: 'list',
-          at,
-          items: (value as readonly Json[]).map((item, index) => trace(item, [...path, String(index)])),
-        }
-      : traceJson(value, at)
+    if (!Array.isArray(value)) return traceJson(value, at)
+    const items = listOf(value).map((item, index) => trace(item, [...path, String(index)]))
+    return { kind: 'list', at, items }
   }
   const entriesOf = (map: JsonObject, path: Path): TracedMap['entries'] =>
     new Map(Object.entries(map).map(([key, value]) => [key, trace(value, [...path, key])]))

@@ -10,6 +10,7 @@ import {
 import { mergeAll } from '../../core/text/values/coalesce.ts'
 import { locator } from '../../core/text/values/locate.ts'
 import { isPlaceholder } from '../../core/text/values/placeholders.ts'
+import { memoize } from '../evaluate/memoize.ts'
 import type { NamedFile } from './identify.ts'
 import {
   canInstall,
@@ -39,22 +40,13 @@ export function withInstallers(
   repository: EvaluatedRepository,
   texts: ReadonlyMap<string, string>,
 ): EvaluatedRepository {
-  const known = new Map<string, JoinedFile | null>()
-  const read: ValuesReader = (file) => {
-    if (!known.has(file)) {
-      const text = texts.get(file)
-      const found = text === undefined ? null : readTemplated(text)
-      known.set(file, found?.ok ? { file, values: found.values, find: locator(found.text) } : null)
-    }
-    return known.get(file) ?? null
-  }
+  const read: ValuesReader = memoize((file) => {
+    const text = texts.get(file)
+    const found = text === undefined ? null : readTemplated(text)
+    return found?.ok ? { file, values: found.values, find: locator(found.text) } : null
+  })
   const findWord = wordFinder(texts)
-  const lines = new Map<string, readonly string[]>()
-  const linesOf = (file: string): readonly string[] => {
-    const found = lines.get(file) ?? (texts.get(file) ?? '').split('\n')
-    lines.set(file, found)
-    return found
-  }
+  const linesOf = memoize((file) => (texts.get(file) ?? '').split('\n'))
   const files = new Set<string>()
   const covers = (path: string): boolean => files.has(path) || repository.covers(path)
   const clusters = new Map<string, readonly FoundCluster[]>()

@@ -1,7 +1,6 @@
-import { structuredPatch } from 'diff'
+import { structuredPatch, type StructuredPatchHunk } from 'diff'
 import { t } from '../../i18n/index.ts'
 import { type ChangedValueRow, groupTitle, rowsOf } from '../../core/cluster/changes/index.ts'
-import type { JsonObject } from '../../core/text/json.ts'
 import { markdownText, runbookMarkdown, tableRow } from '../../core/operate/runbook/markdown.ts'
 import { hideSecrets } from '../../core/exchange/share/index.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
@@ -31,13 +30,7 @@ export function withinComment(text: string, reserved = 0): string {
 const maxRows = 100
 
 /** Changed lines with those around them. Each begins with `+`, `-` or a space. */
-export interface Hunk {
-  readonly oldStart: number
-  readonly oldLines: number
-  readonly newStart: number
-  readonly newLines: number
-  readonly lines: readonly string[]
-}
+export type Hunk = Readonly<StructuredPatchHunk>
 
 /** The search for the shortest diff takes time in the square of its length. */
 const maxEdits = 1000
@@ -66,11 +59,6 @@ function wholeHunk(before: string, after: string): Hunk {
     newLines: added.length,
     lines: [...removed.map((line) => `-${line}`), ...added.map((line) => `+${line}`)],
   }
-}
-
-/** The changed lines as a diff, without secrets; empty if nothing else differs. */
-function diffOf({ before, after }: ChangedFile, values: readonly JsonObject[]): string {
-  return diffText(hideSecrets(before, values), hideSecrets(after, values))
 }
 
 const diffText = (before: string, after: string): string =>
@@ -115,7 +103,8 @@ export function changeMarkdown(
   // Searching for secrets takes long, and is not needed for lines that are left out.
   const isTooLong =
     file !== null && !isHidden && diffText(file.before, file.after).length > 2 * longestComment
-  const diff = file && !isHidden && !isTooLong ? diffOf(file, [from.overrides, to.overrides]) : ''
+  const hide = (text: string): string => hideSecrets(text, [from.overrides, to.overrides])
+  const diff = file && !isHidden && !isTooLong ? diffText(hide(file.before), hide(file.after)) : ''
   const sections = plan.shownSteps.map((step, index) => ({ ...step, title: `${index + 1}. ${step.title}` }))
   const parts = [
     diff === '' || !file ? '' : folded(t`Changes in ${markdownText(file.name)}`, diffBlock(diff)),

@@ -23,6 +23,7 @@ import { loadVersion } from '../../core/chart/load-version.ts'
 import { type Plan, planOf, type PlanStep } from '../../core/operate/plan/plan.ts'
 import { installerOf } from '../../core/cluster/assumptions/assume.ts'
 import { formatPath, get } from '../../core/text/values/tree.ts'
+import { memoize } from '../evaluate/memoize.ts'
 
 /** A reason why the chart version alone cannot be changed. */
 export interface Blocker {
@@ -67,13 +68,7 @@ interface Running {
   readonly release: Config['release']
 }
 
-const versions = new Map<string, Promise<LoadedChart | null>>()
-
-function versionOf(minor: string): Promise<LoadedChart | null> {
-  const known = versions.get(minor) ?? loadVersion(minor)
-  versions.set(minor, known)
-  return known
-}
+const versionOf = memoize(loadVersion)
 
 const k3s: Path = ['controlPlane', 'distro', 'k3s', 'enabled']
 const k0s: Path = ['controlPlane', 'distro', 'k0s', 'enabled']
@@ -109,10 +104,9 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
     following !== null &&
     isNewer(now, from) &&
     isEtcdTooOld(from, render(following, adapt(input.values, following).values))
-  const isConverted = isLeaving32 && get(from.effective, k3s) === true
-  const kind = isConverted ? 'convert' : target === undefined || needsPatch ? 'patch' : 'minor'
-  const to = { convert: current, patch: now, minor: following }[kind]
   const isK3s = get(from.effective, k3s) === true
+  const kind = isLeaving32 && isK3s ? 'convert' : target === undefined || needsPatch ? 'patch' : 'minor'
+  const to = { convert: current, patch: now, minor: following }[kind]
   const ahead = [
     ...(isK3s && kind !== 'convert' && newer.some((one) => isAtLeast(one, '0.33'))
       ? [laterConversion()]

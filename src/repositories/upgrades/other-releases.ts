@@ -1,14 +1,12 @@
-import { type FoundCluster, leavesOf, otherKinds } from '../evaluate/index.ts'
+import { clusterLeaves } from '../evaluate/found-cluster.ts'
+import { type FoundCluster, otherKinds } from '../evaluate/index.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 
 /** The lines, from 1, from which virtual clusters take something, by file. */
 export function usedLines(clusters: readonly FoundCluster[]): ReadonlyMap<string, ReadonlySet<number>> {
   const lines = new Map<string, Set<number>>()
-  for (const { name, namespace, version, versionRange, values } of clusters) {
-    const leaves = [...leavesOf(values)].map(([, leaf]) => leaf)
-    for (const node of [name, namespace, version, versionRange, values, ...leaves])
-      if (node) lines.set(node.at.file, (lines.get(node.at.file) ?? new Set<number>()).add(node.at.line))
-  }
+  for (const { at } of clusters.flatMap((cluster) => [cluster.values, ...clusterLeaves(cluster)]))
+    lines.set(at.file, (lines.get(at.file) ?? new Set<number>()).add(at.line))
   return lines
 }
 

@@ -1,4 +1,3 @@
-import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { clusterFiles, type FoundCluster, joinPath, leavesOf, plainJson } from '../evaluate/index.ts'
 import type { Json, JsonObject } from '../../core/text/json.ts'
 import type { NamedFile } from './identify.ts'
@@ -13,7 +12,7 @@ export interface RepositoryVersion {
 }
 
 /** A virtual cluster in one of two versions of a repository. */
-export interface ClusterState extends Pick<OpenedCluster, 'file' | 'isInstalled'> {
+export interface ClusterState extends Pick<OpenedCluster, 'file' | 'input' | 'isInstalled'> {
   readonly name: string
   readonly namespace: string | null
   readonly identity: Identity
@@ -33,7 +32,6 @@ export interface ClusterState extends Pick<OpenedCluster, 'file' | 'isInstalled'
   readonly sealed: ReadonlyMap<string, string>
   /** Names of the values that it refers to, but that cannot be read. */
   readonly references: ReadonlySet<string>
-  readonly input: ImportedRelease
   readonly open: readonly OpenInputs[]
   /** The paths of the files that its values are read from. */
   readonly evaluated: readonly string[]

@@ -12,54 +12,35 @@ import type { FileAccount } from './accounts.ts'
 import type { NamedFile } from './identify.ts'
 import { nameFromPath } from './labels.ts'
 import { versionFiles } from './installers.ts'
-import { type Blocker, type NextStep, outlookOf } from './next-step.ts'
+import { type Blocker, type Outlook, outlookOf } from './next-step.ts'
 import {
   type Fault,
   type FoundInRepository,
   gapIn,
   openClusters,
   type OpenedCluster,
+  type OpenedFiles,
 } from './open-clusters.ts'
 
 /** One virtual cluster, and how to upgrade it. */
-export interface SurveyedCluster {
+export interface SurveyedCluster extends OpenedCluster, Outlook {
   /** `blocked`: something must be changed or decided first. `ready`: the version alone can be changed. */
   readonly state: 'blocked' | 'ready' | 'latest'
   readonly name: string
-  /** Unique in the answer. */
-  readonly label: string
-  readonly isInstalled: OpenedCluster['isInstalled']
   readonly namespace: string | null
-  readonly file: NamedFile
-  /** Identifies it in a file that installs several. */
-  readonly release: string | null
   /** Null if the file does not say. */
   readonly tool: Installer['tool'] | null
   /** `0.35.3`, or `0.35` if the file has a range; null if it has none. */
   readonly version: string | null
   readonly support: Support | null
-  readonly blockers: readonly Blocker[]
-  readonly next: NextStep | null
-  /** What a person should know about the upgrade path to the latest version, apart from the next step. */
-  readonly ahead: readonly string[]
   readonly needsDecision: boolean
   /** The objects of other files from which it takes values. */
   readonly around: readonly JsonObject[]
-  readonly input: ImportedRelease
-  /** What all files of the repository say about it; null if one file installs it. */
-  readonly found: FoundInRepository | null
 }
 
-export interface Survey {
+export interface Survey extends Omit<OpenedFiles, 'clusters' | 'read'> {
   /** Blocked ones first, then the oldest. Those that nothing installs are among the faults. */
   readonly clusters: readonly SurveyedCluster[]
-  readonly faults: readonly Fault[]
-  /** The number of files that are about something else. */
-  readonly others: number
-  /** What became of each file about vCluster. */
-  readonly accounts: readonly FileAccount[]
-  /** The number of parts that are not evaluated, and have nothing to do with vCluster. */
-  readonly otherGaps: number
 }
 
 export interface SurveyOptions {
@@ -160,14 +141,7 @@ export function findRunning(
 }
 
 export async function clusterOf(
-  {
-    file,
-    input,
-    release,
-    found,
-    label,
-    isInstalled = true,
-  }: Omit<OpenedCluster, 'label' | 'isInstalled'> & Partial<OpenedCluster>,
+  { file, input, release, found, label, isInstalled }: OpenedCluster,
   { today, chart: usual, running = [], codec }: SurveyOptions,
   versionFile?: NamedFile,
 ): Promise<SurveyedCluster> {
@@ -197,7 +171,7 @@ export async function clusterOf(
   return {
     state: blockers.length > 0 ? 'blocked' : outlook.next ? 'ready' : 'latest',
     name,
-    label: label ?? name,
+    label,
     isInstalled,
     namespace,
     file,

@@ -2,10 +2,10 @@ import { fileObject, objectsOf, resolvePath } from '../../core/exchange/import/i
 import type { JsonObject } from '../../core/text/json.ts'
 import type { NamedFile } from './identify.ts'
 
-/** An object from which other files may take values, and the files with its content. */
+/** An object from which other files may take values, and the file with its content. */
 export interface ValuesSource {
   readonly object: JsonObject
-  readonly files: readonly NamedFile[]
+  readonly file: NamedFile
 }
 
 /** Kinds that a HelmRelease, a VirtualClusterInstance and others refer to. */
@@ -19,11 +19,11 @@ export function valuesSourcesIn(files: readonly NamedFile[]): readonly ValuesSou
     const written = mayHold.test(file.text) ? objectsOf(file.text) : []
     return [
       ...(isRead || /\.tf(?:vars)?$/.test(file.name)
-        ? [{ object: fileObject(resolvePath(file.name), file.text), files: [file] }]
+        ? [{ object: fileObject(resolvePath(file.name), file.text), file }]
         : []),
       ...written
         .filter(({ kind }) => typeof kind === 'string' && kinds.includes(kind))
-        .map((object) => ({ object, files: [file] })),
+        .map((object) => ({ object, file })),
     ]
   })
 }
@@ -34,5 +34,5 @@ export function filesOfSources(
   holders: readonly ValuesSource[],
 ): ReadonlySet<NamedFile> {
   const wanted = new Set(taken)
-  return new Set(holders.flatMap(({ object, files }) => (wanted.has(object) ? files : [])))
+  return new Set(holders.filter(({ object }) => wanted.has(object)).map(({ file }) => file))
 }

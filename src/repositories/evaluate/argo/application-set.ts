@@ -1,53 +1,44 @@
 import { t } from '../../../i18n/index.ts'
-import { TemplateError } from '../../../core/text/go/template-error.ts'
+import { mergePatch } from '../merge-patch.ts'
 import { namePath, type Repository } from '../read-folder.ts'
 import { readTracedValues } from '../read-traced.ts'
 import {
   getTraced,
-  itemsIn,
   leavesOf,
   mapIn,
+  mapsIn,
   mergeTraced,
+  stringIn,
   textIn,
   type Traced,
-  traceJson,
   tracedMap,
   type TracedMap,
+  traceJson,
 } from '../traced.ts'
 import { sourcesOf } from './application.ts'
 import { generateParameters } from './generators.ts'
-import { mergePatch } from './merge-patch.ts'
-import { ExternalGenerator, NotEvaluated, OutOfReach } from './not-evaluated.ts'
+import { ExternalGenerator, NotEvaluated, OutOfReach, tryEvaluating } from './not-evaluated.ts'
 import { openTemplates } from './parameter-templates.ts'
 
 /** More Applications of one ApplicationSet are not evaluated. */
 const maxApplications = 10_000
 
 /**
- * The Applications that an ApplicationSet creates. `report` receives what prevents some of them. Source: argoproj/argo-cd,
+ * The Applications that an ApplicationSet creates, and what prevents some of them. Source: argoproj/argo-cd,
  * applicationset/controllers/template.
  */
 export function generateApplications(
   applicationSet: TracedMap,
   repository: Repository,
-  report: (problem: NotEvaluated) => void,
-): readonly TracedMap[] {
+): { readonly applications: readonly TracedMap[]; readonly problems: readonly NotEvaluated[] } {
   const templates = openTemplates(applicationSet)
   const base = mapIn(applicationSet, ['spec', 'template']) ?? tracedMap(applicationSet.at)
   const patch = getTraced(applicationSet, ['spec', 'templatePatch'])
   const applications = new Map<string, TracedMap>()
   const problems: NotEvaluated[] = []
-  const reportProblems = (run: () => void): void => {
-    try {
-      run()
-    } catch (error) {
-      if (!(error instanceof NotEvaluated || error instanceof TemplateError)) throw error
-      problems.push(error instanceof NotEvaluated ? error : new NotEvaluated(`${error.message}.`))
-    }
-  }
-  for (const generator of itemsIn(applicationSet, ['spec', 'generators']))
-    reportProblems(() => {
-      if (generator.kind !== 'map') return
+  const report = (problem: NotEvaluated): void => void problems.push(problem)
+  for (const generator of mapsIn(applicationSet, ['spec', 'generators']))
+    tryEvaluating(report, () => {
       const template = mergeTraced(base, ownTemplate(generator))
       const found = generateParameters(generator, { repository, templates })
       if (found.length === 0 && !generator.entries.has('list'))
@@ -58,11 +49,11 @@ export function generateApplications(
       if (found.length + applications.size > maxApplications)
         throw new OutOfReach(t`It creates more than ${maxApplications} Applications.`, generator.at)
       for (const parameters of found)
-        reportProblems(() => {
+        tryEvaluating(report, () => {
           const filled = templates.fill(template, parameters)
           const changes = patch && readPatch(templates.fill(patch, parameters))
           const application = applicationOf(changes ? mergePatch(filled, changes) : filled, applicationSet)
-          const name = textIn(application, namePath)?.value ?? ''
+          const name = stringIn(application, namePath)
           if (applications.has(name))
             throw new NotEvaluated(
               t`Several Applications have the name ${name}. Only the first is created.`,
@@ -71,12 +62,11 @@ export function generateApplications(
           applications.set(name, application)
         })
     })
-  for (const problem of problems) report(problem)
   const isUnknown =
     applications.size === 0 && problems.some((problem) => problem instanceof ExternalGenerator)
   return isUnknown && !patch && isSameRelease(base)
-    ? [applicationOf(base, applicationSet)]
-    : [...applications.values()]
+    ? { applications: [applicationOf(base, applicationSet)], problems }
+    : { applications: [...applications.values()], problems }
 }
 
 const isFixed = (node: Traced | null): boolean =>
@@ -104,13 +94,7 @@ function ownTemplate(generator: TracedMap): TracedMap {
 }
 
 const applicationOf = (filled: TracedMap, { at }: TracedMap): TracedMap => ({
-  ...mergeTraced(
-    tracedMap(at, [
-      ['apiVersion', traceJson('argoproj.io/v1alpha1', at)],
-      ['kind', traceJson('Application', at)],
-    ]),
-    filled,
-  ),
+  ...mergeTraced(traceJson({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' }, at), filled),
   at,
 })
 

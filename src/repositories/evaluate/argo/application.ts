@@ -1,5 +1,4 @@
 import { t } from '../../../i18n/index.ts'
-import { TemplateError } from '../../../core/text/go/template-error.ts'
 import { argoRelease } from '../../../core/exchange/import/argo-rules.ts'
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
 import { buildFolder } from '../build-folder.ts'
@@ -12,6 +11,7 @@ import {
 import { reportOtherChart } from '../other-charts.ts'
 import {
   filesBelowFolder,
+  type InstallSite,
   joinPath,
   namePath,
   namespacePath,
@@ -19,11 +19,12 @@ import {
   type Repository,
 } from '../read-folder.ts'
 import {
+  entriesIn,
   flagIn,
-  getTraced,
-  itemsIn,
   leavesOf,
   mapIn,
+  mapsIn,
+  stringIn,
   textIn,
   type TracedMap,
   tracedMap,
@@ -32,22 +33,16 @@ import {
 import { tracedFields } from '../traced-fields.ts'
 import { kustomizationIn } from '../kustomize/kustomize.ts'
 import { type ChartSource, mergeHelmValues } from './helm-values.ts'
-import { NotEvaluated, OutOfReach } from './not-evaluated.ts'
+import { NotEvaluated, OutOfReach, tryEvaluating } from './not-evaluated.ts'
 import { installChart } from './install-chart.ts'
 import { pathPattern } from './path-pattern.ts'
 import { isChartFolder } from './repository-chart.ts'
 import { overrideFiles, withOverrides } from './source-overrides.ts'
 
-interface Site {
-  readonly repository: Repository
-  /** Receives the files and charts that are installed, even if they cannot be evaluated. */
-  readonly paths: Set<string>
-}
-
 /** The parts that an Application installs, one after the other. `report` receives those that cannot be evaluated. */
 export function installApplication(
   application: TracedMap,
-  site: Site,
+  site: InstallSite,
   report: (problem: NotEvaluated) => void,
 ): InstalledContent {
   const all = sourcesOf(application)
@@ -58,15 +53,10 @@ export function installApplication(
       return name === undefined ? [] : [[name, source] as const]
     }),
   )
-  const parts = all.map((source) => {
-    try {
-      return installSource({ ...site, application, source, references })
-    } catch (error) {
-      if (!(error instanceof NotEvaluated || error instanceof TemplateError)) throw error
-      report(error instanceof NotEvaluated ? error : new NotEvaluated(`${error.message}.`))
-      return nothingInstalled
-    }
-  })
+  const parts = all.flatMap(
+    (source) =>
+      tryEvaluating(report, () => installSource({ ...site, application, source, references })) ?? [],
+  )
   return {
     clusters: parts.flatMap(({ clusters }) => clusters),
     objects: parts.flatMap(({ objects }) => objects),
@@ -74,14 +64,14 @@ export function installApplication(
 }
 
 export function sourcesOf(application: TracedMap): readonly TracedMap[] {
-  const sources = itemsIn(application, ['spec', 'sources']).filter((source) => source.kind === 'map')
+  const sources = mapsIn(application, ['spec', 'sources'])
   if (sources.length > 0) return sources
   const one =
     mapIn(application, ['spec', 'source']) ?? mapIn(application, ['spec', 'sourceHydrator', 'drySource'])
   return one ? [one] : []
 }
 
-interface Source extends Site {
+interface Source extends InstallSite {
   readonly application: TracedMap
   readonly source: TracedMap
   readonly references: ReadonlyMap<string, TracedMap>
@@ -163,7 +153,7 @@ function clusterOf(given: Source, folder: string | null, version: TracedText | n
     missing,
     file: given.application.at.file,
     installer: {
-      name: textIn(given.application, namePath)?.value ?? '',
+      name: stringIn(given.application, namePath),
       namespace: textIn(given.application, namespacePath)?.value ?? 'argocd',
     },
     destination: ['server', 'name']
@@ -180,11 +170,7 @@ function kustomizeObjects({ source, repository, paths }: Source, folder: string)
   if (file === null)
     throw new NotEvaluated(t`${joinPath(folder, 'kustomization.yaml')} is not in this repository.`)
   paths.add(file)
-  const settings = mapIn(source, ['kustomize'])
-  const added = additions.flatMap((field) => {
-    const value = getTraced(settings ?? undefined, [field])
-    return value ? [[field, value] as const] : []
-  })
+  const added = entriesIn(mapIn(source, ['kustomize']), additions)
   return buildFolder(repository, folder, tracedMap(source.at, added))
 }
 

@@ -3,17 +3,20 @@ import { formatValue } from '../../../core/text/go/template/value.ts'
 import type { Repository } from '../read-folder.ts'
 import { readTracedText } from '../read-traced.ts'
 import {
+  type FileLine,
   flagIn,
   getTraced,
+  isTracedMap,
   itemsIn,
   mapIn,
+  mapsIn,
   mergeTraced,
-  type FileLine,
   plainJson,
   setInMap,
-  textIn,
+  stringIn,
   textsIn,
   type Traced,
+  tracedChildren,
   tracedMap,
   type TracedMap,
   type TracedScalar,
@@ -69,15 +72,13 @@ function generate(generator: TracedMap, context: Context): readonly TracedMap[] 
   throw new NotEvaluated(t`The generator is empty or unknown.`, generator.at)
 }
 
-const isMap = (node: Traced): node is TracedMap => node.kind === 'map'
-
 function listElements(settings: TracedMap, { templates }: Context): readonly TracedMap[] {
-  const elements = itemsIn(settings, ['elements']).filter(isMap)
+  const elements = mapsIn(settings, ['elements'])
   const text = getTraced(settings, ['elementsYaml'])
   const read =
     text?.kind === 'scalar' ? readTracedText(String(text.value), text.lines ?? (() => text.at)) : null
   if (read && !read.ok) throw new NotEvaluated(t`elementsYaml is not valid YAML: ${read.message}`, read.at)
-  const more = (read?.documents[0]?.kind === 'list' ? read.documents[0].items : []).filter(isMap)
+  const more = mapsIn(read?.documents[0], [])
   if (templates.isGo) return [...elements, ...more]
   return [...elements.map(textElement), ...more.map(flatten)]
 }
@@ -96,9 +97,7 @@ function textElement(element: TracedMap): TracedMap {
 function flatten(parameters: TracedMap): TracedMap {
   const flat = new Map<string, Traced>()
   const add = (node: Traced, path: string): void => {
-    const entries =
-      node.kind === 'scalar' ? [] : node.kind === 'map' ? [...node.entries] : [...node.items.entries()]
-    for (const [key, value] of entries) add(value, path ? `${path}.${key}` : String(key))
+    for (const [key, value] of tracedChildren(node)) add(value, path ? `${path}.${key}` : key)
     if (node.kind === 'scalar') flat.set(path, { ...node, value: formatValue(node.value) })
   }
   add(parameters, '')
@@ -113,7 +112,7 @@ function gitEntries(settings: TracedMap, context: Context): readonly TracedMap[]
     throw new NotEvaluated(t`The generator has no directories and no files.`, settings.at)
   const isFolder = folders.length > 0
   const found = selectPaths(repository, patterns, isFolder ? 'folders' : 'files')
-  const prefix = textIn(settings, ['pathParamPrefix'])?.value ?? ''
+  const prefix = stringIn(settings, ['pathParamPrefix'])
   const results = found.flatMap((path) =>
     (isFolder ? [tracedMap(nowhere)] : fileParameters(path, context)).map((content) =>
       mergeTraced(content, pathParameters(path, isFolder, prefix, templates.isGo)),
@@ -129,28 +128,23 @@ function selectPaths(
   patterns: readonly Traced[],
   style: 'folders' | 'files',
 ): readonly string[] {
-  const written = patterns.map((pattern) => ({
-    pattern: textIn(pattern, ['path'])?.value.replace(/^\.?\//, '') ?? '',
-    isExcluded: flagIn(pattern, ['exclude']),
-  }))
-  const find = (isExcluded: boolean): ReadonlySet<string> =>
-    new Set(
-      written
-        .filter((one) => one.isExcluded === isExcluded)
-        .flatMap(({ pattern }) => matchingPaths(repository, pattern, style)),
-    )
-  const excluded = find(true)
-  return [...find(false)].filter((path) => !excluded.has(path)).toSorted()
+  const find = (isExcluded: boolean): readonly string[] =>
+    patterns
+      .filter((pattern) => flagIn(pattern, ['exclude']) === isExcluded)
+      .flatMap((pattern) =>
+        matchingPaths(repository, stringIn(pattern, ['path']).replace(/^\.?\//, ''), style),
+      )
+  const excluded = new Set(find(true))
+  return [...new Set(find(false))].filter((path) => !excluded.has(path)).toSorted()
 }
 
 /** A file contains one map of parameters, or a list of them. */
 function fileParameters(path: string, { repository, templates }: Context): readonly TracedMap[] {
   const [document = tracedMap({ file: path, line: 1 })] = repository.documents(path)
-  if (!repository.isReadable(path))
-    throw new NotEvaluated(t`${path} is not a map of parameters.`, document.at)
   const items = document.kind === 'list' ? document.items : [document]
-  const maps = items.filter(isMap)
-  if (maps.length < items.length) throw new NotEvaluated(t`${path} is not a map of parameters.`, document.at)
+  const maps = items.filter(isTracedMap)
+  if (!repository.isReadable(path) || maps.length < items.length)
+    throw new NotEvaluated(t`${path} is not a map of parameters.`, document.at)
   return templates.isGo ? maps : maps.map(flatten)
 }
 
@@ -188,13 +182,9 @@ function withValues(parameters: TracedMap, values: TracedMap, { templates, outer
   return mergeTraced(parameters, templates.isGo ? filled : flatten(filled))
 }
 
-/** The generators of a matrix or merge. */
-const innerGenerators = (settings: TracedMap): readonly TracedMap[] =>
-  itemsIn(settings, ['generators']).filter(isMap)
-
 /** Every result of the first generator with every one of the second. */
 function multiply(settings: TracedMap, context: Context): readonly TracedMap[] {
-  const [first, second, ...more] = innerGenerators(settings)
+  const [first, second, ...more] = mapsIn(settings, ['generators'])
   if (!first || !second || more.length > 0)
     throw new NotEvaluated(t`A matrix must have 2 generators.`, settings.at)
   return generateParameters(first, context).flatMap((one) =>
@@ -227,7 +217,7 @@ function mergeResults(settings: TracedMap, context: Context): readonly TracedMap
   const keys = textsIn(settings, ['mergeKeys'])
   const keyOf = (parameters: TracedMap): string =>
     JSON.stringify(keys.map((key) => plainJson(parameters.entries.get(key) ?? tracedMap(nowhere))))
-  const [base, ...others] = innerGenerators(settings).map((generator) => {
+  const [base, ...others] = mapsIn(settings, ['generators']).map((generator) => {
     const results = generateParameters(generator, context)
     const byKey = new Map(results.map((parameters) => [keyOf(parameters), parameters]))
     if (byKey.size < results.length)

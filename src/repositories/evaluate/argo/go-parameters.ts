@@ -4,6 +4,7 @@ import { WorkBudget, define, type Functions, variadic } from '../../../core/text
 import { Run, type RunContext } from '../../../core/text/go/template/template-set.ts'
 import { deepCopy, GoInt, type GoValue, goError } from '../../../core/text/go/template/value.ts'
 import { TemplateError } from '../../../core/text/go/template-error.ts'
+import { onceFor } from '../../../core/text/once-for.ts'
 import { lineIndexAt, positions } from '../../../core/text/values/positions.ts'
 import { plainJson, type TracedMap, type TracedScalar } from '../traced.ts'
 import { Markers, withoutMarkers } from './markers.ts'
@@ -51,12 +52,10 @@ const limits = { steps: 20_000_000, written: 64 * 1024 ** 2, text: 1024 ** 2 }
 export function fillGoTemplates(missingKey: MissingKey): FillText {
   const context = { functions, missingKey }
   const plain = Run.start(new Map(), new WorkBudget(limits), context)
-  const known = new WeakMap<TracedMap, GoValue>()
+  const dataOf = onceFor((parameters: TracedMap) => deepCopy(plainJson(parameters)))
   return (scalar, parameters) => {
     const text = String(scalar.value)
-    const data = known.get(parameters) ?? deepCopy(plainJson(parameters))
-    known.set(parameters, data)
-    const value = fillText(plain, text, data, scalar)
+    const value = fillText(plain, text, dataOf(parameters), scalar)
     const hasValues = text.includes('\n') || /\bto\w*(?:Yaml|Json)\b/.test(text)
     return {
       ...scalar,

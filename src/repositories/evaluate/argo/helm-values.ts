@@ -2,20 +2,23 @@ import { t } from '../../../i18n/index.ts'
 import { type ArgoSource, argoParameters, fillVariables } from '../../../core/exchange/import/argo-rules.ts'
 import { parseSet } from '../../../core/exchange/import/helm-set.ts'
 import { isSealedText } from '../encrypted.ts'
-import type { MissingValues } from '../found-cluster.ts'
+import type { FoundCluster, MissingValues } from '../found-cluster.ts'
 import { joinPath, type Repository } from '../read-folder.ts'
 import { readTracedValues } from '../read-traced.ts'
 import {
   flagIn,
+  isTracedMap,
   itemsIn,
   mapIn,
   mergeTraced,
   setInMap,
+  stringIn,
   textIn,
-  traceJson,
   tracedMap,
   type TracedMap,
   type TracedText,
+  tracedTextsIn,
+  traceJson,
 } from '../traced.ts'
 import { NotEvaluated } from './not-evaluated.ts'
 import { isPattern, matchingPaths } from './path-pattern.ts'
@@ -31,16 +34,14 @@ export interface ChartSource {
   readonly fields: ArgoSource<TracedText>
 }
 
-export interface MergedValues {
-  readonly values: TracedMap
-  readonly missing: readonly MissingValues[]
-}
-
 /**
  * The values that an Application passes to Helm. Source: argoproj/argo-cd, reposerver/repository.
  * @throws NotEvaluated if Argo CD rejects them
  */
-export function mergeHelmValues(chart: ChartSource, repository: Repository): MergedValues {
+export function mergeHelmValues(
+  chart: ChartSource,
+  repository: Repository,
+): Pick<FoundCluster, 'values' | 'missing'> {
   const settings = mapIn(chart.source, ['helm']) ?? tracedMap(chart.source.at)
   const missing: MissingValues[] = []
   let values = tracedMap(settings.at)
@@ -63,7 +64,7 @@ export function mergeHelmValues(chart: ChartSource, repository: Repository): Mer
 
 function documentsIn(repository: Repository, path: string, { at }: TracedText): readonly TracedMap[] {
   const documents = repository.documents(path)
-  const maps = documents.filter((document) => document.kind === 'map')
+  const maps = documents.filter(isTracedMap)
   if (maps.length < documents.length) throw new NotEvaluated(t`${path} is not a map of settings.`, at)
   return maps
 }
@@ -86,10 +87,10 @@ interface ValueFile {
 /** Values files in the order in which Helm merges them. A file that is also listed by itself is not part of a pattern. */
 function valueFiles(settings: TracedMap, chart: ChartSource, repository: Repository): readonly ValueFile[] {
   const isOptional = flagIn(settings, ['ignoreMissingValueFiles'])
-  const entries = itemsIn(settings, ['valueFiles']).flatMap((item) => {
-    const written = textIn(item, [])
-    return written ? [{ written, ...locate(written, chart, repository) }] : []
-  })
+  const entries = tracedTextsIn(settings, ['valueFiles']).map((written) => ({
+    written,
+    ...locate(written, chart, repository),
+  }))
   const files: ValueFile[] = []
   const matched = new Set<string>()
   const single = new Set(entries.filter(({ path }) => !isPattern(path)).map(({ path }) => path))
@@ -154,7 +155,7 @@ const sortKey = (path: string): string => `${folderOf(path)}/\0${path}`
 
 /** The files of each folder come before those in its subfolders, both sorted. */
 function matchingFiles(repository: Repository, pattern: string): readonly string[] {
-  return [...matchingPaths(repository, pattern, 'valueFiles')].toSorted((a, b) =>
+  return matchingPaths(repository, pattern, 'valueFiles').toSorted((a, b) =>
     sortKey(a) < sortKey(b) ? -1 : 1,
   )
 }
@@ -173,14 +174,14 @@ function setParameters(
     for (const { steps, value: set } of assignments) result = setInMap(result, steps, traceJson(set, at))
   }
   for (const parameter of itemsIn(settings, ['fileParameters'])) {
-    const path = joinPath(folder ?? '', textIn(parameter, ['path'])?.value ?? '')
+    const path = joinPath(folder ?? '', stringIn(parameter, ['path']))
     const content = repository.files.get(path)
     if (content === undefined)
       throw new NotEvaluated(
         repository.whyUnread(path) ?? t`The file ${path} of a parameter does not exist.`,
         parameter.at,
       )
-    const { assignments } = parseSet(`${textIn(parameter, ['name'])?.value ?? ''}=`, 'string')
+    const { assignments } = parseSet(`${stringIn(parameter, ['name'])}=`, 'string')
     const text = traceJson(content, { file: path, line: 1 })
     for (const { steps } of assignments) result = setInMap(result, steps, text)
   }

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { InstalledContent } from '../found-cluster.ts'
 import { isKind, type Repository, objectTitle } from '../read-folder.ts'
-import { textIn, type Traced, type TracedMap, type TracedText } from '../traced.ts'
+import { type FileLine, textIn, type Traced, type TracedMap, type TracedText } from '../traced.ts'
 import { installApplication } from './application.ts'
 import { generateApplications } from './application-set.ts'
 import { type NotEvaluated, OutOfReach } from './not-evaluated.ts'
@@ -36,24 +36,15 @@ export function syncApplications(
     const cause = problem instanceof OutOfReach && { mayBeCorrect: true, expectedIn: problem.expectedIn }
     const title = objectTitle(object)
     const files = (used ??= possibleFiles(object, repository))
-    repository.report({
-      ...(place ?? object.at),
-      ...cause,
-      files,
-      reason: t`${title} is not fully evaluated. ${message}`,
-    })
+    const reportAt = (at: FileLine, reason: string): void =>
+      repository.report({ ...at, ...cause, files, reason })
+    reportAt(place ?? object.at, t`${title} is not fully evaluated. ${message}`)
     if (place && place.file !== object.at.file)
-      repository.report({
-        ...object.at,
-        ...cause,
-        files,
-        reason: t`${title} is not fully evaluated because of ${place.file}.`,
-      })
+      reportAt(object.at, t`${title} is not fully evaluated because of ${place.file}.`)
   }
-  const problems: NotEvaluated[] = []
-  const applications = isApplicationSet(object)
-    ? generateApplications(object, repository, (problem) => void problems.push(problem))
-    : [object]
+  const { applications, problems } = isApplicationSet(object)
+    ? generateApplications(object, repository)
+    : { applications: [object], problems: [] }
   for (const problem of problems) report(problem)
   if (problems.length > 0) for (const path of possiblePaths(object, repository)) paths.add(path)
   return applications.map((application) => {

@@ -1,5 +1,6 @@
 import { type FoundCluster, type InstalledContent, versionFields } from '../found-cluster.ts'
 import type { Repository } from '../read-folder.ts'
+import { isTracedMap } from '../traced.ts'
 import { renderChart } from './render-chart.ts'
 import {
   containedClusters,
@@ -29,6 +30,6 @@ export function installChart(
       ...versionFields(version),
       values,
     })),
-    objects: renderChart(repository, opened, release).filter((document) => document.kind === 'map'),
+    objects: renderChart(repository, opened, release).filter(isTracedMap),
   }
 }

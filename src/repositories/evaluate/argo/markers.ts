@@ -101,14 +101,10 @@ const markersIn = (line: string): readonly { readonly marker: string; readonly c
   }))
 
 /** The first marker in a value; empty if there is none. */
-export function firstMarker(value: unknown, marked: Markers): string {
+export function firstMarker(value: GoValue, marked: Markers): string {
   if (value instanceof MarkedValue) return value.marker
   if (typeof value === 'string') return marked.deciding(value)
-  const items = isList(value as GoValue)
-    ? (value as readonly GoValue[])
-    : isMap(value as GoValue)
-      ? Object.values(value as object)
-      : []
+  const items = isList(value) ? value : isMap(value) ? Object.values(value) : []
   for (const item of items) {
     const marker = firstMarker(item, marked)
     if (marker) return marker

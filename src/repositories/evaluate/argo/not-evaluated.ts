@@ -1,3 +1,4 @@
+import { TemplateError } from '../../../core/text/go/template-error.ts'
 import type { FileLine } from '../traced.ts'
 
 /** Ends the evaluation of an object that cannot be evaluated. Whoever installs the object reports the reason. */
@@ -23,3 +24,14 @@ export class OutOfReach extends NotEvaluated {
 
 /** The results of a generator are not in the repository. */
 export class ExternalGenerator extends OutOfReach {}
+
+/** The result of a function; null if it cannot be evaluated, which is reported. */
+export function tryEvaluating<T>(report: (problem: NotEvaluated) => void, run: () => T): T | null {
+  try {
+    return run()
+  } catch (error) {
+    if (!(error instanceof NotEvaluated || error instanceof TemplateError)) throw error
+    report(error instanceof NotEvaluated ? error : new NotEvaluated(`${error.message}.`))
+    return null
+  }
+}

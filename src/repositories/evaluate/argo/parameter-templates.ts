@@ -1,5 +1,16 @@
 import type { MissingKey } from '../../../core/text/go/template/evaluate.ts'
-import { flagIn, getTraced, type Traced, type TracedMap, type TracedScalar, textsIn } from '../traced.ts'
+import { onceFor } from '../../../core/text/once-for.ts'
+import {
+  flagIn,
+  getTraced,
+  leavesOf,
+  mapScalars,
+  stringIn,
+  textsIn,
+  type Traced,
+  type TracedMap,
+  type TracedScalar,
+} from '../traced.ts'
 import { fillGoTemplates, type FillText } from './go-parameters.ts'
 import { nowhere } from './markers.ts'
 
@@ -22,15 +33,12 @@ export function openTemplates(applicationSet: TracedMap): ParameterTemplates {
     const at = name && parameter && parameter.at !== nowhere ? parameter.at : scalar.at
     return { ...fillText(scalar, own), at }
   }
-  const fill = (node: Traced, parameters: TracedMap): Traced => {
-    if (node.kind === 'scalar') return fillScalar(node, parameters)
-    if (node.kind === 'list') return { ...node, items: node.items.map((item) => fill(item, parameters)) }
-    const entries = [...node.entries].map(([key, value]) => {
-      const name = fillScalar({ kind: 'scalar', value: key, at: value.at }, parameters)
-      return [String(name.value), fill(value, parameters)] as const
-    })
-    return { ...node, entries: new Map(entries) }
-  }
+  const fill = (node: Traced, parameters: TracedMap): Traced =>
+    mapScalars(
+      node,
+      (scalar) => fillScalar(scalar, parameters),
+      (key) => String(fillScalar(key, parameters).value),
+    )
   return { isGo, fill: (node, parameters) => fill(node, parameters) as typeof node }
 }
 
@@ -43,15 +51,10 @@ function missingKeyOf(applicationSet: TracedMap): MissingKey {
 /** How often the templates of an ApplicationSet use each name. */
 function countReferences(applicationSet: TracedMap): ReadonlyMap<string, number> {
   const uses = new Map<string, number>()
-  const visit = (node: Traced): void => {
-    if (node.kind === 'list') for (const item of node.items) visit(item)
-    else if (node.kind === 'map') for (const item of node.entries.values()) visit(item)
-    else if (typeof node.value === 'string')
-      for (const action of node.value.split('{{').slice(1))
-        for (const [, name = ''] of (action.split('}}')[0] ?? '').matchAll(/\.?([A-Za-z_][\w.[\]-]*)/g))
-          uses.set(name, (uses.get(name) ?? 0) + 1)
-  }
-  visit(applicationSet)
+  for (const [, leaf] of leavesOf(applicationSet))
+    for (const action of stringIn(leaf, []).split('{{').slice(1))
+      for (const [, name = ''] of (action.split('}}')[0] ?? '').matchAll(/\.?([A-Za-z_][\w.[\]-]*)/g))
+        uses.set(name, (uses.get(name) ?? 0) + 1)
   return uses
 }
 
@@ -60,7 +63,6 @@ function countReferences(applicationSet: TracedMap): ReadonlyMap<string, number>
  * change for a single value.
  */
 function placesOfParameters(uses: ReadonlyMap<string, number>): (parameters: TracedMap) => TracedMap {
-  const known = new WeakMap<TracedMap, TracedMap>()
   const visit = (node: Traced, path: string, isShared: boolean): Traced => {
     const hides = isShared || (uses.get(path) ?? 0) > 1
     const at = hides ? nowhere : node.at
@@ -72,11 +74,7 @@ function placesOfParameters(uses: ReadonlyMap<string, number>): (parameters: Tra
     )
     return { ...node, at, entries: new Map(entries) }
   }
-  return (parameters) => {
-    const own = known.get(parameters) ?? (visit(parameters, '', false) as TracedMap)
-    known.set(parameters, own)
-    return own
-  }
+  return onceFor((parameters: TracedMap) => visit(parameters, '', false) as TracedMap)
 }
 
 /** Without `goTemplate`, names in braces are replaced, and unknown ones stay. */

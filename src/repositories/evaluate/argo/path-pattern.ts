@@ -1,12 +1,7 @@
 import { quoteMeta, Regex } from '../../../core/text/go/regex/regex.ts'
+import { onceFor } from '../../../core/text/once-for.ts'
 import { filesBelowFolder, joinPath, type Repository } from '../read-folder.ts'
 import { folderOf } from '../../../core/text/basics.ts'
-
-interface Style {
-  readonly star: string
-  readonly twoStars: string
-  readonly hasBraces: boolean
-}
 
 /**
  * How Argo CD matches paths. The git generator matches folders with Go's `path.Match`, but files with `git ls-files`, whose `*` also matches
@@ -17,13 +12,13 @@ const styles = {
   files: { star: '(?s:.*)', twoStars: '(?s:.*)', hasBraces: false },
   manifests: { star: '(?s:.*)', twoStars: '(?s:.*)', hasBraces: true },
   valueFiles: { star: '[^/]*', twoStars: '(?s:.*)', hasBraces: true },
-} satisfies Readonly<Record<string, Style>>
+}
 
 export type PatternStyle = keyof typeof styles
 
 /** A test for paths. Takes time proportional to the path for any pattern. */
 export function pathPattern(pattern: string, style: PatternStyle): (path: string) => boolean {
-  const { star, twoStars, hasBraces }: Style = styles[style]
+  const { star, twoStars, hasBraces } = styles[style]
   let source = ''
   let braces = 0
   for (let at = 0; at < pattern.length; at++) {
@@ -54,7 +49,7 @@ export function pathPattern(pattern: string, style: PatternStyle): (path: string
 
 export const isPattern = (path: string): boolean => /[*?[{]/.test(path)
 
-const known = new WeakMap<Repository, Map<string, readonly string[]>>()
+const pathsByPattern = onceFor(() => new Map<string, readonly string[]>())
 
 /** The files, or the folders except hidden ones, that match a pattern. Many Applications use the same patterns. */
 export function matchingPaths(
@@ -62,8 +57,7 @@ export function matchingPaths(
   pattern: string,
   style: PatternStyle,
 ): readonly string[] {
-  const patterns = known.get(repository) ?? new Map<string, readonly string[]>()
-  known.set(repository, patterns)
+  const patterns = pathsByPattern(repository)
   const key = `${style} ${pattern}`
   const found = patterns.get(key) ?? findPaths(repository, pattern, style)
   patterns.set(key, found)

@@ -1,6 +1,6 @@
 import { pathsMatching } from '../named-paths.ts'
 import { filesBelowFolder, joinPath, type Repository } from '../read-folder.ts'
-import { itemsIn, leavesOf, mapIn, textIn, textsIn, type TracedMap } from '../traced.ts'
+import { itemsIn, leavesOf, mapIn, stringIn, textIn, textsIn, type TracedMap } from '../traced.ts'
 import { sourcesOf } from './application.ts'
 import { localCharts } from './repository-chart.ts'
 
@@ -16,7 +16,7 @@ const matches = (repository: Repository, pattern: string, style: 'files' | 'fold
   /[^*./]/.test(pattern) ? pathsMatching(repository, joinPath(pattern), style) : []
 
 const sourceFolders = (source: TracedMap, repository: Repository): readonly string[] =>
-  matches(repository, asPattern(textIn(source, ['path'])?.value ?? ''), 'folders')
+  matches(repository, asPattern(stringIn(source, ['path'])), 'folders')
 
 /** What an ApplicationSet may install whose Applications are unknown. These files are no virtual clusters of their own. */
 export const possiblePaths = (applicationSet: TracedMap, repository: Repository): readonly string[] =>
@@ -30,7 +30,7 @@ export function possibleFiles(object: TracedMap, repository: Repository): readon
     itemsIn(object, ['spec', 'generators'])
       .flatMap((generator) => [...leavesOf(generator)])
       .filter(([path]) => path.replace(/\[\d+\]\.path$/, '').endsWith(`git.${list}`))
-      .map(([, leaf]) => joinPath(asPattern(textIn(leaf, [])?.value ?? '')))
+      .map(([, leaf]) => joinPath(asPattern(stringIn(leaf, []))))
       .flatMap((pattern) => pathsMatching(repository, pattern, list === 'files' ? 'files' : 'folders'))
   const sources = sourcesIn(object)
   const folders = new Set([

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { onceFor } from '../../../core/text/once-for.ts'
 import { limits } from '../../../core/text/values/limits.ts'
 import { defaultKubeVersion } from '../../../core/config.ts'
 import { WorkBudget, defaultLimits } from '../../../core/text/go/template/function.ts'
@@ -10,26 +11,16 @@ import { rejectionOf, runTemplates, type TemplateOutput } from '../../../core/ch
 import { resolve } from '../../../core/chart/package/values.ts'
 import type { Json } from '../../../core/text/json.ts'
 import { lineIndexAt, positions } from '../../../core/text/values/positions.ts'
+import type { FoundCluster } from '../found-cluster.ts'
 import { joinPath, type Repository, TooMuchWork } from '../read-folder.ts'
 import { readTracedText } from '../read-traced.ts'
-import {
-  getTraced,
-  type FileLine,
-  type PlaceOf,
-  plainJson,
-  type Traced,
-  traceJson,
-  type TracedText,
-} from '../traced.ts'
+import { getTraced, type FileLine, type PlaceOf, plainJson, type Traced, traceJson } from '../traced.ts'
 import { Markers, withoutMarkers } from './markers.ts'
 import { NotEvaluated, OutOfReach } from './not-evaluated.ts'
 import { hasInstallers, isChartFolder, packedChart, type RepositoryChart } from './repository-chart.ts'
 import { MarkedValues, TracingEvaluator } from './tracing-evaluator.ts'
 
-interface Release {
-  readonly name: TracedText
-  readonly namespace: TracedText | null
-}
+type Release = Pick<FoundCluster, 'name' | 'namespace'>
 
 /**
  * The documents that a chart renders, if it can install others. Each value has the line of the template or values file that determines it.
@@ -44,8 +35,8 @@ export function renderChart(
     throw new NotEvaluated(t`${joinPath(folder, 'Chart.yaml')} is not in this repository.`)
   if (!hasInstallers(repository, folder)) return []
   repository.spend(100)
-  const chart = attemptChart(() => packedChart(repository, folder), folder)
-  return attemptChart(() => {
+  try {
+    const chart = packedChart(repository, folder)
     const resolved = resolve(chart, plainJson(values))
     const plain = runPlain(resolved.chart, resolved.values, release)
     const places = runTraced(
@@ -61,12 +52,6 @@ export function renderChart(
       if (!read.ok) throw new Failure(t`${start.file} renders invalid YAML: ${read.message}`, read.at)
       return read.documents
     })
-  }, folder)
-}
-
-function attemptChart<T>(run: () => T, folder: string): T {
-  try {
-    return run()
   } catch (error) {
     if (error instanceof NotEvaluated || error instanceof TooMuchWork) throw error
     throw new NotEvaluated(t`Helm rejects the chart in ${folder || '.'}: ${rejectionOf(error).message}`, {
@@ -90,12 +75,13 @@ function withoutFailure(run: () => readonly TemplateOutput[]): readonly Template
 const fileOf = (source: string, { name }: PackedChart, folder: string): string =>
   joinPath(folder, source.slice(name.length + 1))
 
-function runPlain(chart: PackedChart, values: Json, { name, namespace }: Release): readonly TemplateOutput[] {
-  const Release = releaseObject({
-    name: name.value,
-    namespace: namespace?.value ?? 'default',
-    isUpgrade: false,
-  })
+const lineStartsOf = onceFor(({ text }: SourceFile) => positions(text).lineStarts)
+
+const builtInRelease = ({ name, namespace }: Release) =>
+  releaseObject({ name: name.value, namespace: namespace?.value ?? 'default', isUpgrade: false })
+
+function runPlain(chart: PackedChart, values: Json, release: Release): readonly TemplateOutput[] {
+  const Release = builtInRelease(release)
   const context = { budget: new WorkBudget(defaultLimits) }
   return runTemplates(chart, { Values: deepCopy(values) as GoMap, Release }, defaultKubeVersion, context)
 }
@@ -109,17 +95,12 @@ function runTraced(
 ): ReadonlyMap<string, (expected: string) => PlaceOf | undefined> {
   const markers = new Markers()
   const marked = new MarkedValues(markers)
-  const starts = new Map<SourceFile, readonly number[]>()
   const markerIn = (file: SourceFile) => (offset: number) => {
-    const lineStarts = starts.get(file) ?? positions(file.text).lineStarts
-    starts.set(file, lineStarts)
-    return markers.of(
-      { file: fileOf(file.name, chart, folder), line: lineIndexAt(lineStarts, offset) + 1 },
-      'template',
-    )
+    const line = lineIndexAt(lineStartsOf(file), offset) + 1
+    return markers.of({ file: fileOf(file.name, chart, folder), line }, 'template')
   }
   const Release = {
-    ...releaseObject({ name: name.value, namespace: namespace?.value ?? 'default', isUpgrade: false }),
+    ...builtInRelease({ name, namespace }),
     Name: marked.of(name),
     ...(namespace && { Namespace: marked.of(namespace) }),
   }

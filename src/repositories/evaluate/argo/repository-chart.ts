@@ -3,23 +3,29 @@ import { encodeUtf8 } from '../../../core/text/go/encodings.ts'
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
 import { type Dependency, type PackedChart, readChart } from '../../../core/chart/package/chart.ts'
 import { isEnabled } from '../../../core/chart/package/values.ts'
+import { parseVersion, satisfies } from '../../../core/text/go/semver.ts'
+import { TemplateError } from '../../../core/text/go/template-error.ts'
+import { onceFor } from '../../../core/text/once-for.ts'
 import { reportOtherChart } from '../other-charts.ts'
 import { filesBelowFolder, joinPath, type Repository } from '../read-folder.ts'
 import {
+  entriesIn,
   getTraced,
+  isTracedMap,
   itemsIn,
   mapIn,
   mergeTraced,
   plainJson,
+  setInMap,
+  stringIn,
   textIn,
   textsIn,
-  setInMap,
-  traceJson,
   tracedMap,
   type TracedMap,
+  tracedObject,
   type TracedText,
+  traceJson,
 } from '../traced.ts'
-import { lockedVersion } from './chart-lock.ts'
 import { NotEvaluated } from './not-evaluated.ts'
 
 /** A chart in the repository, with the values that it is installed with. */
@@ -47,10 +53,17 @@ export function openRepositoryChart(
   folder: string,
   values: TracedMap,
 ): RepositoryChart {
-  const own = repository
-    .documents(joinPath(folder, 'values.yaml'))
-    .filter((document) => document.kind === 'map')
-  return { folder, values: mergeTraced(own.reduce(mergeTraced, tracedMap(values.at)), values) }
+  return { folder, values: withFilesBelow(values, [joinPath(folder, 'values.yaml')], repository) }
+}
+
+/** Values, with those of some files below them. */
+export function withFilesBelow(
+  values: TracedMap,
+  files: readonly string[],
+  repository: Repository,
+): TracedMap {
+  const below = files.flatMap((file) => repository.documents(file)).filter(isTracedMap)
+  return [...below, values].reduce(mergeTraced, tracedMap(values.at))
 }
 
 /** The vCluster charts among the dependencies of a chart, also of those in other folders. */
@@ -63,7 +76,7 @@ export function containedClusters(
   repository.spend(10)
   const seen = new Map<string, number>()
   return dependenciesIn(repository, folder).flatMap((dependency) => {
-    const name = textIn(dependency, ['name'])?.value ?? ''
+    const name = stringIn(dependency, ['name'])
     const count = seen.get(name) ?? 0
     seen.set(name, count + 1)
     const key = textIn(dependency, ['alias'])?.value ?? name
@@ -87,11 +100,7 @@ export function containedClusters(
 function isOn(dependency: TracedMap, values: TracedMap): boolean {
   const conditions = conditionsOf(dependency)
   const keys = ['tags', ...conditions.condition.split(',').map((path) => path.trim().split('.')[0] ?? '')]
-  const named = keys.flatMap((key) => {
-    const value = values.entries.get(key)
-    return value ? [[key, value] as const] : []
-  })
-  return isEnabled(conditions, plainJson(tracedMap(values.at, named)), '')
+  return isEnabled(conditions, plainJson(tracedMap(values.at, entriesIn(values, keys))), '')
 }
 
 /** The declared dependencies, and the charts in `charts`, which Helm installs even if they are not declared. */
@@ -102,12 +111,7 @@ function dependenciesIn(repository: Repository, folder: string): readonly Traced
     const name = entry.endsWith('/') ? textIn(repository.documents(`${entry}Chart.yaml`)[0], ['name']) : null
     if (!name || names.has(name.value)) return []
     const address = traceJson(`file://charts/${entry.split('/').at(-2)}`, name.at)
-    return [
-      tracedMap(name.at, [
-        ['name', name],
-        ['repository', address],
-      ]),
-    ]
+    return [tracedObject(name.at, { name, repository: address })]
   })
   return [...declared, ...others]
 }
@@ -116,28 +120,22 @@ function dependenciesIn(repository: Repository, folder: string): readonly Traced
 const declaredIn = (repository: Repository, folder: string): readonly TracedMap[] =>
   ['Chart.yaml', 'requirements.yaml']
     .flatMap((file) => itemsIn(repository.documents(joinPath(folder, file))[0], ['dependencies']))
-    .filter((entry) => entry.kind === 'map')
+    .filter(isTracedMap)
 
 const conditionsOf = (dependency: TracedMap): Pick<Dependency, 'condition' | 'tags'> => ({
-  condition: textIn(dependency, ['condition'])?.value ?? '',
+  condition: stringIn(dependency, ['condition']),
   tags: textsIn(dependency, ['tags']),
 })
 
 const withGlobals = (values: TracedMap, globals: TracedMap | null): TracedMap =>
   globals && globals.entries.size > 0
-    ? {
-        ...values,
-        entries: new Map([
-          ...values.entries,
-          ['global', mergeTraced(mapIn(values, ['global']) ?? tracedMap(globals.at), globals)],
-        ]),
-      }
+    ? setInMap(values, ['global'], mergeTraced(mapIn(values, ['global']) ?? tracedMap(globals.at), globals))
     : values
 
 /** The folder of a dependency in the same repository; null if it is elsewhere. */
 function localFolder(repository: Repository, folder: string, dependency: TracedMap): string | null {
-  const name = textIn(dependency, ['name'])?.value ?? ''
-  const address = textIn(dependency, ['repository'])?.value ?? ''
+  const name = stringIn(dependency, ['name'])
+  const address = stringIn(dependency, ['repository'])
   const path = address.startsWith('file://')
     ? joinPath(folder, address.slice(7))
     : joinPath(folder, 'charts', name)
@@ -151,7 +149,7 @@ export const localCharts = (repository: Repository, folder: string): readonly st
 /** A chart whose own templates are those of vCluster: a copy of the published one. */
 export function copiedVersion(repository: Repository, folder: string): TracedText | null {
   const [head] = repository.documents(joinPath(folder, 'Chart.yaml'))
-  if (!isVclusterChart(textIn(head, ['name'])?.value ?? '')) return null
+  if (!isVclusterChart(stringIn(head, ['name']))) return null
   const [values] = repository.documents(joinPath(folder, 'values.yaml'))
   const has = (key: string): boolean => getTraced(values, [key]) !== undefined
   const isCopy =
@@ -194,12 +192,11 @@ function filesOfChart(
 /** Kinds that can install a virtual cluster. */
 const installers = /\bkind:\s*["']?(?:Application|ApplicationSet|HelmRelease|Kustomization)\b/
 
-const known = new WeakMap<Repository, Map<string, boolean>>()
+const installersByChart = onceFor(() => new Map<string, boolean>())
 
 /** Whether the templates of a chart or its subcharts can install virtual clusters. Other charts need not be rendered. */
 export function hasInstallers(repository: Repository, folder: string): boolean {
-  const charts = known.get(repository) ?? new Map<string, boolean>()
-  known.set(repository, charts)
+  const charts = installersByChart(repository)
   if (!charts.has(folder)) {
     // Ends a circle of charts.
     charts.set(folder, false)
@@ -212,4 +209,40 @@ export function hasInstallers(repository: Repository, folder: string): boolean {
     )
   }
   return charts.get(folder) === true
+}
+
+/**
+ * The exact version of a dependency in the lock file. A version that the chart does not allow is reported and left out, because the next
+ * lock file cannot have it.
+ * @param index a chart can contain another one several times
+ */
+function lockedVersion(
+  repository: Repository,
+  folder: string,
+  dependency: TracedMap,
+  index: number,
+): TracedText | null {
+  const name = textIn(dependency, ['name'])?.value
+  const entries = ['Chart.lock', 'requirements.lock']
+    .flatMap((file) => itemsIn(repository.documents(joinPath(folder, file))[0], ['dependencies']))
+    .filter((entry) => textIn(entry, ['name'])?.value === name)
+  const locked = textIn(entries[index], ['version'])
+  const wanted = textIn(dependency, ['version'])
+  if (!locked || !wanted || isAllowed(locked.value, wanted.value)) return locked
+  repository.report({
+    ...wanted.at,
+    isAboutVcluster: true,
+    reason: t`This chart needs vCluster ${wanted.value}, but ${locked.at.file} has ${locked.value}. Helm cannot build it until you run "helm dependency update".`,
+  })
+  return null
+}
+
+/** For a chart without a repository, Helm copies the range into the lock file. */
+function isAllowed(version: string, range: string): boolean {
+  try {
+    return version === range || range === '' || satisfies(range, parseVersion(version))
+  } catch (error) {
+    if (error instanceof TemplateError) return false
+    throw error
+  }
 }

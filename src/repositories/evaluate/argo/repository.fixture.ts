@@ -1,6 +1,6 @@
 import type { FoundCluster } from '../found-cluster.ts'
 import { openRepository, type Repository } from '../read-folder.ts'
-import { linesByPath, placeText, plainJson } from '../traced.ts'
+import { leavesOf, placeText, plainJson, type Traced } from '../traced.ts'
 
 /** A repository from one text, in which `=== PATH` starts each file. */
 export const repositoryOf = (text: string): Repository =>
@@ -38,3 +38,7 @@ export const clusterSummary = ({ name, namespace, version, versionRange, values 
     ...linesByPath(values),
   },
 })
+
+/** The line that determines each value, by its path. */
+export const linesByPath = (root: Traced, path = ''): Record<string, string> =>
+  Object.fromEntries([...leavesOf(root, path)].map(([name, { at }]) => [name, placeText(at)]))

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { filesBelowFolder, joinPath, type Repository } from '../read-folder.ts'
-import { leavesOf, textIn, tracedMap, type TracedMap } from '../traced.ts'
+import { isTracedMap, leavesOf, textIn, tracedMap, type TracedMap } from '../traced.ts'
 import { NotEvaluated } from './not-evaluated.ts'
 import { renderChart } from './render-chart.ts'
 import { hasInstallers, openRepositoryChart } from './repository-chart.ts'
@@ -38,7 +38,7 @@ export function renderRootChart(repository: Repository, folder: string): readonl
         mayBeCorrect: true,
         reason: t`Nothing in this repository installs this chart, so only its values.yaml is used. Other values may install other virtual clusters.`,
       })
-    return documents.filter((document) => document.kind === 'map')
+    return documents.filter(isTracedMap)
   } catch (error) {
     if (!(error instanceof NotEvaluated)) throw error
     // Whoever installs the chart may give it the values that it lacks.

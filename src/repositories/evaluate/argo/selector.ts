@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { itemsIn, mapIn, textIn, textsIn, type TracedMap } from '../traced.ts'
+import { itemsIn, mapIn, stringIn, textIn, textsIn, type TracedMap } from '../traced.ts'
 import { NotEvaluated } from './not-evaluated.ts'
 
 /** A Kubernetes label selector as a test for flat parameters. */
@@ -8,8 +8,8 @@ export function selectorTest(selector: TracedMap): (labels: TracedMap) => boolea
     ([key, value]) => [key, textIn(value, [])?.value] as const,
   )
   const expressions = itemsIn(selector, ['matchExpressions']).map((expression) => ({
-    key: textIn(expression, ['key'])?.value ?? '',
-    operator: textIn(expression, ['operator'])?.value ?? '',
+    key: stringIn(expression, ['key']),
+    operator: stringIn(expression, ['operator']),
     values: textsIn(expression, ['values']),
     at: expression.at,
   }))
@@ -20,7 +20,7 @@ export function selectorTest(selector: TracedMap): (labels: TracedMap) => boolea
     equal.every(([key, value]) => textIn(labels, [key])?.value === value) &&
     expressions.every(({ key, operator, values }) => {
       const label = labels.entries.get(key)
-      return operators[operator]?.(label && (textIn(label, [])?.value ?? ''), values)
+      return operators[operator]?.(label && stringIn(label, []), values)
     })
 }
 

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
+import { mergePatch } from '../merge-patch.ts'
 import { joinPath, namePath, namespacePath, type Repository } from '../read-folder.ts'
-import { setInMap, textIn, type TracedMap } from '../traced.ts'
-import { mergePatch } from './merge-patch.ts'
+import { setInMap, stringIn, type TracedMap } from '../traced.ts'
 import { NotEvaluated } from './not-evaluated.ts'
 
 /** The files in the folder of a source that override its settings, in the order in which Argo CD merges them. */
@@ -10,7 +10,7 @@ export function overrideFiles(
   folder: string,
   { files }: Repository,
 ): readonly string[] {
-  const [name, namespace] = [namePath, namespacePath].map((path) => textIn(application, path)?.value ?? '')
+  const [name, namespace] = [namePath, namespacePath].map((path) => stringIn(application, path))
   const existing = (suffixes: readonly string[]): readonly string[] =>
     suffixes
       .map((suffix) => joinPath(folder, `.argocd-source${suffix}.yaml`))

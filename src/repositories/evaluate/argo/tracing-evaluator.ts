@@ -98,7 +98,7 @@ export class TracingEvaluator extends Evaluator {
       return this.values.read(first) ?? call([withoutMarkers(first)])
     const text = args.at(-1)
     if (layout.has(name) && typeof text === 'string' && hasMarker(text)) return call(args.map(bare))
-    const marker = args.map((arg) => firstMarker(arg, markers)).findLast(Boolean) ?? ''
+    const marker = args.map((arg) => firstMarker(arg as GoValue, markers)).findLast(Boolean) ?? ''
     if (name === 'include' || name === 'tpl')
       return this.outputOf(formatValue(call(args.map(bare))), name, marker)
     const result = call(args.map((arg) => (shallow.has(name) ? withoutText(bare(arg)) : unmarked(arg))))

@@ -1,17 +1,17 @@
 import { isKind, joinPath } from '../read-folder.ts'
-import { itemsIn, textIn, traceJson, type TracedMap, tracedMap } from '../traced.ts'
+import { getTraced, itemsIn, stringIn, textIn, type TracedMap, tracedObject, traceJson } from '../traced.ts'
 
 /** The artifacts of an ArtifactGenerator, as objects with their `copy` operations and the generator's `sources`. */
 export function artifactsOf(generator: TracedMap): readonly TracedMap[] {
   if (!isKind(generator, 'source.extensions.fluxcd.io', 'ArtifactGenerator')) return []
   const { at } = generator
   return itemsIn(generator, ['spec', 'artifacts']).map((artifact) =>
-    tracedMap(at, [
-      ['kind', traceJson('ExternalArtifact', at)],
-      ['metadata', traceJson({ name: textIn(artifact, ['name'])?.value ?? '' }, at)],
-      ['copy', { kind: 'list', items: itemsIn(artifact, ['copy']), at }],
-      ['sources', { kind: 'list', items: itemsIn(generator, ['spec', 'sources']), at }],
-    ]),
+    tracedObject(at, {
+      kind: traceJson('ExternalArtifact', at),
+      metadata: traceJson({ name: stringIn(artifact, ['name']) }, at),
+      copy: getTraced(artifact, ['copy']),
+      sources: getTraced(generator, ['spec', 'sources']),
+    }),
   )
 }
 
@@ -25,8 +25,7 @@ export function originalFolder(
     .filter(({ to }) => contains(to, folder) || contains(folder, to))
   const [only] = copies
   if (!only || copies.length > 1 || !contains(only.to, folder)) return null
-  const [, alias, from = ''] =
-    /^@([^/]+)\/((?:[^*]*\/)?)\*\*$/.exec(textIn(only.copy, ['from'])?.value ?? '') ?? []
+  const [, alias, from = ''] = /^@([^/]+)\/((?:[^*]*\/)?)\*\*$/.exec(stringIn(only.copy, ['from'])) ?? []
   if (alias === undefined || itemsIn(only.copy, ['exclude']).length > 0) return null
   const source = textIn(
     itemsIn(artifact, ['sources']).find((one) => textIn(one, ['alias'])?.value === alias),

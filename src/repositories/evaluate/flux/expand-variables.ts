@@ -1,14 +1,9 @@
 import { limits } from '../../../core/text/values/limits.ts'
 import { pathPattern } from '../argo/path-pattern.ts'
-import type { FileLine } from '../traced.ts'
+import type { TracedText } from '../traced.ts'
 
 /** The value of a variable, and where it is. */
-export interface FluxVariable {
-  readonly value: string
-  readonly at: FileLine
-  /** The encrypted text that the value stands for. */
-  readonly sealed?: string | undefined
-}
+export type FluxVariable = Pick<TracedText, 'value' | 'at' | 'sealed'>
 
 export interface FluxVariables {
   readonly get: (name: string) => FluxVariable | undefined

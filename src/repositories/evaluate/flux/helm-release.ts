@@ -3,7 +3,7 @@ import { fluxChart, fluxRelease, referredObject } from '../../../core/exchange/i
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
 import { installChart } from '../argo/install-chart.ts'
 import { NotEvaluated, OutOfReach } from '../argo/not-evaluated.ts'
-import { isChartFolder } from '../argo/repository-chart.ts'
+import { isChartFolder, withFilesBelow } from '../argo/repository-chart.ts'
 import {
   type FoundCluster,
   type InstalledContent,
@@ -11,17 +11,16 @@ import {
   versionFields,
 } from '../found-cluster.ts'
 import { reportOtherChart } from '../other-charts.ts'
-import { isKind, joinPath, type Repository } from '../read-folder.ts'
+import { isKind, joinPath } from '../read-folder.ts'
 import {
   flagIn,
   getTraced,
   itemsIn,
   mapIn,
-  mergeTraced,
   textIn,
-  tracedMap,
   type TracedMap,
   type TracedText,
+  tracedTextsIn,
 } from '../traced.ts'
 import { tracedFields } from '../traced-fields.ts'
 import type { FluxSite } from './kustomization.ts'
@@ -63,7 +62,7 @@ export function installRelease(release: TracedMap, { store, repository, paths }:
     file: release.at.file,
     ...(itemsIn(release, postRenderers).length > 0 && { postRenderers: getTraced(release, postRenderers) }),
   }
-  const files = itemsIn(spec, ['valuesFiles']).flatMap((item) => textIn(item, []) ?? [])
+  const files = tracedTextsIn(spec, ['valuesFiles'])
   if (!isLocal) {
     for (const { value, at } of files.filter((file) => !/(?:^|\/)values\.yaml$/.test(file.value)))
       repository.report({
@@ -89,17 +88,10 @@ export function installRelease(release: TracedMap, { store, repository, paths }:
   return installChart(
     repository,
     folder,
-    { ...cluster, values: below(cluster.values, own, repository) },
-    { folder, values: below(cluster.values, all, repository) },
+    { ...cluster, values: withFilesBelow(cluster.values, own, repository) },
+    { folder, values: withFilesBelow(cluster.values, all, repository) },
   )
 }
-
-/** Values, with those of some files below them. */
-const below = (values: TracedMap, files: readonly string[], repository: Repository): TracedMap =>
-  [
-    ...files.flatMap((file) => repository.documents(file)).filter((document) => document.kind === 'map'),
-    values,
-  ].reduce(mergeTraced, tracedMap(values.at))
 
 interface Chart {
   readonly name: TracedText

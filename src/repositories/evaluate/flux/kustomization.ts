@@ -2,12 +2,13 @@ import { t } from '../../../i18n/index.ts'
 import { TemplateError } from '../../../core/text/go/template-error.ts'
 import { buildFolder, filesToBuild } from '../build-folder.ts'
 import { BuildError } from '../kustomize/resource.ts'
-import { joinPath, namespacePath, type Repository, objectTitle } from '../read-folder.ts'
+import { type InstallSite, joinPath, namespacePath, objectTitle, type Repository } from '../read-folder.ts'
 import {
   flagIn,
   getTraced,
   itemsIn,
   placeText,
+  stringIn,
   textIn,
   type Traced,
   type TracedMap,
@@ -25,12 +26,9 @@ import { substituteObject } from './substitute.ts'
 import { variableSources, variablesOf } from './variables.ts'
 
 /** Where Flux evaluates an object. */
-export interface FluxSite {
-  readonly repository: Repository
+export interface FluxSite extends InstallSite {
   /** The objects of its host cluster. */
   readonly store: ObjectStore
-  /** Receives the files and charts that are installed. */
-  readonly paths: Set<string>
 }
 
 /** How long a Kustomization should wait for its variables, some of which may never come. Longest if `dependsOn` is not met. */
@@ -41,7 +39,7 @@ export function unmetNeeds(kustomization: TracedMap, store: ObjectStore): number
     (item) =>
       !store.find({
         kind: 'Kustomization',
-        name: textIn(item, ['name'])?.value ?? '',
+        name: stringIn(item, ['name']),
         namespace: (textIn(item, ['namespace']) ?? textIn(kustomization, namespacePath))?.value ?? '',
       }),
   )
@@ -111,7 +109,7 @@ function additionsOf(
     components: 'components',
   }
   const exists = (item: Traced): boolean =>
-    repository.entries(joinPath(folder, textIn(item, [])?.value ?? '')).length > 0
+    repository.entries(joinPath(folder, stringIn(item, []))).length > 0
   const added = Object.entries(fields).flatMap(([own, field]) => {
     const value = getTraced(kustomization, ['spec', own])
     if (

@@ -2,7 +2,7 @@ import { decodeBase64 } from '../../../core/text/go/encodings.ts'
 import { isSealedText, sealedScalar } from '../encrypted.ts'
 import { withoutHash } from '../kustomize/references.ts'
 import { isKind, namePath, namespacePath } from '../read-folder.ts'
-import { getTraced, mapIn, textIn, type TracedMap, type TracedText } from '../traced.ts'
+import { getTraced, mapIn, stringIn, textIn, type TracedMap, type TracedText } from '../traced.ts'
 import { folderOf } from '../../../core/text/basics.ts'
 
 /** Finds an object that a file refers to, if it is not known what is applied with that file. */
@@ -49,7 +49,7 @@ const pathsAbove = (path: string): readonly string[] =>
 
 function keysOf(object: TracedMap): readonly string[] {
   const { kind, name } = holderOf(object)
-  return [textIn(object, namespacePath)?.value ?? '', '*'].map((namespace) => `${kind} ${namespace}/${name}`)
+  return [stringIn(object, namespacePath), '*'].map((namespace) => `${kind} ${namespace}/${name}`)
 }
 
 /** An object that is in another namespace only because one of both names none is found as well. */
@@ -68,7 +68,7 @@ function holderOf(object: TracedMap): Omit<ObjectName, 'namespace'> {
     ((isExternal(object) ? textIn(object, ['spec', 'target', 'name']) : null) ?? textIn(object, namePath))
       ?.value ?? ''
   return {
-    kind: isExternal(object) || isSealedSecret(object) ? 'Secret' : (textIn(object, ['kind'])?.value ?? ''),
+    kind: isExternal(object) || isSealedSecret(object) ? 'Secret' : stringIn(object, ['kind']),
     name,
   }
 }

@@ -11,11 +11,11 @@ import {
   mergeTraced,
   plainJson,
   setInMap,
-  textIn,
-  traceJson,
+  stringIn,
   tracedMap,
   type TracedMap,
   type TracedText,
+  traceJson,
 } from '../traced.ts'
 import { tracedFields } from '../traced-fields.ts'
 import { tracedContentOf, isExternal, keyName, type ObjectStore } from './object-store.ts'
@@ -54,7 +54,7 @@ const isSealed = ({ sealed, value }: TracedText): boolean =>
 function contentFor(reference: ValuesReference, release: TracedMap, store: ObjectStore): TracedText | null {
   const { index, key, isOptional } = reference
   const { at } = getTraced(release, ['spec', 'valuesFrom', String(index)]) ?? release
-  const object = store.find({ ...reference, namespace: textIn(release, namespacePath)?.value ?? '' }, release)
+  const object = store.find({ ...reference, namespace: stringIn(release, namespacePath) }, release)
   const found = object && tracedContentOf(object, key)
   // An encrypted value can only be changed where it is used.
   if (found) return isSealed(found) ? { ...found, at } : found

@@ -7,14 +7,17 @@ import { isKind, namespacePath, objectTitle, type Repository } from '../read-fol
 import { readTracedScalar } from '../read-traced.ts'
 import {
   getTraced,
+  isTracedMap,
   itemsIn,
+  mapScalars,
+  mapsIn,
   sizeOf,
   textIn,
   type Traced,
-  traceJson,
   type TracedMap,
   tracedMap,
   type TracedScalar,
+  traceJson,
 } from '../traced.ts'
 
 export const isResourceSet = (object: TracedMap): boolean =>
@@ -28,14 +31,14 @@ export function expandResourceSet(set: TracedMap, repository: Repository): reado
       reason: t`${objectTitle(set)} is not fully evaluated. ${message}`,
       mayBeCorrect,
     })
-  const inputs = itemsIn(set, ['spec', 'inputs']).filter((input) => input.kind === 'map')
+  const inputs = mapsIn(set, ['spec', 'inputs'])
   const isPermuted = textIn(set, ['spec', 'inputStrategy', 'name'])?.value === 'Permute'
   if (isPermuted || itemsIn(set, ['spec', 'inputsFrom']).length > 0) {
     report(t`Inputs from providers, and combinations of inputs, are unknown.`, true)
     if (isPermuted || inputs.length === 0) return []
   }
-  const options = traceJson({ goTemplate: true, goTemplateOptions: ['missingkey=error'] }, set.at)
-  const templates = openTemplates(tracedMap(set.at, [['spec', options]]))
+  const spec = { goTemplate: true, goTemplateOptions: ['missingkey=error'] }
+  const templates = openTemplates(traceJson({ spec }, set.at))
   const steps = [getTraced(set, ['spec']), ...itemsIn(set, ['spec', 'steps'])]
   const objects = new Map<string, TracedMap>()
   try {
@@ -43,7 +46,7 @@ export function expandResourceSet(set: TracedMap, repository: Repository): reado
       for (const object of steps.flatMap((step) => renderStep(step, { templates, input }))) {
         repository.spend(sizeOf(object) / 10)
         const key = `${objectTitle(object)} ${textIn(object, namespacePath)?.value}`
-        if (object.kind === 'map' && !isDisabled(object) && !objects.has(key)) objects.set(key, object)
+        if (!isDisabled(object) && !objects.has(key)) objects.set(key, object)
       }
   } catch (error) {
     if (!(error instanceof NotEvaluated)) throw error
@@ -66,22 +69,21 @@ function renderStep(step: Traced | undefined, rendering: Rendering): readonly Tr
   const read = text && readTracedScalar(renderText(text, rendering))
   if (read && !read.ok) throw new NotEvaluated(t`The template fails: ${read.message}`)
   return [
-    ...itemsIn(step, ['resources']).map((resource) => renderNode(resource, rendering)),
+    ...itemsIn(step, ['resources']).map((resource) => renderResource(resource, rendering)),
     ...(read?.documents ?? []),
-  ].filter((object) => object.kind === 'map')
+  ].filter(isTracedMap)
 }
 
+/** A copy even without templates, because each rendering creates an object of its own. */
+const renderResource = (resource: Traced, rendering: Rendering): Traced =>
+  mapScalars(
+    { ...resource },
+    (scalar) => renderScalar(scalar, rendering),
+    (key) => String(renderText(key, rendering).value),
+  )
+
 /** The operator renders the YAML text of a resource, so that a result can have another type. */
-function renderNode(node: Traced, rendering: Rendering): Traced {
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => renderNode(item, rendering)) }
-  if (node.kind === 'map')
-    return tracedMap(
-      node.at,
-      [...node.entries].map(([key, value]) => [
-        String(renderText({ kind: 'scalar', value: key, at: value.at }, rendering).value),
-        renderNode(value, rendering),
-      ]),
-    )
+function renderScalar(node: TracedScalar, rendering: Rendering): Traced {
   const { value } = node
   if (typeof value !== 'string' || !value.includes('<<')) return node
   if (value.includes('\n')) return renderText(node, rendering)

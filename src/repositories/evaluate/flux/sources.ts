@@ -1,5 +1,6 @@
+import { onceFor } from '../../../core/text/once-for.ts'
 import { isKind, joinPath, namePath, objectsInFile, type Repository } from '../read-folder.ts'
-import { textIn, type TracedMap } from '../traced.ts'
+import { stringIn, textIn, type TracedMap } from '../traced.ts'
 import { artifactsOf, originalFolder } from './artifacts.ts'
 import { type Fallback, nearestOf } from './object-store.ts'
 
@@ -31,8 +32,6 @@ interface Sources {
   readonly findArtifact: Fallback
 }
 
-const knownSources = new WeakMap<Repository, Sources>()
-
 /** Only the last part of an address is compared: the rest differs between SSH, HTTPS and mirrors. */
 function repositoryName(object: TracedMap): string | null {
   const source = isFluxInstance(object) ? ['spec', 'sync'] : ['spec']
@@ -43,9 +42,7 @@ function repositoryName(object: TracedMap): string | null {
   return name.replace(/\.git$/, '').toLowerCase()
 }
 
-function sourcesOf(repository: Repository): Sources {
-  const known = knownSources.get(repository)
-  if (known) return known
+const sourcesOf = onceFor((repository: Repository): Sources => {
   const objects = [...repository.files]
     .filter(
       ([path, text]) => /\.ya?ml$/.test(path) && text.includes('fluxcd.') && repository.isReadable(path),
@@ -56,28 +53,26 @@ function sourcesOf(repository: Repository): Sources {
   const matching = new Set<string>()
   for (const object of objects) {
     const isApplier = isFluxKustomization(object)
-    const source = isApplier ? sourceOfKustomization(object) : (textIn(object, namePath)?.value ?? '')
+    const source = isApplier ? sourceOfKustomization(object) : stringIn(object, namePath)
     const name = repositoryName(object)
     if (name !== null) repositories.set(source, (repositories.get(source) ?? new Set<string>()).add(name))
     if (!isApplier) continue
     const path = pathOfKustomization(object)
     if (path !== '' && repository.entries(path).length > 0) matching.add(source)
-    if (isFluxInstance(object) || /^flux(?:-system)?$/.test(textIn(object, namePath)?.value ?? ''))
+    if (isFluxInstance(object) || /^flux(?:-system)?$/.test(stringIn(object, namePath)))
       bootstrapped.add(source)
   }
   const ownRepositories = new Set(
     [...bootstrapped].flatMap((source) => [...(repositories.get(source) ?? [])]),
   )
   const findArtifact = nearestOf(objects.flatMap(artifactsOf))
-  const sources = { repositories, bootstrapped, ownRepositories, matching, findArtifact }
-  knownSources.set(repository, sources)
-  return sources
-}
+  return { repositories, bootstrapped, ownRepositories, matching, findArtifact }
+})
 
 /** The folder of this repository that a Flux Kustomization applies. Null if it is in another one, even with the same path. */
 export function appliedFolder(kustomization: TracedMap, repository: Repository): string | null {
   const named = { source: sourceOfKustomization(kustomization), path: pathOfKustomization(kustomization) }
-  const kind = textIn(kustomization, ['spec', 'sourceRef', 'kind'])?.value ?? ''
+  const kind = stringIn(kustomization, ['spec', 'sourceRef', 'kind'])
   const artifact = sourcesOf(repository).findArtifact(
     { kind, name: named.source, namespace: '' },
     kustomization.at.file,
@@ -102,7 +97,6 @@ function isOwnFolder(
 }
 
 const gate = 'DisableChartDigestTracking=true'
-const digestTracking = new WeakMap<Repository, boolean>()
 
 const enablesGate = ([path, text]: readonly [string, string]): boolean =>
   !path.endsWith('.md') &&
@@ -110,8 +104,4 @@ const enablesGate = ([path, text]: readonly [string, string]): boolean =>
   text.split('\n').some((line) => line.split('#', 1)[0]?.includes(gate))
 
 /** Whether helm-controller adds digests to chart versions, as it does unless a file that sets it up enables a feature gate. */
-export function tracksDigests(repository: Repository): boolean {
-  const isTracked = digestTracking.get(repository) ?? ![...repository.files].some(enablesGate)
-  digestTracking.set(repository, isTracked)
-  return isTracked
-}
+export const tracksDigests = onceFor(({ files }: Repository) => ![...files].some(enablesGate))

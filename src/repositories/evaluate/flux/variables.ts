@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { sealedScalar } from '../encrypted.ts'
 import { namespacePath, type Repository, objectTitle } from '../read-folder.ts'
-import { flagIn, itemsIn, mapIn, textIn, type TracedMap } from '../traced.ts'
+import { flagIn, itemsIn, mapIn, stringIn, textIn, type TracedMap } from '../traced.ts'
 import type { FluxVariable, FluxVariables } from './expand-variables.ts'
 import {
   tracedContentOf,
@@ -21,9 +21,9 @@ interface VariableSource extends ObjectName {
 export const variableSources = (kustomization: TracedMap, store: ObjectStore): readonly VariableSource[] =>
   itemsIn(kustomization, ['spec', 'postBuild', 'substituteFrom']).map((item) => {
     const name = {
-      kind: textIn(item, ['kind'])?.value ?? '',
-      name: textIn(item, ['name'])?.value ?? '',
-      namespace: textIn(kustomization, namespacePath)?.value ?? '',
+      kind: stringIn(item, ['kind']),
+      name: stringIn(item, ['name']),
+      namespace: stringIn(kustomization, namespacePath),
     }
     return { ...name, isOptional: flagIn(item, ['optional']), holder: store.find(name, kustomization) }
   })

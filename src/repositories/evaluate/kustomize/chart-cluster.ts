@@ -8,7 +8,7 @@ import {
   versionFields,
 } from '../found-cluster.ts'
 import { reportOtherChart } from '../other-charts.ts'
-import { namePath, namespacePath, type Repository } from '../read-folder.ts'
+import { type InstallSite, namePath, namespacePath } from '../read-folder.ts'
 import { itemsIn, mapIn, textIn, type TracedMap, tracedMap } from '../traced.ts'
 import { chartKind } from './resource.ts'
 
@@ -20,7 +20,7 @@ export const isRenderedChart = (object: TracedMap): boolean => textIn(object, ['
  */
 export function installRenderedChart(
   object: TracedMap,
-  { repository, paths }: { readonly repository: Repository; readonly paths: Set<string> },
+  { repository, paths }: InstallSite,
 ): InstalledContent {
   const [chart, name] = [textIn(object, ['spec', 'name']), textIn(object, namePath)]
   if (!chart || !name) return nothingInstalled

@@ -1,17 +1,20 @@
 import type { Path } from '../../../core/text/json.ts'
-import { flagIn, itemsIn, textIn, type Traced, type TracedScalar } from '../traced.ts'
+import { onceFor } from '../../../core/text/once-for.ts'
+import { flagIn, itemsIn, stringIn, textIn, type Traced, type TracedScalar } from '../traced.ts'
+
+export type GroupVersionKind = Readonly<Record<'group' | 'version' | 'kind', string>>
+
+/** A part that is null fits every object. */
+type TypePattern = Readonly<Record<keyof GroupVersionKind, string | null>>
 
 /** A field of some kinds of objects. */
-export interface FieldSpec {
+export interface FieldSpec extends TypePattern {
   readonly path: Path
-  readonly group: string | null
-  readonly version: string | null
-  readonly kind: string | null
   readonly isCreated: boolean
 }
 
 /** Fields that contain the name of another object. */
-export interface NameReference extends Omit<FieldSpec, 'path' | 'isCreated'> {
+export interface NameReference extends TypePattern {
   readonly fields: readonly FieldSpec[]
 }
 
@@ -36,13 +39,7 @@ export function mergeConfigurations(a: Configuration, b: Configuration): Configu
   }
 }
 
-const texts = new WeakMap<object, string>()
-
-function textOf(item: object): string {
-  const text = texts.get(item) ?? JSON.stringify(item)
-  texts.set(item, text)
-  return text
-}
+const textOf = onceFor((item: object) => JSON.stringify(item))
 
 /** Each tenant may bring its own copy of the same configuration. */
 const both = <T extends object>(one: readonly T[], other: readonly T[]): readonly T[] => [
@@ -60,7 +57,7 @@ export const readConfiguration = (file: Traced): Configuration => ({
   namespaces: itemsIn(file, ['namespace']).map(fieldSpec),
 })
 
-const typeIn = (item: Traced): Pick<FieldSpec, 'group' | 'version' | 'kind'> => ({
+const typeIn = (item: Traced): TypePattern => ({
   group: textIn(item, ['group'])?.value ?? null,
   version: textIn(item, ['version'])?.value ?? null,
   kind: textIn(item, ['kind'])?.value ?? null,
@@ -68,21 +65,14 @@ const typeIn = (item: Traced): Pick<FieldSpec, 'group' | 'version' | 'kind'> => 
 
 const fieldSpec = (item: Traced): FieldSpec => ({
   ...typeIn(item),
-  path: (textIn(item, ['path'])?.value ?? '').split('/').filter((key) => key !== ''),
+  path: stringIn(item, ['path'])
+    .split('/')
+    .filter((key) => key !== ''),
   isCreated: flagIn(item, ['create']),
 })
 
-interface Type {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-}
-
-/** Whether an object has the type of a field or reference. A missing part fits every type. */
-export const fitsType = (
-  { group, version, kind }: Pick<FieldSpec, 'group' | 'version' | 'kind'>,
-  type: Type,
-): boolean =>
+/** Whether an object has the type of a field or reference. */
+export const fitsType = ({ group, version, kind }: TypePattern, type: GroupVersionKind): boolean =>
   (group ?? type.group) === type.group &&
   (version ?? type.version) === type.version &&
   (kind ?? type.kind) === type.kind

@@ -2,16 +2,17 @@ import { Regex } from '../../../core/text/go/regex/regex.ts'
 import { toYaml } from '../../../core/text/go/to-yaml.ts'
 import { readTracedScalar, readTracedText } from '../read-traced.ts'
 import {
+  type FileLine,
   getTraced,
   itemsIn,
-  type FileLine,
+  type KeyPath,
   plainJson,
   setTraced,
-  type KeyPath,
   textIn,
   type Traced,
-  traceJson,
+  tracedChildren,
   type TracedScalar,
+  traceJson,
 } from '../traced.ts'
 import { BuildError } from './resource.ts'
 
@@ -94,9 +95,7 @@ function asText(document: Traced): TracedScalar {
   const places = new Map<number, FileLine>()
   const visit = (printed: Traced, known: Traced | undefined): void => {
     if (known) places.set(printed.at.line, known.at)
-    const children =
-      printed.kind === 'scalar' ? [] : printed.kind === 'map' ? printed.entries : printed.items.entries()
-    for (const [key, child] of children) visit(child, getTraced(known, [String(key)]))
+    for (const [key, child] of tracedChildren(printed)) visit(child, getTraced(known, [key]))
   }
   const read = readTracedText(value, (line) => ({ file: '', line }))
   for (const printed of read.ok ? read.documents : []) visit(printed, document)

@@ -5,18 +5,20 @@ import {
   flagIn,
   itemsIn,
   mapIn,
+  mapScalars,
   mergeTraced,
   setInMap,
-  type TracedText,
+  stringIn,
   textIn,
-  traceJson,
   type Traced,
   tracedMap,
   type TracedMap,
-  mapScalars,
+  tracedObject,
+  type TracedText,
+  tracedTextsIn,
+  traceJson,
 } from '../traced.ts'
-import { addToMetadata } from './metadata.ts'
-import { type Build, BuildError, type Resource, resourceOf, sameAs } from './resource.ts'
+import { addToMetadata, type Build, BuildError, type Resource, resourceOf, sameAs } from './resource.ts'
 import { ResourceList } from './resource-list.ts'
 
 /** Where a kustomization is: its folder, and the file for messages. */
@@ -73,18 +75,12 @@ function generateObject(
   const name = textIn(generator, ['name'])
   const namespace = textIn(generator, ['namespace'])
   const data = tracedMap(at, dataOf(site, generator))
-  const object = tracedMap(at, [
-    ['apiVersion', traceJson('v1', at)],
-    ['kind', traceJson(kind, at)],
-    [
-      'metadata',
-      tracedMap(at, [
-        ...(name ? [['name', name] as const] : []),
-        ...(namespace ? [['namespace', namespace] as const] : []),
-      ]),
-    ],
-    ['data', kind === 'Secret' ? encoded(data) : data],
-  ])
+  const object = tracedObject(at, {
+    apiVersion: traceJson('v1', at),
+    kind: traceJson(kind, at),
+    metadata: tracedObject(at, { name, namespace }),
+    data: kind === 'Secret' ? encoded(data) : data,
+  })
   return addToMetadata(object, options)
 }
 
@@ -93,20 +89,18 @@ const encoded = (data: TracedMap): TracedMap =>
   mapScalars(data, (scalar) => ({ ...scalar, value: base64(String(scalar.value)) }))
 
 function dataOf(site: KustomizationPlace, generator: Traced): readonly (readonly [string, Traced])[] {
-  const texts = (field: string): readonly TracedText[] =>
-    itemsIn(generator, [field]).flatMap((item) => textIn(item, []) ?? [])
   const single = textIn(generator, ['env'])
   return [
-    ...[...texts('envs'), ...(single ? [single] : [])].flatMap((name) => {
+    ...[...tracedTextsIn(generator, ['envs']), ...(single ? [single] : [])].flatMap((name) => {
       const file = textOfFile(site, name)
       return file ? variablesIn(file) : []
     }),
-    ...texts('files').flatMap((entry) => {
+    ...tracedTextsIn(generator, ['files']).flatMap((entry) => {
       const [, key, path = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(entry.value) ?? []
       const file = textOfFile(site, { ...entry, value: path })
       return file ? [[key ?? path.replace(/^.*\//, ''), file] as const] : []
     }),
-    ...texts('literals').map((literal) => {
+    ...tracedTextsIn(generator, ['literals']).map((literal) => {
       const [, key = '', value = ''] = /^([^=]*)=(.*)$/s.exec(literal.value) ?? []
       const unquoted = /^(["'])(.*)\1$/s.exec(value)?.[2] ?? value
       return [key, { ...literal, value: unquoted }] as const
@@ -129,7 +123,7 @@ function combine(
   { isPartial }: Build,
 ): Resource {
   const behavior = textIn(generator, ['behavior'])?.value ?? 'create'
-  const name = textIn(generator, ['name'])?.value ?? ''
+  const name = stringIn(generator, ['name'])
   if (!old) {
     if (behavior === 'create' || isPartial) return generated
     throw new BuildError(`there is no ${name} to ${behavior}`)

@@ -1,17 +1,20 @@
 import { isSealedText, sealedScalar } from '../encrypted.ts'
-import { joinPath, namePath, namespacePath } from '../read-folder.ts'
+import { mergePatch } from '../merge-patch.ts'
+import { joinPath } from '../read-folder.ts'
 import { readTracedValues } from '../read-traced.ts'
 import {
   itemsIn,
   mapIn,
+  mapsIn,
   mergeTraced,
-  setInMap,
+  stringIn,
   textIn,
-  traceJson,
   tracedMap,
   type TracedMap,
+  tracedObject,
   type TracedScalar,
   type TracedText,
+  traceJson,
 } from '../traced.ts'
 import { type KustomizationPlace, textOfFile } from './generators.ts'
 import { type Build, BuildError, chartKind, resourceOf } from './resource.ts'
@@ -19,8 +22,8 @@ import { type Build, BuildError, chartKind, resourceOf } from './resource.ts'
 /** Adds the charts that a kustomization renders, as one object each, so that a namespace applies to them as well. */
 export function generateCharts(site: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
   const home = joinPath(site.folder, textIn(kustomization, ['helmGlobals', 'chartHome'])?.value ?? 'charts')
-  const charts = itemsIn(kustomization, ['helmCharts']).flatMap((chart) =>
-    chart.kind === 'map' ? [resourceOf(chartObject(site, chart, home))] : [],
+  const charts = mapsIn(kustomization, ['helmCharts']).map((chart) =>
+    resourceOf(chartObject(site, chart, home)),
   )
   // Patches may be meant for the objects that the charts render.
   return charts.length === 0
@@ -35,15 +38,15 @@ function chartObject(site: KustomizationPlace, chart: TracedMap, home: string): 
   const { values, missing } = chartValues(site, chart)
   // Kustomize downloads a chart with a repository and a version into a folder of its own.
   const isDownloaded = textIn(chart, ['repo']) !== null && textIn(chart, ['version']) !== null
-  const folder = isDownloaded ? null : joinPath(home, textIn(chart, ['name'])?.value ?? '')
-  const object = tracedMap(at, [
-    ['kind', traceJson(chartKind, at)],
-    ['spec', chart],
-    ['folder', traceJson(folder, at)],
-    ['values', values],
-    ['missing', { kind: 'list', items: missing, at }],
-  ])
-  return setInMap(setInMap(object, namePath, name), namespacePath, textIn(chart, ['namespace']) ?? undefined)
+  const folder = isDownloaded ? null : joinPath(home, stringIn(chart, ['name']))
+  return tracedObject(at, {
+    kind: traceJson(chartKind, at),
+    spec: chart,
+    folder: traceJson(folder, at),
+    values,
+    missing: { kind: 'list', items: missing, at },
+    metadata: tracedObject(name.at, { name, namespace: textIn(chart, ['namespace']) }),
+  })
 }
 
 /** The values of a chart in the order of Kustomize, and those that are encrypted or absent. */
@@ -76,13 +79,4 @@ function chartValues(
 }
 
 /** Kustomize merges these two itself: a null removes a key, and never reaches Helm. */
-function mergeInline(below: TracedMap, above: TracedMap): TracedMap {
-  const entries = new Map(below.entries)
-  for (const [key, value] of above.entries) {
-    const old = entries.get(key)
-    if (value.kind === 'scalar' && value.value === null) entries.delete(key)
-    else if (value.kind !== 'map') entries.set(key, value)
-    else entries.set(key, mergeInline(old?.kind === 'map' ? old : tracedMap(value.at), value))
-  }
-  return { ...above, entries }
-}
+const mergeInline = (below: TracedMap, above: TracedMap): TracedMap => mergePatch(below, above, 'patch')

@@ -1,6 +1,6 @@
 import { limits } from '../../../core/text/values/limits.ts'
 import { equals } from '../../../core/text/values/tree.ts'
-import { getTraced, plainJson, sizeOf, textIn, type Traced, type TracedMap } from '../traced.ts'
+import { getTraced, plainJson, sizeOf, stringIn, type Traced, type TracedMap } from '../traced.ts'
 import { BuildError } from './resource.ts'
 
 /** Maps and lists that nothing else refers to, with their children. */
@@ -13,7 +13,7 @@ export type PatchedCopies = Map<Traced, Children>
 export function applyJsonPatch(
   target: TracedMap,
   operations: readonly Traced[],
-  copies: PatchedCopies = new Map(),
+  copies: PatchedCopies,
 ): TracedMap {
   copies.delete(target)
   copies.delete(target.entries.get('metadata') ?? target)
@@ -46,7 +46,7 @@ class PatchedDocument {
   }
 
   apply(operation: Traced): void {
-    const text = (field: string): string => textIn(operation, [field])?.value ?? ''
+    const text = (field: string): string => stringIn(operation, [field])
     const [op, path, from] = [text('op'), pointer(text('path')), pointer(text('from'))]
     const value = getTraced(operation, ['value']) ?? { kind: 'scalar', value: null, at: operation.at }
     if (op === 'add') this.insert(path, value)

@@ -1,12 +1,21 @@
 import { t } from '../../../i18n/index.ts'
+import { onceFor } from '../../../core/text/once-for.ts'
 import type { Unevaluated } from '../found-cluster.ts'
 import { joinPath, objectsInFile, type Repository } from '../read-folder.ts'
-import { itemsIn, setInMap, textIn, type Traced, type TracedMap, type TracedText } from '../traced.ts'
+import {
+  itemsIn,
+  setInMap,
+  textIn,
+  type Traced,
+  type TracedMap,
+  type TracedText,
+  tracedTextsIn,
+} from '../traced.ts'
 import { mergeConfigurations, noConfiguration, readConfiguration } from './configuration.ts'
 import { generateObjects, type KustomizationPlace } from './generators.ts'
 import { generateCharts } from './helm-charts.ts'
 import { requireKnownFields } from './known-fields.ts'
-import { applyOldJsonPatches, applyPatches } from './patches.ts'
+import { applyPatches } from './patches.ts'
 import { finishObjects } from './references.ts'
 import { replaceFields } from './replacements.ts'
 import { type Build, BuildError, chartKind, groupVersionKind, identityOf, resourceOf } from './resource.ts'
@@ -43,8 +52,7 @@ const deepest = 100
 
 function accumulate(place: Place, kustomization: TracedMap, start: Build): Build {
   reportOthers(place, kustomization)
-  const texts = (field: string): readonly TracedText[] =>
-    itemsIn(kustomization, [field]).flatMap((item) => textIn(item, []) ?? [])
+  const texts = (field: string): readonly TracedText[] => tracedTextsIn(kustomization, [field])
   const parts = [...texts('resources'), ...texts('bases')].map((entry) => buildEntry(place, entry))
   const configuration = texts('configurations')
     .flatMap((name) => place.repository.documents(joinPath(place.folder, name.value)))
@@ -62,13 +70,14 @@ function accumulate(place: Place, kustomization: TracedMap, start: Build): Build
   requireUnique(gathered)
   const generated = generateCharts(place, kustomization, generateObjects(place, kustomization, gathered))
   const whole = texts('components').reduce((build, entry) => addComponent(place, entry, build), generated)
-  const patched = applyPatches(place, kustomization, whole)
+  const patches = (field: string): readonly Traced[] => itemsIn(kustomization, [field])
+  const patched = applyPatches(place, [...patches('patchesStrategicMerge'), ...patches('patches')], whole)
   const named = {
     ...patched,
     resources: transformObjects(patched.resources, kustomization, patched.configuration),
   }
   if (kustomization.entries.has('namespace')) requireUnique(named)
-  return replaceFields(place, kustomization, applyOldJsonPatches(place, kustomization, named))
+  return replaceFields(place, kustomization, applyPatches(place, patches('patchesJson6902'), named))
 }
 
 /** Two objects with the same name are a mistake that Kustomize rejects. */
@@ -86,7 +95,7 @@ function requireUnique({ resources }: Build): void {
 }
 
 /** The results of folders, which many overlays share. */
-const builds = new WeakMap<Repository, Map<string, readonly [Build, readonly Unevaluated[]]>>()
+const buildsOf = onceFor(() => new Map<string, readonly [Build, readonly Unevaluated[]]>())
 
 /** The objects of a file or folder in `resources`. */
 function buildEntry(place: Place, entry: TracedText): Build {
@@ -99,8 +108,7 @@ function buildEntry(place: Place, entry: TracedText): Build {
       isPartial: !repository.isReadable(path),
     }
   if (repository.entries(path).length === 0) return elsewhere(place, entry, path)
-  const known = builds.get(repository) ?? new Map<string, readonly [Build, readonly Unevaluated[]]>()
-  builds.set(repository, known)
+  const known = buildsOf(repository)
   const result = known.get(path) ?? repository.collect(() => accumulateFolder(place, path, null))
   known.set(path, result)
   const [build, problems] = result

@@ -1,37 +1,14 @@
 import { namePath, namespacePath } from '../read-folder.ts'
 import { readTracedScalar } from '../read-traced.ts'
-import {
-  flagIn,
-  getTraced,
-  itemsIn,
-  setInMap,
-  textIn,
-  type Traced,
-  type TracedMap,
-  type TracedText,
-} from '../traced.ts'
+import { flagIn, getTraced, setInMap, textIn, type Traced, type TracedText } from '../traced.ts'
 import { type KustomizationPlace, textOfFile } from './generators.ts'
 import { applyJsonPatch, type PatchedCopies } from './json-patch.ts'
 import { type Build, BuildError, changed, type Resource, sameAs, selector } from './resource.ts'
 import { ResourceList } from './resource-list.ts'
 import { strategicMerge } from './strategic-merge.ts'
 
-/** Applies `patchesStrategicMerge`, then `patches`. */
-export const applyPatches = (site: KustomizationPlace, kustomization: TracedMap, build: Build): Build =>
-  applyAll(
-    site,
-    [...itemsIn(kustomization, ['patchesStrategicMerge']), ...itemsIn(kustomization, ['patches'])],
-    build,
-  )
-
-/** Applies `patchesJson6902`, which come after names and namespaces. */
-export const applyOldJsonPatches = (
-  site: KustomizationPlace,
-  kustomization: TracedMap,
-  build: Build,
-): Build => applyAll(site, itemsIn(kustomization, ['patchesJson6902']), build)
-
-function applyAll(site: KustomizationPlace, patches: readonly Traced[], build: Build): Build {
+/** Applies entries of `patches`, `patchesStrategicMerge` or `patchesJson6902`. */
+export function applyPatches(site: KustomizationPlace, patches: readonly Traced[], build: Build): Build {
   if (patches.length === 0) return build
   const list = new ResourceList(site.repository, build.resources)
   const copies: PatchedCopies = new Map()

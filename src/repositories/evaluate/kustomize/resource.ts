@@ -1,8 +1,18 @@
 import { Regex } from '../../../core/text/go/regex/regex.ts'
 import { limits } from '../../../core/text/values/limits.ts'
 import { namePath, namespacePath } from '../read-folder.ts'
-import { getTraced, sizeOf, textIn, type Traced, type TracedMap } from '../traced.ts'
-import type { Configuration } from './configuration.ts'
+import {
+  getTraced,
+  mapIn,
+  mergeTraced,
+  setInMap,
+  sizeOf,
+  stringIn,
+  textIn,
+  type Traced,
+  type TracedMap,
+} from '../traced.ts'
+import type { Configuration, GroupVersionKind } from './configuration.ts'
 
 /** Kustomize cannot build a folder. The tools then apply nothing of it. */
 export class BuildError extends Error {}
@@ -48,11 +58,10 @@ export const chartKind = 'RenderedHelmChart'
 const clusterKinds =
   /^(?:Namespace|ClusterRole(?:Binding)?|CustomResourceDefinition|APIService|PersistentVolume|(?:Storage|Priority|Ingress|Runtime)Class|\w+WebhookConfiguration)$/
 
-export const isClusterWide = (object: TracedMap): boolean =>
-  clusterKinds.test(textIn(object, ['kind'])?.value ?? '')
+export const isClusterWide = (object: TracedMap): boolean => clusterKinds.test(stringIn(object, ['kind']))
 
 export const identityOf = (object: TracedMap): Identity => ({
-  name: textIn(object, namePath)?.value ?? '',
+  name: stringIn(object, namePath),
   namespace: isClusterWide(object) ? '' : (textIn(object, namespacePath)?.value ?? 'default'),
 })
 
@@ -77,8 +86,7 @@ export function changed(resource: Resource, object: TracedMap): Resource {
 }
 
 /** Group, version and kind: `helm.toolkit.fluxcd.io/v2 HelmRelease`. */
-const typeOf = (object: Traced): string =>
-  `${textIn(object, ['apiVersion'])?.value ?? ''} ${textIn(object, ['kind'])?.value ?? ''}`
+const typeOf = (object: Traced): string => `${stringIn(object, ['apiVersion'])} ${stringIn(object, ['kind'])}`
 
 /** A test for resources, with the name and namespace that it requires, if any. */
 export interface Selector extends Readonly<Record<keyof Identity, string | null>> {
@@ -100,20 +108,18 @@ export function selector(target: Traced, use: 'patch' | 'replacement' | 'source'
     const text = textIn(target, [name])?.value ?? null
     return use === 'source' || /^[\w-]*$/.test(text ?? '') ? text : null
   }
-  const field = (name: string): Field => {
+  const field = (name: string): ((text: string) => boolean) => {
     const pattern = textIn(target, [name])?.value
     if (pattern === undefined) return () => true
     if (literal(name) !== null) return (text) => text === pattern
     const regex = new Regex(`^(?:${pattern})$`, () => undefined)
     return (text) => text === pattern || regex.matches(text)
   }
-  const [hasGroup, hasVersion, hasKind, hasName, hasNamespace] = [
-    'group',
-    'version',
-    'kind',
-    'name',
-    'namespace',
-  ].map(field) as [Field, Field, Field, Field, Field]
+  const hasGroup = field('group')
+  const hasVersion = field('version')
+  const hasKind = field('kind')
+  const hasName = field('name')
+  const hasNamespace = field('namespace')
   const [hasLabels, hasAnnotations] = [labelTest(target, 'label'), labelTest(target, 'annotation')]
   const fits = (resource: Resource): boolean => {
     const { object } = resource
@@ -134,19 +140,13 @@ export function selector(target: Traced, use: 'patch' | 'replacement' | 'source'
   return { name: literal('name'), namespace: literal('namespace'), fits }
 }
 
-type Field = (text: string) => boolean
-
-export function groupVersionKind(object: Traced): {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-} {
-  const api = textIn(object, ['apiVersion'])?.value ?? ''
+export function groupVersionKind(object: Traced): GroupVersionKind {
+  const api = stringIn(object, ['apiVersion'])
   const slash = api.lastIndexOf('/')
   return {
     group: api.slice(0, Math.max(0, slash)),
     version: api.slice(slash + 1),
-    kind: textIn(object, ['kind'])?.value ?? '',
+    kind: stringIn(object, ['kind']),
   }
 }
 
@@ -171,3 +171,12 @@ function labelTest(target: Traced, kind: 'label' | 'annotation'): (object: Trace
       return (exists && (values === null || values.includes(found?.value ?? ''))) === isWanted
     })
 }
+
+/** The object with the `labels` and `annotations` of a map. */
+export const addToMetadata = (object: TracedMap, from: TracedMap): TracedMap =>
+  ['labels', 'annotations'].reduce((result, field) => {
+    const added = mapIn(from, [field])
+    if (!added) return result
+    const before = getTraced(result, ['metadata', field])
+    return setInMap(result, ['metadata', field], before?.kind === 'map' ? mergeTraced(before, added) : added)
+  }, object)

@@ -1,4 +1,4 @@
-import { textIn, type Traced, type TracedMap } from '../traced.ts'
+import { textIn, type Traced, type TracedMap, tracedMap } from '../traced.ts'
 
 /**
  * Applies a strategic merge patch to a custom resource, such as a HelmRelease: maps are merged, lists are replaced, and null removes a key.
@@ -7,15 +7,15 @@ import { textIn, type Traced, type TracedMap } from '../traced.ts'
 export function strategicMerge(target: TracedMap, patch: TracedMap): TracedMap | null {
   const directive = textIn(patch, ['$patch'])?.value
   if (directive === 'delete') return null
-  if (directive === 'replace') return withoutNulls(patch)
-  const entries = new Map(target.entries)
+  const base = directive === 'replace' ? tracedMap(patch.at) : target
+  const entries = new Map(base.entries)
   for (const [key, value] of patch.entries) {
     if (key === '$patch') continue
     const merged = mergeValue(entries.get(key), value)
     if (merged === null) entries.delete(key)
     else entries.set(key, merged)
   }
-  return { ...target, entries }
+  return { ...base, entries }
 }
 
 function mergeValue(old: Traced | undefined, value: Traced): Traced | null {
@@ -26,15 +26,5 @@ function mergeValue(old: Traced | undefined, value: Traced): Traced | null {
       ? { ...value, value: String(value.value), isQuoted: true }
       : value
   if (value.kind === 'list') return value
-  return strategicMerge(old?.kind === 'map' ? old : { ...value, entries: new Map() }, value)
+  return strategicMerge(old?.kind === 'map' ? old : tracedMap(value.at), value)
 }
-
-/** The patch as a value of its own. */
-const withoutNulls = (patch: TracedMap): TracedMap =>
-  strategicMerge(
-    { ...patch, entries: new Map() },
-    {
-      ...patch,
-      entries: new Map([...patch.entries].filter(([key]) => key !== '$patch')),
-    },
-  ) ?? patch

@@ -11,8 +11,14 @@ import {
   type TracedText,
 } from '../traced.ts'
 import { type Configuration, type FieldSpec, fitsType, mapField } from './configuration.ts'
-import { addToMetadata } from './metadata.ts'
-import { changed, chartKind, groupVersionKind, isClusterWide, type Resource } from './resource.ts'
+import {
+  addToMetadata,
+  changed,
+  chartKind,
+  groupVersionKind,
+  isClusterWide,
+  type Resource,
+} from './resource.ts'
 
 /** Applies the namespace of a kustomization, and its additions to names, labels and annotations. */
 export function transformObjects(
