@@ -8,7 +8,7 @@ import { notIncluded, releaseOf, textAt, versionAt } from './found-release.ts'
 import { jsonFields } from './object-fields.ts'
 import { fileAt } from './references.ts'
 import { isVclusterChart } from './releases.ts'
-import { fail, type ImportNote, type InstalledBy } from './result.ts'
+import { fail, type ImportNote, type InstalledBy, noteOpen, noteSkipped } from './result.ts'
 import { referredOption } from './set-options.ts'
 import { noteStrayValues } from './stray-values.ts'
 import { buildRelease, type ReleaseReader, unusable } from './value-layers.ts'
@@ -117,36 +117,35 @@ function changedElsewhere(object: JsonObject, at: Path): readonly ImportNote[] {
   ]
   const notes: ImportNote[] = fields
     .filter(([path]) => get(object, path) !== undefined)
-    .map(([path, message]) => ({ kind: 'not-included', path, message, isOpen: true }))
+    .map(([path, message]) => noteOpen(message, path))
   const list = at.slice(0, -1)
   const index = Number(at.at(-1))
   for (const [other, source] of read.list(object, list).entries()) {
     if (other === index || !isVclusterChart(textAt(source, ['chart']) ?? '')) continue
     const message = t`This source installs another virtual cluster, which is not read.`
-    notes.push({ kind: 'not-included', path: [...list, String(other)], message })
+    notes.push(noteSkipped(message, [...list, String(other)]))
   }
   return notes
 }
 
 /** The source with the chart: of several, the one for vCluster, else the first with Helm settings. */
 function sourcePath(object: JsonObject, spec: Path): Path {
-  const sources = get(object, [...spec, 'sources'])
-  if (!Array.isArray(sources) || sources.length === 0) {
+  const sources = read.list(object, [...spec, 'sources'])
+  if (sources.length === 0) {
     const dry = [...spec, 'sourceHydrator', 'drySource']
     return get(object, dry) === undefined ? [...spec, 'source'] : dry
   }
-  const list = sources as readonly Json[]
-  const charts = list.findIndex((source) =>
+  const charts = sources.findIndex((source) =>
     isVclusterChart(textAt(source, ['chart']) ?? chartInAddress(source) ?? ''),
   )
-  const helm = list.findIndex((source) => isObject(get(source, ['helm'])))
+  const helm = sources.findIndex((source) => isObject(get(source, ['helm'])))
   return [...spec, 'sources', String(Math.max(charts >= 0 ? charts : helm, 0))]
 }
 
 function ignored(source: JsonObject, at: Path): readonly ImportNote[] {
   if (textAt(source, ['helm', 'values']) === null) return []
   const message = t`Argo CD ignores this text, because valuesObject is set.`
-  return [{ kind: 'not-included', path: [...at, 'helm', 'values'], message }]
+  return [noteSkipped(message, [...at, 'helm', 'values'])]
 }
 
 /** The values files of an Application: merged if they are among the other files, else reported. */

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteOpen } from './result.ts'
 import type { ShellCommand } from './shell.ts'
 import { unquoted, type ShellVariables } from './shell-words.ts'
 import type { WrittenFile } from './written-files.ts'
@@ -107,5 +107,5 @@ export function noteEdits(
       : []),
     ...lines.map(({ line }) => t`Line ${line + 1} changes ${name}. That change is not read.`),
   ]
-  return messages.map((message) => ({ kind: 'not-included', path: [], message, isOpen: true }))
+  return messages.map((message) => noteOpen(message))
 }

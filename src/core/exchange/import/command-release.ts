@@ -5,7 +5,7 @@ import { reasonOf } from '../../text/values/yaml.ts'
 import type { InstallCommand } from './command.ts'
 import { isInput, type KnownFiles, noteEdits, namedFileParts, fileContent } from './command-files.ts'
 import { type FoundRelease, notIncluded, notReset, type ValueSource } from './found-release.ts'
-import { fail, type ImportFailure, type ImportNote } from './result.ts'
+import { fail, type ImportFailure, type ImportNote, noteChanged } from './result.ts'
 import { applySets, inHelmOrder } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 import { readTemplated } from './templates.ts'
@@ -102,11 +102,10 @@ function explainElsewhere(named: readonly string[]): string {
     : t`This is a command. Its values are in the files ${names}: open those.`
 }
 
-const noteJoined = (line: number): ImportNote => ({
-  kind: 'changed',
-  path: [],
-  message: t`Line ${line + 1} is read as part of the command. A shell will not do so, because line ${line} does not end with a backslash.`,
-})
+const noteJoined = (line: number): ImportNote =>
+  noteChanged(
+    t`Line ${line + 1} is read as part of the command. A shell will not do so, because line ${line} does not end with a backslash.`,
+  )
 
 export const originOf = ({ text, line, indent }: WrittenFile): FoundRelease['origin'] => ({
   text,

@@ -4,7 +4,7 @@ import { changedLater, type FoundRelease, releaseOf } from './found-release.ts'
 import type { SetKind, SetOption } from './helm-set.ts'
 import { isLegacyChart } from './legacy/legacy-format.ts'
 import { isOurRepository, isVclusterChart } from './releases.ts'
-import type { ImportNote, ReleaseName } from './result.ts'
+import { type ImportNote, noteOpen, type ReleaseName } from './result.ts'
 import { setOption } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 
@@ -157,12 +157,10 @@ function namesIn(
   return { release, chart, rest: others.filter((one) => one !== release && isPlaceholder(one)) }
 }
 
-const noteArgument = (word: string): ImportNote => ({
-  kind: 'not-included',
-  path: [],
-  message: t`The arguments in ${word.slice(0, 120)} are only known when the command runs. They may change the values.`,
-  isOpen: true,
-})
+const noteArgument = (word: string): ImportNote =>
+  noteOpen(
+    t`The arguments in ${word.slice(0, 120)} are only known when the command runs. They may change the values.`,
+  )
 
 const parameters = ['params', 'parameters', 'set-param', 'set-params', 'set-parameter']
 
@@ -209,12 +207,9 @@ function ofVcluster(options: Options, cliVersion: string | null): InstallCommand
     notes: [
       ...rest.map(noteArgument),
       ...unread.flatMap((one) =>
-        all(one).map((value) => ({
-          kind: 'not-included' as const,
-          path: [],
-          message: t`The option ${`--${one}=${value.slice(0, 80)}`} is not read. It may change the values.`,
-          isOpen: true,
-        })),
+        all(one).map((value) =>
+          noteOpen(t`The option ${`--${one}=${value.slice(0, 80)}`} is not read. It may change the values.`),
+        ),
       ),
     ],
   }

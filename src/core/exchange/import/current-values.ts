@@ -6,7 +6,7 @@ import { minimise } from '../../text/values/coalesce.ts'
 import { diff, get, put } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
 import { fittingMinors, newestFitting } from './minors.ts'
-import type { ImportedRelease, LegacyDistro } from './result.ts'
+import { type ImportedRelease, type LegacyDistro, noteChanged, noteOpen } from './result.ts'
 
 /** What is known about the chart that the values are imported for. */
 export interface WantedChart {
@@ -39,7 +39,7 @@ export async function currentValues(
     const minor = named ?? newestFitting(values, tree)
     const defaults = (await loadCatalog(minor))?.defaults ?? {}
     const message = t`These values are incomplete: a part was cut off. The defaults of chart ${minor} are used for it.`
-    const notes = [{ kind: 'not-included', path: [], message, isOpen: true }] as const
+    const notes = [noteOpen(message)]
     return { ok: true, values: minimise(defaults, values), target: asked ?? minor, converted: null, notes }
   }
   const { minor, overrides } = await withoutDefaults(values, named, fittingMinors(values, tree))
@@ -52,7 +52,7 @@ export async function currentValues(
     values: overrides,
     target: asked ?? minor,
     converted: null,
-    notes: [{ kind: 'changed', path: [], message }],
+    notes: [noteChanged(message)],
   }
 }
 
@@ -78,20 +78,16 @@ async function withoutDefaults(
     const apart = catalog ? diff(catalog.defaults, whole).length : Infinity
     if (!catalog || apart >= least) continue
     least = apart
-    best = { minor: catalog.minor, overrides: overrideWhole(catalog.defaults, whole) }
+    best = { minor: catalog.minor, overrides: minimise(catalog.defaults, withNulls(catalog.defaults, whole)) }
   }
   return best ?? { minor: finalsFirst[0] ?? '', overrides: whole }
 }
 
-/** The overrides that turn a chart's defaults into the given full values: the differences, and a null for each missing default. */
-function overrideWhole(defaults: JsonObject, whole: JsonObject): JsonObject {
-  return minimise(defaults, withNulls(defaults, whole))
-}
-
+/** The full values with a null for each default that they lack. */
 function withNulls(defaults: JsonObject, whole: JsonObject): JsonObject {
   const full: Record<string, Json> = {}
   for (const [key, value] of Object.entries(whole)) {
-    const defaultValue = Object.hasOwn(defaults, key) ? defaults[key] : undefined
+    const defaultValue = get(defaults, [key])
     // A null that is the default itself is not an override.
     if (value === null && defaultValue === null) continue
     put(full, key, isObject(value) && isObject(defaultValue) ? withNulls(defaultValue, value) : value)

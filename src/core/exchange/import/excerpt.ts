@@ -4,7 +4,7 @@ import { get } from '../../text/values/tree.ts'
 import { type FoundRelease, textAt } from './found-release.ts'
 import { releasesInObjects } from './object-releases.ts'
 import type { ParsedDocument, PlacedObject } from './read-documents.ts'
-import { fail, type ImportFailure, type ImportNote } from './result.ts'
+import { fail, type ImportFailure, type ImportNote, noteChanged } from './result.ts'
 
 interface Shape {
   readonly kind: string
@@ -117,7 +117,7 @@ function noteExcerpt(value: Json, object: JsonObject): ImportNote {
     given === null || given === own
       ? t`The first lines are missing. The text is read as part of an object of the kind ${own}.`
       : t`The kind "${given.slice(0, 60)}" is not known. The text is read as ${own}.`
-  return { kind: 'changed', path: [], message }
+  return noteChanged(message)
 }
 
 /** Explains why the indentation of an excerpt is invalid: its first line is further in than a later one. Null for other texts. */

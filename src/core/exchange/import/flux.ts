@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import { type JsonObject, oneOrMore } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { get, read } from '../../text/values/tree.ts'
 import {
@@ -14,7 +14,7 @@ import { type FoundRelease, notIncluded, releaseOf, textAt } from './found-relea
 import type { SetOption } from './helm-set.ts'
 import { jsonFields, type ObjectFields } from './object-fields.ts'
 import { findObject, nameReference, readReference, type Referred, referredText } from './references.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteSkipped } from './result.ts'
 import { applySets, plainText, referredOption } from './set-options.ts'
 import { noteStrayValues } from './stray-values.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
@@ -116,19 +116,17 @@ function valuesFrom(
 
 /** Values files of the chart itself, which replace its defaults. */
 function chartFiles(object: JsonObject): readonly ImportNote[] {
-  return ['valuesFile', 'valuesFiles'].flatMap((field) => {
-    const raw = get(object, [...chartSpec, field]) ?? []
-    const files = Array.isArray(raw) ? (raw as readonly Json[]) : [raw]
-    return files
+  return ['valuesFile', 'valuesFiles'].flatMap((field) =>
+    oneOrMore(get(object, [...chartSpec, field]) ?? [])
       .filter((file) => file !== '')
-      .map((file) => notIncluded(plainText(file), [...chartSpec, field]))
-  })
+      .map((file) => notIncluded(plainText(file), [...chartSpec, field])),
+  )
 }
 
 function afterwards(object: JsonObject): readonly ImportNote[] {
   if (get(object, ['spec', 'postRenderers']) === undefined) return []
   const message = t`Changes that Flux makes after rendering are not part of the values.`
-  return [{ kind: 'not-included', path: ['spec', 'postRenderers'], message }]
+  return [noteSkipped(message, ['spec', 'postRenderers'])]
 }
 
 /** Whether Flux rolls back or uninstalls after a failed upgrade. A value that is filled in later may turn that on. */

@@ -6,7 +6,14 @@ import { isPlaceholder } from '../../text/values/placeholders.ts'
 import { get } from '../../text/values/tree.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import type { SetOption } from './helm-set.ts'
-import type { ImportKind, ImportNote, InstalledBy, ReleaseName } from './result.ts'
+import {
+  type ImportKind,
+  type ImportNote,
+  type InstalledBy,
+  noteOpen,
+  noteSkipped,
+  type ReleaseName,
+} from './result.ts'
 
 /** A Helm release as a reader finds it in a text: of any chart, and with values in any format. */
 export interface FoundRelease {
@@ -95,24 +102,13 @@ export function versionAt(value: Json, path: Path): string | null {
 }
 
 /** A note that an upgrade starts from the values of the previous revision. */
-export const notReset = (path: Path = []): ImportNote => ({
-  kind: 'not-included',
-  path,
-  message: t`The release also keeps values of its previous revision, which are not in this file.`,
-  isOpen: true,
-})
+export const notReset = (path: Path = []): ImportNote =>
+  noteOpen(t`The release also keeps values of its previous revision, which are not in this file.`, path)
 
 /** A note that a program changes the rendered manifests. */
-export const changedLater = (path: Path = []): ImportNote => ({
-  kind: 'not-included',
-  path,
-  message: t`Changes by the post-renderer are not part of the values.`,
-})
+export const changedLater = (path: Path = []): ImportNote =>
+  noteSkipped(t`Changes by the post-renderer are not part of the values.`, path)
 
 /** A note that values are only referenced, so that any setting may be missing. */
-export const notIncluded = (source: string, path: Path = []): ImportNote => ({
-  kind: 'not-included',
-  path,
-  message: t`The values in ${source.slice(0, 120)} are not in this file.`,
-  isOpen: true,
-})
+export const notIncluded = (source: string, path: Path = []): ImportNote =>
+  noteOpen(t`The values in ${source.slice(0, 120)} are not in this file.`, path)

@@ -1,3 +1,4 @@
+import { indentOf } from '../../text/basics.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { get, put } from '../../text/values/tree.ts'
 
@@ -173,13 +174,9 @@ function heredoc(reader: Reader): string | undefined {
   const end = head === null ? null : new RegExp(`^[ \\t]*${word}[ \\t]*\\r?$`, 'm').exec(rest)
   if (!end) return undefined
   const lines = rest.slice(0, end.index).split('\n')
-  const widths = lines
-    .filter((line) => line.trim() !== '')
-    .map((line) => line.length - line.trimStart().length)
+  const widths = lines.filter((line) => line.trim() !== '').map(indentOf)
   const indent = isIndented ? Math.min(...widths, 1000) : 0
-  const text = lines
-    .map((line) => line.slice(Math.min(indent, line.length - line.trimStart().length)))
-    .join('\n')
+  const text = lines.map((line) => line.slice(Math.min(indent, indentOf(line)))).join('\n')
   reader.heredocs.push({ text, start: reader.at, indent })
   reader.at += end.index + end[0].length
   return text.replaceAll(/([$%])\1\{/g, '$1{')

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Json } from '../../text/json.ts'
 import { get } from '../../text/values/tree.ts'
 import { type FoundRelease, releaseOf, textAt } from './found-release.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteChanged } from './result.ts'
 
 /** What an output or a command of Helm says about a release, apart from its values. */
 export interface HelmFacts {
@@ -115,5 +115,5 @@ export function noteStatus(facts: HelmFacts): readonly ImportNote[] {
   const message = status.startsWith('pending')
     ? t`The release has the status ${status}: an operation is running or was interrupted, and Helm rejects upgrades until it ends. Check "${history}".`
     : t`The release has the status ${status}, so its version and values may not be the ones that run. Find the deployed revision with "${history}".`
-  return [{ kind: 'changed', path: [], message }]
+  return [noteChanged(message)]
 }

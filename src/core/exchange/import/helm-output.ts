@@ -9,7 +9,7 @@ import { type FoundRelease, releaseOf } from './found-release.ts'
 import { noteStatus, type HelmFacts, valuesMissing } from './helm-facts.ts'
 import { type Printed, type PrintedValues, readPrinted } from './helm-printed.ts'
 import { chooseRelease, isVclusterChart } from './releases.ts'
-import { fail, type ImportFailure, type ImportNote, type ImportOptions } from './result.ts'
+import { fail, type ImportFailure, type ImportNote, type ImportOptions, noteSkipped } from './result.ts'
 import { plainRelease } from './values-file.ts'
 
 /** Each output of Helm and each command has one of these. */
@@ -114,7 +114,7 @@ function noteOthers(facts: HelmFacts, releases: readonly HelmFacts[]): { notes?:
     .slice(0, 5)
     .map(({ name, namespace, chart }) => [namespace, name ?? chart].filter(Boolean).join('/'))
   const message = t`The output about ${names.join(', ')} is not used: it may describe another release or revision than the values.`
-  return { notes: [{ kind: 'not-included', path: [], message }] }
+  return { notes: [noteSkipped(message)] }
 }
 
 function withoutValues(releases: readonly HelmFacts[]): ImportFailure {

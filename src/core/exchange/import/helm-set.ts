@@ -166,7 +166,7 @@ function parseJson(text: string): Json {
 export function applySet(values: JsonObject, { steps, value }: Assignment): JsonObject | null {
   if (steps.length === 0) return isObject(value) ? mergeValues(values, value) : null
   const changed = replaced(values, steps, value)
-  return changed !== undefined && isObject(changed) ? changed : null
+  return isObject(changed) ? changed : null
 }
 
 function replaced(node: Json | undefined, steps: Steps, value: Json): Json | undefined {
@@ -178,11 +178,7 @@ function replaced(node: Json | undefined, steps: Steps, value: Json): Json | und
     while (list.length < step) list.push(null)
     // Helm replaces an item that is not a map, but not other parents.
     const item = list[step] ?? undefined
-    const inner = replaced(
-      typeof rest[0] === 'string' && !isObject(item ?? null) ? undefined : item,
-      rest,
-      value,
-    )
+    const inner = replaced(typeof rest[0] === 'string' && !isObject(item) ? undefined : item, rest, value)
     if (inner === undefined) return undefined
     list[step] = inner
     return list

@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, oneOrMore } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, listOf, oneOrMore } from '../../text/json.ts'
 import { get, put } from '../../text/values/tree.ts'
 
 /** Helmfile allows templates to inherit from others. */
@@ -30,14 +30,8 @@ const without = (template: JsonObject, except: readonly Json[]): JsonObject =>
 function joined(before: JsonObject, after: JsonObject): JsonObject {
   const all: Record<string, Json> = { ...after }
   for (const [key, value] of Object.entries(before)) {
-    const other = Object.hasOwn(after, key) ? after[key] : undefined
-    put(
-      all,
-      key,
-      Array.isArray(value) && Array.isArray(other)
-        ? [...(value as readonly Json[]), ...(other as readonly Json[])]
-        : value,
-    )
+    const other = get(after, [key])
+    put(all, key, Array.isArray(value) ? [...listOf(value), ...listOf(other)] : value)
   }
   return all
 }

@@ -24,7 +24,14 @@ import { noteOpenStore } from './open-store.ts'
 import { recogniseRelease } from './recognise.ts'
 import { withDefaultVersion } from './release-defaults.ts'
 import { isVclusterChart, type Unwrapped, unwrapSubchart } from './releases.ts'
-import { fail, type ImportNote, type ImportOptions, type ImportResult, type LegacyDistro } from './result.ts'
+import {
+  fail,
+  type ImportNote,
+  type ImportOptions,
+  type ImportResult,
+  type LegacyDistro,
+  noteChanged,
+} from './result.ts'
 import { noteActions } from './template-notes.ts'
 import { unrecognised } from './unrecognised.ts'
 import { valuesFormat } from './values-format.ts'
@@ -96,8 +103,8 @@ export async function importText(input: string, options: ImportOptions = {}): Pr
     isFile: found.isFile === true && !wrapped,
     damage: found.isFile ? damage : [],
     notes: [
-      ...damage.map(({ message }) => noteText(message)),
-      ...(copied.length > 0 ? [noteText(t`This was repaired before the text was read.`)] : []),
+      ...damage.map(({ message }) => noteChanged(message)),
+      ...(copied.length > 0 ? [noteChanged(t`This was repaired before the text was read.`)] : []),
       ...noteSource(
         recognised,
         wrapped,
@@ -123,8 +130,6 @@ const withDependency = (found: FoundRelease, { dependencyVersion: version }: Imp
 const isWithin = ({ origin }: FoundRelease, line: number): boolean =>
   origin !== null && line > origin.line && line <= origin.line + origin.text.split('\n').length
 
-const noteText = (message: string): ImportNote => ({ kind: 'changed', path: [], message })
-
 /** Files that a tool installs from. */
 const files: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd', 'terraform'])
 
@@ -142,7 +147,7 @@ async function noteNewer(minor: string | null, exact: string | null): Promise<re
   const { chartVersion } = known
   if (compareVersions(parseVersion(chartVersion), parseVersion(exact)) >= 0) return []
   const message = t`Chart ${exact} is newer than ${chartVersion}, the latest known here: its changes are not checked.`
-  return [{ kind: 'changed', path: [], message }]
+  return [noteChanged(message)]
 }
 
 /** Replaces the values of a wrapper chart with those of vCluster in it. */

@@ -104,9 +104,8 @@ function readSpec(object: JsonObject, all: readonly JsonObject[]): Spec | { read
 
 /** The controller passes strings with `--set-string`, except for these words. */
 function setsOf(object: JsonObject): readonly SetOption[] {
-  const sets = get(object, ['spec', 'set'])
   return inHelmOrder(
-    Object.entries(isObject(sets) ? sets : {}).map(([name, value]) =>
+    Object.entries(readAt.map(object, ['spec', 'set'])).map(([name, value]) =>
       typeof value === 'string' && !/^(?:true|false|null)$/i.test(value)
         ? setOption(name, value.replaceAll(/(?<!\\)((?:\\\\)*),/g, String.raw`$1\,`), 'string')
         : setOption(name, value),

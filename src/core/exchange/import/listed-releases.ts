@@ -5,6 +5,7 @@ import { readValues } from '../../text/values/yaml.ts'
 import { releaseOf, textAt } from './found-release.ts'
 import { describedBy, factsInRecord, noteStatus, valuesMissing } from './helm-facts.ts'
 import { contentOf } from './references.ts'
+import { noteOpen } from './result.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
 
 /** A values file stored as text in a ConfigMap or Secret. */
@@ -43,10 +44,7 @@ export const listedRelease: ReleaseReader = (placed) => {
     chart: { name, version, why: t`the chart of the release` },
     release: releaseOf(called, namespace),
     installer: { tool: 'helm' },
-    notes: [
-      { kind: 'not-included', path: [], message: valuesMissing(facts), isOpen: true },
-      ...noteStatus(facts),
-    ],
+    notes: [noteOpen(valuesMissing(facts)), ...noteStatus(facts)],
   })
 }
 

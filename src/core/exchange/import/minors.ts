@@ -1,8 +1,10 @@
 import { finalsFirst } from '../../chart/catalog/catalog.ts'
 import { type Lifetimes, lifetimeTree } from '../../chart/catalog/lifetimes.ts'
+import { onceFor } from '../../text/once-for.ts'
+import { patternBelow } from '../../text/values/pattern-tree.ts'
 import { walkKeys } from '../../text/values/walk-keys.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
-import type { JsonObject } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
 import type { ImportedRelease } from './result.ts'
 
@@ -16,20 +18,18 @@ export function chartMinor(version: string): string | null {
 }
 
 /** Whether a chart minor has a setting. */
-export function isAlive({ value }: Lifetimes, minor: string): boolean {
-  if (!value) return false
-  const { first, last } = value
+export function isAlive(node: Lifetimes | null | undefined, minor: string): boolean {
+  if (!node?.value) return false
+  const { first, last } = node.value
   return isAtLeast(minor, first) && (last === null || isAtLeast(last, minor))
 }
 
-const absences = new WeakMap<Lifetimes, readonly string[]>()
-
 /** The chart minor versions that lack a setting. Every key of every file asks, so the answer is kept. */
-function absentFrom(node: Lifetimes): readonly string[] {
-  const absent = absences.get(node) ?? finalsFirst.filter((minor) => !isAlive(node, minor))
-  absences.set(node, absent)
-  return absent
-}
+const absentFrom = onceFor((node: Lifetimes) => finalsFirst.filter((minor) => !isAlive(node, minor)))
+
+/** The setting or section at a path; undefined if no chart version has it. */
+export const lifetimesAt = (tree: Lifetimes, path: Path): Lifetimes | undefined =>
+  path.reduce<Lifetimes | undefined>((above, key) => above && patternBelow(above, key), tree)
 
 /** Settings that a schema still lists while the templates reject them. Source: chart/templates/_validate.tpl of these versions. */
 const rejected: readonly (readonly [path: string, first: string, last: string | null])[] = [

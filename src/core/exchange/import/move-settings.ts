@@ -17,7 +17,7 @@ import type { ImportedRelease, ImportNote } from './result.ts'
 
 /** The settings that a chart minor version does not have, without those below them. */
 function unknownIn(values: JsonObject, tree: Lifetimes, minor: string): readonly Path[] {
-  const isKnown = ({ node }: KnownKey): boolean => node !== null && isAlive(node, minor)
+  const isKnown = ({ node }: KnownKey): boolean => isAlive(node, minor)
   return [...walkKeys(values, tree, isKnown)].filter((key) => !isKnown(key)).map(({ path }) => path)
 }
 

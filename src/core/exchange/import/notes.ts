@@ -2,7 +2,6 @@ import { t } from '../../../i18n/index.ts'
 import { minors } from '../../chart/catalog/catalog.ts'
 import { nearestKey } from '../../chart/catalog/fields.ts'
 import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
-import { patternBelow } from '../../text/values/pattern-tree.ts'
 import { type KnownKey, walkKeys } from '../../text/values/walk-keys.ts'
 import { compareMinors } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
@@ -13,10 +12,10 @@ import { isPlaceholder, placeholdersIn } from '../../text/values/placeholders.ts
 import { equals, formatPath, get } from '../../text/values/tree.ts'
 import { firstDocument, type SourceDocument } from '../../text/values/documents.ts'
 import { isOldKey } from './legacy/legacy-format.ts'
-import { isAlive } from './minors.ts'
+import { isAlive, lifetimesAt } from './minors.ts'
 import type { FoundRelease } from './found-release.ts'
 import type { Unwrapped } from './releases.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteChanged, noteSkipped } from './result.ts'
 import { presentPlace, valuesFormat } from './values-format.ts'
 
 interface DuplicateKey {
@@ -65,7 +64,7 @@ function placeholderNotes(values: JsonObject): readonly ImportNote[] {
     paths.length === 1
       ? t`One value is a placeholder that another tool fills in. It is kept and not checked.`
       : t`${paths.length} values are placeholders that another tool fills in. They are kept and not checked.`
-  return [{ kind: 'changed', path: paths.length === 1 ? first : [], message }]
+  return [noteChanged(message, paths.length === 1 ? first : [])]
 }
 
 function noteOthers(others: readonly string[]): ImportNote {
@@ -75,15 +74,15 @@ function noteOthers(others: readonly string[]): ImportNote {
     more > 0
       ? t`Other documents in the text are not used: ${named} and ${more} more.`
       : t`Other documents in the text are not used: ${named}.`
-  return { kind: 'not-included', path: [], message }
+  return noteSkipped(message)
 }
 
 function noteWrapped({ path, others }: Unwrapped): ImportNote {
   const message = t`These values are for a chart that has vCluster as a dependency; only those under "${path.join('.')}" are used.`
-  if (others.length === 0) return { kind: 'changed', path, message }
+  if (others.length === 0) return noteChanged(message, path)
   const named = others.slice(0, maxNamed).join(', ').slice(0, 200)
   const rest = t`The other values are for other charts (${named}).`
-  return { kind: 'changed', path, message: `${message} ${rest}` }
+  return noteChanged(`${message} ${rest}`, path)
 }
 
 /**
@@ -97,7 +96,7 @@ export function noteChart(version: string, convertedFor: string | null): ImportN
     : convertedFor === null
       ? t`Chart version ${quoted} is not supported: use ${minors.at(-1) ?? ''} to ${minors[0] ?? ''}.`
       : t`Chart version ${quoted} is not supported, so its values were converted for chart ${convertedFor}.`
-  return { kind: 'changed', path: [], message }
+  return noteChanged(message)
 }
 
 /**
@@ -106,30 +105,20 @@ export function noteChart(version: string, convertedFor: string | null): ImportN
  */
 function doubles({ text, line }: SourceDocument, inner: string | null): readonly ImportNote[] {
   const outer = duplicateKeys(text)
-  const notes = outer.map((key) =>
-    noteDouble(
-      key.path,
-      t`This key appears twice; Helm uses the one in line ${key.line + line}.`,
-      key.line + line,
-    ),
-  )
+  const notes = outer.map((key) => ({
+    ...noteChanged(t`This key appears twice; Helm uses the one in line ${key.line + line}.`, key.path),
+    line: key.line + line,
+  }))
   if (inner === null || text.includes(inner)) return notes
   const isNamed = (path: Path): boolean => outer.some((one) => equals(one.path.slice(-path.length), path))
   const further = duplicateKeys(inner).filter(({ path }) => !isNamed(path))
   return [
     ...notes,
     ...further.map((key) =>
-      noteDouble(key.path, t`This key appears twice; Helm uses the one in line ${key.line} of the values.`),
+      noteChanged(t`This key appears twice; Helm uses the one in line ${key.line} of the values.`, key.path),
     ),
   ]
 }
-
-const noteDouble = (path: Path, message: string, line?: number): ImportNote => ({
-  kind: 'changed',
-  path,
-  message,
-  ...(line !== undefined && { line }),
-})
 
 /** More would not be read. */
 const maxNotes = 100
@@ -138,7 +127,7 @@ const maxNotes = 100
 export function noteUnknownKeys(values: JsonObject, tree: Lifetimes, minor: string): readonly ImportNote[] {
   const notes: ImportNote[] = []
   const isPresent = valuesFormat(values, tree) === 'present'
-  const isKnown = ({ node }: KnownKey): boolean => node !== null && isAlive(node, minor)
+  const isKnown = ({ node }: KnownKey): boolean => isAlive(node, minor)
   for (const key of walkKeys(values, tree, isKnown)) {
     if (isKnown(key)) continue
     if (notes.length === maxNotes) {
@@ -153,7 +142,7 @@ export function noteUnknownKeys(values: JsonObject, tree: Lifetimes, minor: stri
 }
 
 const placeOfOld = (path: Path, minor: string, tree: Lifetimes): Path | null =>
-  isOldKey(path) ? presentPlace(path, (place) => hasSetting(tree, place, minor)) : null
+  isOldKey(path) ? presentPlace(path, (place) => isAlive(lifetimesAt(tree, place), minor)) : null
 
 function explain({ path, node, parent }: KnownKey, minor: string, tree: Lifetimes): string {
   const life = node?.value
@@ -180,11 +169,6 @@ function newestBelow({ path, node }: KnownKey, value: Json, minor: string): stri
     if (first && compareMinors(first, newest.first) > 0) newest = { path: below.path, first }
   }
   return newest.path === path ? '' : ` ${t`${formatPath(newest.path)} needs ${newest.first}.`}`
-}
-
-function hasSetting(tree: Lifetimes, path: Path, minor: string): boolean {
-  const node = path.reduce<Lifetimes | undefined>((above, key) => above && patternBelow(above, key), tree)
-  return node !== undefined && isAlive(node, minor)
 }
 
 /** The sibling setting that a key probably means; null if none is similar. */

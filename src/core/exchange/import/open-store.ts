@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get } from '../../text/values/tree.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteSkipped } from './result.ts'
 
 const stores = ['etcd.embedded', 'etcd.deploy', 'database.external', 'database.embedded']
 
@@ -12,5 +12,5 @@ export function noteOpenStore(notes: readonly ImportNote[], values: JsonObject):
   if (!isOpen || stores.some((store) => get(values, [...path, ...store.split('.'), 'enabled']) === true))
     return []
   const message = t`The missing values may set another backing store. Add them before you rely on results about storage, replicas or upgrades.`
-  return [{ kind: 'not-included', path: [], message }]
+  return [noteSkipped(message)]
 }

@@ -1,11 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import { compareVersions, parseVersion, satisfies } from '../../text/go/semver.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, listOf, type Path } from '../../text/json.ts'
 import { equals, get } from '../../text/values/tree.ts'
 import { reasonOf } from '../../text/values/yaml.ts'
 import { releaseOf, textAt } from './found-release.ts'
 import { isVclusterChart } from './releases.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteOpen, noteSkipped } from './result.ts'
 import { noteStrayValues } from './stray-values.ts'
 import { noteActions } from './template-notes.ts'
 import { readTemplated } from './templates.ts'
@@ -99,10 +99,10 @@ const filledIn: Path = ['status', 'virtualCluster', 'helmRelease']
  * loft-sh/vcluster, pkg/platform, ResolveVirtualClusterTemplate.
  */
 function versionAt(object: JsonObject, helm: Path, range: string | null): Path | null {
-  const versions = get(object, ['spec', 'versions'])
-  if (range === null && !(Array.isArray(versions) && versions.length > 0)) return helm
-  const [latest] = (Array.isArray(versions) ? [...(versions as readonly Json[]).entries()] : [])
-    .map(([index, entry]) => ({ index, version: parseVersion(textAt(entry, ['version']) ?? '0.0.0') }))
+  const versions = listOf(get(object, ['spec', 'versions']))
+  if (range === null && versions.length === 0) return helm
+  const [latest] = versions
+    .map((entry, index) => ({ index, version: parseVersion(textAt(entry, ['version']) ?? '0.0.0') }))
     .filter(({ version }) => range === null || satisfies(range, version))
     .toSorted((a, b) => compareVersions(b.version, a.version))
   return latest ? ['spec', 'versions', String(latest.index), 'template', 'helmRelease'] : null
@@ -123,8 +123,8 @@ function otherVersions(object: JsonObject, helm: Path): readonly ImportNote[] {
   const message = t`This template has other versions, which are not read: ${names.join(', ')}.`
   const unversioned = t`Instances use the newest entry of "versions" by default, so this part is not read.`
   return [
-    ...(names.length === 0 ? [] : [{ kind: 'not-included' as const, path, message }]),
-    ...(isOther ? [{ kind: 'not-included' as const, path: own, message: unversioned }] : []),
+    ...(names.length === 0 ? [] : [noteSkipped(message, path)]),
+    ...(isOther ? [noteSkipped(unversioned, own)] : []),
   ]
 }
 
@@ -154,26 +154,20 @@ function templateOf(object: JsonObject, all: readonly JsonObject[]): Template {
   }
   if (found && read?.ok === false) {
     const message = t`The values in ${`VirtualClusterTemplate ${name}`} cannot be read: ${reasonOf(read)}`
-    return {
-      values: {},
-      helm: helm ?? null,
-      notes: [{ kind: 'not-included', path, message, isOpen: true }],
-      used: [found],
-    }
+    return { values: {}, helm: helm ?? null, notes: [noteOpen(message, path)], used: [found] }
   }
   const message =
     found && !at
       ? t`The template ${JSON.stringify(name)} has no version ${range ?? ''}, so the values are unknown.`
       : t`The values are in the template ${JSON.stringify(name)}, not in this file.`
-  const note: ImportNote = { kind: 'not-included', path, message, isOpen: true }
-  return { values: {}, helm: null, notes: [note], used: [] }
+  return { values: {}, helm: null, notes: [noteOpen(message, path)], used: [] }
 }
 
 /** The value of each parameter that a template declares: that of the instance, else its default. */
 function parametersOf(instance: JsonObject, declared: Json | undefined): JsonObject {
   const given = readTemplated(textAt(instance, ['spec', 'parameters']) ?? '')
   return Object.fromEntries(
-    (Array.isArray(declared) ? (declared as readonly Json[]) : []).map((one) => {
+    listOf(declared).map((one) => {
       const name = textAt(one, ['variable']) ?? ''
       return [
         name,

@@ -18,21 +18,16 @@ export async function readInput(
   if (encoding === null) return fail('unreadable', t`this is not a text file.`)
   const imported = await importText(text, { ...options, acceptsEmpty: true })
   // Other text might be meant as one of the supported formats, but a list can only be a mistake in a values file.
-  if (!imported.ok)
-    return imported.reason === 'unrecognised' && isList(text) ? asValues(text, imported) : imported
+  if (!imported.ok) return imported.reason === 'unrecognised' ? explainList(text, imported) : imported
   return imported.isFile
     ? { ...imported, damage: [...encodingDamage(encoding), ...imported.damage] }
     : imported
 }
 
-function isList(text: string): boolean {
-  const read = readFragment(text)
-  return read.ok && Array.isArray(read.value)
-}
-
-function asValues(text: string, failure: ImportFailure): ImportFailure {
-  const { message } = { ...failure, ...readValues(text) }
-  return { ...failure, message }
+function explainList(text: string, failure: ImportFailure): ImportFailure {
+  const fragment = readFragment(text)
+  const read = fragment.ok && Array.isArray(fragment.value) ? readValues(text) : null
+  return read?.ok === false ? { ...failure, message: read.message } : failure
 }
 
 const encodingDamage = (encoding: FileEncoding): readonly Damage[] =>

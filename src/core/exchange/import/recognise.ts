@@ -1,27 +1,28 @@
 import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { splitDocuments } from '../../text/values/documents.ts'
+import { explainCut } from './excerpt.ts'
 import { keepLast } from './keep-last.ts'
+import { explainGuide, explainLanguage } from './other-language.ts'
 import { base64ConfigReader } from './readers/base64-config.ts'
 import { emptyTextReader, noValuesReader } from './readers/empty.ts'
 import { installerReader, valuesLookalikeReader } from './readers/installers.ts'
-import { parseYamlReleases } from './readers/parsed-yaml.ts'
+import { looksLikeYaml, parseYamlReleases } from './readers/parsed-yaml.ts'
 import type { ImportReader, ReaderInput, ReaderResult } from './readers/reader.ts'
 import { terraformReader } from './readers/terraform-file.ts'
-import { commandOutputReader, invalidYamlReader, otherLanguageReader } from './readers/unsupported.ts'
 import {
   documentLimitReader,
   kubernetesObjectsReader,
   unknownValuesReader,
   valuesFileReader,
 } from './readers/yaml-documents.ts'
-import type { ImportOptions } from './result.ts'
-import { unrecognised } from './unrecognised.ts'
+import type { ImportFailure, ImportOptions } from './result.ts'
+import { explainOutput, unrecognised } from './unrecognised.ts'
 
 /**
- * The order is behaviour: the first result of a `read` wins, or else the first of an `explainFailure`.
+ * The order is behaviour: the first result wins.
  *
  * Add an import format:
- * 1. Export an `ImportReader` from a new file in `readers/`, like `base64-config.ts`. Its `read` returns null for other formats.
+ * 1. Export an `ImportReader` from a new file in `readers/`, like `base64-config.ts`. It returns null for other formats.
  * 2. Add it to this list, before the first reader that would accept or reject its texts.
  * 3. Put a sample into `cases/` and its result into `cases/expected.json`, and run `npx vitest run src/core/exchange/import`.
  */
@@ -36,12 +37,11 @@ const readers: readonly ImportReader[] = [
   kubernetesObjectsReader,
   installerReader,
   unknownValuesReader,
-  commandOutputReader,
-  otherLanguageReader,
-  invalidYamlReader,
 ]
 
-const embeddedReaders = readers.filter(({ topLevelOnly }) => !topLevelOnly)
+/** These are skipped for the files embedded in a script or guide. */
+const topLevelOnly = new Set([emptyTextReader, terraformReader, base64ConfigReader])
+const embeddedReaders = readers.filter((reader) => !topLevelOnly.has(reader))
 
 /** Finds the vCluster release in any text. Its work is bounded. */
 export function recogniseRelease(text: string, tree: Lifetimes, options: ImportOptions): ReaderResult {
@@ -50,16 +50,24 @@ export function recogniseRelease(text: string, tree: Lifetimes, options: ImportO
 }
 
 function runReaders(list: readonly ImportReader[], input: ReaderInput): ReaderResult {
-  for (const step of ['read', 'explainFailure'] as const) {
-    for (const reader of list) {
-      const result = reader[step]?.(input)
-      if (result) return result
-    }
+  for (const reader of list) {
+    const result = reader(input)
+    if (result) return result
   }
-  const { objects, maps } = input.yaml()
-  return unrecognised(
-    input.documents(),
-    [...objects, ...maps].map(({ object }) => object),
+  return explainFailure(input)
+}
+
+/** Why no reader has found a release, from the most specific reason to the most general. */
+function explainFailure({ text, documents, yaml }: ReaderInput): ImportFailure {
+  const { described, chosen, parsed, failure, objects, maps } = yaml()
+  const all = [...objects, ...maps].map(({ object }) => object)
+  return (
+    described.find((one) => !one.ok) ??
+    (chosen?.ok === false ? chosen : null) ??
+    explainOutput(documents()) ??
+    (looksLikeYaml(parsed) ? null : explainLanguage(text)) ??
+    (failure && (explainGuide(text, failure) ?? explainCut(text) ?? failure)) ??
+    unrecognised(documents(), all)
   )
 }
 

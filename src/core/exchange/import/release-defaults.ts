@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
 import type { FoundRelease } from './found-release.ts'
 import { chartMinor } from './minors.ts'
+import { noteChanged } from './result.ts'
 import { expand, fillTags } from './shell-words.ts'
 import { variablesIn } from './variables.ts'
 
@@ -18,5 +19,5 @@ export function withDefaultVersion(found: FoundRelease): FoundRelease {
   const version = templateDefault.exec(filled)?.[1] ?? expand(filled, () => undefined)
   if (chartMinor(version) === null) return found
   const message = t`The chart version is ${written}. Its default ${version} is used, which another tool can override.`
-  return { ...found, chart: { ...chart, version }, notes: [...notes, { kind: 'changed', path: [], message }] }
+  return { ...found, chart: { ...chart, version }, notes: [...notes, noteChanged(message)] }
 }

@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject, oneOrMore } from '../../text/json.ts'
+import { asMap, isObject, type Json, type JsonObject, oneOrMore } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
 import { get } from '../../text/values/tree.ts'
 import { type FoundRelease, notIncluded, notReset, textAt, type ValueSource } from './found-release.ts'
 import type { SetKind, SetOption } from './helm-set.ts'
 import { nameReference, readReferences, referencesIn, referredText } from './references.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteOpen } from './result.ts'
 import { inHelmOrder, plainText, referredOption, setOption } from './set-options.ts'
 import { readTemplated } from './templates.ts'
 import type { ValueLayers } from './value-layers.ts'
@@ -174,18 +174,14 @@ function optionIn(
     return [found ? setOption(name, found.text, kind) : referredOption(name, nameReference(reference))]
   }
   const several = get(item, ['values'])
-  const value = Array.isArray(several)
-    ? `{${(several as readonly Json[]).map(String).join(',')}}`
-    : get(item, ['value'])
+  const value = Array.isArray(several) ? `{${several.map(String).join(',')}}` : get(item, ['value'])
   return value === undefined ? [] : [setOption(name, value, kind)]
 }
 
 /** Fleet fills in a template for each of these keys, which replaces the one in `values`. */
 function templateValues(entry: JsonObject): JsonObject {
-  const raw = entry['templateValues']
-  if (!isObject(raw)) return {}
   return Object.fromEntries(
-    Object.entries(raw).map(([key, text]) => {
+    Object.entries(asMap(entry['templateValues'])).map(([key, text]) => {
       const read = valuesIn(text)
       return [key, Object.keys(read).length > 0 ? read : text]
     }),
@@ -210,6 +206,6 @@ function unreadFields(entry: JsonObject): readonly ImportNote[] {
       return []
     if (value === true) return /reuse/i.test(key) ? [notReset([key])] : []
     const message = t`This field is not read. It may change the values.`
-    return [{ kind: 'not-included' as const, path: [key], message, isOpen: true }]
+    return [noteOpen(message, [key])]
   })
 }

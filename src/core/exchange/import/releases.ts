@@ -3,7 +3,7 @@ import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { locator } from '../../text/values/locate.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { equals, get } from '../../text/values/tree.ts'
+import { equals, get, read } from '../../text/values/tree.ts'
 import {
   changedLater,
   type FoundRelease,
@@ -17,7 +17,7 @@ import { isOldKey } from './legacy/legacy-format.ts'
 import { fileIn, listedRelease, printedRelease } from './listed-releases.ts'
 import type { ParsedDocument, PlacedObject } from './read-documents.ts'
 import { readFields, valuesInFields } from './release-fields.ts'
-import { fail, type ImportFailure, type ImportNote, type ImportOptions } from './result.ts'
+import { fail, type ImportFailure, type ImportNote, type ImportOptions, noteSkipped } from './result.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
 import { valuesFormat } from './values-format.ts'
 
@@ -123,21 +123,18 @@ const patchFields = ['jsonPatches', 'strategicMergePatches', 'transformers', 'po
 
 /** Fields of the file that change the values later: Fleet does so for some clusters, and Crossplane for each claim. */
 function changedLaterBy(file: Json): readonly ImportNote[] {
-  const fleet = [['targetCustomizations'], ['spec', 'targets']].find((path) => {
-    const targets = get(file, path)
-    return (
-      Array.isArray(targets) && (targets as readonly Json[]).some((one) => get(one, ['helm']) !== undefined)
-    )
-  })
+  const fleet = [['targetCustomizations'], ['spec', 'targets']].find((path) =>
+    read.list(file, path).some((one) => get(one, ['helm']) !== undefined),
+  )
   if (fleet) {
     const message = t`Some clusters get other values from this field, which are not read.`
-    return [{ kind: 'not-included', path: fleet, message }]
+    return [noteSkipped(message, fleet)]
   }
   if (textAt(file, ['kind']) !== 'Composition') return []
   const patches = /"toFieldPath":"spec\.forProvider\.(?:values\.|(?=set))([^"]*)"/g
   const named = [...JSON.stringify(file).matchAll(patches)].map(({ 1: field = '' }) => field)
   const message = t`Patches of the Composition set other values, which are not read: ${named.slice(0, 9).join(', ')}.`
-  return named.length === 0 ? [] : [{ kind: 'not-included', path: [], message }]
+  return named.length === 0 ? [] : [noteSkipped(message)]
 }
 
 /** The deepest nesting of releases in real files. */

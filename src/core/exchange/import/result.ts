@@ -76,6 +76,26 @@ export interface ImportNote {
   readonly file?: string
 }
 
+/** A note that something may be read differently than expected. */
+export const noteChanged = (message: string, path: Path = []): ImportNote => ({
+  kind: 'changed',
+  path,
+  message,
+})
+
+/** A note about a part of the text that is not in the values. */
+export const noteSkipped = (message: string, path: Path = []): ImportNote => ({
+  kind: 'not-included',
+  path,
+  message,
+})
+
+/** The same for a whole set of values, so that any setting may be missing. */
+export const noteOpen = (message: string, path: Path = []): ImportNote => ({
+  ...noteSkipped(message, path),
+  isOpen: true,
+})
+
 /** Finds the place of a value, or of its nearest ancestor. `file` is the name of one of several files. */
 export type ValueLocator = (path: Path) => (Located & { readonly file?: string }) | null
 

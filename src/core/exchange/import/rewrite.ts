@@ -1,5 +1,6 @@
 import { trimBlankEnd } from '../../text/go/line-breaks.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { isBlank } from '../../text/paste/step.ts'
 import { patchText } from '../../text/values/patch-text.ts'
 import { diff, equals, get, set, unset } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
@@ -7,16 +8,6 @@ import { blockAt, type TextOrigin } from './embedded-text.ts'
 import { importText } from './import-text.ts'
 import type { ImportedRelease, ImportOptions } from './result.ts'
 import { transplant } from './transplant.ts'
-
-/** The original text with other values and everything else unchanged; null as in `transplant`. */
-function rewriteIn(input: string, origin: TextOrigin, values: JsonObject): string | null {
-  const { text, at } = origin
-  const document = readValues(text)
-  const wanted = at.length > 0 && document.ok ? set(document.values, at, values) : values
-  return transplant(input, origin, patchText(text, wanted))
-}
-
-const isBlank = (line: string): boolean => line.trim() === ''
 
 /** Replaces the values with the user's text, including comments. */
 function writeIn(input: string, origin: TextOrigin, written: string): string | null {
@@ -44,7 +35,8 @@ function changeIn(input: string, { values, origin }: ImportedRelease, wanted: Js
     (tree, { path, after }) => (after === undefined ? unset(tree, path) : set(tree, path, after)),
     own as JsonObject,
   )
-  return rewriteIn(input, origin, changed)
+  const whole = origin.at.length > 0 && document.ok ? set(document.values, origin.at, changed) : changed
+  return transplant(input, origin, patchText(origin.text, whole))
 }
 
 /**

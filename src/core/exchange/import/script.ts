@@ -8,7 +8,7 @@ import { inlineCode } from './command-lines.ts'
 import { type FoundCommand, type CommandRelease, installedBy, originOf } from './command-release.ts'
 import type { FoundRelease } from './found-release.ts'
 import { otherLanguage } from './other-language.ts'
-import { fail, type ImportFailure, type ImportNote } from './result.ts'
+import { fail, type ImportFailure, type ImportNote, noteSkipped } from './result.ts'
 import { shellCommands } from './shell.ts'
 import { expand, type ShellVariables } from './shell-words.ts'
 import { readTemplated } from './templates.ts'
@@ -177,11 +177,8 @@ function downloadedVersion(text: string, variablesAt: (line: number) => ShellVar
   return /^v\d/.test(first) && versions.every((one) => one === first) ? first.slice(1) : null
 }
 
-const noteUnused = ({ line }: WrittenFile): ImportNote => ({
-  kind: 'not-included',
-  path: [],
-  message: t`The values in line ${line + 1} are not read, because no command in this text installs them.`,
-})
+const noteUnused = ({ line }: WrittenFile): ImportNote =>
+  noteSkipped(t`The values in line ${line + 1} are not read, because no command in this text installs them.`)
 
 function alone(file: WrittenFile, source: SourceDocument, isNamed: boolean): FoundRelease {
   const read = readTemplated(file.text)

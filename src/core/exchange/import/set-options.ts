@@ -92,7 +92,5 @@ function readFiles(
     )
     return `\${${source.replaceAll(/[{}`\n]/g, '')}}`
   }
-  return Array.isArray(value)
-    ? (value as readonly Json[]).map((name) => read(plainText(name)))
-    : read(plainText(value))
+  return Array.isArray(value) ? value.map((name: Json) => read(plainText(name))) : read(plainText(value))
 }

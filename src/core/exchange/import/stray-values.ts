@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { formatPath, get } from '../../text/values/tree.ts'
-import type { ImportNote } from './result.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
+import { formatPath, get, read } from '../../text/values/tree.ts'
+import { type ImportNote, noteSkipped } from './result.ts'
 
 /** Top-level settings that only vCluster has. */
 const setting =
@@ -20,14 +20,13 @@ export function noteStrayValues(
   right: Path,
 ): readonly ImportNote[] {
   const message = t`This field has no effect here, so it is not read. Values belong in ${formatPath(right)}.`
-  return maps.flatMap(([at, known]) => {
-    const map = get(object, at)
-    return Object.entries(isObject(map) ? map : {})
+  return maps.flatMap(([at, known]) =>
+    Object.entries(read.map(object, at))
       .filter(
         ([key, value]) => value !== null && !known.includes(key) && (setting.test(key) || holder.test(key)),
       )
-      .map(([key]) => ({ kind: 'not-included' as const, path: [...at, key], message }))
-  })
+      .map(([key]) => noteSkipped(message, [...at, key])),
+  )
 }
 
 /** Deeper than in any real file. */

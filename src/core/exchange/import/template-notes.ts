@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { locator } from '../../text/values/locate.ts'
 import { linesOf, type TextOrigin } from './embedded-text.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteChanged, noteOpen } from './result.ts'
 import { quoteTemplates } from './templates.ts'
 
 /** A line that `quoteTemplates` has turned into a comment, unless it is one in the template, too. */
@@ -18,17 +18,12 @@ export function noteActions(origin: Pick<TextOrigin, 'text' | 'at'> | null): rea
   const choices = actions.filter((own) => choice.test(own)).slice(0, 1)
   const inserts = actions.filter((own) => !choice.test(own) && !withoutOutput.test(own)).slice(0, maxNamed)
   return [
-    ...choices.map((own) => ({
-      kind: 'changed' as const,
-      path: [],
-      message: t`Conditions and loops of the template, such as ${own}, are not evaluated. The settings of all branches are read.`,
-    })),
-    ...inserts.map((own) => ({
-      kind: 'not-included' as const,
-      path: [],
-      message: t`The template inserts ${own}. These values are not in this file.`,
-      isOpen: true,
-    })),
+    ...choices.map((own) =>
+      noteChanged(
+        t`Conditions and loops of the template, such as ${own}, are not evaluated. The settings of all branches are read.`,
+      ),
+    ),
+    ...inserts.map((own) => noteOpen(t`The template inserts ${own}. These values are not in this file.`)),
   ]
 }
 

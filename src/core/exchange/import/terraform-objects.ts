@@ -18,12 +18,11 @@ export function terraformObjects(
   { around }: Pick<ImportOptions, 'around'>,
   defaults: () => TerraformDefaults,
 ): readonly FoundRelease[] {
+  if (!text.includes('resource')) return []
   const source = { text, line: 0 }
   const objects: JsonObject[] = []
   let done = 0
-  for (const { index, 0: head, 1: type = '' } of text.includes('resource')
-    ? withoutHclComments(text).matchAll(resource)
-    : []) {
+  for (const { index, 0: head, 1: type = '' } of withoutHclComments(text).matchAll(resource)) {
     if (index < done) continue
     const read = readBody(text, index + head.length)
     if (!read) break

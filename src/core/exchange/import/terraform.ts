@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { type Json, type JsonObject, isObject } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, oneOrMore } from '../../text/json.ts'
 import { mergeAll } from '../../text/values/coalesce.ts'
 import type { Locator } from '../../text/values/locate.ts'
 import { lineIndexAt, positions } from '../../text/values/positions.ts'
@@ -25,7 +25,14 @@ import {
 } from './hcl.ts'
 import { parseSet, type SetOption } from './helm-set.ts'
 import { isVclusterChart } from './releases.ts'
-import { fail, type ImportFailure, type ImportNote, type ImportOptions } from './result.ts'
+import {
+  fail,
+  type ImportFailure,
+  type ImportNote,
+  type ImportOptions,
+  noteChanged,
+  noteOpen,
+} from './result.ts'
 import { applySets, plainText, setOption } from './set-options.ts'
 import { readTemplated } from './templates.ts'
 import { instancesOf, terraformScope } from './terraform-each.ts'
@@ -143,8 +150,7 @@ function releaseIn(
   const filledIn = new Set<string>()
   const { attributes } = body
   const given = attributes['values'] ?? []
-  const listed = fillValue(given, defaults, filledIn)
-  const items = Array.isArray(listed) ? (listed as readonly Json[]) : [listed]
+  const items = oneOrMore(fillValue(given, defaults, filledIn))
   const notes: ImportNote[] = []
   const layers: ValueSource[] = []
   let written: Heredoc | null = null
@@ -213,11 +219,7 @@ function releaseIn(
       line: lineOf(written.start) - 1,
       column: written.indent,
     },
-    find: locateMaps(
-      text,
-      (Array.isArray(given) ? (given as readonly Json[]) : [given]).filter(isObject),
-      setMaps,
-    ),
+    find: locateMaps(text, oneOrMore(given).filter(isObject), setMaps),
     notes: [...notes, ...merged.notes],
     source: { text, line: 0 },
     sources: { ...span, tool: 'terraform', layers, sets, open },
@@ -248,15 +250,12 @@ function fileReadBy(expression: string): string | null {
   return quoted ?? (variable === undefined ? null : `\${${variable}}`)
 }
 
-const noteDefaults = (names: readonly string[]): ImportNote => ({
-  kind: 'changed',
-  path: [],
-  message: t`Terraform can override these variables, of which the defaults are used: ${names.join(', ')}.`,
-})
+const noteDefaults = (names: readonly string[]): ImportNote =>
+  noteChanged(t`Terraform can override these variables, of which the defaults are used: ${names.join(', ')}.`)
 
 function elsewhere(path: readonly string[], source: string): ImportNote {
   const message = t`Terraform reads these values from ${source.slice(0, 100)}. Provide that text, or the output of "helm get values RELEASE".`
-  return { kind: 'not-included', path, message, isOpen: true }
+  return noteOpen(message, path)
 }
 
 /** In the order in which the provider applies them. Source: helm/resource_helm_release.go of hashicorp/terraform-provider-helm. */
@@ -265,10 +264,9 @@ const setFields = ['set', 'set_list', 'set_sensitive', 'set_wo'] as const
 /** `set` and its variants: blocks in provider 2, lists of maps in provider 3. */
 const setsOf = ({ attributes, blocks }: Body): readonly JsonObject[] =>
   setFields.flatMap((field) => {
-    const listed = attributes[field]
     const maps = [
       ...blocks.filter(({ name }) => name === field).map(({ body }) => body.attributes),
-      ...(Array.isArray(listed) ? (listed as readonly Json[]) : [listed]),
+      ...oneOrMore(attributes[field]),
     ]
     const repeated = blocks.filter(({ name, label }) => name === 'dynamic' && label === field)
     return [...maps.filter(isObject), ...repeated.flatMap((one) => repeat(one) ?? [])]
@@ -306,8 +304,7 @@ function optionOf(one: JsonObject): SetOption {
 /** Arguments that can change the values, but that only Terraform can evaluate. */
 function unreadIn({ attributes, blocks }: Body): readonly ImportNote[] {
   const notes = setFields.flatMap((field) => {
-    const listed = attributes[field]
-    const items = Array.isArray(listed) ? (listed as readonly Json[]) : [listed]
+    const items = oneOrMore(attributes[field])
     return items.filter((item) => typeof item === 'string').map((item) => elsewhere([field], item))
   })
   for (const one of blocks) {

@@ -1,3 +1,4 @@
+import { isBlank } from '../../text/paste/step.ts'
 import type { TextOrigin } from './embedded-text.ts'
 
 /** A line, and its own line break: empty at the end of a text without one. */
@@ -10,8 +11,6 @@ const linesOf = (text: string): readonly Line[] =>
   [...text.matchAll(/([^\r\n]*)(\r\n|\r|\n|$)/g)]
     .filter(({ 0: all }) => all !== '')
     .map(({ 1: line = '', 2: end = '' }) => ({ text: line, end }))
-
-const isBlank = (line: string): boolean => line.trim() === ''
 
 /** The number of equal items at the start of two lists. */
 function sharedStart(a: readonly string[], b: readonly string[]): number {

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import { type JsonObject, listOf } from '../../text/json.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import { textAt } from './found-release.ts'
@@ -17,30 +17,21 @@ export function unrecognised(
   documents: readonly SourceDocument[],
   objects: readonly JsonObject[],
 ): ImportFailure {
-  const line = (documents[0]?.line ?? 0) + 1
+  return fail('unrecognised', whyNoValues(objects), (documents[0]?.line ?? 0) + 1)
+}
+
+function whyNoValues(objects: readonly JsonObject[]): string {
   const [first] = objects
   const place = objects.map((object) => placeOfSettings(object)).find((one) => one !== null)
   if (place)
-    return fail(
-      'unrecognised',
-      t`The settings of vCluster are in ${formatPath(place).slice(0, 200)}, where they are not read. Copy that part into a file of its own.`,
-      line,
-    )
-  if (!first) return fail('unrecognised', withWanted(t`The text contains no map of settings.`), line)
+    return t`The settings of vCluster are in ${formatPath(place).slice(0, 200)}, where they are not read. Copy that part into a file of its own.`
+  if (!first) return withWanted(t`The text contains no map of settings.`)
   if (objects.length > 1)
-    return fail(
-      'unrecognised',
-      withWanted(t`None of these ${objects.length} objects contains vCluster values.`),
-      line,
-    )
-  if (isChartFile(first)) return fail('unrecognised', notOfChart(first), line)
+    return withWanted(t`None of these ${objects.length} objects contains vCluster values.`)
+  if (isChartFile(first)) return notOfChart(first)
   const kind = first['kind']
   if (typeof kind === 'string' && typeof first['apiVersion'] === 'string')
-    return fail(
-      'unrecognised',
-      withWanted(t`This is a ${kind.slice(0, 60)}, which contains no vCluster values.`),
-      line,
-    )
+    return withWanted(t`This is a ${kind.slice(0, 60)}, which contains no vCluster values.`)
   const keys = Object.keys(first)
   const shown = keys
     .slice(0, 3)
@@ -50,7 +41,7 @@ export function unrecognised(
     keys.length > 3
       ? t`No chart version has the settings ${shown} and more.`
       : t`No chart version has the settings ${shown}.`
-  return fail('unrecognised', withWanted(message), line)
+  return withWanted(message)
 }
 
 /** Texts that look as if they had values, but cannot be read as they are; null for others. */
@@ -88,8 +79,7 @@ export const isChartFile = (object: JsonObject): boolean =>
 
 /** Where the values are instead: those of a dependency are below its name or alias. */
 function notOfChart(chart: JsonObject): string {
-  const dependencies = Array.isArray(chart['dependencies']) ? (chart['dependencies'] as readonly Json[]) : []
-  const ours = dependencies.find((one) => isVclusterChart(textAt(one, ['name']) ?? ''))
+  const ours = listOf(chart['dependencies']).find((one) => isVclusterChart(textAt(one, ['name']) ?? ''))
   const key = ours === undefined ? null : (textAt(ours, ['alias']) ?? textAt(ours, ['name']))
   return key === null
     ? t`This file describes a chart. The values are in the values.yaml next to it.`

@@ -7,7 +7,7 @@ import type { SourceDocument } from '../../text/values/documents.ts'
 import type { FoundRelease } from './found-release.ts'
 import type { PlacedObject } from './read-documents.ts'
 import { unwrapSubchart } from './releases.ts'
-import type { ImportNote } from './result.ts'
+import { type ImportNote, noteChanged } from './result.ts'
 import { valuesFormat } from './values-format.ts'
 
 /** Values without a surrounding object, which say nothing about their release. */
@@ -75,8 +75,7 @@ export function mergedValuesFile(
 }
 
 /** Edits cannot be applied to unreadable text, so the readable version replaces it. */
-const noteTemplate = (): ImportNote => ({
-  kind: 'changed',
-  path: [],
-  message: t`Placeholders of another tool were put in quotes and its other lines commented out, so that the file is valid YAML. Undo this before that tool reads the file.`,
-})
+const noteTemplate = (): ImportNote =>
+  noteChanged(
+    t`Placeholders of another tool were put in quotes and its other lines commented out, so that the file is valid YAML. Undo this before that tool reads the file.`,
+  )

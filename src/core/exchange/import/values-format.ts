@@ -1,7 +1,7 @@
 import { nearestKey } from '../../chart/catalog/fields.ts'
 import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { patternBelow } from '../../text/values/pattern-tree.ts'
-import { type Path, isObject, type JsonObject } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { isOldKey, oldNames } from './legacy/legacy-format.ts'
 
 /** The current path of an old key, or of the map that contained its settings: the first one accepted by `isThere`. */
@@ -26,7 +26,7 @@ export function valuesFormat(values: JsonObject, tree: Lifetimes): ValuesFormat 
   const keys = Object.keys(values)
   if (keys.length === 0) return 'empty'
   const votes = { present: 0, old: 0, either: 0 }
-  for (const key of keys) vote(key, values, tree, votes)
+  vote([], values, tree, votes)
   // A file with mostly current settings is for a current chart, even if it contains an old key.
   if (votes.old > votes.present) return 'old'
   if (votes.present > 0) return 'present'
@@ -41,24 +41,18 @@ interface Votes {
   either: number
 }
 
-function vote(key: string, values: JsonObject, tree: Lifetimes, votes: Votes): void {
-  const node = patternBelow(tree, key)
-  const isOld = isOldKey([key])
-  if (node && !isOld) votes.present++
-  else if (isOld && !node) votes.old++
-  else if (node) voteBelow([key], values[key], node, votes)
-}
-
 /** Keys of only one format decide; for keys of both, the keys below them do. */
-function voteBelow(path: readonly string[], value: unknown, node: Lifetimes, votes: Votes): void {
-  votes.either++
-  if (!isObject(value as JsonObject) || path.length > 3) return
-  for (const [key, item] of Object.entries(value as JsonObject)) {
+function vote(path: Path, value: Json, node: Lifetimes, votes: Votes): void {
+  if (!isObject(value) || path.length > 3) return
+  for (const [key, item] of Object.entries(value)) {
     const below = patternBelow(node, key)
     const isOld = isOldKey([...path, key])
     if (below && !isOld) votes.present++
     else if (isOld && !below) votes.old++
-    else if (below) voteBelow([...path, key], item, below, votes)
+    else if (below) {
+      votes.either++
+      vote([...path, key], item, below, votes)
+    }
   }
 }
 

@@ -1,13 +1,19 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
-import { patternBelow } from '../../../text/values/pattern-tree.ts'
 import { compareMinors } from '../../../text/formats/minor.ts'
-import { type Json, type Path, isObject, type JsonObject, type JsonArray } from '../../../text/json.ts'
+import {
+  isObject,
+  type Json,
+  type JsonArray,
+  type JsonObject,
+  listOf,
+  type Path,
+} from '../../../text/json.ts'
 import { coalesce } from '../../../text/values/coalesce.ts'
 import { equals, get, put, set } from '../../../text/values/tree.ts'
-import { isAlive } from '../minors.ts'
-import type { ImportNote, LegacyDistro } from '../result.ts'
+import { isAlive, lifetimesAt } from '../minors.ts'
+import { type ImportNote, type LegacyDistro, noteChanged } from '../result.ts'
 import legacyDefaults from './defaults.json' with { type: 'json' }
 import { flagRows, type FlagRow } from './flag-rows.ts'
 import { isOldKey, otherLegacyPaths } from './legacy-format.ts'
@@ -27,7 +33,7 @@ const maxArguments = 500
 
 /** Converts arguments of the old syncer to settings. */
 function convertFlags(args: Json | undefined, draft: Draft): void {
-  const flags = readFlags(Array.isArray(args) ? (args as readonly Json[]).slice(0, maxArguments) : [], draft)
+  const flags = readFlags(listOf(args).slice(0, maxArguments), draft)
   for (const flag of flags) {
     const from = [...flagsPath, `--${flag.name}`]
     const row = flagRows.find(
@@ -120,11 +126,8 @@ function convertRow(row: LegacyRow, old: JsonObject, draft: Draft): void {
   draft.converted(from, draft.put(targetKeyName(place), typed, row.append), row.hint?.())
 }
 
-const quotedFalse = (path: Path): LegacyNote => ({
-  kind: 'changed',
-  path,
-  message: t`The old chart read "false" in quotes as true, so this stays on.`,
-})
+const quotedFalse = (path: Path): LegacyNote =>
+  noteChanged(t`The old chart read "false" in quotes as true, so this stays on.`, path)
 
 /** Switches that have no row of their own. */
 const otherSwitches = ['embeddedEtcd', 'proxy.metricsServer.nodes', 'proxy.metricsServer.pods']
@@ -187,12 +190,8 @@ function startDraft(distro: Draft['distro'], catalog: Catalog, tree: Lifetimes):
   let values: JsonObject = {}
   const notes: LegacyNote[] = []
   const pathOf = (place: string): Path => place.replace('{distro}', distro).split('.')
-  const node = (place: string): Lifetimes | undefined =>
-    pathOf(place).reduce<Lifetimes | undefined>((above, key) => above && patternBelow(above, key), tree)
-  const has = (place: string): boolean => {
-    const known = node(place)
-    return known !== undefined && isAlive(known, minor) && !rejected.includes(place)
-  }
+  const node = (place: string): Lifetimes | undefined => lifetimesAt(tree, pathOf(place))
+  const has = (place: string): boolean => isAlive(node(place), minor) && !rejected.includes(place)
   return {
     distro,
     values: () => values,
@@ -254,7 +253,7 @@ export function convertLegacy(
   const old = withoutDefaults(withSwitches(whole, draft), draft)
   draft.put('controlPlane.distro.{distro}.enabled', true)
   const order = draft.put('controlPlane.statefulSet.scheduling.podManagementPolicy', 'OrderedReady')
-  draft.notes.push({ kind: 'changed', path: order, message: orderKept() })
+  draft.notes.push(noteChanged(orderKept(), order))
   const rows = legacyRows.filter(({ only }) => !only || only.includes(distro))
   convertKeys(old, rows, draft)
   if (draft.distro === 'k8s' && get(old, ['embeddedEtcd', 'enabled']) !== true)
@@ -328,7 +327,7 @@ function withoutDefaults(whole: JsonObject, draft: Draft): JsonObject {
   const own = isCopy ? withoutAll : strip(whole, legacyDefaults, [], false)
   for (const path of repeated) if (path.at(-1) === 'image') draft.dropped(path, imageLeft())
   const message = t`${repeated.length} values only repeat defaults of the old chart and were removed.`
-  if (repeated.length > 1) draft.notes.push({ kind: 'changed', path: [], message })
+  if (repeated.length > 1) draft.notes.push(noteChanged(message))
   return own
 }
 
@@ -368,21 +367,14 @@ function noteRest(old: JsonObject, rest: Rest, above: Path): void {
     const path = [...above, key]
     if (isSilent(value) || (!key.includes('.') && rest.known.has(path.join('.')))) continue
     if (isOldKey(path) && isObject(value)) noteRest(value, rest, path)
-    else if (isPresent(path, rest.tree)) keep(path, old, rest.draft)
+    else if (lifetimesAt(rest.tree, path)) keep(path, value, rest.draft)
     else rest.draft.dropped(path, reason(path))
   }
 }
 
-const isPresent = (path: Path, tree: Lifetimes): boolean =>
-  path.reduce<Lifetimes | undefined>((node, key) => node && patternBelow(node, key), tree) !== undefined
-
-function keep(path: Path, parent: JsonObject, draft: Draft): void {
-  draft.put(path, parent[path.at(-1) ?? ''] ?? null)
-  draft.notes.push({
-    kind: 'changed',
-    path,
-    message: t`This already has the current format and is unchanged.`,
-  })
+function keep(path: Path, value: Json, draft: Draft): void {
+  draft.put(path, value)
+  draft.notes.push(noteChanged(t`This already has the current format and is unchanged.`, path))
 }
 
 const reason = (path: Path): string =>

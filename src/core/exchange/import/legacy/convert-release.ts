@@ -5,7 +5,7 @@ import { minimise } from '../../../text/values/coalesce.ts'
 import { get } from '../../../text/values/tree.ts'
 import type { CurrentValues, WantedChart } from '../current-values.ts'
 import type { FoundRelease } from '../found-release.ts'
-import { isAlive } from '../minors.ts'
+import { isAlive, lifetimesAt } from '../minors.ts'
 import { fail, type ImportFailure, type LegacyDistro } from '../result.ts'
 import { convertLegacy, type LegacyNote } from './convert-legacy.ts'
 import { detectDistro } from './legacy-format.ts'
@@ -30,8 +30,8 @@ export async function convertRelease(
 /** The newest chart with a distribution; eks is k8s with other images. */
 function lastWith(distro: LegacyDistro, tree: Lifetimes): string {
   const key = distro === 'eks' ? 'k8s' : distro
-  const life = tree.below.get('controlPlane')?.below.get('distro')?.below.get(key)
-  return finalsFirst.find((minor) => life && isAlive(life, minor)) ?? finalsFirst[0] ?? ''
+  const life = lifetimesAt(tree, ['controlPlane', 'distro', key])
+  return finalsFirst.find((minor) => isAlive(life, minor)) ?? finalsFirst[0] ?? ''
 }
 
 function ambiguous(options: readonly LegacyDistro[]): ImportFailure {

@@ -6,20 +6,17 @@ import { plainRelease } from '../values-file.ts'
 import type { ImportReader } from './reader.ts'
 
 /** The bare content of `data["config.yaml"]`. */
-export const base64ConfigReader: ImportReader = {
-  topLevelOnly: true,
-  read({ source }) {
-    const compact = source.replaceAll(/\s/g, '')
-    // A short word can look like base64.
-    if (compact.length < 64) return null
-    const decoded = decodeBase64(compact)
-    const read = decoded === null ? null : readFragment(decoded)
-    if (decoded === null || !read?.ok || !isObject(read.value)) return null
-    return {
-      ...plainRelease({ text: decoded, line: 0 }, read.value),
-      kind: 'config-text',
-      title: t`The config.yaml of a config Secret, in base64`,
-      hasDefaults: true,
-    }
-  },
+export const base64ConfigReader: ImportReader = ({ source }) => {
+  const compact = source.replaceAll(/\s/g, '')
+  // A short word can look like base64.
+  if (compact.length < 64) return null
+  const decoded = decodeBase64(compact)
+  const read = decoded === null ? null : readFragment(decoded)
+  if (decoded === null || !read?.ok || !isObject(read.value)) return null
+  return {
+    ...plainRelease({ text: decoded, line: 0 }, read.value),
+    kind: 'config-text',
+    title: t`The config.yaml of a config Secret, in base64`,
+    hasDefaults: true,
+  }
 }

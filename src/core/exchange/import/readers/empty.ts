@@ -5,23 +5,18 @@ import { plainRelease, wholeFile } from '../values-file.ts'
 import type { ImportReader } from './reader.ts'
 
 /** An empty text, which is a values file only if the caller accepts that. */
-export const emptyTextReader: ImportReader = {
-  topLevelOnly: true,
-  read({ source, options }) {
-    if (options.acceptsEmpty && splitDocuments(source, 1).length === 0)
-      return { ...wholeFile(source, {}), isFile: true }
-    return source.trim() === '' ? fail('unrecognised', t`The text is empty.`) : null
-  },
+export const emptyTextReader: ImportReader = ({ source, options }) => {
+  if (options.acceptsEmpty && splitDocuments(source, 1).length === 0)
+    return { ...wholeFile(source, {}), isFile: true }
+  return source.trim() === '' ? fail('unrecognised', t`The text is empty.`) : null
 }
 
 /** A text that says that there are no values: `null`, or only comments. */
-export const noValuesReader: ImportReader = {
-  read({ text, documents }) {
-    if (text.trim() === 'null') {
-      const title = t`No values, as printed by "helm get values"`
-      return { ...plainRelease({ text, line: 0 }, {}), kind: 'helm-output', title }
-    }
-    const isEmpty = documents().length === 0 && /^(?:[ \t]*(?:#.*|---)?(?:\r?\n|$))+$/.test(text)
-    return isEmpty ? wholeFile(text, {}) : null
-  },
+export const noValuesReader: ImportReader = ({ text, documents }) => {
+  if (text.trim() === 'null') {
+    const title = t`No values, as printed by "helm get values"`
+    return { ...plainRelease({ text, line: 0 }, {}), kind: 'helm-output', title }
+  }
+  const isEmpty = documents().length === 0 && /^(?:[ \t]*(?:#.*|---)?(?:\r?\n|$))+$/.test(text)
+  return isEmpty ? wholeFile(text, {}) : null
 }

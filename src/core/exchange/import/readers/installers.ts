@@ -11,19 +11,7 @@ import { looksLikeYaml } from './parsed-yaml.ts'
 import { type ImportReader, type ReaderInput, type ReaderResult, withLineFeeds } from './reader.ts'
 
 /** A script, guide, command or file of an unknown tool that installs the chart. */
-export const installerReader: ImportReader = { read: installedBy }
-
-/** The same in a text that only resembles a values file: another tool may have a key of the chart, such as "deploy" in GitLab. */
-export const valuesLookalikeReader: ImportReader = {
-  read(input) {
-    const { plain, failure } = input.yaml()
-    if (!plain || (failure === null && mostlyKnown(plain.values, input.tree))) return null
-    const installed = installedBy(input)
-    return installed && (installed.ok || installed.reason === 'several') ? installed : null
-  },
-}
-
-function installedBy({ text, tree, options, yaml, readEmbedded }: ReaderInput): ReaderResult | null {
+export const installerReader: ImportReader = ({ text, tree, options, yaml, readEmbedded }) => {
   const { parsed } = yaml()
   const lines = withLineFeeds(text)
   const written = ofFilesWithin(lines, readEmbedded)
@@ -33,6 +21,14 @@ function installedBy({ text, tree, options, yaml, readEmbedded }: ReaderInput): 
   if (!script.ok) return written ?? script
   if (script.releases.length > 0) return chooseRelease(script.releases, tree, options)
   return written ?? ofAnyTool(parsed, tree, options)
+}
+
+/** The same in a text that only resembles a values file: another tool may have a key of the chart, such as "deploy" in GitLab. */
+export const valuesLookalikeReader: ImportReader = (input) => {
+  const { plain, failure } = input.yaml()
+  if (!plain || (failure === null && mostlyKnown(plain.values, input.tree))) return null
+  const installed = installerReader(input)
+  return installed && (installed.ok || installed.reason === 'several') ? installed : null
 }
 
 /** An object with vCluster values in the embedded files of a script or guide; null if there is none. */

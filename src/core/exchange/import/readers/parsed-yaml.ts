@@ -1,5 +1,5 @@
 import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
-import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
+import { isObject, type JsonObject, oneOrMore } from '../../../text/json.ts'
 import type { SourceDocument } from '../../../text/values/documents.ts'
 import { type FoundRelease, textAt } from '../found-release.ts'
 import { keepLast } from '../keep-last.ts'
@@ -63,7 +63,5 @@ function withoutTemplates(
 /** Whether a text is meant as YAML. A sentence with a colon is a map as well, and a list of sentences is one of texts. */
 export const looksLikeYaml = (parsed: readonly ParsedDocument[]): boolean =>
   parsed.some(({ value }) =>
-    (Array.isArray(value) ? (value as readonly Json[]) : [value]).some(
-      (one) => isObject(one) && Object.keys(one).some((key) => !key.includes(' ')),
-    ),
+    oneOrMore(value).some((one) => isObject(one) && Object.keys(one).some((key) => !key.includes(' '))),
   )

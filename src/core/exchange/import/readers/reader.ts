@@ -6,15 +6,8 @@ import type { ParsedYaml } from './parsed-yaml.ts'
 
 export type ReaderResult = FoundRelease | ImportFailure
 
-/** An import format. `recognise.ts` has the ordered list of all readers. */
-export interface ImportReader {
-  /** The reader is skipped for the files embedded in a script or guide. */
-  readonly topLevelOnly?: true
-  /** The release, or a failure that is final. Null if the text has another format: then the next reader is tried. */
-  readonly read?: (input: ReaderInput) => ReaderResult | null
-  /** Why the text cannot be imported; null if this reader does not know. Only called after every `read` has returned null. */
-  readonly explainFailure?: (input: ReaderInput) => ImportFailure | null
-}
+/** An import format: the release, or a failure that is final. After null, the next reader in `recognise.ts` is tried. */
+export type ImportReader = (input: ReaderInput) => ReaderResult | null
 
 /** What all readers get. `documents` and `yaml` do their work on the first call only. */
 export interface ReaderInput {

@@ -3,11 +3,8 @@ import { readTerraform } from '../terraform.ts'
 import { type ImportReader, withLineFeeds } from './reader.ts'
 
 /** The Helm releases of a Terraform file. */
-export const terraformReader: ImportReader = {
-  topLevelOnly: true,
-  read({ source, tree, options }) {
-    const terraform = readTerraform(withLineFeeds(source), options)
-    if (!terraform.ok) return terraform
-    return terraform.releases.length > 0 ? chooseRelease(terraform.releases, tree, options) : null
-  },
+export const terraformReader: ImportReader = ({ source, tree, options }) => {
+  const terraform = readTerraform(withLineFeeds(source), options)
+  if (!terraform.ok) return terraform
+  return terraform.releases.length > 0 ? chooseRelease(terraform.releases, tree, options) : null
 }

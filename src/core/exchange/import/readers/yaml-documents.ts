@@ -4,59 +4,47 @@ import { readValues, reasonOf } from '../../../text/values/yaml.ts'
 import type { FoundRelease } from '../found-release.ts'
 import { nameDocument } from '../read-documents.ts'
 import { isVclusterChart } from '../releases.ts'
-import { fail, type ImportFailure, type ImportNote } from '../result.ts'
+import { fail, type ImportFailure, type ImportNote, noteSkipped } from '../result.ts'
 import { isChartFile } from '../unrecognised.ts'
 import { mergedValuesFile } from '../values-file.ts'
 import type { ImportReader, ReaderInput } from './reader.ts'
 
 /** Rejects a text with too many documents. It must precede every reader that calls `yaml`. */
-export const documentLimitReader: ImportReader = {
-  read({ documents }) {
-    const { length } = documents()
-    return length > limits.documents ? fail('unreadable', beyond.documents(length)) : null
-  },
+export const documentLimitReader: ImportReader = ({ documents }) => {
+  const { length } = documents()
+  return length > limits.documents ? fail('unreadable', beyond.documents(length)) : null
 }
 
 /** A values file with settings of the chart. */
-export const valuesFileReader: ImportReader = {
-  read(input) {
-    const { plain, failure, maps, parsed } = input.yaml()
-    if (!plain) return null
-    if (failure) return failure
-    // Helm rejects a file with a document that is not a map.
-    const whole =
-      input.options.asWritten && plain.isFile && maps.length < parsed.length ? readValues(input.text) : null
-    if (whole?.ok === false) return fail('unreadable', reasonOf(whole), whole.line, whole.column)
-    return withOtherDocuments(
-      plain,
-      maps.map(({ source }) => source.line),
-      input,
-    )
-  },
+export const valuesFileReader: ImportReader = (input) => {
+  const { plain, failure, maps, parsed } = input.yaml()
+  if (!plain) return null
+  if (failure) return failure
+  // Helm rejects a file with a document that is not a map.
+  const whole =
+    input.options.asWritten && plain.isFile && maps.length < parsed.length ? readValues(input.text) : null
+  if (whole?.ok === false) return fail('unreadable', reasonOf(whole), whole.line, whole.column)
+  return withOtherDocuments(
+    plain,
+    maps.map(({ source }) => source.line),
+    input,
+  )
 }
 
 /** Kubernetes objects that install or store a release. `object-releases.ts` lists their kinds. */
-export const kubernetesObjectsReader: ImportReader = {
-  read(input) {
-    const { chosen } = input.yaml()
-    if (chosen?.ok) return withOtherDocuments(chosen, [chosen.source.line], input)
-    return chosen?.reason === 'several' ? chosen : null
-  },
-  explainFailure({ yaml }) {
-    const { described, chosen } = yaml()
-    return described.find((one) => !one.ok) ?? (chosen?.ok === false ? chosen : null)
-  },
+export const kubernetesObjectsReader: ImportReader = (input) => {
+  const { chosen } = input.yaml()
+  if (chosen?.ok) return withOtherDocuments(chosen, [chosen.source.line], input)
+  return chosen?.reason === 'several' ? chosen : null
 }
 
 /** A values file without any setting of the chart, if the caller wants the file as it is written. */
-export const unknownValuesReader: ImportReader = {
-  read({ text, options, documents, yaml }) {
-    const { maps, isFile } = yaml()
-    if (!options.asWritten || !isFile || maps.some(({ object }) => isChartFile(object))) return null
-    // One unknown key is probably a typo, but several belong to another tool, unless the user names the chart.
-    if (options.chart === undefined && Object.keys(maps[0]?.object ?? {}).length !== 1) return null
-    return mergedValuesFile(text, { documents: documents(), maps, isFile }, maps)
-  },
+export const unknownValuesReader: ImportReader = ({ text, options, documents, yaml }) => {
+  const { maps, isFile } = yaml()
+  if (!options.asWritten || !isFile || maps.some(({ object }) => isChartFile(object))) return null
+  // One unknown key is probably a typo, but several belong to another tool, unless the user names the chart.
+  if (options.chart === undefined && Object.keys(maps[0]?.object ?? {}).length !== 1) return null
+  return mergedValuesFile(text, { documents: documents(), maps, isFile }, maps)
 }
 
 /**
@@ -88,8 +76,5 @@ function withOtherDocuments(chosen: FoundRelease, own: readonly number[], input:
   return { ...chosen, notes: [...chosen.notes, ...notes.slice(0, 5)], unused: unused.map(nameDocument) }
 }
 
-const noteUnreadable = ({ message }: ImportFailure): ImportNote => ({
-  kind: 'not-included',
-  path: [],
-  message: t`Another document cannot be read. ${message}`,
-})
+const noteUnreadable = ({ message }: ImportFailure): ImportNote =>
+  noteSkipped(t`Another document cannot be read. ${message}`)
