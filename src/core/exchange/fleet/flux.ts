@@ -13,7 +13,7 @@ import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from './wri
 const metadata = { name: 'vcluster' }
 const helmRelease = { apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', metadata }
 
-const kustomization = (fields: JsonObject): string =>
+export const kustomizationText = (fields: JsonObject): string =>
   dumpYaml({ apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization', ...fields })
 
 /** Flux then neither deletes these objects with their files, nor replaces variables in them. Source: Flux manual, "Kustomization". */
@@ -62,7 +62,7 @@ function overlay({ chartVersion, ownFor }: FleetInput, name: string): string {
     chart: { spec: { version: chartVersion } },
     ...(Object.keys(values).length > 0 && { values }),
   }
-  return kustomization({
+  return kustomizationText({
     namespace: fleetNamespace(name),
     resources: ['../../base'],
     patches: [{ patch: dumpYaml({ ...helmRelease, spec }) }],
@@ -72,7 +72,7 @@ function overlay({ chartVersion, ownFor }: FleetInput, name: string): string {
 /** A base with an overlay for each name. Flux finds the overlays by itself, because their folder has no kustomization. */
 export const severalForFlux: FleetWriter = (input) => {
   const { fleet, sharedText } = input
-  const base = kustomization({
+  const base = kustomizationText({
     resources: ['release.yaml'],
     commonAnnotations: kept,
     configMapGenerator: [

@@ -1,8 +1,15 @@
 import { t } from '../../../i18n/index.ts'
 import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
-import { commandText, expanded, inlineCommand, variable } from '../../text/shell/command.ts'
+import {
+  commandText,
+  expanded,
+  inlineCommand,
+  type Option,
+  variable,
+  type Word,
+} from '../../text/shell/command.ts'
 import { chartParts, helmDriver, notConnected, valuesFiles } from '../targets/commands.ts'
-import { replicasOption } from '../targets/first-member.ts'
+import { replicasOption, waitForMembers } from '../targets/first-member.ts'
 import { placed } from '../targets/own-registry.ts'
 import {
   addLaterNote,
@@ -14,11 +21,28 @@ import {
 import { fleetFile, fleetFolder, type FleetInput, type FleetOutput, type FleetWriter } from './writer.ts'
 
 const name = expanded('$name')
-const inNamespace = ['--namespace', expanded(fleetNamespace('$name'))] as const
+const namespace = expanded(fleetNamespace('$name'))
 /** With an empty version, both tools would choose one themselves. */
 const version = variable('version')
 const values = (input: FleetInput) =>
   valuesFiles('values.yaml', ...secretFilesFor(input, '$name').map(expanded), expanded('$file'))
+
+/** With `--upgrade`, the CLI also creates a missing virtual cluster (loft-sh/vcluster pkg/cli/create_helm.go). */
+export function installOrUpgrade(
+  tool: 'helm' | 'vcluster',
+  release: Readonly<Record<'name' | 'namespace' | 'version', Word>>,
+  { config }: FleetInput,
+  files: readonly Option[],
+): string {
+  const place: Option = ['--namespace', release.namespace]
+  if (tool === 'vcluster') {
+    const options: Option[] = [place, ['--chart-version', release.version], ...files, ['--upgrade']]
+    return commandText('vcluster create', release.name, ...options, notConnected, helmDriver)
+  }
+  const chart = chartParts(placed(config, { chartVersion: release.version }))
+  const options: Option[] = [place, ['--create-namespace'], ...files, ['--reset-values']]
+  return commandText('helm upgrade --install', release.name, ...chart, ...options)
+}
 
 const indented = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ')
 
@@ -31,17 +55,11 @@ function firstMemberFirst(install: string, { chartVersion }: FleetInput): string
   const members = inlineCommand(
     'kubectl get',
     ref,
-    inNamespace,
+    ['--namespace', namespace],
     ['--ignore-not-found'],
     ['--output', 'jsonpath={.spec.replicas}'],
   )
-  const wait = commandText(
-    'kubectl wait',
-    ref,
-    ['--for', 'jsonpath={.status.readyReplicas}=1'],
-    ['--timeout', '10m'],
-    inNamespace,
-  )
+  const wait = waitForMembers(ref, 1, namespace)
   return `apply() {
 ${indented(install)} "$@"
 }
@@ -54,7 +72,8 @@ apply`
 }
 
 /** `file-loops.ts` reads this form of a loop. */
-function withLoop(install: string, input: FleetInput, notes: readonly string[]): FleetOutput {
+function withLoop(tool: 'helm' | 'vcluster', input: FleetInput, notes: readonly string[]): FleetOutput {
+  const install = installOrUpgrade(tool, { name, namespace, version }, input, values(input))
   const script = `#!/bin/sh
 # Installs or upgrades a virtual cluster for each file in clusters/, in the
 # current kubectl context. It deletes none, and is safe to run again.
@@ -81,23 +100,11 @@ done
   }
 }
 
-export const severalForHelm: FleetWriter = (input) => {
-  const chart = chartParts(placed(input.config, { chartVersion: version }))
-  const options = [inNamespace, ['--create-namespace'], ...values(input), ['--reset-values']] as const
-  return withLoop(commandText('helm upgrade --install', name, ...chart, ...options), input, [])
-}
+export const severalForHelm: FleetWriter = (input) => withLoop('helm', input, [])
 
-/** With `--upgrade`, the CLI also creates a missing virtual cluster (loft-sh/vcluster pkg/cli/create_helm.go). */
 export const severalForCli: FleetWriter = (input) => {
-  const options = [
-    ['--chart-version', version],
-    ...values(input),
-    ['--upgrade'],
-    notConnected,
-    helmDriver,
-  ] as const
   const minor = input.chartVersion.split('.', 2).join('.')
-  return withLoop(commandText('vcluster create', name, inNamespace, ...options), input, [
+  return withLoop('vcluster', input, [
     t`Use CLI version ${minor}, because the CLI checks the values against the settings of its own version.`,
   ])
 }

@@ -7,6 +7,7 @@ import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { connectCommand } from '../targets/commands.ts'
 import { applicationSetFile, applicationSetText, applicationTemplate, applyApplicationSet } from './argo.ts'
 import { unattendedMemberNotes } from './cluster-files.ts'
+import { kustomizationText } from './flux.ts'
 import { probe, withName } from './split.ts'
 import { fleetFile, fleetFolder, type FleetWriter, repositoryUrl } from './writer.ts'
 
@@ -53,11 +54,6 @@ export const pullRequestsForArgo: FleetWriter = (input) => {
   })
   const spec = { generators: [{ pullRequest: { github: generator, requeueAfterSeconds: 180 } }], template }
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'pull-request' } }
-  const kustomization = {
-    apiVersion: 'kustomize.config.k8s.io/v1beta1',
-    kind: 'Kustomization',
-    resources: ['namespace.yaml'],
-  }
   const applicationSet = applicationSetFile(
     input,
     labelComment + applicationSetText('vcluster-pull-requests', spec),
@@ -66,7 +62,7 @@ export const pullRequestsForArgo: FleetWriter = (input) => {
     files: [
       applicationSet,
       fleetFile('values.yaml', sharedText),
-      fleetFile('namespace/kustomization.yaml', dumpYaml(kustomization)),
+      fleetFile('namespace/kustomization.yaml', kustomizationText({ resources: ['namespace.yaml'] })),
       fleetFile('namespace/namespace.yaml', dumpYaml(namespace)),
     ],
     steps: [

@@ -2,11 +2,11 @@ import { t } from '../../../i18n/index.ts'
 import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
 import { commandText, expanded, inner, type Option } from '../../text/shell/command.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { chartParts, helmDriver, notConnected, valuesFiles } from '../targets/commands.ts'
+import { helmDriver, valuesFiles } from '../targets/commands.ts'
 import { getPrograms } from '../targets/get-programs.ts'
-import { ownChartFolder } from '../targets/own-registry.ts'
 import { actionsSecret, privateFile, secretValuesFile } from '../targets/private-files.ts'
 import { unattendedMemberNotes } from './cluster-files.ts'
+import { installOrUpgrade } from './loop.ts'
 import { probe, withName } from './split.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetWriter, nameToken } from './writer.ts'
 
@@ -35,35 +35,6 @@ const getCli = (version: string): string => `- name: Install the vCluster CLI
         working-directory: \${{ runner.temp }}
         run: ${block(getPrograms('linux', ['vcluster'], version))}`
 
-function createText(
-  tool: 'helm' | 'vcluster',
-  { config, chartVersion }: FleetInput,
-  values: readonly Option[],
-): string {
-  if (tool === 'vcluster') {
-    const version: Option = ['--chart-version', chartVersion]
-    return commandText(
-      'vcluster create',
-      release,
-      namespace,
-      version,
-      ...values,
-      ['--upgrade'],
-      notConnected,
-      helmDriver,
-    )
-  }
-  return commandText(
-    'helm upgrade --install',
-    release,
-    ...chartParts({ chartVersion, folder: ownChartFolder(config) }),
-    namespace,
-    ['--create-namespace'],
-    ...values,
-    ['--reset-values'],
-  )
-}
-
 /** A values file that the job writes from a variable, so that the shell does not interpret its text. */
 interface WrittenValues {
   readonly env: string
@@ -90,9 +61,10 @@ function ownValues({ ownFor }: FleetInput): readonly WrittenValues[] {
 function createFields(tool: 'helm' | 'vcluster', input: FleetInput): string {
   const written = [...(input.secretFor ? [secretValues] : []), ...ownValues(input)]
   const values = valuesFiles(`${fleetFolder}/values.yaml`, ...written.map(({ file }) => expanded(file)))
+  const installed = { name: release, namespace: expanded('$NAMESPACE'), version: input.chartVersion }
   const script = [
     ...written.map(({ print, file }) => `${print} > "${file}"`),
-    createText(tool, input, values),
+    installOrUpgrade(tool, installed, input, values),
   ]
   const run = `run: ${block(script.join('\n'))}`
   if (written.length === 0) return run

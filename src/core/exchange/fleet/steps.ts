@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import type { Fleet } from '../../config.ts'
 import { commandText } from '../../text/shell/command.ts'
-import { scriptOf, scriptText, type Shell } from '../../text/shell/script.ts'
-import type { ChecklistRow, InstallStep } from '../targets/install-step.ts'
+import { scriptText, type Shell } from '../../text/shell/script.ts'
+import { type ChecklistRow, type InstallStep, plainStep } from '../targets/install-step.ts'
 import { isPrivate } from '../targets/private-files.ts'
 import { probe, withName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
@@ -66,12 +66,7 @@ export function fleetSteps(
   single: readonly InstallStep[],
   shell: Shell,
 ): readonly InstallStep[] {
-  const plain = ({ commands, ...step }: FleetStep): InstallStep => ({
-    ...step,
-    result: '',
-    readsFiles: false,
-    script: scriptOf(commands.join('\n'), shell),
-  })
+  const plain = ({ commands, ...step }: FleetStep): InstallStep => plainStep(step, commands, shell)
   const commit = plain({
     id: 'commit',
     title: t`Add these files to your repository`,

@@ -35,11 +35,8 @@ const draftValues = valuesWithin(draftLimits)
 const chart = z.string().check(z.regex(/^\d{1,3}\.\d{1,4}(?:[\w.+-]{1,100}@[0-9a-f]{16})?$/))
 const count = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
 
-const release = z.strictObject({
-  name: z.string().check(z.maxLength(253)),
-  namespace: z.string().check(z.maxLength(253)),
-  isUpgrade: z.boolean(),
-})
+const name = z.string().check(z.maxLength(253))
+const release = z.strictObject({ name, namespace: name, isUpgrade: z.boolean() })
 const tool = z.enum(installerToolIds)
 const previous = {
   chart,
@@ -50,19 +47,13 @@ const previous = {
   installer: z.optional(
     z.strictObject({
       tool,
-      name: z.string().check(z.maxLength(253)),
-      namespace: z.string().check(z.maxLength(253)),
-      storageNamespace: z.optional(z.string().check(z.maxLength(253))),
-      wrapper: z.optional(z.string().check(z.maxLength(253))),
+      name,
+      namespace: name,
+      storageNamespace: z.optional(name),
+      wrapper: z.optional(name),
       owners: z.optional(
         z
-          .array(
-            z.strictObject({
-              kind: z.enum(ownerKinds),
-              name: release.shape.name,
-              namespace: release.shape.namespace,
-            }),
-          )
+          .array(z.strictObject({ kind: z.enum(ownerKinds), name, namespace: name }))
           .check(z.minLength(1), z.maxLength(20)),
       ),
       isRendered: z.optional(z.literal(true)),

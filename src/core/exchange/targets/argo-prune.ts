@@ -41,7 +41,7 @@ const resourcesOf = (objects: readonly JsonObject[]): readonly string[] => [
 ]
 
 /** Kubernetes would delete the claims together with such a StatefulSet. */
-const ownsClaims = (object: JsonObject): boolean =>
+export const ownsClaims = (object: JsonObject): boolean =>
   read.text(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) === 'Delete'
 
 /** A sync that leaves objects behind exits with an error, so only its phase shows that it worked (argoproj/argo-cd cmd/argocd/commands/app.go). */

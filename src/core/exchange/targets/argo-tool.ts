@@ -1,10 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import type { Installer, ReleaseOwner } from '../../config.ts'
-import { command, type Command, inputFile, type Word } from '../../text/shell/command.ts'
+import { command, type Command, type CommandPart, inputFile, type Word } from '../../text/shell/command.ts'
 import { assign, commandLines, sequence, shellCode } from '../../text/shell/compose.ts'
 import { pruneSteps } from './argo-prune.ts'
 import { argoCommand } from './commands.ts'
 import type { InstallerTool, ToolStep } from './installer-tool.ts'
+import type { OwningObject } from './owner.ts'
 import { objectFile } from './tool-targets.ts'
 
 // An owner puts the sync policy of its Application back. So the pause goes into the owner's files, the owner runs once, and only then does
@@ -16,22 +17,23 @@ export const applyObjectFile = (
   file: Word = installer.fileName ?? objectFile(installer),
 ): Command => command('kubectl apply', ['--filename', inputFile(file)])
 
+/** A kubectl command for an object of Argo CD. */
+const kubectlFor =
+  (kind: string) =>
+  ({ name, namespace }: OwningObject, verb: string, ...parts: readonly CommandPart[]): Command =>
+    command(`kubectl ${verb}`, `${kind}.argoproj.io/${name}`, ...parts, ['--namespace', namespace])
+const onApplication = kubectlFor('application')
+const onSet = kubectlFor('applicationset')
+
 const setOf = ({ owners: [owner] = [] }: Installer): ReleaseOwner | null =>
   owner?.kind === 'ApplicationSet' ? owner : null
 
 /** The controller removes the annotation after it has updated all Applications (argoproj/argo-cd applicationset_controller.go). */
-function refreshSet({ name, namespace }: ReleaseOwner): readonly Command[] {
-  const [set, place] = [`applicationset.argoproj.io/${name}`, ['--namespace', namespace] as const]
+function refreshSet(set: ReleaseOwner): readonly Command[] {
   const request = String.raw`jsonpath={.metadata.annotations.argocd\.argoproj\.io/application-set-refresh}`
-  const read = assign('pending', command('kubectl get', set, ['--output', request], place))
+  const read = assign('pending', onSet(set, 'get', ['--output', request]))
   return [
-    command(
-      'kubectl annotate',
-      set,
-      'argocd.argoproj.io/application-set-refresh=true',
-      ['--overwrite'],
-      place,
-    ),
+    onSet(set, 'annotate', 'argocd.argoproj.io/application-set-refresh=true', ['--overwrite']),
     shellCode`tries=0`,
     commandLines(
       shellCode`until ${read} && test -z "$pending"; do`,
@@ -87,13 +89,8 @@ const ownerMarks = [
 ].map((field) => `{.metadata.${field}}`)
 
 /** With the strategy RollingSync, an ApplicationSet syncs Applications that have no automatic syncs. */
-function findRollingSync({ name, namespace }: ReleaseOwner): readonly Command[] {
-  const read = command(
-    'kubectl get',
-    `applicationset.argoproj.io/${name}`,
-    ['--output', 'jsonpath={.spec.strategy.type}'],
-    ['--namespace', namespace],
-  )
+function findRollingSync(set: ReleaseOwner): readonly Command[] {
+  const read = onSet(set, 'get', ['--output', 'jsonpath={.spec.strategy.type}'])
   return [assign('strategy', read), assign('found', { shell: '"$found${strategy#AllAtOnce}"' })]
 }
 
@@ -102,17 +99,10 @@ const rollingSyncNote = (): string =>
 
 /** Fails if automatic syncs are on, a sync is running, or one of the other fields is set. */
 function provePause(installer: Installer, fields: readonly string[] = []): readonly Command[] {
-  const { name, namespace } = installer
   const set = setOf(installer)
   const output = `jsonpath={.spec.syncPolicy.automated}{.operation}${fields.join('')}`
-  const read = command(
-    'kubectl get',
-    `application.argoproj.io/${name}`,
-    ['--output', output],
-    ['--namespace', namespace],
-  )
   return [
-    assign('found', read),
+    assign('found', onApplication(installer, 'get', ['--output', output])),
     // Since Argo CD 3.1, {"enabled":false,"prune":true} is off as well.
     assign('found', shellCode`echo "$found" | sed 's/^{[^{}]*"enabled":false[^{}]*}//'`),
     ...(set ? findRollingSync(set) : []),
@@ -121,14 +111,9 @@ function provePause(installer: Installer, fields: readonly string[] = []): reado
 }
 
 function pause(installer: Installer, text: string): ToolStep {
-  const { name, namespace, owners: [owner] = [] } = installer
-  const stop = command(
-    'kubectl patch',
-    `application.argoproj.io/${name}`,
-    ['--type', 'merge'],
-    ['--patch', '{"spec":{"syncPolicy":{"automated":null}}}'],
-    ['--namespace', namespace],
-  )
+  const { name, owners: [owner] = [] } = installer
+  const patch = '{"spec":{"syncPolicy":{"automated":null}}}'
+  const stop = onApplication(installer, 'patch', ['--type', 'merge'], ['--patch', patch])
   // Without an owner that can be run, any sign of one fails the proof.
   if (!owner || owner.kind === 'ResourceSet')
     return {

@@ -4,9 +4,9 @@ import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command, commandText } from '../../text/shell/command.ts'
 import { piped } from '../../text/shell/compose.ts'
-import { scriptOf, type Shell } from '../../text/shell/script.ts'
+import type { Shell } from '../../text/shell/script.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
-import type { InstallStep } from './install-step.ts'
+import { type InstallStep, plainStep } from './install-step.ts'
 
 /** How a tool reaches a virtual cluster. */
 interface Access {
@@ -96,14 +96,7 @@ export function deployIntoStep(
       : t`In an Application, set spec.destination.name to ${access.id}.`,
     t`This copies the credentials: repeat it after certificates are renewed.`,
   ]
-  return [
-    {
-      id: 'deploy',
-      title: target === 'flux' ? t`Let Flux deploy into it` : t`Let Argo CD deploy into it`,
-      result: '',
-      note: notes.join(' '),
-      readsFiles: false,
-      script: scriptOf([commandText('vcluster disconnect'), copy.text].join('\n'), shell),
-    },
-  ]
+  const title = target === 'flux' ? t`Let Flux deploy into it` : t`Let Argo CD deploy into it`
+  const commands = [commandText('vcluster disconnect'), copy.text]
+  return [plainStep({ id: 'deploy', title, note: notes.join(' ') }, commands, shell)]
 }

@@ -19,18 +19,15 @@ export const dnsStep: ForFeature<LaterStep> = (effective, { release }) => {
 /** Istio has a kind of the same name. */
 const gateways = 'gateways.gateway.networking.k8s.io'
 
+const show = (ref: string, namespace: string): string =>
+  commandText('kubectl get', ref, ['--namespace', namespace])
+
 function showAddress({ through }: ApiName, effective: JsonObject, { name, namespace }: Release): string {
   if (through !== 'gateway')
-    return commandText('kubectl get', `${through === 'ingress' ? 'ingress' : 'service'}/${name}`, [
-      '--namespace',
-      namespace,
-    ])
+    return show(`${through === 'ingress' ? 'ingress' : 'service'}/${name}`, namespace)
   const [parent] = read.maps(effective, pathOf('controlPlane.tlsRoute.parentRefs'))
   const gateway = read.text(parent, ['name'])
   return gateway === ''
     ? commandText('kubectl get', gateways, ['--all-namespaces'])
-    : commandText('kubectl get', `${gateways}/${gateway}`, [
-        '--namespace',
-        read.text(parent, ['namespace']) || namespace,
-      ])
+    : show(`${gateways}/${gateway}`, read.text(parent, ['namespace']) || namespace)
 }

@@ -3,13 +3,13 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { controlPlaneIn } from '../../cluster/topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
-import { commandText, into, type Option } from '../../text/shell/command.ts'
+import { commandText, into, type Option, type Word } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { InstalledChart } from './commands.ts'
 import { hclQuote, valuesArgument } from './hcl-quote.ts'
 
 /** The members of embedded etcd: the pods of the control plane. */
-export interface EtcdMembers {
+interface EtcdMembers {
   readonly ref: string
   readonly count: number
 }
@@ -37,7 +37,7 @@ export function newMembers(
 }
 
 /** Waits until so many members are ready. */
-export const waitForMembers = ({ ref }: EtcdMembers, ready: number, namespace: string): string =>
+export const waitForMembers = (ref: Word, ready: number, namespace: Word): string =>
   commandText(
     'kubectl wait',
     ref,

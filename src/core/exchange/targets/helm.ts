@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { installStages } from './install-files.ts'
+import { installCommands } from './install-files.ts'
 import {
   neverEmpty,
   releaseNotes,
@@ -10,10 +10,18 @@ import {
   targetValues,
 } from './target.ts'
 
-const scriptOf = (target: string, { config, catalog, view }: TargetInput, files: readonly string[]): string =>
-  `${installStages(target, { config, chart: catalog, files, manifests: view.manifests })
-    .map(({ commands }) => commands)
-    .join('\n')}\n`
+/** A script with the commands of a target, and the values files that it reads. */
+function scriptFiles(
+  target: string,
+  name: string,
+  input: TargetInput,
+): readonly [TargetFile, ...TargetFile[]] {
+  const { config, catalog: chart, view } = input
+  const values = targetValues(input).files
+  const files = values.map((file) => file.name)
+  const commands = installCommands(target, { config, chart, files, manifests: view.manifests })
+  return [{ name, text: `${commands}\n`, language: 'shell' }, ...values]
+}
 
 /** `helm upgrade --install` with a values file. */
 export const helmTarget: Target = {
@@ -22,16 +30,11 @@ export const helmTarget: Target = {
   get description() {
     return t`One command that installs or upgrades the release, with the values file.`
   },
-  files(input) {
-    const values = targetValues(input)
-    const names = values.files.map(({ name }) => name)
-    const text = scriptOf('helm', input, names)
-    return {
-      ok: true,
-      files: [{ name: 'helm-install.sh', text, language: 'shell' }, ...values.files],
-      notes: releaseNotes(input),
-    }
-  },
+  files: (input) => ({
+    ok: true,
+    files: scriptFiles('helm', 'helm-install.sh', input),
+    notes: releaseNotes(input),
+  }),
 }
 
 /** Only the values file. */
@@ -56,19 +59,14 @@ export const platformTarget: Target = {
   get description() {
     return t`One command of the vCluster CLI, which lets the platform install the release.`
   },
-  files(input) {
-    const values = targetValues(input)
-    const names = values.files.map(({ name }) => name)
-    const text = scriptOf('platform', input, names)
-    return {
-      ok: true,
-      files: [{ name: 'platform-create.sh', text, language: 'shell' }, ...values.files],
-      notes: [
-        ...releaseNotes(input),
-        t`Log in first, with vcluster platform login. If you have several projects, the CLI asks for one.`,
-      ],
-    }
-  },
+  files: (input) => ({
+    ok: true,
+    files: scriptFiles('platform', 'platform-create.sh', input),
+    notes: [
+      ...releaseNotes(input),
+      t`Log in first, with vcluster platform login. If you have several projects, the CLI asks for one.`,
+    ],
+  }),
 }
 
 /** `vcluster create` with a values file. Source of the notes: loft-sh/vcluster pkg/cli/create_helm.go. */
@@ -80,17 +78,11 @@ export const vclusterCli: Target = {
   },
   files(input) {
     const { config, catalog } = input
-    const values = targetValues(input)
-    const names = values.files.map(({ name }) => name)
-    const text = scriptOf('vcluster', input, names)
+    const [script, ...values] = scriptFiles('vcluster', 'vcluster-create.sh', input)
+    const isReset = config.release.isUpgrade && Object.keys(targetValues(input).whole).length === 0
     return {
       ok: true,
-      files: [
-        { name: 'vcluster-create.sh', text, language: 'shell' },
-        ...(config.release.isUpgrade && Object.keys(values.whole).length === 0
-          ? [withSection]
-          : values.files),
-      ],
+      files: [script, ...(isReset ? [withSection] : values)],
       notes: [
         ...releaseNotes(input),
         t`Use CLI version ${catalog.minor}, because the CLI checks the values against the settings of its own version.`,

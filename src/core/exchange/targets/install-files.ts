@@ -13,7 +13,6 @@ import {
   valuesFiles,
 } from './commands.ts'
 import {
-  type EtcdMembers,
   newMembers,
   pipedText,
   printOneReplica,
@@ -215,11 +214,8 @@ export interface InstallStage {
  * Installs the files of a target, or those of Helm if the target has none. The other members of embedded etcd join when the first one is
  * ready.
  */
-export function installStages(
-  target: string,
-  installation: InstallPlace,
-  members: EtcdMembers | null = newMembers(installation.manifests, installation.config.release),
-): readonly InstallStage[] {
+export function installStages(target: string, installation: InstallPlace): readonly InstallStage[] {
+  const members = newMembers(installation.manifests, installation.config.release)
   const { install, installOne, installAll, note } = installerFor(target)
   if (!members) return [{ commands: install(installation).join('\n'), note }]
   const { config } = installation
@@ -227,7 +223,7 @@ export function installStages(
   const existing = { ...installation, config: { ...config, release: { ...config.release, isUpgrade: true } } }
   const isConnected = connects(target)
   const ready = (count: number): readonly string[] =>
-    isConnected ? [] : [waitForMembers(members, count, namespace)]
+    isConnected ? [] : [waitForMembers(members.ref, count, namespace)]
   return [
     {
       commands: [
@@ -260,8 +256,8 @@ export function usualFiles(target: string, config: InstallPlace['config']): read
   return [target === 'manifests' || target === 'cluster-api' ? objectFile(config.release) : 'values.yaml']
 }
 
-/** All commands that install a target without a separate secrets file. Available before the files are created. */
-export const installCommands = (target: string, installation: Omit<InstallPlace, 'files'>): string =>
-  installStages(target, { ...installation, files: usualFiles(target, installation.config) })
+/** The commands of all stages. */
+export const installCommands = (target: string, installation: InstallPlace): string =>
+  installStages(target, installation)
     .map(({ commands }) => commands)
     .join('\n')

@@ -8,7 +8,7 @@ import { scriptText } from '../../text/shell/script.ts'
 import { acceptNodes, addNodes } from '../../cluster/assumptions/node-plan.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { installSteps } from './install.ts'
-import { installCommands } from './install-files.ts'
+import { installCommands, usualFiles } from './install-files.ts'
 import { targets } from './targets.ts'
 
 const etcd = { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } }
@@ -94,26 +94,25 @@ test('without internet access: copies every image and the chart, creates the nam
 })
 
 const installation = { config: available, chart: '0.36.1', manifests: [] }
+const commandsOf = (target: string, config = available): string =>
+  installCommands(target, { ...installation, config, files: usualFiles(target, config) })
 
 test("every target's commands refer to a file that it creates", () => {
-  const commands = targets.map(({ id }) => installCommands(id, installation))
+  const commands = targets.map(({ id }) => commandsOf(id))
   for (const text of commands) expect(text).toMatch(/^(helm|vcluster|kubectl|terraform) /)
-  expect(installCommands('flux', installation)).toBe('kubectl apply --filename=dev.yaml')
+  expect(commandsOf('flux')).toBe('kubectl apply --filename=dev.yaml')
 })
 
 test('Argo CD syncs the Application by its own name', () => {
   const installer = { tool: 'argo-cd', name: 'tenant-dev', namespace: 'gitops' } as const
   const previous = { chart: '0.36', values: {}, installer }
   const config = { ...available, cluster: { ...available.cluster, previous } }
-  expect(installCommands('argocd', { ...installation, config })).toContain(
-    'argocd app sync tenant-dev --app-namespace=gitops',
-  )
+  expect(commandsOf('argocd', config)).toContain('argocd app sync tenant-dev --app-namespace=gitops')
 })
 
 test('an upgrade does not create the namespace', () => {
   const config = { ...available, release: { ...available.release, isUpgrade: true } }
-  for (const { id } of targets)
-    expect(installCommands(id, { ...installation, config })).not.toContain('create namespace')
+  for (const { id } of targets) expect(commandsOf(id, config)).not.toContain('create namespace')
 })
 
 test('kubectl gets no --namespace that would reject an object', async () => {

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
 import { inlineCommand } from '../../text/shell/command.ts'
 import { get } from '../../text/values/tree.ts'
 import { dumpYaml, sourceLine } from '../../text/values/write-yaml.ts'
 import { applyCommands, kustomizeCommands, namespacesOf } from './apply.ts'
-import { type TargetInput, releaseNotes, type TargetFile, type Target } from './target.ts'
+import { releaseNotes, type Target, type TargetFile, type TargetInput, type TargetResult } from './target.ts'
 import { objectFile } from './tool-targets.ts'
 
 /** How to apply the files with kubectl. */
@@ -26,10 +26,8 @@ function applyNotes(
   ]
 }
 
-const hasHook = ({ object }: RenderedObject): boolean => {
-  const annotations = get(object, ['metadata', 'annotations'])
-  return isObject(annotations) && Object.hasOwn(annotations, 'helm.sh/hook')
-}
+const hasHook = ({ object }: RenderedObject): boolean =>
+  get(object, ['metadata', 'annotations', 'helm.sh/hook']) !== undefined
 
 /** What to consider if objects are applied without Helm. */
 function manifestNotes(input: TargetInput, objects: readonly RenderedObject[]): readonly string[] {
@@ -64,24 +62,15 @@ function word(value: Json | undefined, fallback: string): string {
   return safe === '' ? fallback : safe
 }
 
-/** File names in object order, `01-serviceaccount-vc-my-vcluster.yaml`; the number makes them unique and keeps them sorted. */
-function objectFileNames(objects: readonly JsonObject[]): readonly string[] {
-  const digits = Math.max(2, String(objects.length).length)
-  return objects.map((object, index) => {
-    const metadata = object['metadata']
-    const name = word(isObject(metadata) ? metadata['name'] : undefined, 'unnamed')
-    return `${String(index + 1).padStart(digits, '0')}-${word(object['kind'], 'object')}-${name}.yaml`
-  })
-}
-
-/** One file per object in the folder `manifests`, numbered in Helm's order. */
+/** One file per object, `manifests/01-serviceaccount-vc-my-vcluster.yaml`; the number makes them unique and keeps Helm's order. */
 function objectFiles(objects: readonly RenderedObject[]): readonly TargetFile[] {
-  const names = objectFileNames(objects.map(({ object }) => object))
-  return objects.map(({ source, object }, index) => ({
-    name: `manifests/${names[index]}`,
-    text: `${sourceLine(source)}${dumpYaml(object)}`,
-    language: 'yaml',
-  }))
+  const digits = Math.max(2, String(objects.length).length)
+  return objects.map(({ source, object }, index) => {
+    const number = String(index + 1).padStart(digits, '0')
+    const name = `${word(object['kind'], 'object')}-${word(get(object, ['metadata', 'name']), 'unnamed')}`
+    const text = `${sourceLine(source)}${dumpYaml(object)}`
+    return { name: `manifests/${number}-${name}.yaml`, text, language: 'yaml' }
+  })
 }
 
 /** An object that Helm would create, and its chart template. */
@@ -90,17 +79,15 @@ interface RenderedObject {
   readonly object: JsonObject
 }
 
-type RenderedObjects =
-  | { readonly ok: true; readonly objects: readonly RenderedObject[] }
-  | { readonly ok: false; readonly message: string }
-
-/** The rendered objects, without documents that contain only comments; or why there are none. */
-function renderedObjects({ view }: TargetInput): RenderedObjects {
-  const [rejection] = view.rejections
-  if (rejection) return { ok: false, message: t`The chart rejects these values: ${rejection.message}` }
-  const objects = view.manifests.flatMap(({ source, object }) => (object ? [{ source, object }] : []))
-  return objects.length > 0 ? { ok: true, objects } : { ok: false, message: t`No object is rendered yet.` }
-}
+/** Writes files from the rendered objects, without documents that contain only comments; or says why there are none. */
+const fromObjects =
+  (write: (input: TargetInput, objects: readonly RenderedObject[]) => TargetResult): Target['files'] =>
+  (input) => {
+    const [rejection] = input.view.rejections
+    if (rejection) return { ok: false, message: t`The chart rejects these values: ${rejection.message}` }
+    const objects = input.view.manifests.flatMap(({ source, object }) => (object ? [{ source, object }] : []))
+    return objects.length > 0 ? write(input, objects) : { ok: false, message: t`No object is rendered yet.` }
+  }
 
 const inflating = (): string =>
   t`Kustomize could also render the chart itself (helmCharts). The rendered objects are included instead: they need no helm at build time and no --enable-helm, and reviews show what changes. Since 5.4, that generator also drops nulls from the values.`
@@ -115,10 +102,7 @@ export const kustomize: Target = {
   get description() {
     return t`A kustomization with the rendered objects, to patch and extend.`
   },
-  files(input) {
-    const rendered = renderedObjects(input)
-    if (!rendered.ok) return rendered
-    const { objects } = rendered
+  files: fromObjects((input, objects) => {
     const { release } = input.config
     const plain = objects.map(({ object }) => object)
     const { unsaid, others } = namespacesOf(plain, release.namespace)
@@ -145,7 +129,7 @@ export const kustomize: Target = {
         ...manifestNotes(input, objects),
       ],
     }
-  },
+  }),
 }
 
 /** One file per object. */
@@ -157,16 +141,11 @@ export const manifestFiles: Target = {
   get description() {
     return t`The same objects in numbered files, for review and version control.`
   },
-  files(input) {
-    const rendered = renderedObjects(input)
-    if (!rendered.ok) return rendered
-    const { objects } = rendered
-    return {
-      ok: true,
-      files: objectFiles(objects),
-      notes: [...applyNotes(input, objects, 'manifests/'), ...manifestNotes(input, objects)],
-    }
-  },
+  files: fromObjects((input, objects) => ({
+    ok: true,
+    files: objectFiles(objects),
+    notes: [...applyNotes(input, objects, 'manifests/'), ...manifestNotes(input, objects)],
+  })),
 }
 
 /** All objects in one file, as `helm template` prints them. */
@@ -178,19 +157,15 @@ export const manifestsTarget: Target = {
   get description() {
     return t`All objects as helm template prints them, for kubectl apply.`
   },
-  files(input) {
-    const rendered = renderedObjects(input)
-    if (!rendered.ok) return rendered
-    const text = rendered.objects
-      .map(({ source, object }) => `---\n${sourceLine(source)}${dumpYaml(object)}`)
-      .join('')
+  files: fromObjects((input, objects) => {
+    const text = objects.map(({ source, object }) => `---\n${sourceLine(source)}${dumpYaml(object)}`).join('')
     return {
       ok: true,
       files: [{ name: objectFile(input.config.release), text, language: 'yaml' }],
       notes: [
-        ...applyNotes(input, rendered.objects, objectFile(input.config.release)),
-        ...manifestNotes(input, rendered.objects),
+        ...applyNotes(input, objects, objectFile(input.config.release)),
+        ...manifestNotes(input, objects),
       ],
     }
-  },
+  }),
 }

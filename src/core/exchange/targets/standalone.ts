@@ -43,8 +43,6 @@ export const saveSettings = commandLines(makeFolder, command('tee', settingsFile
 const copySettings = (file: Word): Command =>
   command('cp', ['--backup', 'numbered'], inputFile(file), outputFile(settingsFile))
 
-const applySettings = (file: Word): readonly Command[] => [copySettings(file), serviceCommand('restart')]
-
 /** vCluster Platform provides the licence. */
 const licence = ['--platform-host', 'PLATFORM_URL', '--platform-access-key', 'ACCESS_KEY']
 
@@ -168,7 +166,7 @@ export const standaloneTool: InstallerTool = {
       : []),
     {
       text: t`Apply the changed values as root on each control-plane machine, one at a time.`,
-      commands: applySettings(laterFiles.length > 0 ? 'merged.yaml' : file),
+      commands: [copySettings(laterFiles.length > 0 ? 'merged.yaml' : file), serviceCommand('restart')],
     },
   ],
   remove: ({ release: { name } }) => [

@@ -12,7 +12,6 @@ interface Choices {
   readonly overrides?: JsonObject
   readonly split?: boolean
   readonly ociChart?: string
-  readonly valuesText?: string
 }
 
 /** The input that the page would pass to a target. */
@@ -34,6 +33,5 @@ export async function targetInput(choices: Choices = {}): Promise<TargetInput & 
     view,
     secrets: split ? redact(view.minimal) : null,
     options: { ociChart },
-    ...(choices.valuesText === undefined ? {} : { valuesText: choices.valuesText }),
   }
 }

@@ -109,8 +109,9 @@ test('a null is never where Argo CD or Flux would drop it', async () => {
 describe('the text of the values file', () => {
   test("is the user's own where there is one", async () => {
     const valuesText = '# mine\nlogging:\n  encoding: json # loud\n'
-    const input = await targetInput({ overrides: { logging: { encoding: 'json' } }, valuesText })
-    expect(madeFiles(valuesFile, input)['values.yaml']).toBe(valuesText)
+    const input = await targetInput({ overrides: { logging: { encoding: 'json' } } })
+    const view = { ...input.view, valuesYaml: valuesText }
+    expect(madeFiles(valuesFile, { ...input, view })['values.yaml']).toBe(valuesText)
   })
 
   test('without values is a comment that Helm reads as empty', async () => {

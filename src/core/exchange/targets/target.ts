@@ -95,12 +95,6 @@ const yamlFile = (name: string, text: string): TargetFile => ({
 export const neverEmpty = (values: JsonObject): JsonObject =>
   Object.keys(values).length > 0 ? values : { sync: {} }
 
-/** The values in a text. Generated text is always readable; for an unreadable user's text, the view still has the values. */
-function treeOf(text: string, { view }: TargetInput): JsonObject {
-  const read = readValues(text)
-  return read.ok ? read.values : view.minimal
-}
-
 /** The values of a config as files and trees, with separate secrets if the input asks for it. */
 export function targetValues(input: TargetInput): TargetValues {
   const values = ownValues(input)
@@ -126,15 +120,16 @@ export const nestValuesText = (text: string, below: Path): string =>
     text,
   )
 
-function ownValues(input: TargetInput): TargetValues {
-  const { secrets, view, valuesText = view.valuesYaml } = input
-  const whole = treeOf(valuesText, input)
+function ownValues({ secrets, view }: TargetInput): TargetValues {
+  const read = readValues(view.valuesYaml)
+  // Generated text is always readable; for an unreadable user's text, the view still has the values.
+  const whole = read.ok ? read.values : view.minimal
   const paths = secrets?.omitted.map(({ path }) => path) ?? []
   if (paths.length === 0)
-    return { files: [yamlFile('values.yaml', valuesText)], plain: whole, secret: null, whole }
+    return { files: [yamlFile('values.yaml', view.valuesYaml)], plain: whole, secret: null, whole }
   const { plain, secret } = splitSecrets(whole, paths)
   const files = [
-    yamlFile('values.yaml', noteSettingsApart(reviseText(valuesText, plain, {}), whole, paths)),
+    yamlFile('values.yaml', noteSettingsApart(reviseText(view.valuesYaml, plain, {}), whole, paths)),
     privateFile(secretValuesFile, dumpYaml(secret)),
   ] as const
   return { files, plain, secret, whole }
@@ -146,8 +141,6 @@ export interface TargetInput {
   /** Facts for the config's chart minor version; `chartVersion` is the installed one. */
   readonly catalog: Catalog
   readonly view: Pick<View, 'minimal' | 'valuesYaml' | 'manifests' | 'rejections'>
-  /** The user's own values file with comments, if there is one; must represent the same values as the view. */
-  readonly valuesText?: string
   /** The settings that go into private files; null keeps them in place. */
   readonly secrets: Pick<Redacted, 'omitted'> | null
   readonly options: {

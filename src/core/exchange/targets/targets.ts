@@ -104,11 +104,6 @@ const parts: readonly { readonly target: Target; readonly folder: string }[] = [
   { target: clusterApi, folder: 'cluster-api/' },
 ]
 
-const inFolder = (file: TargetFile, folder: string): TargetFile => ({
-  ...file,
-  name: `${folder}${file.name}`,
-})
-
 /**
  * All files of the zip, with unique names and `README.md` first. Each folder is self-contained. Targets that cannot be created, such as
  * manifests for rejected values, are omitted, and the README says why.
@@ -121,7 +116,7 @@ export function bundle(input: TargetInput): readonly TargetFile[] {
   const sections: Section[] = fitting.map(({ target, folder }) => {
     const result = targetFiles(target.id, input)
     if (!result.ok) return { ...target, files: [], notes: [], missing: result.message }
-    const files = result.files.map((file) => inFolder(file, folder))
+    const files = result.files.map((file) => ({ ...file, name: `${folder}${file.name}` }))
     return { ...target, files, notes: result.notes, missing: null }
   })
   const files = new Map(

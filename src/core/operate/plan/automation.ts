@@ -15,16 +15,11 @@ export function automationSteps(
   const { setting, off, on, check, isPause } = automation
   const isFinal = upgrades.some(({ back }) => back.kind !== 'roll-back')
   if (!isFinal && !(isPause && steps.some(({ blocks }) => isUndone({ calls: callsIn(blocks) })))) return []
-  if (input.hasOwnFile && !installer.isAutomatic)
-    return check
-      ? [
-          {
-            id: 'automation-check',
-            title: t`Check that Argo CD is paused`,
-            blocks: toolBlocks([check(installer)]),
-          },
-        ]
-      : []
+  if (input.hasOwnFile && !installer.isAutomatic) {
+    if (!check) return []
+    const blocks = toolBlocks([check(installer)])
+    return [{ id: 'automation-check', title: t`Check that Argo CD is paused`, blocks }]
+  }
   const resume = on?.(installer)
   const unsure = input.hasOwnFile || isPause ? [] : [write.text(t`Skip this if your file has no ${setting}.`)]
   return [

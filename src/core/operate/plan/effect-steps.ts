@@ -6,7 +6,14 @@ import { connectCommand } from '../../exchange/targets/commands.ts'
 import { fillIn } from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
 import { type AppliedChange, applyChange, upgradeTitle } from '../runbook/installers.ts'
-import { flagAt, safeName, type RunbookFacts, type NamedWorkload } from '../runbook/runbook-context.ts'
+import {
+  claimRefs,
+  flagAt,
+  type NamedWorkload,
+  type RunbookFacts,
+  safeName,
+  syncsNamespaces,
+} from '../runbook/runbook-context.ts'
 import { databaseProcedures } from '../runbook/stores/database.ts'
 import { stopWorkload, waitForNoPods } from '../runbook/stores/procedure.ts'
 import { type RunbookBlock, kubectl, write } from '../runbook/write.ts'
@@ -32,9 +39,6 @@ function workloadsFor({ before, effects }: UpgradeContext, step: StepName): read
   const controlPlane = asking.some(({ part }) => part === undefined) ? before.controlPlane : null
   return [controlPlane, etcd].filter((workload) => workload !== null)
 }
-
-const refs = (workload: NamedWorkload): readonly string[] =>
-  workload.claims.flat().map((claim) => `pvc/${claim}`)
 
 /** The new claim sizes of a workload, by claim template. */
 function sizesOf({ after }: UpgradeContext, { name }: NamedWorkload): ReadonlyMap<string, string> {
@@ -65,9 +69,6 @@ const zones =
 /** Cluster-wide resource types. The label of their copies also contains the namespace of the release. */
 const clusterWide = /^(?:namespaces|persistentVolumes|priorityClasses|storageClasses|volumeSnapshotContents)$/
 
-/** With synced namespaces, copies are in many host namespaces. A selector for all of them would match other virtual clusters with this name. */
-const areSpread = (facts: RunbookFacts): boolean => flagAt(facts, ['sync', 'toHost', 'namespaces', 'enabled'])
-
 /**
  * Copies of resource types whose sync is disabled. Custom resources are named `certificates.cert-manager.io/v1` in the values, which kubectl
  * would read as an object called "v1". Sources: loft-sh/vcluster pkg/util/translate/single_namespace.go; `scope` in config/config.go.
@@ -84,7 +85,8 @@ function copiesOf({ before, effects }: UpgradeContext, verb: string): readonly C
     const type = kind.replace(/\/.*$/, '').toLowerCase() + group
     const own = ['--selector', `vcluster.loft.sh/managed-by=${owner}`] as const
     if (isClusterWide) return command(`kubectl ${verb}`, type, own)
-    return areSpread(before)
+    // Copies are then in many host namespaces. A selector for all of them would match other virtual clusters with this name.
+    return syncsNamespaces(before)
       ? command(`kubectl ${verb}`, type, own, ['--namespace', expanded('$HOST_NAMESPACE')])
       : kubectl(before, verb, type, own)
   })
@@ -198,7 +200,7 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
               ['--type', 'merge'],
               ['--patch', '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain"}}}'],
             ),
-            kubectl(context.before, 'get', ...refs(workload), ['--output', owners]),
+            kubectl(context.before, 'get', ...claimRefs(workload), ['--output', owners]),
           ],
           t`Continue when OWNER is <none> for every volume.`,
         ),
@@ -209,7 +211,7 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
     blocks: (context) =>
       workloadsFor(context, 'expand-claims').map((workload) =>
         write.command(
-          [...grow(context, workload), kubectl(context.before, 'get', ...refs(workload))],
+          [...grow(context, workload), kubectl(context.before, 'get', ...claimRefs(workload))],
           t`Continue when CAPACITY shows the new size. The storage class must allow expansion.`,
         ),
       ),
@@ -313,7 +315,7 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
       before.etcd
         ? [
             write.command(
-              [waitForNoPods(before, before.etcd), kubectl(before, 'delete', ...refs(before.etcd))],
+              [waitForNoPods(before, before.etcd), kubectl(before, 'delete', ...claimRefs(before.etcd))],
               t`This deletes the old data. Make sure that the migration worked.`,
             ),
           ]
@@ -340,7 +342,7 @@ export const planSteps: Readonly<Partial<Record<StepName, Writer>>> = {
   'delete-copies': {
     title: () => t`Delete the copies on the host cluster`,
     blocks: (context) => [
-      ...(areSpread(context.before)
+      ...(syncsNamespaces(context.before)
         ? [write.command(fillIn('HOST_NAMESPACE', 'NAME'), t`Repeat these steps for each synced namespace.`)]
         : []),
       write.command(copiesOf(context, 'get'), t`Check this list first: deleting volumes deletes their data.`),

@@ -3,6 +3,7 @@ import type { State } from '../../cluster/changes/state.ts'
 import type { Installer } from '../../config.ts'
 import { objectFile } from '../../exchange/targets/tool-targets.ts'
 import { installerTools, toolOf } from '../../exchange/targets/tools.ts'
+import { baseName } from '../../text/basics.ts'
 import { equals } from '../../text/values/tree.ts'
 import { type RunbookBlock, write } from '../runbook/write.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, shownInstaller } from './input.ts'
@@ -23,7 +24,7 @@ export const takesValues = ({ installer }: PlanInput): boolean => toolOf(install
 
 /** A name that no input has, in any folder and any case. */
 function freeName({ files }: PlanInput, stem: string, ending: string): string {
-  const taken = new Set(files?.all.map((file) => file.split(/[\\/]/).at(-1)?.toLowerCase()))
+  const taken = new Set(files?.all.map((file) => baseName(file).toLowerCase()))
   let name = stem
   while (taken.has(`${name}.${ending}`)) name += '.new'
   return `${name}.${ending}`

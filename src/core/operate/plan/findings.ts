@@ -6,6 +6,7 @@ import type { Correction } from '../../cluster/changes/corrections.ts'
 import type { State } from '../../cluster/changes/state.ts'
 import { derive } from '../../derive.ts'
 import type { Path } from '../../text/json.ts'
+import { repeatedIn } from '../../text/values/group-by.ts'
 import { equals, formatPath, get } from '../../text/values/tree.ts'
 import { chartOf, type PlanInput, withValues } from './input.ts'
 
@@ -146,13 +147,11 @@ export function newFindings(
   )
   const seen = new Set(found.length === 0 ? [] : allFindings(input, input.from).map(idOf))
   const added = found.filter((finding) => !seen.has(idOf(finding)))
+  const repeated = repeatedIn(added, idOf)
   return {
     errors: added.filter(({ severity }) => severity === 'error'),
     warnings: added
-      .filter(
-        (one, index) =>
-          one.severity === 'warning' && added.findIndex((other) => idOf(other) === idOf(one)) === index,
-      )
+      .filter(({ severity }, index) => severity === 'warning' && !repeated.has(index))
       .map(({ rule, chart, paths, message }) => ({ rule, chart, path: paths[0] ?? null, message })),
   }
 }

@@ -35,6 +35,7 @@ import { conditionsOf, preparations } from './preparations.ts'
 import { withTables } from './table.ts'
 import { asOptional, type UpgradeStep, upgradeSteps } from './upgrade-steps.ts'
 
+export { stateAt } from '../../cluster/running-changes.ts'
 export { usualFileName } from './files.ts'
 export { newFindings, type NewWarning } from './findings.ts'
 export type { InputFiles, PlanFile, PlanInput, PlanStep } from './input.ts'
@@ -239,22 +240,14 @@ function withoutRepeats(steps: readonly PlanStep[]): readonly PlanStep[] {
 }
 
 /** @param file has the migrated values, and the upgrades list their changes */
-const migration = ({ migrated = [], to }: PlanInput, file?: string): readonly PlanStep[] =>
-  migrated.length === 0
-    ? []
-    : [
-        {
-          id: 'change-file',
-          title: t`Change the new values, which chart ${to.catalog.chartVersion} would reject`,
-          blocks: file
-            ? [
-                write.text(
-                  t`${file} has them migrated. After the last upgrade, keep it in place of your file.`,
-                ),
-              ]
-            : write.list(migrated),
-        },
-      ]
+function migration({ migrated = [], to }: PlanInput, file?: string): readonly PlanStep[] {
+  if (migrated.length === 0) return []
+  const title = t`Change the new values, which chart ${to.catalog.chartVersion} would reject`
+  const blocks = file
+    ? [write.text(t`${file} has them migrated. After the last upgrade, keep it in place of your file.`)]
+    : write.list(migrated)
+  return [{ id: 'change-file', title, blocks }]
+}
 
 /** The errors of the new values that no correction removes, if the change makes them a problem. */
 function invalidValues(
@@ -268,16 +261,10 @@ function invalidValues(
     ({ paths }) => !paths.some((path) => corrected.some((one) => isPrefix(one, path))),
   )
   const paths = errors.flatMap((error) => error.paths.slice(0, 1))
-  return left.length > 0 &&
-    upgradeOf(start, to, paths).effects.some(({ effect }) => effect === 'value-invalid')
-    ? [
-        {
-          id: 'fix-errors',
-          title: t`Fix the errors in the new values`,
-          blocks: write.list(left.map(({ message }) => message)),
-        },
-      ]
-    : []
+  if (left.length === 0) return []
+  if (!upgradeOf(start, to, paths).effects.some(({ effect }) => effect === 'value-invalid')) return []
+  const blocks = write.list(left.map(({ message }) => message))
+  return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
 }
 
 const fixValues = ({ rejections }: State): PlanStep => ({

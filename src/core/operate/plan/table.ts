@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
+import { repeatedIn } from '../../text/values/group-by.ts'
 import { equals } from '../../text/values/tree.ts'
 import { variable } from '../../text/shell/command.ts'
 import { assign } from '../../text/shell/compose.ts'
@@ -96,9 +97,8 @@ function notesOf(rows: readonly Row[]): readonly string[] {
   const all = rows.flatMap(({ upgrade: { name, notes, changes } }) =>
     [...notes, ...changes].map((text) => ({ name, text })),
   )
-  return all
-    .filter(({ text }, index) => all.findIndex((other) => other.text === text) === index)
-    .map(({ name, text }) => `${name}: ${text}`)
+  const repeated = repeatedIn(all, ({ text }) => text)
+  return all.filter((_, index) => !repeated.has(index)).map(({ name, text }) => `${name}: ${text}`)
 }
 
 /** @param earlier the number of a step that has the same commands */

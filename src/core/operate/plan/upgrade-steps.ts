@@ -33,7 +33,7 @@ export type Variables = Pick<AppliedChange, 'version' | 'file'>
 
 /** A step, and what a table needs to know about it. */
 export interface UpgradeStep extends PlanStep {
-  readonly isBackup?: true
+  readonly isBackup?: boolean
   /** The upgrade that the step makes, and its commands for any version or file. */
   readonly row?: {
     readonly upgrade: PlannedUpgrade
@@ -75,7 +75,9 @@ export function upgradeSteps(input: PlanInput, upgrades: readonly PlannedUpgrade
       ...(index === 0 && isCliFirst
         ? [{ id: 'cli', title: t`Use the vCluster CLI of the running version`, blocks: matchingCli(from) }]
         : []),
-      ...(backup ? [backUpStep(upgrade, backup, index === 0 ? null : suffix)] : []),
+      ...(backup
+        ? [{ ...backUpHeading(upgrade, index === 0 ? null : suffix), blocks: backup, isBackup: true }]
+        : []),
       ...(changes[index] ?? []).map((step) =>
         step.commands
           ? upgradeStep(input, upgrade, step.title, step.commands, needsCli && isNewCli)
@@ -93,26 +95,15 @@ export const asOptional = <Step extends PlanStep>(step: Step): Step => ({
 })
 
 /** @param suffix null for the first backup */
-function backUpStep(
-  upgrade: PlannedUpgrade,
-  blocks: readonly RunbookBlock[],
-  suffix: string | null,
-): UpgradeStep {
+function backUpHeading(upgrade: PlannedUpgrade, suffix: string | null): Pick<PlanStep, 'id' | 'title'> {
   const { name, from, to } = upgrade
   const asked = (['snapshot', 'snapshot-etcd'] as const).find((step) => askedSteps(upgrade).has(step))
-  return suffix === null
-    ? {
-        id: asked ?? (from.deploymentMode ? 'snapshot' : 'back-up'),
-        title: t`Back up`,
-        blocks,
-        isBackup: true,
-      }
-    : {
-        id: `snapshot${suffix || `-${to.catalog.minor}`}`,
-        title: t`Take a fresh backup before ${name || t`this upgrade`}`,
-        blocks,
-        isBackup: true,
-      }
+  if (suffix === null)
+    return { id: asked ?? (from.deploymentMode ? 'snapshot' : 'back-up'), title: t`Back up` }
+  return {
+    id: `snapshot${suffix || `-${to.catalog.minor}`}`,
+    title: t`Take a fresh backup before ${name || t`this upgrade`}`,
+  }
 }
 
 type Commands = (variables: Variables) => readonly RunbookBlock[]

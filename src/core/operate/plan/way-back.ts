@@ -6,6 +6,7 @@ import { placed } from '../../exchange/targets/own-registry.ts'
 import { isGitOps, toolOf } from '../../exchange/targets/tools.ts'
 import { expanded, variable, type Word } from '../../text/shell/command.ts'
 import { fillIn } from '../../text/shell/compose.ts'
+import { groupBy } from '../../text/values/group-by.ts'
 import { restoreData } from '../runbook/back-up.ts'
 import { toolCommands, rollout } from '../runbook/installers.ts'
 import { recreated } from './effect-steps.ts'
@@ -44,24 +45,14 @@ export const pointOfNoReturn = ({ back, name }: PlannedUpgrade): readonly Runboo
 const namesOf = (upgrades: readonly PlannedUpgrade[]): string =>
   upgrades.map(({ name }) => name || t`the new values`).join(', ')
 
-/** The blocks of each upgrade, but equal ones only once. `heading` names the upgrades if there are different ones. */
-function onceForEach(
-  upgrades: readonly PlannedUpgrade[],
-  blocksOf: (upgrade: PlannedUpgrade) => readonly RunbookBlock[],
-  heading: (names: string) => string,
-): readonly RunbookBlock[] {
-  const groups = new Map<
-    string,
-    { readonly blocks: readonly RunbookBlock[]; readonly own: PlannedUpgrade[] }
-  >()
-  for (const upgrade of upgrades) {
-    const blocks = blocksOf(upgrade)
-    const key = JSON.stringify(blocks)
-    groups.set(key, { blocks, own: [...(groups.get(key)?.own ?? []), upgrade] })
-  }
-  return [...groups.values()].flatMap(({ blocks, own }) =>
-    groups.size > 1 ? [write.lead(heading(namesOf(own))), ...blocks] : blocks,
-  )
+/** The restore for each upgrade, but equal ones only once. If there are different ones, each names its upgrades. */
+function distinctRestores(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
+  const all = upgrades.map((upgrade) => ({ upgrade, blocks: restoreOf(input, upgrade) }))
+  const groups = groupBy(all, ({ blocks }) => JSON.stringify(blocks))
+  return [...groups.values()].flatMap((group) => [
+    ...(groups.size > 1 ? [write.lead(ifTakenBefore(namesOf(group.map(({ upgrade }) => upgrade))))] : []),
+    ...(group[0]?.blocks ?? []),
+  ])
 }
 
 /** The chart version to return to: that before the only upgrade, else a variable. */
@@ -190,7 +181,7 @@ function restoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[]): r
   const howTo = isGitOps(input.installer)
     ? t`Revert the commits since that backup, in Git and in your copy.`
     : t`Undo the changes of your files since that backup.`
-  const restores = onceForEach(upgrades, (upgrade) => restoreOf(input, upgrade), ifTakenBefore)
+  const restores = distinctRestores(input, upgrades)
   const final = upgrades.filter((upgrade) => upgrade.back.kind === 'restore')
   return [
     ...(final.length > 0

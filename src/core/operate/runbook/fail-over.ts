@@ -6,6 +6,7 @@ import { assign, onExit, procedure, shellCode } from '../../text/shell/compose.t
 import { rollout } from './installers.ts'
 import { runtimeNames, type RunbookFacts } from './runbook-context.ts'
 import { deployedAccess, etcdctl } from './stores/etcd-access.ts'
+import { waitForRollout } from './stores/procedure.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
 
 /** Sets `leader` to the name of the pod that holds the Lease. */
@@ -46,7 +47,7 @@ function controlPlaneBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
         : t`The API keeps responding through the other replicas. Within about ${seconds} seconds, a replica becomes leader.`,
     ),
     write.command(
-      [...findLeader(facts), kubectl(facts, 'rollout status', controlPlane.ref, ['--timeout', '10m'])],
+      [...findLeader(facts), waitForRollout(facts, controlPlane)],
       t`The name of the leader, and ${replicas} of ${replicas} replicas ready. If there is no leader after that time, read the logs of all replicas.`,
     ),
   ]
@@ -63,7 +64,7 @@ function etcdBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
     write.command(
       [
         kubectl(facts, 'delete', `pod/${last}`),
-        kubectl(facts, 'rollout status', etcd.ref, ['--timeout', '10m']),
+        waitForRollout(facts, etcd),
         etcdctl(deployedAccess(facts, etcd), null, 'endpoint health', ['--cluster']),
       ],
       t`The API keeps responding, the member comes back with its data, and every endpoint is healthy.`,

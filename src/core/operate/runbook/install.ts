@@ -1,8 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { dnsIn, dnsLabels } from '../../cluster/topology/workloads.ts'
 import { lacksHost } from '../../cluster/topology/missing-values.ts'
+import { joinWorker } from '../../exchange/targets/standalone.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, type Command, inputFile, into, shellQuote } from '../../text/shell/command.ts'
+import { command, inputFile, into, shellQuote } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { connectCommand, toolNames } from '../../exchange/targets/commands.ts'
 import { type PlatformConnection, platformConnection } from '../../exchange/targets/connect-platform.ts'
@@ -124,33 +125,27 @@ export const dnsSection: SectionWriter = ({ view, config }) => {
 }
 
 /** How to connect to the virtual cluster. */
-export const connect: SectionWriter = (facts) => {
-  return {
-    id: 'connect',
-    title: t`Connect`,
-    blocks: [
-      write.command(
-        connectCommand(facts.config),
-        t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`,
-      ),
-      write.command(
-        command('kubectl get', 'namespaces'),
-        t`The namespaces of the virtual cluster. kubectl now uses the virtual cluster; vcluster disconnect switches back. All other commands in this runbook are for the host cluster.`,
-      ),
-      ...dnsCheck(facts),
-      write.command(command('vcluster disconnect')),
-      ...byKubectl(facts),
-      ...exposure(facts),
-    ],
-  }
-}
+export const connect: SectionWriter = (facts) => ({
+  id: 'connect',
+  title: t`Connect`,
+  blocks: [
+    write.command(
+      connectCommand(facts.config),
+      t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`,
+    ),
+    write.command(
+      command('kubectl get', 'namespaces'),
+      t`The namespaces of the virtual cluster. kubectl now uses the virtual cluster; vcluster disconnect switches back. All other commands in this runbook are for the host cluster.`,
+    ),
+    ...dnsCheck(facts),
+    write.command(command('vcluster disconnect')),
+    ...byKubectl(facts),
+    ...exposure(facts),
+  ],
+})
 
-/** Provides the licence. `first`: commands that must run before. */
-export const platformBlocks = (
-  { reason, note, commands }: PlatformConnection,
-  first: readonly Command[] = [],
-): readonly RunbookBlock[] => [
-  ...first.map((one) => write.command(one)),
+/** Provides the licence. */
+export const platformBlocks = ({ reason, note, commands }: PlatformConnection): readonly RunbookBlock[] => [
   write.lead(`${reason}. ${note}`),
   write.command(commands),
 ]
@@ -197,7 +192,8 @@ export const installSection: SectionWriter = (facts) => {
             ? t`Save ${names} in the current directory. After these commands, commit it to the repository that ${toolNames[installer.tool]} watches.`
             : t`Save ${names} in the current directory.`,
       ),
-      ...(platform ? platformBlocks(platform, namespace) : []),
+      ...namespace.map((create) => write.command(create)),
+      ...(platform ? platformBlocks(platform) : []),
       ...stages.map(({ commands, note }) => write.command(verbatim(commands, 'cluster'), note)),
       ...(connects(target)
         ? [write.command(command('vcluster disconnect'), t`kubectl uses the host cluster again.`)]
@@ -217,7 +213,7 @@ export const joinNodes: SectionWriter = (facts) =>
             t`Connect as above, then create a token. Keep it secret: anyone who has it can add a node.`,
           ),
           write.command(
-            command('vcluster token create', ['--expires', '1h']),
+            joinWorker(),
             t`A join command for the node. The node must be able to reach the API server at the address in it, so a cluster-internal address does not work.`,
           ),
           write.text(t`Run that command as root on each node.`),

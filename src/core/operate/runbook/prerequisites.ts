@@ -5,21 +5,18 @@ import { command, type Command, type Option } from '../../text/shell/command.ts'
 import { verbatim } from '../../text/shell/compose.ts'
 import { groupBy } from '../../text/values/group-by.ts'
 import { read } from '../../text/values/tree.ts'
-import { kubectlSelector, type RunbookFacts, type NamedWorkload } from './runbook-context.ts'
+import { kubectlSelector, type NamedWorkload, namedWorkloads, type RunbookFacts } from './runbook-context.ts'
 import { type RunbookBlock, checkBlocks, type SectionWriter, write } from './write.ts'
 
 const distinct = (names: readonly string[]): readonly string[] =>
   [...new Set(names)].filter((name) => name !== '')
-
-const workloads = ({ controlPlane, etcd }: RunbookFacts): readonly NamedWorkload[] =>
-  etcd ? [controlPlane, etcd] : [controlPlane]
 
 /** Platforms whose default class has disks that can move to another node. */
 const managed: readonly (Platform | null)[] = ['aks', 'eks', 'gke']
 
 /** Local disks stay on their node. Measured with Kubernetes 1.36.2: the volume of the member waits for the old node. */
 function storageBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
-  const isLocal = workloads(facts).some(
+  const isLocal = namedWorkloads(facts).some(
     ({ claimTemplates, replicas }) =>
       replicas > 1 &&
       claimTemplates.some((template) => read.scalar(template, ['spec', 'storageClassName']) === ''),
@@ -63,7 +60,7 @@ const zonesFor = (workload: NamedWorkload): number =>
 
 /** Workloads with the same node requirements share a command. */
 function nodeBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
-  const all = workloads(facts)
+  const all = namedWorkloads(facts)
   return [...groupBy(all, (workload) => nodeCommand(workload).text).values()].map((sharing) => {
     const needs = sharing.map(nodesFor).join('; ')
     const zones = Math.max(...sharing.map(zonesFor))
@@ -117,23 +114,21 @@ const preparation = ({ view }: RunbookFacts): readonly RunbookBlock[] =>
   )
 
 /** Checks before the installation. */
-export const prerequisites: SectionWriter = (facts) => {
-  return {
-    id: 'prerequisites',
-    title: t`Before you start`,
-    blocks: [
-      ...openErrors(facts),
-      write.command(
-        ['kubectl config current-context', 'kubectl version', 'helm version', 'vcluster version'].map((one) =>
-          command(one),
-        ),
-        t`The context of the host cluster. Helm 3.10 or later; a vCluster CLI of the same minor version as the chart.`,
+export const prerequisites: SectionWriter = (facts) => ({
+  id: 'prerequisites',
+  title: t`Before you start`,
+  blocks: [
+    ...openErrors(facts),
+    write.command(
+      ['kubectl config current-context', 'kubectl version', 'helm version', 'vcluster version'].map((one) =>
+        command(one),
       ),
-      ...rightsBlocks(facts),
-      ...preparation(facts),
-      ...checkBlocks(facts.view.checks),
-      ...storageBlocks(facts),
-      ...nodeBlocks(facts),
-    ],
-  }
-}
+      t`The context of the host cluster. Helm 3.10 or later; a vCluster CLI of the same minor version as the chart.`,
+    ),
+    ...rightsBlocks(facts),
+    ...preparation(facts),
+    ...checkBlocks(facts.view.checks),
+    ...storageBlocks(facts),
+    ...nodeBlocks(facts),
+  ],
+})

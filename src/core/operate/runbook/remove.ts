@@ -1,28 +1,25 @@
 import { t } from '../../../i18n/index.ts'
+import { ownsClaims } from '../../exchange/targets/argo-prune.ts'
 import { command, type Command } from '../../text/shell/command.ts'
-import type { ToolStep } from '../../exchange/targets/installer-tool.ts'
 import { installerTools, toolOf } from '../../exchange/targets/tools.ts'
-import { read } from '../../text/values/tree.ts'
 import { ownedInstallerOf } from './installers.ts'
-import { flagAt, safeName, type RunbookFacts, type NamedWorkload } from './runbook-context.ts'
+import {
+  flagAt,
+  type NamedWorkload,
+  namedWorkloads,
+  type RunbookFacts,
+  safeName,
+  syncsNamespaces,
+} from './runbook-context.ts'
 import { waitForNoPods } from './stores/procedure.ts'
 import { kubectl, type RunbookBlock, type SectionWriter, toolBlocks, write } from './write.ts'
-
-const workloadsToWatch = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
-  etcd ? [controlPlane, etcd] : [controlPlane]
-
-const hasSyncedNamespaces = (facts: RunbookFacts): boolean =>
-  flagAt(facts, ['sync', 'toHost', 'namespaces', 'enabled'])
 
 /** Removes the release with its tool. Helm leaves synced namespaces behind, while the vCluster CLI deletes them. */
 function removal(facts: RunbookFacts): readonly RunbookBlock[] {
   const { release } = facts.config
   const installer = ownedInstallerOf(facts.config)
-  const isByCli = installer.tool === 'helm' && !installer.isRendered && hasSyncedNamespaces(facts)
-  const steps: readonly ToolStep[] = toolOf(isByCli ? { tool: 'vcluster' } : installer).remove({
-    release,
-    installer,
-  })
+  const isByCli = installer.tool === 'helm' && !installer.isRendered && syncsNamespaces(facts)
+  const steps = toolOf(isByCli ? { tool: 'vcluster' } : installer).remove({ release, installer })
   return [
     ...(isByCli
       ? [
@@ -52,7 +49,7 @@ function leftNamespaces(facts: RunbookFacts): readonly RunbookBlock[] {
       write.command(command('kubectl delete', 'namespaces', own)),
     ]
   const { tool, isRendered } = ownedInstallerOf(facts.config)
-  return hasSyncedNamespaces(facts) && (isRendered || (tool !== 'helm' && tool !== 'vcluster'))
+  return syncsNamespaces(facts) && (isRendered || (tool !== 'helm' && tool !== 'vcluster'))
     ? [
         write.command(
           list,
@@ -69,38 +66,22 @@ const listClaims = (facts: RunbookFacts, { selector }: NamedWorkload): Command =
 /** What to do with the claims of the StatefulSets. Some are deleted with them, or by the tool. */
 function claimBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
   const installer = ownedInstallerOf(facts.config)
-  const keeping = workloadsToWatch(facts).filter(
-    ({ object, claimTemplates }) =>
-      claimTemplates.length > 0 &&
-      read.scalar(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) !== 'Delete',
+  const keeping = namedWorkloads(facts).filter(
+    ({ object, claimTemplates }) => claimTemplates.length > 0 && !ownsClaims(object),
   )
   if (keeping.length === 0) return []
   const all = keeping.flatMap(({ claims }) => claims.flat())
   const { keeps } = installerTools[installer.tool]
   const left = keeps ? keeps(all, installer) : all
-  const list = keeping.map((workload) => listClaims(facts, workload))
+  const list = write.command(
+    keeping.map((workload) => listClaims(facts, workload)),
+    t`The volumes that remain. A new virtual cluster with the same name would reuse their data.`,
+  )
   if (left === null)
-    return [
-      write.text(t`Whether the volumes remain cannot be determined from these values.`),
-      write.command(
-        list,
-        t`The volumes that remain. A new virtual cluster with the same name would reuse their data.`,
-      ),
-    ]
-  return [
-    write.command(
-      list,
-      t`The volumes that remain. A new virtual cluster with the same name would reuse their data.`,
-    ),
-    ...(left.length > 0
-      ? [
-          write.command(
-            kubectl(facts, 'delete', ...left.map((claim) => `pvc/${claim}`)),
-            t`The data is permanently deleted.`,
-          ),
-        ]
-      : []),
-  ]
+    return [write.text(t`Whether the volumes remain cannot be determined from these values.`), list]
+  if (left.length === 0) return [list]
+  const refs = left.map((claim) => `pvc/${claim}`)
+  return [list, write.command(kubectl(facts, 'delete', ...refs), t`The data is permanently deleted.`)]
 }
 
 /** How to delete the virtual cluster, and what remains. */
@@ -118,7 +99,7 @@ export const remove: SectionWriter = (facts) => ({
         ]),
     ...removal(facts),
     write.command(
-      workloadsToWatch(facts).map((workload) => waitForNoPods(facts, workload)),
+      namedWorkloads(facts).map((workload) => waitForNoPods(facts, workload)),
       t`Continue only when this succeeds. If it times out, the release still exists or a node is down: do not delete volumes.`,
     ),
     ...leftNamespaces(facts),

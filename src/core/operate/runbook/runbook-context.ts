@@ -15,14 +15,11 @@ import { sha256 } from '../../text/go/encodings.ts'
 import { trunc } from '../../text/go/print.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import type { View } from '../../derive-values.ts'
-import { read, get } from '../../text/values/tree.ts'
+import { read } from '../../text/values/tree.ts'
 
 /** The value of a `--name=value` argument in a container's command or arguments; the last one counts. Empty if it is missing. */
 export function argumentOf(container: JsonObject, name: string): string {
-  const words = ['command', 'args'].flatMap((key) => {
-    const list = get(container, [key])
-    return Array.isArray(list) ? list.map(String) : []
-  })
+  const words = ['command', 'args'].flatMap((key) => read.list(container, [key]).map(String))
   const prefix = `--${name}=`
   return words.findLast((word) => word.startsWith(prefix))?.slice(prefix.length) ?? ''
 }
@@ -44,10 +41,11 @@ export function clientPort({ rendered }: RunbookFacts): string {
 }
 
 /** Whether a setting is `true`, as a boolean or a string. */
-export function flagAt({ view }: RunbookFacts, path: Path): boolean {
-  const value = get(view.effective, path)
-  return value === true || value === 'true'
-}
+export const flagAt = ({ view }: RunbookFacts, path: Path): boolean =>
+  read.word(view.effective, path) === 'true'
+
+export const syncsNamespaces = (facts: RunbookFacts): boolean =>
+  flagAt(facts, ['sync', 'toHost', 'namespaces', 'enabled'])
 
 /**
  * Joins the parts of a name or label. If it has more than 63 characters, it is cut and ends with a part of its hash. Source: loft-sh/vcluster
@@ -177,6 +175,13 @@ export interface NamedWorkload extends Workload {
   /** Claim names for each pod, in the order of `pods`. */
   readonly claims: readonly (readonly string[])[]
 }
+
+export const namedWorkloads = ({ controlPlane, etcd }: RunbookFacts): readonly NamedWorkload[] =>
+  etcd ? [controlPlane, etcd] : [controlPlane]
+
+/** The claims of a workload in kubectl notation. */
+export const claimRefs = ({ claims }: NamedWorkload): readonly string[] =>
+  claims.flat().map((claim) => `pvc/${claim}`)
 
 /** Longer commands are useless; the certificates of the charts cover 20 members. */
 const maxPods = 20

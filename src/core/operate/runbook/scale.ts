@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
+import { ownsClaims } from '../../exchange/targets/argo-prune.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
 import { expanded } from '../../text/shell/command.ts'
 import { fillIn } from '../../text/shell/compose.ts'
-import { read } from '../../text/values/tree.ts'
 import { applyChange, withPause, ownedInstallerOf } from './installers.ts'
-import type { NamedWorkload, RunbookFacts } from './runbook-context.ts'
+import { claimRefs, type NamedWorkload, namedWorkloads, type RunbookFacts } from './runbook-context.ts'
 import { gap, jsonWord } from './stores/procedure.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
 
@@ -27,20 +27,17 @@ function scaleReplicas({ topology, etcd }: RunbookFacts): readonly string[] {
   ]
 }
 
-const retention = ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']
-
 /** Claims must be expanded manually, because the claim template of a StatefulSet is immutable. */
 function growBlocks(facts: RunbookFacts, workload: NamedWorkload): readonly RunbookBlock[] {
-  const claims = workload.claims.flat()
-  if (claims.length === 0) return []
-  if (read.scalar(workload.object, retention) === 'Delete')
+  const refs = claimRefs(workload)
+  if (refs.length === 0) return []
+  if (ownsClaims(workload.object))
     return [
       write.text(
         t`The volumes of ${workload.ref} are deleted with their StatefulSet. Set their retention policy to Retain and upgrade before you expand them.`,
       ),
     ]
   const patch = jsonWord({ spec: { resources: { requests: { storage: gap } } } }, expanded('$SIZE'))
-  const refs = claims.map((claim) => `pvc/${claim}`)
   const installer = ownedInstallerOf(facts.config)
   return [
     write.text(
@@ -70,16 +67,12 @@ function growBlocks(facts: RunbookFacts, workload: NamedWorkload): readonly Runb
   ]
 }
 
-export const scale: SectionWriter = (facts) => {
-  const { controlPlane, etcd } = facts
-  return {
-    id: 'scale',
-    title: t`Scale`,
-    blocks: [
-      ...write.list(scaleReplicas(facts)),
-      write.text(t`Change replicas in the values, not with kubectl: the next upgrade would undo that.`),
-      ...growBlocks(facts, controlPlane),
-      ...(etcd ? growBlocks(facts, etcd) : []),
-    ],
-  }
-}
+export const scale: SectionWriter = (facts) => ({
+  id: 'scale',
+  title: t`Scale`,
+  blocks: [
+    ...write.list(scaleReplicas(facts)),
+    write.text(t`Change replicas in the values, not with kubectl: the next upgrade would undo that.`),
+    ...namedWorkloads(facts).flatMap((workload) => growBlocks(facts, workload)),
+  ],
+})

@@ -1,7 +1,15 @@
 import { plural, t } from '../../../i18n/index.ts'
 import { command } from '../../text/shell/command.ts'
-import { objectName, runtimeNames, type RunbookFacts, type NamedWorkload } from './runbook-context.ts'
+import {
+  claimRefs,
+  type NamedWorkload,
+  namedWorkloads,
+  objectName,
+  type RunbookFacts,
+  runtimeNames,
+} from './runbook-context.ts'
 import { connected, etcdAccess, etcdctl, localEtcdctl, provideCertificates } from './stores/etcd-access.ts'
+import { waitForRollout } from './stores/procedure.ts'
 import { type RunbookBlock, helmForRelease, isRecorded, kubectl, type SectionWriter, write } from './write.ts'
 
 const etcdPods = ({ replicas }: NamedWorkload): string =>
@@ -21,7 +29,7 @@ function podBlocks(facts: RunbookFacts, workload: NamedWorkload, expected: strin
   return [
     write.command(
       [
-        kubectl(facts, 'rollout status', ref, ['--timeout', '10m']),
+        waitForRollout(facts, workload),
         kubectl(facts, 'get', 'pods', ['--selector', selector], ['--output', 'wide']),
       ],
       `${expected} ${t`Pending: read the events of the pod. Missing: read those of its owner; a quota or the pod security level of the namespace may reject it. Restarting: read the log of the last run.`}`,
@@ -37,9 +45,8 @@ function podBlocks(facts: RunbookFacts, workload: NamedWorkload, expected: strin
 }
 
 function claimBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
-  const claims = [facts.controlPlane, facts.etcd].flatMap((workload) => workload?.claims.flat() ?? [])
-  if (claims.length === 0) return []
-  const refs = claims.map((claim) => `pvc/${claim}`)
+  const refs = namedWorkloads(facts).flatMap(claimRefs)
+  if (refs.length === 0) return []
   return [
     write.command(
       kubectl(facts, 'get', ...refs),

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { Json } from '../../../text/json.ts'
 import { type Command, expanded, type Option, type Word } from '../../../text/shell/command.ts'
 import { assign, fillIn, forEachWord, shellCode } from '../../../text/shell/compose.ts'
-import { flagAt, type RunbookFacts, runtimeNames, safeName } from '../runbook-context.ts'
+import { flagAt, type RunbookFacts, runtimeNames, safeName, syncsNamespaces } from '../runbook-context.ts'
 import { clusterKubectl, type RunbookBlock, write } from '../write.ts'
 
 // Measured with vCluster 0.36.1: within a minute of its start, the syncer deletes each claim that the store lacks.
@@ -51,8 +51,7 @@ export function retainWorkloadVolumes(facts: RunbookFacts): readonly Command[] {
   const namespace: Option = ['--namespace', runtimeNames(facts).leaseNamespace]
   const inOwnNamespace = retainVolumesOf(facts, managedBy(facts.config.release.name), namespace)
   const hasMoreNamespaces =
-    flagAt(facts, ['sync', 'toHost', 'namespaces', 'enabled']) ||
-    flagAt(facts, ['experimental', 'multiNamespaceMode', 'enabled'])
+    syncsNamespaces(facts) || flagAt(facts, ['experimental', 'multiNamespaceMode', 'enabled'])
   if (!hasMoreNamespaces) return inOwnNamespace
   const names = jsonPath('.items[*].metadata.name')
   return [
