@@ -1,7 +1,7 @@
 import { finalsFirst, type LoadedChart, minorOf, minors } from '../core/index.ts'
 import type { PackageVersion } from '../core/chart/package/open-package.ts'
-import { findVersion, type InputIo, unknownChart } from './command.ts'
-import { UsageError } from './usage-error.ts'
+import { type InputIo, requireVersion } from './command.ts'
+import { errorMessage, UsageError } from './usage-error.ts'
 
 /** Few runs need the interpreter of templates. */
 export const loadPackages = () => import('../core/chart/package/open-package.ts')
@@ -26,9 +26,7 @@ export async function loadChart(io: Pick<InputIo, 'readChart'>, text: string): P
     const own = await openOwn(io, text)
     return { version: own, own }
   }
-  const version = await findVersion(text)
-  if (!version) throw new UsageError(unknownChart(text))
-  return { version, own: null }
+  return { version: await requireVersion(text), own: null }
 }
 
 async function openOwn(io: Pick<InputIo, 'readChart'>, path: string): Promise<PackageVersion> {
@@ -37,9 +35,7 @@ async function openOwn(io: Pick<InputIo, 'readChart'>, path: string): Promise<Pa
   try {
     return await openPackage(await io.readChart(path), Date.now(), false)
   } catch (error) {
-    throw new UsageError(`${path}: ${error instanceof Error ? error.message : String(error)}`, {
-      cause: error,
-    })
+    throw new UsageError(`${path}: ${errorMessage(error)}`, { cause: error })
   }
 }
 

@@ -20,7 +20,7 @@ import type { PackedFile } from '../core/chart/package/open-package.ts'
 import { setUps } from '../wizard/set-ups/index.ts'
 import type { OptionTable } from './options/table.ts'
 import type { KnownSecrets } from './secrets/known-secrets.ts'
-import { UsageError } from './usage-error.ts'
+import { errorMessage, UsageError } from './usage-error.ts'
 
 /** 0: success. 1: the input is rejected or has errors. 2: usage error, or a file cannot be read. */
 export type ExitCode = 0 | 1 | 2
@@ -46,7 +46,7 @@ export function describeRejection(
 ): string[] {
   const { line, column } = rejected
   if (line !== undefined && column !== undefined)
-    return [`${name}:${line}:${column}: ${withoutPlace(rejected.message)}`]
+    return [`${name}:${line}:${column}: ${withoutPosition(rejected.message)}`]
   return [rejected, ...(rejected.more ?? [])]
     .map(({ message, path }) => ({ message, span: path ? find(path) : null }))
     .toSorted((a, b) => order(a.span) - order(b.span))
@@ -58,7 +58,7 @@ export function describeRejection(
 const order = (span: TextSpan | null): number => (span ? span.startLine : Number.MAX_SAFE_INTEGER)
 
 /** Messages about unreadable text start with the position, which is printed already. */
-const withoutPlace = (message: string): string => message.replace(/^Line \d+, column \d+: /, '')
+export const withoutPosition = (message: string): string => message.replace(/^Line \d+, column \d+: /, '')
 
 /** Most lines of a batch name the same chart versions. */
 const versions = new Map<string, LoadedChart>()
@@ -75,6 +75,13 @@ export async function findVersion(text: string): Promise<LoadedChart | null> {
   const version = versions.get(minor) ?? (await loadVersion(minor))
   if (version) versions.set(minor, version)
   return version && { ...version, catalog: atPatch(version.catalog, patch && minor + patch) }
+}
+
+/** The same for an option. @throws UsageError if there is none */
+export async function requireVersion(text: string): Promise<LoadedChart> {
+  const version = await findVersion(text)
+  if (!version) throw new UsageError(unknownChart(text))
+  return version
 }
 
 /** The chart versions that a run has mentioned. */
@@ -197,6 +204,12 @@ export interface CommandInput {
 /** A path, `-` for standard input, or a text with its name in messages. */
 export type Input = string | CommandInput
 
+/** The options of a command as its operation takes them: files may also be texts, and those about printing are left out. */
+export type OperationOptions<Options, Files extends keyof Options> = Omit<
+  Options,
+  Files | 'config' | 'printConfig' | 'output' | 'batch'
+> & { readonly [Key in Files]?: readonly Input[] | undefined } & { readonly config?: Input | undefined }
+
 export const inputName = (input: Input): string => (typeof input === 'string' ? input : input.name)
 
 /** Reads an input, and notes its secrets. @throws UsageError if it cannot be read */
@@ -219,7 +232,7 @@ export async function readBytes(io: InputIo, file: string): Promise<Uint8Array> 
     if (!bytes) throw new Error(`${file} cannot be read: only texts are accepted here`)
     return await bytes
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error), { cause: error })
+    throw new UsageError(errorMessage(error), { cause: error })
   }
 }
 

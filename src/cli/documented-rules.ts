@@ -43,6 +43,9 @@ export const fileRules = {
   unused: { ...aboutFile, docs: [], id: unusedRule, severity: 'warning', ...unusedTexts() },
 } as const satisfies Readonly<Record<string, DocumentedRule>>
 
+/** What every finding of a rule repeats. */
+export const ruleFields = ({ id, title, why, docs }: DocumentedRule) => ({ rule: id, title, why, docs })
+
 /** `all`, or the chart versions that a rule applies to: `0.26 to 0.36`. */
 export function describeRuleVersions({ from, to }: Rule['versions'] = {}): string {
   if (from === undefined && to === undefined) return 'all'

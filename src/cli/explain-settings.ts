@@ -18,7 +18,7 @@ import { isPathQuery } from '../wizard/search/query.ts'
 import { indexOf, type SearchIndex, searchSettings } from '../wizard/search/search.ts'
 import type { SettingDoc } from '../wizard/search/setting-docs.ts'
 import { defaultText, typeText, versionsText } from '../wizard/help/setting-words.ts'
-import { findVersion, unknownChart } from './command.ts'
+import { requireVersion } from './command.ts'
 import { documentedRules } from './documented-rules.ts'
 import { columns, logText } from './print.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
@@ -117,8 +117,7 @@ function resultText({ text, title, help, elsewhere, pro, deprecated }: SettingDo
 
 /** Explains the setting at a path, or lists the best results for words. @throws UsageError if there are none */
 export async function explainSettings(query: string, chart: string): Promise<string> {
-  const { catalog } = (await findVersion(chart)) ?? {}
-  if (!catalog) throw new UsageError(unknownChart(chart))
+  const { catalog } = await requireVersion(chart)
   const index = indexOf(catalog, await listLifetimes())
   const path = isPathQuery(query) || index.docs.has(query) ? readPath(query) : null
   const setting = path && (await settingText(path, catalog, index))

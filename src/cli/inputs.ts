@@ -22,13 +22,14 @@ import {
 import { type ValuesSource, type NamedFile, filesOfSources } from '../repositories/index.ts'
 import { loadChart, loadPackages, minorFor } from './charts.ts'
 import {
+  type CommandInput,
   describeRejection,
   type Input,
   type InputIo,
+  notePatchRelease,
   readSource,
   renderDefaults,
-  type CommandInput,
-  notePatchRelease,
+  requireVersion,
 } from './command.ts'
 import { withChartsBeside } from './read-files.ts'
 import { type FileRemark, remarksOn } from './remarks.ts'
@@ -153,13 +154,13 @@ async function fittingVersion(
   imported: ImportResult,
   isQuiet: boolean,
 ): Promise<LoadedChart> {
-  if (!imported.ok) return (await loadChart(io, defaultConfig.chart)).version
+  if (!imported.ok) return requireVersion(defaultConfig.chart)
   const { chart, target } = imported
   if (!isQuiet && !chart && target !== defaultConfig.chart)
     printRemarks(io, sources, [
       { kind: 'note', message: `Chart ${target} is used, the newest one with all of these settings.` },
     ])
-  return (await loadChart(io, chart?.minor ?? target)).version
+  return requireVersion(chart?.minor ?? target)
 }
 
 /** Prints remarks on standard error. */

@@ -89,13 +89,10 @@ const ofCommand = {
 
 type CommandName = keyof typeof ofCommand
 
-/** Former names, which also override the file. */
+/** Former names, which are printed as they were passed. */
 const formerNames: Readonly<Record<string, string>> = { purpose: 'intent', failOn: 'maxSeverity' }
 
 type Fields = Readonly<Record<string, unknown>>
-
-const isPassed = (options: Fields, option: string): boolean =>
-  [option, formerNames[option] ?? option].some((name) => options[name] !== undefined)
 
 /** All of these settings are words or numbers. The name of a file is relative to that of the team. */
 const settingAt = ({ name, team }: TeamFile, [section = '', key = '']: Path): string | number | undefined => {
@@ -115,7 +112,7 @@ export function withTeam<Options extends object>(
   if (!file) return options
   const added = ofCommand[command].flatMap((option) => {
     const value = settingAt(file, places[option] ?? [])
-    if (value === undefined || isPassed(options as Fields, option)) return []
+    if (value === undefined || (options as Fields)[option] !== undefined) return []
     return [[option, option === 'cluster' ? [value] : value] as const]
   })
   return { ...options, ...Object.fromEntries(added) }

@@ -1,7 +1,7 @@
 import { defaultConfig } from '../../core/index.ts'
-import { hostCommands, selectContext } from '../../core/cluster/host/index.ts'
-import { type ExitCode, type Io, printExact } from '../command.ts'
-import { UsageError } from '../usage-error.ts'
+import { hostCommands, type HostFacts, selectContext } from '../../core/cluster/host/index.ts'
+import { type ExitCode, type Io, printExact, type ProgramOutput } from '../command.ts'
+import { errorMessage, UsageError } from '../usage-error.ts'
 import { describeFacts } from './describe-facts.ts'
 import { checkHost, describeAnswers } from './cluster-checks.ts'
 import { hasFacts, readFactsIn, readFactsOf, virtualAdvice } from '../host-files.ts'
@@ -71,11 +71,9 @@ ${hostCommands.running.text}
 const noOutput =
   'This is not the output of kubectl, or a part of it was cut off. "vcluster-wizard cluster" prints the commands to run.'
 
-type Facts = Awaited<ReturnType<typeof readFactsIn>>
-
 type Options = OptionValues<typeof clusterOptions>
 
-async function print(io: Io, facts: Facts, options: Options, reason = noOutput): Promise<ExitCode> {
+async function print(io: Io, facts: HostFacts, options: Options, reason = noOutput): Promise<ExitCode> {
   const isUsable = hasFacts(facts) && !facts.isVirtual
   const answers = options.file ? await checkHost(io, facts, options) : []
   if (!answers) return 1
@@ -117,11 +115,11 @@ async function start(
   run: NonNullable<Io['runProgram']>,
   program: string,
   args: readonly string[],
-): ReturnType<NonNullable<Io['runProgram']>> {
+): Promise<ProgramOutput> {
   try {
     return await run(program, args)
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     throw new UsageError(
       /ENOENT/.test(reason)
         ? `${program} was not found. Run the commands elsewhere, and name the file with their output`

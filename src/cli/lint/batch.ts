@@ -1,4 +1,12 @@
-import { areValues, defaultConfig, type Json, parseKubeVersion, type Previous } from '../../core/index.ts'
+import { readInput } from '../../core/exchange/import/index.ts'
+import {
+  areValues,
+  defaultConfig,
+  type Json,
+  nameBy,
+  parseKubeVersion,
+  type Previous,
+} from '../../core/index.ts'
 import {
   chartField,
   countField,
@@ -13,10 +21,11 @@ import {
   valuesField,
   wordField,
 } from '../../core/text/requests/fields.ts'
+import { minorFor } from '../charts.ts'
 import { findVersion, plainVersion, unknownChart } from '../command.ts'
 import { answerEach, type LineProblem } from '../lines.ts'
-import { lintValues } from '../operations/lint-values.ts'
-import { type FindingJson, statedPurpose } from './check-values.ts'
+import { KnownSecrets } from '../secrets/known-secrets.ts'
+import { checkValues, type FindingJson, findingsJson, statedPurpose } from './check-values.ts'
 import { optionValues } from '../options/common.ts'
 
 const name = formatField('a string of at most 253 characters', (input) => input.length <= 253)
@@ -68,6 +77,7 @@ type LintAnswer = { readonly findings: readonly FindingJson[] | Json } | { reado
 export const lintLines = (lines: readonly string[]): Promise<string> =>
   answerEach(lines, { type: configuration, answer })
 
+/** Unlike `runLint`, this needs no reader of folders, facts or a team's file. */
 async function answer(request: Request): Promise<LintAnswer> {
   const { previous: running, intent, ...facts } = request.cluster
   const previous = running && readPrevious(running)
@@ -75,9 +85,23 @@ async function answer(request: Request): Promise<LintAnswer> {
   const found = await findVersion(request.chart)
   if (!found) return { error: { kind: 'schema', message: unknownChart(request.chart) } }
   const cluster = { ...facts, ...statedPurpose(intent), kubeVersion: request.kubeVersion, previous }
-  return {
-    findings: await lintValues({ text: request.values, chart: found, release: request.release, cluster }),
+  const version = previous ? { ...found, running: await findVersion(previous.chart) } : found
+  const { values: text, release: stated } = request
+  const release = { ...stated, name: stated.name ?? defaults.name }
+  const imported = await readInput(text, { release: release.name, chart: minorFor(version), asWritten: true })
+  const setting = {
+    chart: version.catalog.minor,
+    release: imported.ok && stated.name === null ? nameBy(imported.values, release) : release,
+    cluster,
   }
+  const verdict = checkValues(imported, setting, version, { files: [{ name: '', text }], team: null })
+  const secrets = new KnownSecrets()
+    .add(text)
+    .add(imported.ok ? imported.values : {})
+    .add(previous?.values ?? {})
+  const findings = findingsJson(verdict.findings, { config: verdict.config, version, secrets })
+  if (findings.length === 0 || secrets.isEmpty()) return { findings }
+  return { findings: secrets.hideInJson(findings as unknown as Json) }
 }
 
 /** The running configuration, or an error if its values cannot be used. */

@@ -23,7 +23,7 @@ import { type Team, teamCheck } from '../../core/checks/team/index.ts'
 import { type CommandInput, nodeEnvironment } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { type FileRemark, remarksOn } from '../remarks.ts'
-import { fileRules } from '../documented-rules.ts'
+import { fileRules, ruleFields } from '../documented-rules.ts'
 import { withTeamRules } from '../team-file.ts'
 import { type FixContext, type FixJson, fixJson } from './fix-json.ts'
 import { deriveKnown, type UnknownRelease } from './unknown-namespace.ts'
@@ -48,23 +48,11 @@ const maxFixedText = 16 * 1024 * 1024
 /** The findings for machines, in the same order. */
 export function findingsJson(findings: readonly Finding[], context: FixContext): readonly FindingJson[] {
   let room = maxFixedText
-  return findings.map((finding) => {
-    const json = findingJson(finding, context, room > 0)
-    room -= json.fix?.values?.length ?? 0
-    return json
+  return findings.map(({ rule, severity, paths, field, message, fix }) => {
+    const json = fix ? fixJson(fix, context, room > 0) : null
+    room -= json?.values?.length ?? 0
+    return { rule, severity, path: paths[0] ?? [], ...(field && { field }), message, fix: json }
   })
-}
-
-function findingJson(finding: Finding, context: FixContext, hasRoom: boolean): FindingJson {
-  const { rule, severity, paths, field, message, fix } = finding
-  return {
-    rule,
-    severity,
-    path: paths[0] ?? [],
-    ...(field && { field }),
-    message,
-    fix: fix ? fixJson(fix, context, hasRoom) : null,
-  }
 }
 
 /** Everything in a configuration that is not in the file. */
@@ -175,9 +163,11 @@ export function withRemarks(
     .flatMap(aboutFile)
     .map((finding) => (finding.severity === 'error' ? { ...finding, fix: cleanUp } : finding))
   const own = withTeamRules(remarks, team)
-  const all = [...own, ...(read.converted === null ? findings : findings.map(afterConversion))]
-  return severities.flatMap((severity) => all.filter((finding) => finding.severity === severity))
+  return errorsFirst([...own, ...(read.converted === null ? findings : findings.map(afterConversion))])
 }
+
+export const errorsFirst = (findings: readonly Finding[]): readonly Finding[] =>
+  severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity))
 
 /** Rules about what only the new chart has: its schema, the settings that the conversion writes, and the probes of its etcd. */
 const aboutNewChart = new Set([
@@ -209,9 +199,9 @@ function aboutFile({
   path,
 }: FileRemark & { readonly column?: number }): readonly Finding[] {
   if (kind === 'note') return []
-  const { id, severity, title, why, docs } = fileRules[kind]
+  const rule = fileRules[kind]
   const place = { line, column, ...(file !== undefined && { file }) }
-  return [{ rule: id, severity, title, why, docs, paths: path ? [path] : [], message, place }]
+  return [{ ...ruleFields(rule), severity: rule.severity, paths: path ? [path] : [], message, place }]
 }
 
 type SettingOptions = HostOptions & { readonly upgrade?: boolean | undefined }

@@ -60,13 +60,11 @@ export async function checkConfiguration(request: LintRequest, io: InputIo): Pro
   return {
     opened,
     fixable,
-    checked: {
-      name,
-      verdict,
-      chart: version,
-      failOn: options.failOn,
-      find: imported.ok ? imported.find : undefined,
-    },
+    name,
+    verdict,
+    chart: version,
+    failOn: options.failOn,
+    find: imported.ok ? imported.find : undefined,
   }
 }
 
@@ -92,9 +90,8 @@ function unknownOf({ assumed }: LoadedRelease): UnknownRelease {
 }
 
 /** A configuration of a file with its findings, and what is needed to change the file. */
-export interface CheckedFile {
+export interface CheckedFile extends Checked {
   readonly opened: LoadedRelease
-  readonly checked: Checked
   /** Null if it cannot be read. */
   readonly fixable: Fixable | null
 }
@@ -112,5 +109,5 @@ export async function checkTarget(
     { ...request, file: [file], release, evaluated, inFolder, source, sources, isPartial },
     io,
   )
-  return { ...result, checked: { ...result.checked, cluster } }
+  return { ...result, cluster }
 }

@@ -1,6 +1,7 @@
 import type { Team } from '../../core/checks/team/index.ts'
+import type { Finding } from '../../core/index.ts'
 import { countAccounts, type Fault, type FileAccount } from '../../repositories/index.ts'
-import { fileRules } from '../documented-rules.ts'
+import { fileRules, ruleFields } from '../documented-rules.ts'
 import { withTeamRules } from '../team-file.ts'
 import { locate, type LocatedFinding } from './locate.ts'
 
@@ -17,28 +18,12 @@ export interface Coverage {
 
 /** A finding for each gap, so that every format names it. It is an error if a file is broken or missing, or if nothing was checked. */
 export function gapFindings(coverage: Coverage | null): readonly LocatedFinding[] {
-  const { id: rule, severity, title, why, docs } = fileRules.unchecked
-  return (coverage?.gaps ?? []).flatMap(({ file, line, column, message, mayBeCorrect, team = null }) =>
-    locate(
-      file.name,
-      withTeamRules(
-        [
-          {
-            rule,
-            severity: mayBeCorrect && !coverage?.isEmpty ? 'warning' : severity,
-            title,
-            why,
-            docs,
-            paths: [],
-            message,
-            place: { line, column },
-          },
-        ],
-        team,
-      ),
-      () => null,
-    ),
-  )
+  const rule = fileRules.unchecked
+  return (coverage?.gaps ?? []).flatMap(({ file, line, column, message, mayBeCorrect, team = null }) => {
+    const severity = mayBeCorrect && !coverage?.isEmpty ? 'warning' : rule.severity
+    const finding: Finding = { ...ruleFields(rule), severity, paths: [], message, place: { line, column } }
+    return locate(file.name, withTeamRules([finding], team), () => null)
+  })
 }
 
 /** The number of files in each state. */

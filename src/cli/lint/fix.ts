@@ -26,13 +26,7 @@ export async function fixFiles(input: LintInput, given: FixOptions, io: Io): Pro
     const code = await fixEach(found, request, options, io)
     // The notes about the files are printed already.
     const remaining = await runLint(request, { ...io, err: () => {} })
-    await io.out(
-      lintReport(
-        remaining.configurations.map(({ checked }) => checked),
-        options,
-        remaining.coverage,
-      ),
-    )
+    await io.out(lintReport(remaining.configurations, options, remaining.coverage))
     return code === 2 ? 2 : remaining.exitCode
   }
   const [first] = targets
@@ -75,8 +69,8 @@ async function fixEach(
 }
 
 async function fixOne(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
-  const { opened, checked, fixable } = await checkConfiguration(request, io)
-  const { verdict, failOn } = checked
+  const checked = await checkConfiguration(request, io)
+  const { opened, fixable, verdict, failOn } = checked
   const [source = noFile] = opened.sources
   const [input] = request.file ?? []
   const file = options.write && input !== undefined ? inputName(input) : null

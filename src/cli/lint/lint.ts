@@ -47,13 +47,7 @@ export const lintCommand = defineCommand({
     const input = { ...options, paths }
     if (options.fix) return (await import('./fix.ts')).fixFiles(input, { ...format, write }, io)
     const { configurations, coverage, exitCode } = await runLint(input, io)
-    await io.out(
-      lintReport(
-        configurations.map(({ checked }) => checked),
-        format,
-        coverage,
-      ),
-    )
+    await io.out(lintReport(configurations, format, coverage))
     return exitCode
   },
 })

@@ -1,5 +1,6 @@
 import { type Finding, groupBy, type HostCheck, isBackgroundNote, type TextSpan } from '../../core/index.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
+import { withoutPosition } from '../command.ts'
 
 export interface LocatedFinding {
   readonly finding: Finding
@@ -18,7 +19,8 @@ export const locate = (
 ): readonly LocatedFinding[] =>
   findings.map((finding) => {
     const { file = name, ...span } = spanOf(finding, find)
-    return { finding: withoutPlace(finding), span, file }
+    const message = finding.place ? withoutPosition(finding.message) : finding.message
+    return { finding: { ...finding, message }, span, file }
   })
 
 /** Notes that Helm does not install the file. The page has steps for that instead. */
@@ -31,12 +33,6 @@ export function isProminent(finding: Finding, checks: readonly HostCheck[], find
   // A note that depends on an unknown fact is about the host cluster.
   if (fact !== undefined || isBackgroundNote(finding, checks)) return false
   return place !== undefined || paths.some((path) => path.length > 0 && find(path)?.depth === path.length)
-}
-
-/** Messages about unreadable text start with the position, which is printed already. */
-function withoutPlace(finding: Finding): Finding {
-  if (!finding.place) return finding
-  return { ...finding, message: finding.message.replace(/^Line \d+, column \d+: /, '') }
 }
 
 function spanOf({ place, paths }: Finding, find: ValueLocator): TextSpan & { readonly file?: string } {

@@ -1,5 +1,5 @@
 import { defaultConfig, type Finding, type Severity } from '../../core/index.ts'
-import type { Input, Io } from '../command.ts'
+import type { Input, Io, OperationOptions } from '../command.ts'
 import type { hostFactsOpener } from '../host-files.ts'
 import {
   batchOption,
@@ -44,16 +44,12 @@ export type LintOptions = OptionValues<typeof lintOptions>
 export type FailOn = Severity | 'never'
 
 /** What is checked. Each file is a path or a text. */
-export interface LintInput extends Omit<
-  LintOptions,
-  'file' | 'cluster' | 'config' | 'output' | 'verbose' | 'all' | 'printConfig' | 'fix' | 'write' | 'batch'
+export interface LintInput extends OperationOptions<
+  Omit<LintOptions, 'verbose' | 'all' | 'fix' | 'write'>,
+  'file' | 'cluster'
 > {
-  /** Merged into one configuration. */
-  readonly file?: readonly Input[] | undefined
-  /** Instead of `file`: files and folders, each checked by itself. */
+  /** Instead of `file`, whose items are merged: files and folders, each checked by itself. */
   readonly paths?: readonly Input[] | undefined
-  readonly cluster?: readonly Input[] | undefined
-  readonly config?: Input | undefined
   /** Has the facts of an earlier run, because standard input can be read only once. */
   readonly openFacts?: ReturnType<typeof hostFactsOpener>
 }

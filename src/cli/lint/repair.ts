@@ -11,7 +11,7 @@ import {
   type Release,
 } from '../../core/index.ts'
 import { type ExitCode, type Io, printExact, nodeEnvironment, type CommandInput } from '../command.ts'
-import { UsageError } from '../usage-error.ts'
+import { errorMessage, UsageError } from '../usage-error.ts'
 import { type ImportedRelease, readInput } from '../../core/exchange/import/index.ts'
 import { perform } from '../../wizard/actions/perform.ts'
 import { type AcceptanceSources, teamOf, type LintVerdict, withRemarks } from './check-values.ts'
@@ -148,7 +148,7 @@ export async function saveFixed(io: Io, file: string, text: string, before: stri
   try {
     await io.writeFile(file, text, before)
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error), { cause: error })
+    throw new UsageError(errorMessage(error), { cause: error })
   }
 }
 

@@ -1,7 +1,8 @@
-import { type Finding, get, groupBy, minorOf, type Path, severities } from '../../core/index.ts'
+import { type Finding, get, groupBy, minorOf, type Path } from '../../core/index.ts'
 import { isPlaceholder } from '../../repositories/index.ts'
-import { documentedRules, fileRules } from '../documented-rules.ts'
+import { documentedRules, fileRules, ruleFields } from '../documented-rules.ts'
 import { withTeamRules } from '../team-file.ts'
+import { errorsFirst } from './check-values.ts'
 import type { CheckedFile } from './check.ts'
 import type { LintTarget } from './targets-below.ts'
 
@@ -46,12 +47,9 @@ export function withSharedHosts(
       ),
     ].filter((finding) => finding !== null)
     if (findings.length === 0) return file
-    const { verdict } = file.checked
+    const { verdict } = file
     const own = withTeamRules(findings, file.fixable?.team ?? null)
-    const all = severities.flatMap((level) =>
-      [...own, ...verdict.findings].filter(({ severity }) => severity === level),
-    )
-    return { ...file, checked: { ...file.checked, verdict: { ...verdict, findings: all } } }
+    return { ...file, verdict: { ...verdict, findings: errorsFirst([...own, ...verdict.findings]) } }
   })
 }
 
@@ -79,14 +77,10 @@ function findingOf({ name, namespace, host, place }: Residence, group: readonly 
   const certain = group.find((one) => one.name !== name && one.host === host)
   const other = certain ?? group.find((one) => one.name !== name)
   if (!other) return null
-  const { id, title, why, docs } = fileRules.neighbour
   const both = `${name} and ${other.name} are both installed in "${namespace}"`
   return {
-    rule: id,
+    ...ruleFields(fileRules.neighbour),
     severity: certain ? 'error' : 'warning',
-    title,
-    why,
-    docs,
     paths: [],
     field: 'release.namespace',
     place,
@@ -99,7 +93,7 @@ function findingOf({ name, namespace, host, place }: Residence, group: readonly 
 const service = (key: string): Path => `controlPlane.service.${key}`.split('.')
 
 /** The fixed node ports of the control plane's Service. `spec.ports` replaces the ports of the chart. */
-function nodePortsOf({ checked: { verdict } }: CheckedFile): ReadonlyMap<number, Path> {
+function nodePortsOf({ verdict }: CheckedFile): ReadonlyMap<number, Path> {
   const values = verdict.config?.overrides ?? {}
   const [type, listed, enabled] = ['spec.type', 'spec.ports', 'enabled'].map((key) =>
     get(values, service(key)),
@@ -126,11 +120,8 @@ function portFinding(one: Residence, group: readonly Residence[], port: number, 
   )
   const both = `${names.join(' and ')} both use node port ${port}`
   return {
-    rule: rule.id,
+    ...ruleFields(rule),
     severity: certain ? 'error' : 'warning',
-    title: rule.title,
-    why: rule.why,
-    docs: rule.docs,
     paths: [path],
     message: certain
       ? `${both}, so Kubernetes will reject the second Service. Give each its own port.`
@@ -138,7 +129,7 @@ function portFinding(one: Residence, group: readonly Residence[], port: number, 
   }
 }
 
-function needsOwnNamespace({ checked: { verdict }, fixable }: CheckedFile): boolean {
+function needsOwnNamespace({ verdict, fixable }: CheckedFile): boolean {
   // Values in the format before 0.20 are checked with a newer chart than the one that runs.
   if (!verdict.config || fixable?.imported.converted !== null) return false
   const minor = minorOf(verdict.config.chart) ?? 0

@@ -30,24 +30,22 @@ export async function checkText(
     { readFile: (path) => io.readFile(path), ...(io.folder !== undefined && { folder: io.folder }) },
   )
   const findings = checked.flatMap((from) => {
-    const { name, verdict, find = () => null } = from.checked
+    const { name, verdict, find = () => null } = from
     const prominent = verdict.findings.filter((finding) => isProminent(finding, verdict.checks, find))
     return locate(name, prominent, find)
       .filter((one) => one.file === file)
       .map((one) => ({ ...one, from }))
   })
-  const [language = null] = checked.flatMap(({ opened: { imported }, checked: { chart } }) =>
+  const [language = null] = checked.flatMap(({ opened: { imported }, chart }) =>
     imported.ok ? [{ chart: chart.catalog.minor, isValues: imported.isFile }] : [],
   )
   return { findings, language }
 }
 
 /** The whole text after a fix; null if the fix is about something else, or the values cannot be replaced where they are. */
-export async function fixedText(
-  { from: { opened, checked } }: TextFinding,
-  fix: Fix,
-): Promise<string | null> {
-  const { config } = checked.verdict
+export async function fixedText({ from }: TextFinding, fix: Fix): Promise<string | null> {
+  const { opened, verdict } = from
+  const { config } = verdict
   const { imported } = opened
   if (!config || !imported.ok) return null
   const { overrides } = apply(config, fix.patch)

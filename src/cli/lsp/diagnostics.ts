@@ -1,6 +1,7 @@
 import { type Diagnostic, DiagnosticSeverity, type Range, uinteger } from 'vscode-languageserver/node'
 import type { Severity, TextSpan } from '../../core/index.ts'
 import { readTeam } from '../../core/checks/team/index.ts'
+import { errorMessage } from '../usage-error.ts'
 import type { TextFinding } from './check-text.ts'
 import { sourceAddress } from './source-address.ts'
 
@@ -48,8 +49,7 @@ const errorAt = (line: number, column: number, message: string): Diagnostic => (
 })
 
 /** Says in the first line why a text was not checked, so that it does not look correct. */
-export const notChecked = (error: unknown): Diagnostic =>
-  errorAt(1, 1, error instanceof Error ? error.message : String(error))
+export const notChecked = (error: unknown): Diagnostic => errorAt(1, 1, errorMessage(error))
 
 /** The mistakes in the text of a team's file. */
 export function teamDiagnostics(text: string): Diagnostic[] {

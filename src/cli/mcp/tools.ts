@@ -14,6 +14,7 @@ import { checkOptions } from '../options/parse.ts'
 import { planOptions } from '../plan/options.ts'
 import { formatPlan } from '../plan/report.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
+import { errorMessage } from '../usage-error.ts'
 import { whatifOptions } from '../whatif/options.ts'
 import { formatWhatif } from '../whatif/report.ts'
 
@@ -39,30 +40,27 @@ async function runTool(tool: (secrets: KnownSecrets) => Promise<ToolAnswer>): Pr
     const { text, notes, isExact, isError = false } = await tool(secrets)
     return toolResult(`${isExact ? text : secrets.hide(text)}${secrets.hide(notes.join(''))}`.trim(), isError)
   } catch (error) {
-    return toolResult(secrets.hide(error instanceof Error ? error.message : String(error)), true)
+    return toolResult(secrets.hide(errorMessage(error)), true)
   }
 }
 
+/** The texts of a request, which its schema has checked. */
+type Texts<Needed extends string, Optional extends string = never> = Record<Needed, string> &
+  Partial<Record<Optional, string | undefined>>
+
 const valuesFile = (text: string) => [textInput('values', text)]
 
-export const lintTool = ({ values, ...options }: { readonly values: string }) =>
+export const lintTool = ({ values, ...options }: Texts<'values'>) =>
   runTool(async (secrets) => {
     const result = await runLint(
       { ...checkOptions(lintOptions, options), file: valuesFile(values) },
       { secrets },
     )
-    return { text: lintText(result, { verbose: true }), notes: [result.notes] }
+    return { text: lintText(result, { verbose: true }), notes: result.notes }
   })
 
 /** Lists the objects or shows one of them, because all together are too long for an answer. */
-export const renderTool = ({
-  values,
-  object,
-  ...options
-}: {
-  readonly values: string
-  readonly object?: string | undefined
-}) =>
+export const renderTool = ({ values, object, ...options }: Texts<'values', 'object'>) =>
   runTool(async (secrets) => {
     const input = { ...checkOptions(renderOptions, options), file: valuesFile(values) }
     const result = await renderObjects(input, { secrets })
@@ -81,7 +79,7 @@ function objectId(object: object): string {
   return `${kind ?? ''}/${metadata?.name ?? ''}`
 }
 
-export const planTool = ({ from, to, ...options }: { readonly from: string; readonly to: string }) =>
+export const planTool = ({ from, to, ...options }: Texts<'from' | 'to'>) =>
   runTool(async (secrets) => {
     const sides = { from: [textInput('from', from)], to: [textInput('to', to)] }
     const input = { ...checkOptions(planOptions, options), ...sides }
@@ -90,31 +88,21 @@ export const planTool = ({ from, to, ...options }: { readonly from: string; read
     return { text: result.ok ? formatPlan(result) : '', notes: result.notes }
   })
 
-export const whatifTool = ({ values, ...options }: { readonly values: string }) =>
+export const whatifTool = ({ values, ...options }: Texts<'values'>) =>
   runTool(async (secrets) => {
     const input = { ...checkOptions(whatifOptions, options), file: valuesFile(values) }
     const result = await simulateFailure(input, { secrets })
     return { text: result.ok ? formatWhatif(result) : '', notes: result.notes }
   })
 
-export const diagnoseTool = ({
-  text,
-  values,
-}: {
-  readonly text: string
-  readonly values?: string | undefined
-}) =>
+export const diagnoseTool = ({ text, values }: Texts<'text', 'values'>) =>
   runTool(async (secrets) => {
     const file = values === undefined ? undefined : valuesFile(values)
     const result = await runDiagnosis({ text: textInput('text', text), file }, { secrets })
     return { text: diagnosisText(result), notes: result.notes }
   })
 
-export const explainTool = ({
-  rule,
-  query,
-  chart,
-}: Partial<Record<'rule' | 'query' | 'chart', string | undefined>>) =>
+export const explainTool = ({ rule, query, chart }: Texts<never, 'rule' | 'query' | 'chart'>) =>
   runTool(async () => {
     const words = [rule, query].filter((text) => text !== undefined)
     return { text: await explainTopic(words, chart === '' ? undefined : chart), notes: [] }

@@ -1,21 +1,21 @@
 import { podTroubles } from '../../core/cluster/host/index.ts'
 import { derive } from '../../core/derive.ts'
-import {
-  defaultConfig,
-  type Finding,
-  type Installer,
-  isPrefix,
-  type JsonObject,
-  topologyOf,
-} from '../../core/index.ts'
+import { defaultConfig, type Finding, isPrefix, type JsonObject, topologyOf } from '../../core/index.ts'
 import { type DiagnosisInput, diagnoseInput, loadErrorFacts, type Setting } from '../../diagnosis/index.ts'
 import { runbook } from '../../core/operate/runbook/runbook.ts'
-import { type Input, type InputIo, inputName, nodeEnvironment, readSource } from '../command.ts'
+import {
+  type Input,
+  type InputIo,
+  inputName,
+  nodeEnvironment,
+  type OperationOptions,
+  readSource,
+} from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
 import { acceptImport, type LoadedRelease, loadRelease, readInstaller, statedIn } from '../inputs.ts'
 import { checkValues, readSetting } from '../lint/check-values.ts'
 import { clusterOption, installerOption, valuesOptions } from '../options/common.ts'
-import type { OptionTable } from '../options/table.ts'
+import type { OptionTable, OptionValues } from '../options/table.ts'
 import { type TeamFile, teamFor, withTeam } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import type { DiagnosisReport, SettingFacts } from '../diagnosis-report.ts'
@@ -45,15 +45,9 @@ export const diagnoseOptions = {
   },
 } as const satisfies OptionTable
 
-interface DiagnoseRequest {
+interface DiagnoseRequest extends OperationOptions<OptionValues<typeof diagnoseOptions>, 'file' | 'cluster'> {
   /** Pods, events, log lines or the output of a tool. */
   readonly text: Input
-  readonly file?: readonly Input[] | undefined
-  readonly name?: string | undefined
-  readonly namespace?: string | undefined
-  readonly installer?: Installer['tool'] | undefined
-  readonly cluster?: readonly Input[] | undefined
-  readonly config?: Input | undefined
 }
 
 /** Finds the cause of an error in a text. @throws UsageError */

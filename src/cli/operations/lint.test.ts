@@ -10,8 +10,12 @@ const command = (...more: string[]) =>
 
 test('gives the results of the command for a text, with its notes', async () => {
   const result = await runLint({ file, chart: '0.30.1' })
-  expect(await command()).toEqual({ code: result.exitCode, out: lintText(result), err: result.notes })
-  expect(result).toMatchObject({ exitCode: 1, notes: expect.stringContaining('Chart 0.30.1') })
+  expect(await command()).toEqual({
+    code: result.exitCode,
+    out: lintText(result),
+    err: result.notes.join(''),
+  })
+  expect(result).toMatchObject({ exitCode: 1, notes: [expect.stringContaining('Chart 0.30.1')] })
   expect(lintJson(result)).toEqual(JSON.parse((await command('--output=json')).out))
 })
 

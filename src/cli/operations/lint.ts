@@ -12,6 +12,7 @@ import type { LintTargets } from '../lint/targets-below.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { isTeamFile, type TeamFile, teamFor } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
+import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
 
 export interface LintResult {
   readonly configurations: readonly CheckedFile[]
@@ -19,8 +20,6 @@ export interface LintResult {
   readonly coverage: Coverage | null
   /** 1 if a finding has at least the severity of `failOn`. */
   readonly exitCode: 0 | 1
-  /** Lines about the inputs, which the terminal prints on standard error. They may contain secrets. */
-  readonly notes: string
   /** The secrets of all inputs. */
   readonly secrets: KnownSecrets
 }
@@ -29,14 +28,12 @@ export interface LintResult {
  * Finds the problems of configurations. Without `io`, only texts are read. Its `err` receives each note as it arises.
  * @throws UsageError
  */
-export async function runLint(input: LintInput, io: Partial<InputIo> = {}): Promise<LintResult> {
+export const runLint = (input: LintInput, io: OperationIo = {}): Promise<LintResult & WithNotes> =>
+  collectNotes(io, (own) => findProblems(input, own))
+
+async function findProblems(input: LintInput, io: InputIo): Promise<LintResult> {
   const { secrets = new KnownSecrets() } = io
-  let notes = ''
-  const err = (text: string): void => {
-    notes += text
-    io.err?.(text)
-  }
-  const own = { ...io, secrets, err }
+  const own = { ...io, secrets }
   const request = await prepareLint(input, own)
   const found = await findLintTargets(input, own)
   const configurations = found
@@ -46,8 +43,8 @@ export async function runLint(input: LintInput, io: Partial<InputIo> = {}): Prom
   const gaps = gapFindings(coverage).map(({ finding }) => finding)
   const fails =
     exitCode(gaps, input.failOn) === 1 ||
-    configurations.some(({ checked }) => exitCode(checked.verdict.findings, checked.failOn) === 1)
-  return { configurations, coverage, exitCode: fails ? 1 : 0, notes, secrets }
+    configurations.some(({ verdict, failOn }) => exitCode(verdict.findings, failOn) === 1)
+  return { configurations, coverage, exitCode: fails ? 1 : 0, secrets }
 }
 
 /** Reads the facts about the host cluster, so that their faults are reported first. @throws UsageError */
@@ -106,22 +103,11 @@ async function checkAll(
 export const lintText = (
   { configurations, coverage, secrets }: LintResult,
   options: Pick<ReportOptions, 'verbose' | 'all'> = {},
-): string =>
-  secrets.hide(
-    lintReport(
-      configurations.map(({ checked }) => checked),
-      { ...options, output: 'text' },
-      coverage,
-    ),
-  )
+): string => secrets.hide(lintReport(configurations, { ...options, output: 'text' }, coverage))
 
 /** All findings as the library returns them, without secrets. */
 export function lintJson({ configurations, coverage, secrets }: LintResult): readonly Api.Finding[] {
-  const findings = reportJson(
-    configurations.map(({ checked }) => checked),
-    secrets,
-    coverage,
-  )
+  const findings = reportJson(configurations, secrets, coverage)
   // Hiding changes strings, not the shape.
   return secrets.hideInJson(findings as unknown as Json) as unknown as typeof findings
 }

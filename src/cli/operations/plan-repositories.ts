@@ -1,5 +1,4 @@
 import { effectsOf, headline, replacedEffect, rowsOf, type State } from '../../core/cluster/changes/index.ts'
-import { stateOfConfig } from '../../core/derive.ts'
 import { defaultConfig } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
@@ -11,7 +10,7 @@ import {
   type UnknownReason,
 } from '../../repositories/index.ts'
 import { findVersion, type InputIo, nativeCodec, nodeEnvironment } from '../command.ts'
-import { newFindings, type NewWarning } from '../../core/operate/plan/plan.ts'
+import { newFindings, type NewWarning, stateAt } from '../../core/operate/plan/plan.ts'
 import { removalTitle } from '../plan/removal-title.ts'
 import { warningText } from '../plan/report.ts'
 import { identityLine, keepIdentity } from '../plan/replacement.ts'
@@ -143,13 +142,8 @@ async function sidesOf(
   const version = await findVersion(chartOf(next) ?? chartOf(old) ?? usual ?? old.target)
   if (!running || !version) return null
   const release = { ...defaultConfig.release, ...next.release, isUpgrade: true }
-  const render = ({ values }: ImportedRelease, { ...chart }: typeof version): State =>
-    stateOfConfig(
-      { ...defaultConfig, release, chart: chart.catalog.minor, overrides: values },
-      chart,
-      nativeCodec,
-    )
-  const [from, to] = [render(old, running), render(next, version)]
+  const from = stateAt({ ...defaultConfig, release }, running, old.values, nativeCodec)
+  const to = stateAt({ ...defaultConfig, release }, version, next.values, nativeCodec)
   const { errors, warnings } = newFindings(
     { config: defaultConfig, from, chart: { ...version, running }, environment: nodeEnvironment },
     to,

@@ -1,7 +1,6 @@
 import { effectsOf, replacedEffect, type State } from '../../core/cluster/changes/index.ts'
-import { stateOfConfig } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
-import { newFindings } from '../../core/operate/plan/plan.ts'
+import { newFindings, stateAt } from '../../core/operate/plan/plan.ts'
 import {
   chartField,
   type FieldValue,
@@ -68,11 +67,7 @@ function rendered(chart: string, values: JsonObject, version: LoadedChart): Stat
   const key = `${chart} ${JSON.stringify(values)}`
   const known = lately.get(key)
   if (known) return known
-  const side = stateOfConfig(
-    { ...defaultConfig, chart: version.catalog.minor, overrides: values },
-    version,
-    nativeCodec,
-  )
+  const side = stateAt(defaultConfig, version, values, nativeCodec)
   if (lately.size >= kept) lately.clear()
   lately.set(key, side)
   return side

@@ -1,5 +1,11 @@
 import { minors } from '../../core/index.ts'
-import { type Input, plainVersion, notePatchRelease, type InputIo, unknownChart } from '../command.ts'
+import {
+  type InputIo,
+  notePatchRelease,
+  type OperationOptions,
+  plainVersion,
+  unknownChart,
+} from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import {
   setOptions,
@@ -77,15 +83,10 @@ export const planOptions = {
 export type PlanOptions = OptionValues<typeof planOptions>
 
 /** The options that describe one change. Files may also be texts. */
-export interface ChangeInput extends Omit<
-  PlanOptions,
-  'from' | 'to' | 'cluster' | 'config' | 'printConfig' | 'values' | 'onlyValues' | 'output' | 'batch'
-> {
-  readonly from?: readonly Input[] | undefined
-  readonly to?: readonly Input[] | undefined
-  readonly cluster?: readonly Input[] | undefined
-  readonly config?: Input | undefined
-}
+export type ChangeInput = OperationOptions<
+  Omit<PlanOptions, 'values' | 'onlyValues'>,
+  'from' | 'to' | 'cluster'
+>
 
 /** Accepts chart versions as `helm list` prints them. */
 export async function withPlainCharts<Options extends ChangeInput>(

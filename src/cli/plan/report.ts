@@ -10,7 +10,7 @@ import {
   changeTitle,
 } from '../../repositories/index.ts'
 import type { PlanOutcome } from '../operations/plan.ts'
-import { logText, oneLine } from '../print.ts'
+import { columns, logText, oneLine } from '../print.ts'
 import type { ChangeDetails } from './change.ts'
 import { formatReplacement } from './replacement.ts'
 
@@ -106,13 +106,6 @@ const stepLines = ({ blocks }: PlanStep): readonly string[] =>
         ...(block.note ? [`   ${oneLine(block.note)}`] : []),
       ]
     if (block.kind === 'list') return block.items.map((item) => `   - ${oneLine(item)}`)
-    return block.kind === 'table' ? tableLines([block.head, ...block.rows]) : [`   ${oneLine(block.text)}`]
+    if (block.kind !== 'table') return [`   ${oneLine(block.text)}`]
+    return [columns([block.head, ...block.rows].map((row) => [' ', ...row])).slice(0, -1)]
   })
-
-function tableLines(rows: readonly (readonly string[])[]): readonly string[] {
-  const cells = rows.map((row) => row.map(oneLine))
-  const widthOf = (column: number): number => Math.max(...cells.map((row) => row[column]?.length ?? 0))
-  return cells.map((row) =>
-    `   ${row.map((cell, column) => cell.padEnd(widthOf(column))).join('  ')}`.trimEnd(),
-  )
-}

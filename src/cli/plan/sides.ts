@@ -1,13 +1,6 @@
 import { defaultConfig, compareMinors, type Release, type LoadedChart } from '../../core/index.ts'
 import { type ImportedRelease, readFiles } from '../../core/exchange/import/index.ts'
-import {
-  findVersion,
-  type Input,
-  type InputIo,
-  readSource,
-  type CommandInput,
-  unknownChart,
-} from '../command.ts'
+import { type CommandInput, type Input, type InputIo, readSource, requireVersion } from '../command.ts'
 import { withChartsBeside } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { ChangeInput } from './options.ts'
@@ -69,18 +62,12 @@ export async function chartsOfSides(
   const [from = own[1], to = own[0]] = own
   const newest = wanted.target
   const current = compareMinors(running.target, newest) < 0 ? running.target : newest
-  return [await load(from ?? current), await load(to ?? newest)]
+  return [await requireVersion(from ?? current), await requireVersion(to ?? newest)]
 }
 
 /** The version in a file, if it is available here. */
 export const offeredVersionIn = ({ version, chart }: ImportedRelease): string | undefined =>
   chart ? (version ?? chart.minor) : undefined
-
-async function load(chart: string): Promise<LoadedChart> {
-  const version = await findVersion(chart)
-  if (!version) throw new UsageError(unknownChart(chart))
-  return version
-}
 
 /** What runs, but is neither in the files nor in the options. */
 export type Assumed = 'version' | 'name' | 'namespace'

@@ -1,5 +1,5 @@
 import { defaultConfig } from '../../core/index.ts'
-import type { Input } from '../command.ts'
+import type { OperationOptions } from '../command.ts'
 import {
   batchOption,
   clusterOption,
@@ -25,11 +25,4 @@ export const whatifOptions = {
 } as const satisfies OptionTable
 
 /** The options that change the answer. Files may also be texts. */
-export interface WhatifInput extends Omit<
-  OptionValues<typeof whatifOptions>,
-  'file' | 'cluster' | 'config' | 'printConfig' | 'output' | 'batch'
-> {
-  readonly file?: readonly Input[] | undefined
-  readonly cluster?: readonly Input[] | undefined
-  readonly config?: Input | undefined
-}
+export type WhatifInput = OperationOptions<OptionValues<typeof whatifOptions>, 'file' | 'cluster'>
