@@ -1,20 +1,21 @@
 import { previousOf, type State } from '../../core/cluster/changes/index.ts'
 import type { Team } from '../../core/checks/team/index.ts'
-import { stateOfConfig } from '../../core/derive.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   type Config,
   defaultConfig,
+  deploymentModeOf,
   formatPath,
   type Installer,
   installerOf,
   type JsonObject,
   type LoadedChart,
+  settingsApart,
   type Support,
   supportAsOf,
   supportOf,
-  deploymentModeOf,
 } from '../../core/index.ts'
+import { stateAt } from '../../core/operate/plan/plan.ts'
 import { type InputIo, inputName, nativeCodec, nodeEnvironment } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
 import { readInstaller } from '../inputs.ts'
@@ -93,7 +94,7 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
   // Both sides run in the same way, also if only one of their files shows it.
   const deploymentMode = deploymentModeOf(change) ?? undefined
   const render = (version: LoadedChart, overrides: JsonObject): State => ({
-    ...stateOfConfig({ ...config, chart: version.catalog.minor, overrides }, version, nativeCodec),
+    ...stateAt(config, version, overrides, nativeCodec),
     deploymentMode,
   })
   const from = { ...render(now, running.values), created: options.created ?? null }
@@ -113,7 +114,7 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
     installer: installerOf(change),
     from,
     render,
-    missing: [...missingIn('--from', running), ...missingIn('--to', wanted)],
+    missing: [...missingIn('--from', running), ...missingIn('--to', { ...written, ...wanted })],
     support: supportOf(next.catalog.minor, {
       today: nodeEnvironment().today ?? supportAsOf,
       hasPlatform: wanted.kind === 'platform',
@@ -123,8 +124,17 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
 }
 
 /** Notes about values that a side only refers to: the change may have other effects than those found. */
-const missingIn = (side: string, { notes }: ImportedRelease): readonly string[] =>
-  notes.flatMap(({ isOpen, message }) => (isOpen ? [`${side}: ${message}`] : []))
+function missingIn(option: string, { notes, sources, values }: PlanSide): readonly string[] {
+  const messages = notes.filter(({ isOpen }) => isOpen).map(({ message }) => message)
+  for (const { name, text } of sources) {
+    const settings = settingsApart(text, values).map(formatPath).join(', ')
+    if (settings !== '')
+      messages.push(
+        `A comment in ${name} says that a second file sets ${settings}. Add it with another ${option}.`,
+      )
+  }
+  return messages.map((message) => `${option}: ${message}`)
+}
 
 /** Says that the running chart would reject the file, so a comparison with it would be wrong. */
 function notRunning(file: string, { catalog, rejections }: State): string {

@@ -39,6 +39,20 @@ describe('plan', () => {
     expect(outcome).toMatchObject({ code, err: '' })
   })
 
+  it('fails for a download whose second file, with the secrets, is missing on a side', async () => {
+    const comment = '# Also needs these settings, kept in do-not-commit/\n# - controlPlane.statefulSet.env\n'
+    const files = {
+      a: `telemetry: {enabled: false}\n${comment}`,
+      secret: 'controlPlane: {statefulSet: {env: [{name: TOKEN, value: s3cr3t-w0rd}]}}',
+    }
+    const plan = (...more: string[]) => tryRun(['plan', '--from', 'a', '--to', 'a', ...more], files)
+    const { code, out } = await plan()
+    expect(code).toBe(1)
+    expect(out).toContain('--from: A comment in a says that a second file sets controlPlane.statefulSet.env.')
+    expect((await plan('--from', 'secret')).out).toContain('Add it with another --to.')
+    expect((await plan('--from', 'secret', '--to', 'secret')).code).toBe(0)
+  })
+
   // Kubernetes 1.36.2 rejects this port, and Helm 4.1.4 applies the other objects all the same.
   it('reports new errors in the values, but not those that run already', async () => {
     const port = 'controlPlane: {service: {spec: {type: NodePort}, httpsNodePort: 443}}'
