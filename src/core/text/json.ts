@@ -22,3 +22,10 @@ export const oneOrMore = (value: Json | undefined): JsonArray =>
 
 /** A map; an empty one for any other value. */
 export const asMap = (value: Json | undefined): JsonObject => (isObject(value) ? value : {})
+
+/** Adds a key to a map under construction; `__proto__` becomes an ordinary key and never the prototype. */
+export function put<Value>(map: Record<string, Value>, key: string, value: NoInfer<Value>): void {
+  if (key === '__proto__')
+    Object.defineProperty(map, key, { value, enumerable: true, configurable: true, writable: true })
+  else map[key] = value
+}

@@ -1,12 +1,17 @@
-import { isObject, type Path } from '../../text/json.ts'
+import { type Path, asMap } from '../../text/json.ts'
 import type { Catalog } from './catalog.ts'
 import { type Field, placeBelow, rootPlace, type SchemaPlace, innerType, schemaTypeOf } from './schema.ts'
 export { type Field, type FieldType } from './schema.ts'
 
+const placeAt = (catalog: Catalog, path: Path): SchemaPlace | null =>
+  path.reduce<SchemaPlace | null>(
+    (above, key) => above && placeBelow(catalog, above, key),
+    rootPlace(catalog),
+  )
+
 /** The field at a path, which may contain indices and free keys; null if the chart version has no such setting. */
 export function describe(catalog: Catalog, path: Path): Field | null {
-  let place: SchemaPlace | null = rootPlace(catalog)
-  for (const segment of path) place = place && placeBelow(catalog, place, segment)
+  const place = placeAt(catalog, path)
   return place && fieldAt(catalog, place, path)
 }
 
@@ -33,12 +38,7 @@ export function fieldAt(catalog: Catalog, place: SchemaPlace, path: Path): Field
 
 /** The keys that the schema defines below a path. */
 export function keysAt(catalog: Catalog, path: Path): readonly string[] {
-  const place = path.reduce<SchemaPlace | null>(
-    (above, key) => above && placeBelow(catalog, above, key),
-    rootPlace(catalog),
-  )
-  const known = place?.schema['properties']
-  return isObject(known) ? Object.keys(known) : []
+  return Object.keys(asMap(placeAt(catalog, path)?.schema['properties']))
 }
 
 /** Whether a chart version accepts a value at a path. Keys that are in the schema but rejected by the chart do not count. */

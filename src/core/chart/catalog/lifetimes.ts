@@ -1,4 +1,4 @@
-import { isObject, type Path } from '../../text/json.ts'
+import { isObject, type Path, asMap } from '../../text/json.ts'
 import type { Catalog } from './catalog.ts'
 import { fieldAt } from './fields.ts'
 import { type PatternNode, patternAt, patternTree } from '../../text/values/pattern-tree.ts'
@@ -20,7 +20,7 @@ export function listFields(catalog: Catalog): readonly Field[] {
 }
 
 function* walk(catalog: Catalog, place: SchemaPlace): Generator<Field> {
-  const keys = ownKeys(place)
+  const keys = Object.keys(asMap(place.schema['properties']))
   const last = place.generic.at(-1)
   // The `of` type of a list or free map describes its values, unless they are lists themselves.
   const isValue = (last === '[]' || last === '*') && place.schema['type'] !== 'array'
@@ -30,11 +30,6 @@ function* walk(catalog: Catalog, place: SchemaPlace): Generator<Field> {
     const next = placeBelow(catalog, place, segment)
     if (next) yield* walk(catalog, next)
   }
-}
-
-function ownKeys({ schema }: SchemaPlace): readonly string[] {
-  const properties = schema['properties']
-  return isObject(properties) ? Object.keys(properties) : []
 }
 
 /** The step to the items of a list or the values of a free map, if the schema defines them. */

@@ -2,6 +2,7 @@ import type { Edit } from '../../config.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { equals, get, isPrefix, pathOf, set, unset } from '../../text/values/tree.ts'
+import { groupBy } from '../../text/values/group-by.ts'
 import type { Catalog } from './catalog.ts'
 import { describe, knows } from './fields.ts'
 import { type MovedSetting, movedSettings, type Part } from './moved-settings.ts'
@@ -117,12 +118,7 @@ function remainder(value: Json, at: Path, taken: readonly Path[]): readonly Path
   const below = taken.filter((path) => isPrefix(at, path))
   if (below.length === 0) return [at]
   if (!isObject(value) || below.some((path) => path.length === at.length)) return []
-  const byKey = new Map<string | undefined, Path[]>()
-  for (const path of below) {
-    const same = byKey.get(path[at.length])
-    if (same) same.push(path)
-    else byKey.set(path[at.length], [path])
-  }
+  const byKey = groupBy(below, (path) => path[at.length] ?? '')
   return Object.entries(value).flatMap(([key, inner]) => remainder(inner, [...at, key], byKey.get(key) ?? []))
 }
 

@@ -105,7 +105,7 @@ const firstTags: Readonly<Record<number, string>> = { 30: 'v1.30.2', 31: 'v1.31.
 /** Since 0.25, one image contains all components. Only the Kubernetes minor version of the old tag is kept. */
 const toKubernetesTag = (tag: Json, catalog: Catalog): Json | undefined =>
   typeof tag === 'string'
-    ? (firstTags[minorOf(tag) ?? 0] ?? shippedTag(catalog, 'k8s', tag) ?? undefined)
+    ? (firstTags[minorOf(tag) ?? 0] ?? shippedTag(catalog, tag) ?? undefined)
     : undefined
 
 /** The registry and repository of a component, if they are those of Kubernetes itself. */

@@ -67,16 +67,11 @@ export function innerType(root: JsonObject, schema: JsonObject): FieldType | und
 }
 
 /** A place in a chart's schema. */
-export interface SchemaPlace {
+export interface SchemaPlace extends Pick<Field, 'default' | 'pro' | 'deprecated' | 'rejected' | 'required'> {
   /** The subschema with its reference resolved. */
   readonly schema: JsonObject
   /** With items as `[]` and free keys as `*`. */
   readonly generic: readonly string[]
-  readonly default: Json | undefined
-  readonly pro: boolean
-  readonly deprecated: boolean
-  readonly rejected: boolean
-  readonly required: boolean
 }
 
 export function rootPlace(catalog: Catalog): SchemaPlace {

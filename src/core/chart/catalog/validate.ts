@@ -3,7 +3,8 @@ import { t } from '../../../i18n/index.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import { TemplateError } from '../../text/go/template-error.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { formatPath, get, put } from '../../text/values/tree.ts'
+import { formatPath, get, put, read } from '../../text/values/tree.ts'
+import { onceFor } from '../../text/once-for.ts'
 import type { Catalog } from './catalog.ts'
 import { nearestKey } from './fields.ts'
 import { describeVersions, otherVersionsOf, releasedMinor } from './other-versions.ts'
@@ -20,9 +21,7 @@ function schemaAt(root: JsonObject, location: string): Json | undefined {
   let node: Json | undefined = root
   for (const part of location.split('/').slice(1)) {
     const key = pointerKey(part)
-    if (key === '$ref') node = resolveSchema(root, node)
-    else if (Array.isArray(node)) node = node[Number(key)]
-    else node = isObject(node) && Object.hasOwn(node, key) ? node[key] : undefined
+    node = key === '$ref' ? resolveSchema(root, node) : get(node, [key])
   }
   return node
 }
@@ -47,14 +46,7 @@ const names: Readonly<Record<string, () => readonly string[]>> = {
   object: () => [t`a map`],
 }
 
-/** The rejection for a unit with a reason of its own; null if it only reports that something below it failed. */
-function explainViolation(violation: Violation): HelmRejection | null {
-  const { unit } = violation
-  const path = unit.instanceLocation.split('/').slice(1).map(pointerKey)
-  const message = messageOf(violation, path)
-  return message === null ? null : { kind: 'schema', message, path }
-}
-
+/** Null if the unit only reports that something below it failed. */
 function messageOf(violation: Violation, path: Path): string | null {
   const { schema, unit, values } = violation
   const place = formatPath(path) || t`The top level`
@@ -100,8 +92,7 @@ function unknownKey({ schema, values, parent, minor }: Violation, path: Path): s
   const shown = JSON.stringify(key.slice(0, 60))
   const where = formatPath(path.slice(0, -1))
   const owner = schemaAt(schema, parent?.keywordLocation.replace(/\/additionalProperties$/, '') ?? '')
-  const known = isObject(owner) ? owner['properties'] : undefined
-  const nearest = nearestKey(key, isObject(known) ? Object.keys(known) : [])
+  const nearest = nearestKey(key, Object.keys(read.map(owner, ['properties'])))
   const message = where
     ? t`${where} has no setting ${shown} in this version.`
     : t`There is no setting ${shown} in this version.`
@@ -140,9 +131,9 @@ function ownValues(defaults: JsonObject, values: JsonObject): JsonObject {
 }
 
 /** The image tag that a release ships for the Kubernetes minor version of another tag; null if it ships none. */
-export function shippedTag(catalog: Catalog, distro: 'k8s' | 'k3s' | 'k0s', tag: string): string | null {
+export function shippedTag(catalog: Catalog, tag: string): string | null {
   const support = catalog.kubernetesVersionSupport
-  const images = support[distro] ?? (distro === 'k8s' ? support['k8sApiServer'] : undefined) ?? {}
+  const images = support['k8s'] ?? support['k8sApiServer'] ?? {}
   const image = images[`1.${minorOf(tag)}`]
   return image === undefined ? null : image.slice(image.lastIndexOf(':') + 1)
 }
@@ -184,28 +175,16 @@ export interface HelmRejection {
 /** More would not be read, and hostile files must not block the page. */
 const maxRejections = 100
 
-interface Validators {
-  /** Stops at the first violation. */
-  readonly quick: SchemaValidator
-  /** Finds every violation; created on first use. */
-  readonly thorough: () => SchemaValidator
-}
-const cache = new WeakMap<Catalog, Validators>()
+/** Creates the validator of a chart before the first call of `validate`. */
+export const prepareValidation = (catalog: Catalog): void => void quickValidator(catalog)
 
-/** Creates the validators of a chart before the first call of `validate`. */
-export const prepareValidation = (catalog: Catalog): void => void validatorsOf(catalog)
+/** Stops at the first violation. */
+const quickValidator = /* @__PURE__ */ onceFor(({ schema }: Catalog) => new SchemaValidator(schema, true))
 
-function validatorsOf(catalog: Catalog): Validators {
-  const known = cache.get(catalog)
-  if (known) return known
-  let thorough: SchemaValidator | undefined
-  const validators: Validators = {
-    quick: new SchemaValidator(catalog.schema, true),
-    thorough: () => (thorough ??= new SchemaValidator(catalog.schema, false)),
-  }
-  cache.set(catalog, validators)
-  return validators
-}
+/** Finds every violation. */
+export const thoroughValidator = /* @__PURE__ */ onceFor(
+  (schema: JsonObject) => new SchemaValidator(schema, false),
+)
 
 /**
  * Every reason why Helm's schema check rejects the effective values, at most 100; empty if it accepts them. Each names its path: for an
@@ -232,8 +211,9 @@ export function validateValues(catalog: Catalog, values: JsonObject): HelmReject
  * validated: a missing key may be one that the defaults have, and the list must be complete.
  */
 function violations(catalog: Catalog, values: JsonObject, own: JsonObject): readonly OutputUnit[] {
-  const { quick, thorough } = validatorsOf(catalog)
-  return quick.validate(own).length === 0 ? [] : thorough().validate(values)
+  return quickValidator(catalog).validate(own).length === 0
+    ? []
+    : thoroughValidator(catalog.schema).validate(values)
 }
 
 /** Explains a validator's report: at most 100 rejections, each with its path. */
@@ -249,9 +229,9 @@ export function explainErrors(
     if (rejections.length >= maxRejections) break
     if (alternatives !== null && unit.keywordLocation.startsWith(alternatives)) continue
     if (unit.keyword === 'oneOf' || unit.keyword === 'anyOf') alternatives = `${unit.keywordLocation}/`
-    const violation = { schema, values, unit, parent: units[index - 1], minor }
-    const rejection = explainViolation(violation)
-    if (rejection) rejections.push(rejection)
+    const path = unit.instanceLocation.split('/').slice(1).map(pointerKey)
+    const message = messageOf({ schema, values, unit, parent: units[index - 1], minor }, path)
+    if (message !== null) rejections.push({ kind: 'schema', message, path })
   }
   return rejections
 }

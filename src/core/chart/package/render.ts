@@ -71,7 +71,7 @@ export function runTemplates(
   const host = parseKubeVersion(kubeVersion)
   if (!host) throw new ChartRejection(`${kubeVersion} is not a valid Kubernetes version`)
   const files: Renderable[] = []
-  collect(chart, Values, '', { Release, Capabilities: capabilities(host.version, []) }, files)
+  collect(chart, Values, '', { Release, Capabilities: capabilities(host.version) }, files)
   files.sort(deepestFirst)
   const run = Run.start(templatesOf(chart, files), budget, context)
   return files

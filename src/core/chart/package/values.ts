@@ -1,9 +1,13 @@
-import { SchemaValidator } from '../catalog/schema-validator.ts'
-import { explainErrors, rejectUnreadable, type HelmRejection } from '../catalog/validate.ts'
+import {
+  explainErrors,
+  rejectUnreadable,
+  type HelmRejection,
+  thoroughValidator,
+} from '../catalog/validate.ts'
 import { parseVersion, satisfies } from '../../text/go/semver.ts'
 import { TemplateError } from '../../text/go/template-error.ts'
-import { setEntry } from '../../text/go/template/value.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { put } from '../../text/values/tree.ts'
 import { ChartRejection } from './archive.ts'
 import type { PackedChart, Dependency } from './chart.ts'
 
@@ -11,14 +15,13 @@ import type { PackedChart, Dependency } from './chart.ts'
 type Values = Record<string, Json>
 
 const isMap = (value: Json | undefined): value is Values => isObject(value)
-const has = (map: JsonObject, key: string): boolean => Object.hasOwn(map, key)
 
 /** A copy whose maps may be changed. Lists are never changed, so they are shared. */
 function copyMaps(map: JsonObject): Values {
   const copy: Values = {}
   for (const key of Object.keys(map)) {
     const value = map[key] ?? null
-    setEntry(copy, key, isObject(value) ? copyMaps(value) : value)
+    put(copy, key, isObject(value) ? copyMaps(value) : value)
   }
   return copy
 }
@@ -31,7 +34,7 @@ function fill(values: Values, defaults: JsonObject, keepNulls: boolean): Values 
   for (const key of Object.keys(defaults)) {
     const defaultValue = defaults[key] ?? null
     const value = values[key]
-    if (!has(values, key)) setEntry(values, key, defaultValue)
+    if (!Object.hasOwn(values, key)) put(values, key, defaultValue)
     else if (value === null && !keepNulls && defaultValue !== null) delete values[key]
     else if (isMap(value) && isMap(defaultValue)) fill(value, defaultValue, keepNulls)
   }
@@ -48,14 +51,14 @@ function coalesceInto(chart: PackedChart, values: Values, keepNulls: boolean): V
   for (const key of Object.keys(defaults)) {
     const defaultValue = defaults[key] ?? null
     const value = values[key]
-    if (!has(values, key)) setEntry(values, key, defaultValue)
+    if (!Object.hasOwn(values, key)) put(values, key, defaultValue)
     else if (value === null && !keepNulls) delete values[key]
     else if (isMap(value) && isMap(defaultValue))
       fill(value, defaultValue, keepNulls || chart.subcharts.some(({ name }) => name === key))
   }
   for (const subchart of chart.subcharts) {
     const { name } = subchart
-    if (!has(values, name)) setEntry<Json>(values, name, {})
+    if (!Object.hasOwn(values, name)) put(values, name, {})
     const own = values[name]
     if (!isMap(own)) throw new ChartRejection(`type mismatch on ${name}`)
     passGlobals(values, own)
@@ -66,16 +69,16 @@ function coalesceInto(chart: PackedChart, values: Values, keepNulls: boolean): V
 
 /** Merges `global` of the outer chart into that of the subchart; the outer one wins. */
 function passGlobals(outer: Values, inner: Values): void {
-  const from = has(outer, 'global') ? outer['global'] : {}
-  const to = has(inner, 'global') ? inner['global'] : {}
+  const from = Object.hasOwn(outer, 'global') ? outer['global'] : {}
+  const to = Object.hasOwn(inner, 'global') ? inner['global'] : {}
   if (!isMap(from) || !isMap(to)) return
   for (const key of Object.keys(from)) {
     const value = from[key] ?? null
     const below = to[key]
     if (!isMap(value)) {
-      if (!isMap(below)) setEntry(to, key, value)
-    } else if (!has(to, key)) setEntry(to, key, { ...value })
-    else if (isMap(below)) setEntry(to, key, fill({ ...value }, below, true))
+      if (!isMap(below)) put(to, key, value)
+    } else if (!Object.hasOwn(to, key)) put(to, key, { ...value })
+    else if (isMap(below)) put(to, key, fill({ ...value }, below, true))
   }
   inner['global'] = to
 }
@@ -178,20 +181,12 @@ function importValues(chart: PackedChart): PackedChart {
 /** Nests a map below a dotted path; `.` is the top level. */
 function nested(path: string, map: JsonObject): JsonObject {
   if (path === '.') return map
-  return path.split('.').reduceRight<JsonObject>((inner, key) => {
-    const outer: Record<string, Json> = {}
-    setEntry(outer, key, inner)
-    return outer
-  }, map)
+  return path.split('.').reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), map)
 }
-
-const validators = new WeakMap<JsonObject, SchemaValidator>()
 
 /** The violations of one schema, with paths below `path`. */
 function rejectionsBelow(schema: JsonObject, values: JsonObject, path: Path): HelmRejection[] {
-  const validator = validators.get(schema) ?? new SchemaValidator(schema, false)
-  validators.set(schema, validator)
-  return explainErrors(schema, values, validator.validate(values)).map((rejection) => ({
+  return explainErrors(schema, values, thoroughValidator(schema).validate(values)).map((rejection) => ({
     ...rejection,
     path: [...path, ...(rejection.path ?? [])],
   }))

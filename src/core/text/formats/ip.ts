@@ -9,15 +9,15 @@ interface Range {
   readonly base: bigint
 }
 
-const join = (parts: readonly bigint[], size: bigint): bigint =>
-  parts.reduce((sum, one) => (sum << size) | one, 0n)
+const join = (parts: readonly string[], size: bigint, prefix = ''): bigint =>
+  parts.reduce((sum, part) => (sum << size) | BigInt(prefix + part), 0n)
 
 function parseIpv4(text: string, isStrict: boolean): bigint | null {
   const parts = text.split('.')
   const isValid = parts.every(
     (part) => /^\d+$/.test(part) && Number(part) < 256 && !(isStrict && /^0\d/.test(part)),
   )
-  return parts.length === 4 && isValid ? join(parts.map(BigInt), 8n) : null
+  return parts.length === 4 && isValid ? join(parts, 8n) : null
 }
 
 function parseIpv6(text: string): bigint | null {
@@ -33,12 +33,7 @@ function parseIpv6(text: string): bigint | null {
   const missing = 8 - left.length - (right?.length ?? 0)
   if (halves.length > 2 || (right ? missing < 1 : missing !== 0)) return null
   const groups = [...left, ...Array.from({ length: right ? missing : 0 }, () => '0'), ...(right ?? [])]
-  return groups.every((group) => /^[0-9a-f]{1,4}$/i.test(group))
-    ? join(
-        groups.map((group) => BigInt(`0x${group}`)),
-        16n,
-      )
-    : null
+  return groups.every((group) => /^[0-9a-f]{1,4}$/i.test(group)) ? join(groups, 16n, '0x') : null
 }
 
 export function parseIpAddress(text: string, isStrict = false): Address | null {

@@ -42,9 +42,9 @@ const part = /(\d+\.?\d*|\.\d+)([^\d.]+)/y
 
 /** A Go duration in seconds: `15s`, `1m30s`, `1.5h`. Only `0` needs no unit. */
 export function parseDuration(text: string): Parsed<number> {
-  if (text === '') return notParsed(t`Enter a duration, such as 15s or 1m30s.`)
   const sign = text.startsWith('-') ? -1 : 1
   const body = text.replace(/^[+-]/, '')
+  if (body === '') return notParsed(t`Enter a duration, such as 15s or 1m30s.`)
   if (body === '0') return accepted(0)
   if (/^\d+(\.\d*)?$/.test(body))
     return notParsed(t`A duration needs a unit: ${text}s, ${text}m or ${text}h.`)
@@ -59,7 +59,6 @@ export function parseDuration(text: string): Parsed<number> {
     if (factor === undefined) return notParsed(t`"${unit}" is not a valid unit; use h, m, s or ms.`)
     total += Number(match[1]) * factor
   }
-  if (body === '') return notParsed(t`Enter a duration, such as 15s or 1m30s.`)
   const fits = total < maxSeconds || (sign < 0 && total === maxSeconds)
   return fits ? accepted(sign * total || 0) : notParsed(t`This duration is too long.`)
 }

@@ -1,41 +1,15 @@
 import { sha256 as hash } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 
 /** Encodes a string as UTF-8. Unpaired surrogates become the replacement character. */
-export function encodeUtf8(text: string): Uint8Array {
-  const bytes = new Uint8Array(text.length * 3)
-  let length = 0
-  for (let i = 0; i < text.length; i++) {
-    let code = text.charCodeAt(i)
-    if (code < 0x80) {
-      bytes[length++] = code
-      continue
-    }
-    if (code >= 0xd800 && code < 0xe000) {
-      const full = text.codePointAt(i) ?? code
-      if (full > 0xffff) i++
-      code = full > 0xffff ? full : 0xfffd
-    }
-    if (code < 0x800) bytes[length++] = 0xc0 | (code >> 6)
-    else {
-      if (code < 0x10000) bytes[length++] = 0xe0 | (code >> 12)
-      else {
-        bytes[length++] = 0xf0 | (code >> 18)
-        bytes[length++] = 0x80 | ((code >> 12) & 0x3f)
-      }
-      bytes[length++] = 0x80 | ((code >> 6) & 0x3f)
-    }
-    bytes[length++] = 0x80 | (code & 0x3f)
-  }
-  return bytes.subarray(0, length)
-}
+export const encodeUtf8: (text: string) => Uint8Array = utf8ToBytes
 
 /** Decodes UTF-8; each invalid byte becomes the replacement character, as in Go. */
 export function decodeUtf8(bytes: Uint8Array): string {
   let text = ''
   for (let i = 0; i < bytes.length;) {
     const end = endOfAscii(bytes, i)
-    if (end > i) text += asciiText(bytes.subarray(i, end))
+    if (end > i) text += byteCharacters(bytes.subarray(i, end))
     i = end
     if (i === bytes.length || (bytes[i] ?? 0) < 0x80) continue
     const [code, width] = characterAt(bytes, i)
@@ -48,8 +22,9 @@ export function decodeUtf8(bytes: Uint8Array): string {
 /** Maximum number of bytes passed as arguments of one call. */
 const longestRun = 4096
 
-/** Passed as an array, because spreading takes 7 times as long. */
-const asciiText = (bytes: Uint8Array): string => Reflect.apply(String.fromCharCode, null, bytes) as string
+/** One character for each byte. They are passed as an array, because spreading takes 7 times as long. */
+const byteCharacters = (bytes: Uint8Array): string =>
+  Reflect.apply(String.fromCharCode, null, bytes) as string
 
 function endOfAscii(bytes: Uint8Array, start: number): number {
   const limit = Math.min(bytes.length, start + longestRun)
@@ -113,13 +88,9 @@ export function bytesOf(text: string): Uint8Array {
   return bytes
 }
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-
-/** Two digits per 12 bits halve the number of lookups. */
-const pairs = Array.from({ length: 4096 }, (_, bits) => digit(bits >> 6) + digit(bits))
-
-/** Browsers, workers and Node all have it. */
+/** Browsers, workers and Node all have these. */
 declare function btoa(bytes: string): string
+declare function atob(encoded: string): string
 
 /** Encodes the UTF-8 bytes of a string as standard base64, with padding. The config is encoded on every keystroke, and is usually ASCII. */
 export const base64 = (text: string): string =>
@@ -127,22 +98,10 @@ export const base64 = (text: string): string =>
 
 /** Standard base64, with padding. */
 export function base64Of(bytes: Uint8Array): string {
-  const whole = bytes.length - (bytes.length % 3)
-  let out = ''
-  for (let i = 0; i < whole; i += 3) {
-    const bits = (byteAt(bytes, i) << 16) | (byteAt(bytes, i + 1) << 8) | byteAt(bytes, i + 2)
-    out += (pairs[bits >> 12] as string) + (pairs[bits & 4095] as string)
-  }
-  if (bytes.length === whole) return out
-  const bits = (byteAt(bytes, whole) << 10) | (byteAt(bytes, whole + 1) << 2)
-  const last = bytes.length - whole === 2 ? digit(bits) : '='
-  return `${out}${digit(bits >> 12)}${digit(bits >> 6)}${last}=`
-}
-
-const byteAt = (bytes: Uint8Array, index: number): number => bytes[index] ?? 0
-
-function digit(bits: number): string {
-  return alphabet.charAt(bits & 0x3f)
+  let characters = ''
+  for (let at = 0; at < bytes.length; at += longestRun)
+    characters += byteCharacters(bytes.subarray(at, at + longestRun))
+  return btoa(characters)
 }
 
 /** SHA-256 of the UTF-8 bytes of a string, in lowercase hexadecimal. Synchronous, unlike the browser's. */
@@ -164,10 +123,6 @@ export const codec: FastEncodings = { base64, sha256 }
 
 const standard = /^[A-Za-z0-9+/]*={0,2}$/
 
-/** The 6 bits of a digit, by character code. */
-const digits = new Uint8Array(128)
-for (let bits = 0; bits < alphabet.length; bits++) digits[alphabet.charCodeAt(bits)] = bits
-
 /** Decodes standard base64 to UTF-8 text and ignores newlines. Null if it is invalid. */
 export function decodeBase64(encoded: string): string | null {
   const bytes = base64Bytes(encoded)
@@ -179,23 +134,8 @@ export function decodeBase64(encoded: string): string | null {
 export function base64Bytes(encoded: string): Uint8Array | null {
   const compact = /[\r\n]/.test(encoded) ? encoded.replaceAll(/[\r\n]/g, '') : encoded
   if (compact.length % 4 !== 0 || !standard.test(compact)) return null
-  const padding = compact.endsWith('==') ? 2 : compact.endsWith('=') ? 1 : 0
-  const bytes = new Uint8Array((compact.length / 4) * 3)
-  let bits = 0
-  let length = 0
-  for (let i = 0; i < compact.length; i++) {
-    // Padding counts as zero bits.
-    bits = (bits << 6) | (digits[compact.charCodeAt(i)] ?? 0)
-    if (i % 4 !== 3) continue
-    bytes[length++] = bits >> 16
-    bytes[length++] = bits >> 8
-    bytes[length++] = bits
-  }
-  return bytes.subarray(0, bytes.length - padding)
-}
-
-/** The encoding of a file: UTF-16 if it has a byte order mark, as in redirected output of Windows PowerShell. */
-export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (first === 0xff && second === 0xfe) return 'utf-16le'
-  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8'
+  const characters = atob(compact)
+  const bytes = new Uint8Array(characters.length)
+  for (let at = 0; at < bytes.length; at++) bytes[at] = characters.charCodeAt(at)
+  return bytes
 }

@@ -36,18 +36,18 @@ export const sortedKeys = (map: JsonObject): string[] => Object.keys(map).toSort
 
 /** The output of `{{ value }}`. A missing value prints nothing, because Helm removes Go's `<no value>`. */
 export const printValue = (value: Json | undefined): string =>
-  typeof value === 'string' ? value : value === null || value === undefined ? '' : print(value)
+  typeof value === 'string' ? value : value === null || value === undefined ? '' : strval(value)
 
-/** Go's `%v`: lists as `[a b]`, maps as `map[k:v]` in key order, null as `<nil>`. */
-function print(value: Json | undefined): string {
+/** Go's `%v` and sprig's `toString`: lists as `[a b]`, maps as `map[k:v]` in key order, null as `<nil>`. */
+export function strval(value: Json | undefined): string {
   if (typeof value === 'string') return value
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'number') return formatFloat(value)
   if (typeof value === 'boolean') return value ? 'true' : 'false'
-  if (Array.isArray(value)) return `[${value.map(print).join(' ')}]`
+  if (Array.isArray(value)) return `[${value.map(strval).join(' ')}]`
   const map = value as { readonly [key: string]: Json }
   return `map[${sortedKeys(map)
-    .map((key) => `${key}:${print(map[key])}`)
+    .map((key) => `${key}:${strval(map[key])}`)
     .join(' ')}]`
 }
 
@@ -99,9 +99,6 @@ export function doubleQuoted(text: string): string {
   if (typeof read !== 'string') throw new TemplateError('manifest', 'the text breaks the manifest')
   return read
 }
-
-/** sprig's `toString`. Unlike `{{ }}`, it keeps Go's `<nil>`. */
-export const strval = (value: Json | undefined): string => print(value)
 
 /**
  * The value of `key: {{ value | quote }}` in a manifest: the string itself, because YAML reverses Go's escapes. sprig prints nothing for
@@ -162,15 +159,11 @@ function escape(character: string): string {
 
 /** sprig's `trunc`: the first `count` bytes of a string or, if negative, the last. */
 export function trunc(count: number, text: string): string {
-  if (isAscii(text)) return count >= 0 ? text.slice(0, count) : text.slice(Math.max(text.length + count, 0))
+  if (!/[\u0080-\uffff]/.test(text))
+    return count >= 0 ? text.slice(0, count) : text.slice(Math.max(text.length + count, 0))
   const bytes = encodeUtf8(text)
   const start = count < 0 ? Math.max(bytes.length + count, 0) : 0
   return decodeUtf8(bytes.subarray(start, count < 0 ? bytes.length : count))
-}
-
-function isAscii(text: string): boolean {
-  for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0x7f) return false
-  return true
 }
 
 /** Go's truth value in `if`, `and`, `or`, `not` and `default`: false for null, false, 0, and empty strings, lists and maps. */

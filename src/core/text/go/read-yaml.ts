@@ -16,7 +16,7 @@ import {
   SCALAR_STYLE,
   type ScalarEvent,
 } from 'js-yaml'
-import type { Json } from '../json.ts'
+import { type Json, put } from '../json.ts'
 import { decodeBase64 } from './encodings.ts'
 import { hasUnicodeBreaks, restoreBreaks, withCommonBreaks } from './line-breaks.ts'
 import { inMergeOrder } from './merge-order.ts'
@@ -144,18 +144,21 @@ const keyText = (key: unknown): string | null =>
 
 /**
  * Maps as in go-yaml 2.4 with its conversion to JSON: keys become strings; null, lists and maps are not valid keys; and a `<<` overrides
- * the keys before it but not those after it. Of several merged maps, the first wins.
+ * the keys before it but not those after it. Of several merged maps, the first wins. The arguments word the errors.
  */
-const jsonMap: MappingTagOptions<Growing, Record<string, unknown>> = {
+export const jsonMap = (
+  invalidKey: (key: unknown) => string,
+  obstacleOf: (value: unknown) => string,
+): MappingTagOptions<Growing, Record<string, unknown>> => ({
   create: () => ({ map: {}, merged: null, asked: null }),
   addPair: (growing, key, value) => {
     const text = keyText(key)
-    if (text === null) return 'keys have to be plain values'
+    if (text === null) return invalidKey(key)
     if (growing.asked === text) growing.merged?.add(text)
     else growing.merged = null
     growing.asked = null
-    Object.defineProperty(growing.map, text, { value, enumerable: true, configurable: true, writable: true })
-    return obstacle(value)
+    put(growing.map, text, value)
+    return obstacleOf(value)
   },
   has: (growing, key) => {
     growing.merged ??= new Set()
@@ -166,7 +169,7 @@ const jsonMap: MappingTagOptions<Growing, Record<string, unknown>> = {
   get: (map, key) => map[keyText(key) ?? ''],
   finalize: (growing) => growing.map,
   identify: () => false,
-}
+})
 
 const prefixed =
   /^([-+]?)(?:0[xX]([0-9a-fA-F_]+)|0[bB]([01_]+)|0[oO]([0-7_]+)|0(_?[0-7][0-7_]*)|(0|[1-9][0-9_]*))$/
@@ -302,7 +305,7 @@ const list = (tag: string, matchByTagPrefix: boolean): ReturnType<typeof defineS
   })
 
 const map = (tag: string, matchByTagPrefix: boolean) =>
-  defineMappingTag(tag, { ...jsonMap, matchByTagPrefix })
+  defineMappingTag(tag, { ...jsonMap(() => 'keys have to be plain values', obstacle), matchByTagPrefix })
 
 /** Go ignores unknown tags of scalars, lists and maps. */
 const unknown = ['!', 'tag:'].flatMap((prefix) => [

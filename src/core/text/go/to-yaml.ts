@@ -2,6 +2,7 @@ import type { Json } from '../json.ts'
 import { formatFloat, goJsonString } from './print.ts'
 import { TemplateError } from './template-error.ts'
 import { isPlainWord, writeScalar } from './write-scalar.ts'
+import { encodeUtf8 } from './encodings.ts'
 
 /**
  * Go's order of map keys: at the first difference, punctuation before digits before letters; runs of digits by value, and of equal values
@@ -173,19 +174,8 @@ function entry(rawKey: string, value: Json, indent: number): string {
 const longestJsonKey = 1024
 
 /** Keys with several lines or more than 128 bytes are written as `? key`. */
-function isSimple(key: string): boolean {
-  if (key.length <= 42) return !/[\n\r\u2028\u2029]/.test(key)
-  return !/[\n\r\u2028\u2029]/.test(key) && utf8Length(key) <= 128
-}
-
-function utf8Length(text: string): number {
-  let length = 0
-  for (const character of text) {
-    const code = character.codePointAt(0) ?? 0
-    length += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4
-  }
-  return length
-}
+const isSimple = (key: string): boolean =>
+  !/[\n\r\u2028\u2029]/.test(key) && (key.length <= 42 || encodeUtf8(key).length <= 128)
 
 /** Numbers are converted to JSON, from which whole numbers up to 64 bits are read as integers. */
 function number(value: number): string {

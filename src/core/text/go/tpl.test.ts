@@ -2,9 +2,8 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../json.ts'
 import { TemplateError } from './template-error.ts'
-import type { TplContext } from './run-tpl.ts'
 import { supportedFunctions } from './supported-functions.ts'
-import { tpl } from './tpl.ts'
+import { tpl, type TplContext } from './tpl.ts'
 
 const context: TplContext = {
   values: {

@@ -1,8 +1,63 @@
-import { runTpl, type TplContext } from './run-tpl.ts'
+import type { JsonObject } from '../json.ts'
+import { capabilities, releaseObject } from './template/built-in.ts'
+import { WorkBudget, define } from './template/function.ts'
+import { Run, withoutNothing } from './template/template-set.ts'
+import { deepCopy, GoObject, unsupported, type GoMap, type GoValue } from './template/value.ts'
+
+/** Helm's built-in objects for templates in values. */
+export interface TplContext {
+  readonly values: JsonObject
+  readonly release: { readonly name: string; readonly namespace: string; readonly isUpgrade: boolean }
+  readonly chart: { readonly name: string; readonly version: string }
+  readonly kubeVersion: { readonly version: string }
+  /** Output of the chart's own named templates for `include "name" $`; undefined if there is none of that name. */
+  named?(name: string): string | undefined
+  /** Receives values changed by the template, for example with `set`, so that templates that run later see them. */
+  share?(values: JsonObject): void
+}
+
+/** Values files and their output are small; whole charts have higher limits. */
+const limits = { steps: 1_000_000, written: 1024 ** 2, text: 1024 ** 2 }
 
 /**
  * Helm's `tpl`: renders a string from the values as a template. Most strings have no action, and need no interpreter.
  * @throws TemplateError if Helm would fail, or if the template uses an unsupported feature, which the message names
  */
-export const tpl = (text: string, context: TplContext): string =>
-  text.includes('{{') ? runTpl(text, context) : text.replaceAll('<no value>', '')
+export function tpl(text: string, context: TplContext): string {
+  if (!text.includes('{{')) return withoutNothing(text)
+  const values = deepCopy(context.values) as GoMap
+  context.share?.(values as JsonObject)
+  const dot = rootValue(values, context)
+  const named = (name: string, data: GoValue): string => {
+    const own = data === dot ? context.named?.(name) : undefined
+    // The chart may have this template, but its text is not available here.
+    if (own === undefined) throw unsupported(`include of "${name}"`)
+    return own
+  }
+  return Run.start(new Map(), new WorkBudget(limits), { named }).render(text, dot)
+}
+
+/** Helm's built-in objects as the template's dot. */
+function rootValue(values: GoMap, { release, chart, kubeVersion }: TplContext): GoMap {
+  const { name, version } = chart
+  return {
+    Values: values,
+    Release: releaseObject(release),
+    Chart: part('.Chart', { Name: name, Version: version, AppVersion: version, IsRoot: true }),
+    Capabilities: capabilities(kubeVersion.version),
+    Files: part('.Files', {}),
+    Subcharts: {},
+    Template: part('.Template', { BasePath: `${name}/templates` }),
+  }
+}
+
+/** One of Helm's objects, of which built-in charts know only some fields: printing it or reading other fields throws an error. */
+function part(type: string, fields: GoMap): GoObject {
+  const methods = Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [name, define([], () => value)]),
+  )
+  const reject = (): never => {
+    throw unsupported(`use of ${type} beyond ${Object.keys(fields).join(', ') || 'its name'}`)
+  }
+  return Object.defineProperty(new GoObject(type, null, methods), 'data', { get: reject })
+}

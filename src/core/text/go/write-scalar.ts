@@ -148,14 +148,7 @@ function doubleQuoted(text: string, place: Place): string {
 }
 
 const needsEscape = (code: number): boolean =>
-  code < 0x20 ||
-  code === 0x22 ||
-  code === 0x5c ||
-  (code >= 0x7f && code < 0xa0) ||
-  code === 0x2028 ||
-  code === 0x2029 ||
-  code === 0xfeff ||
-  code > 0xfffd
+  !isPrintable(code) || isBreak(code) || code === 0x22 || code === 0x5c
 
 const named = new Map([
   [0, '\\0'],
@@ -185,16 +178,8 @@ function literal(text: string, indent: number): string {
   const pad = ' '.repeat(indent)
   const first = text.charCodeAt(0)
   const hint = first === 0x20 || isBreak(first) ? '2' : ''
-  let out = `|${hint}${chomping(text)}\n`
-  let atStart = true
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i)
-    const breaks = isBreak(code)
-    if (atStart && !breaks) out += pad
-    out += text.charAt(i)
-    atStart = breaks
-  }
-  return out
+  const lines = text.replaceAll(/[^\n\r\u0085\u2028\u2029]+/g, (line) => pad + line)
+  return `|${hint}${chomping(text)}\n${lines}`
 }
 
 /** `-` for no final newline, empty for one, `+` for several. */

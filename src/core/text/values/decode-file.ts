@@ -1,4 +1,4 @@
-import { decodeUtf8, encodingOf } from '../go/encodings.ts'
+import { decodeUtf8 } from '../go/encodings.ts'
 
 /** Helm reads only `utf-8`. */
 export type FileEncoding = 'utf-8' | 'utf-16' | 'windows-1252'
@@ -33,11 +33,11 @@ export function decodeFile(bytes: Uint8Array): DecodedFile | null {
   return isCut || binary[decoded.encoding].test(text) ? null : { ...decoded, text }
 }
 
-/** Without a byte order mark, the zero bytes of plain letters show the order. */
+/** Redirected output of Windows PowerShell has a byte order mark. Without one, the zero bytes of plain letters show the order. */
 function byteOrderOf(bytes: Uint8Array): 'le' | 'be' | null {
-  const encoding = encodingOf(bytes)
-  if (encoding !== 'utf-8') return encoding === 'utf-16le' ? 'le' : 'be'
   const [first, second] = bytes
+  if (first === 0xff && second === 0xfe) return 'le'
+  if (first === 0xfe && second === 0xff) return 'be'
   if (bytes.length < 2 || bytes.length % 2 === 1 || (first === 0) === (second === 0)) return null
   return first === 0 ? 'be' : 'le'
 }

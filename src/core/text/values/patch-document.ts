@@ -116,14 +116,11 @@ function patchList(patching: Patching, place: WritingPlace, have: JsonArray, wan
       dropAnchors(patching, child.value)
       removed.add(child)
     } else {
-      patching.patchValue(patching, childPlace(patching, place, child), have[from ?? 0] ?? null, value)
+      patchValue(patching, childPlace(patching, place, child), have[from ?? 0] ?? null, value)
       behind = child
     }
   }
-  if (removed.size > 0) {
-    const remove = place.node.isFlow ? removeFlowChildren : removeBlockChildren
-    remove(patching, place.node, removed)
-  }
+  removeChildren(patching, place, removed)
   for (const [child, values] of added) insert(patching, place, child, values)
 }
 
@@ -268,14 +265,14 @@ function patchMap(patching: Patching, place: WritingPlace, have: JsonObject, wan
     if (isDead && isDangling(patching, child.value)) removed.add(child)
     if (removed.has(child)) dropAnchors(patching, child.value)
     else if (!child.isMerge && !isDead)
-      patching.patchValue(
+      patchValue(
         patching,
         childPlace(patching, place, child),
         have[child.key] ?? null,
         want[renamed.get(child.key) ?? child.key] ?? null,
       )
   }
-  removeEntries(patching, place, removed)
+  removeChildren(patching, place, removed)
   const isNew = new Set(renamed.values())
   const added = Object.entries(want).filter(
     ([key, value]) =>
@@ -334,7 +331,7 @@ function mergesFor(
   return inherited && Object.keys(inherited).every((key) => Object.hasOwn(want, key)) ? inherited : null
 }
 
-function removeEntries(patching: Patching, { node }: WritingPlace, removed: ReadonlySet<Child>): void {
+function removeChildren(patching: Patching, { node }: WritingPlace, removed: ReadonlySet<Child>): void {
   if (removed.size === 0) return
   if (node.isFlow) removeFlowChildren(patching, node, removed)
   else removeBlockChildren(patching, node, removed)

@@ -25,7 +25,6 @@ function attempt(
     alignsComments,
     anchors: new Map(),
     anchorsChanged: false,
-    patchValue,
   }
   const place = { column: 0, hasColon: true, isItem: false, isInFlow: false, depth: 0 }
   if (root) patchValue(patching, { ...place, node: root, after: root.start }, values, want)

@@ -1,4 +1,4 @@
-import { isObject, type Json, type Path } from '../json.ts'
+import { isObject, type Json, type Path, listOf } from '../json.ts'
 import { get } from './tree.ts'
 
 /** A value with its path. */
@@ -18,10 +18,7 @@ export function placesAt(value: Json | undefined, pattern: Path, at: Path = []):
 }
 
 function childrenOf(parent: Json, key: string): readonly (readonly [string, Json | undefined])[] {
-  if (key === '[]')
-    return Array.isArray(parent)
-      ? (parent as readonly Json[]).map((item, index) => [String(index), item])
-      : []
+  if (key === '[]') return Object.entries(listOf(parent))
   if (!isObject(parent)) return []
   return key === '*' ? Object.entries(parent) : [[key, get(parent, [key])]]
 }

@@ -1,4 +1,15 @@
-import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../json.ts'
+import {
+  isObject,
+  type Json,
+  type JsonArray,
+  type JsonObject,
+  type Path,
+  asMap,
+  listOf,
+  put,
+} from '../json.ts'
+
+export { put }
 
 /** The list index in a path segment; null if it is not one. */
 function listIndex(segment: string): number | null {
@@ -42,8 +53,8 @@ export function formatPath(path: Path): string {
 }
 
 /** The value at a path; undefined if there is none. */
-export function get(values: Json, path: Path): Json | undefined {
-  let node: Json | undefined = values
+export function get(values: Json | undefined, path: Path): Json | undefined {
+  let node = values
   for (const segment of path) node = child(node, segment)
   return node
 }
@@ -51,13 +62,6 @@ export function get(values: Json, path: Path): Json | undefined {
 /** Whether a path is equal to the other one or an ancestor of it. */
 export const isPrefix = (path: Path, other: Path): boolean =>
   path.length <= other.length && path.every((key, index) => other[index] === key)
-
-/** Adds a key to a map under construction; `__proto__` becomes an ordinary key and never the prototype. */
-export function put(map: Record<string, Json>, key: string, value: Json): void {
-  if (key === '__proto__')
-    Object.defineProperty(map, key, { value, enumerable: true, configurable: true, writable: true })
-  else map[key] = value
-}
 
 /**
  * The values with one path set. Everything else is shared, and the same object is returned if nothing changes. Missing maps are created,
@@ -129,44 +133,38 @@ export function pathOf(dotted: string): Path {
 /** Reads a value as the wanted type, with an empty result if it has another type. */
 export const read = {
   number(values: Json | undefined, path: Path): number | null {
-    const value = at(values, path)
+    const value = get(values, path)
     return typeof value === 'number' ? value : null
   },
   /** Empty if it is not a string. */
   text(values: Json | undefined, path: Path): string {
-    const value = at(values, path)
+    const value = get(values, path)
     return typeof value === 'string' ? value : ''
   },
   /** Only a boolean `true` counts. */
   flag(values: Json | undefined, path: Path): boolean {
-    return at(values, path) === true
+    return get(values, path) === true
   },
   /** A boolean or string as templates compare it: `true`, `false`, `auto`; empty if there is none. */
   word(values: Json | undefined, path: Path): string {
-    const value = at(values, path)
+    const value = get(values, path)
     return typeof value === 'string' || typeof value === 'boolean' ? String(value) : ''
   },
   /** A string, number or boolean as a string; empty if there is none. Names in manifests can be numbers if the chart omits their quotes. */
   scalar(values: Json | undefined, path: Path): string {
-    const value = at(values, path)
+    const value = get(values, path)
     return typeof value === 'object' || value === undefined ? '' : String(value)
   },
   list(values: Json | undefined, path: Path): JsonArray {
-    const value = at(values, path)
-    return Array.isArray(value) ? (value as JsonArray) : []
+    return listOf(get(values, path))
   },
   /** The maps in a list, without other items. */
   maps(values: Json | undefined, path: Path): readonly JsonObject[] {
     return this.list(values, path).filter(isObject)
   },
   map(values: Json | undefined, path: Path): JsonObject {
-    const value = at(values, path)
-    return isObject(value) ? value : {}
+    return asMap(get(values, path))
   },
-}
-
-function at(values: Json | undefined, path: Path): Json | undefined {
-  return values === undefined ? undefined : get(values, path)
 }
 
 /** A path whose value differs; undefined on the side that lacks it. */

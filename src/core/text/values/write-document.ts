@@ -109,7 +109,7 @@ export function childPlace({ document }: Patching, parent: WritingPlace, child: 
     node: child.value,
     after: child.after,
     hasColon: child.hasColon,
-    column: child.start - lineAt(document.source, child.start).start,
+    column: columnOf(document.source, child.start),
     isItem: kind === 'list' && !isFlow,
     isInFlow: parent.isInFlow || isFlow,
     depth: parent.depth + 1,
@@ -164,7 +164,7 @@ export function removeFlowChildren(patching: Patching, node: YamlNode, removed: 
 /** Removes a child up to the next one, which moves to its place. */
 function removeBefore({ document, splices }: Patching, child: Child, next: Child): void {
   const { source, eol, comments } = document
-  const indentation = eol + ' '.repeat(next.start - lineAt(source, next.start).start)
+  const indentation = eol + ' '.repeat(columnOf(source, next.start))
   const kept = comments
     .filter(({ start, isAlone }) => isAlone && start > child.start && start < next.start)
     .map(({ start, end }) => source.slice(start, end) + indentation)
@@ -283,8 +283,6 @@ export interface Patching {
   /** The value of each anchor after the attempt; undefined if it is removed. */
   readonly anchors: Map<string, Json | undefined>
   anchorsChanged: boolean
-  /** Changes the value at a place from `have` to `want`. */
-  readonly patchValue: (patching: Patching, place: WritingPlace, have: Json, want: Json) => void
 }
 
 /** Printable characters on one line: what single quotes can contain. */

@@ -8,28 +8,13 @@ import {
 } from 'js-yaml'
 import { t } from '../../../i18n/index.ts'
 import { inMergeOrder } from '../go/merge-order.ts'
-import { yamlOptions, readEvents } from '../go/read-yaml.ts'
+import { yamlOptions, readEvents, jsonMap } from '../go/read-yaml.ts'
 import { isObject, type Json, type JsonObject } from '../json.ts'
 import { mergeAll } from './coalesce.ts'
 import { firstDocument, splitDocuments } from './documents.ts'
 import { explainYaml } from './explain-yaml.ts'
 import { beyond, limits } from './limits.ts'
 import type { TextFix } from './mistakes.ts'
-import { put } from './tree.ts'
-
-interface MapUnderConstruction {
-  readonly map: Record<string, Json>
-  /** Keys written by the current `<<`; null outside of one. */
-  merged: Set<string> | null
-  /** The key that js-yaml looked up last, which it does only for merged keys. */
-  asked: string | null
-}
-
-/** A key as Go converts it to a string, or null if Helm rejects it. */
-function keyText(key: unknown): string | null {
-  if (typeof key === 'string') return key
-  return typeof key === 'number' || typeof key === 'boolean' ? String(key) : null
-}
 
 /** Why Helm cannot convert a value to JSON; empty if it can. */
 function obstacle(value: unknown): string {
@@ -41,32 +26,8 @@ function obstacle(value: unknown): string {
     : t`this type of value is not supported`
 }
 
-/**
- * Maps as in go-yaml 2.4 with its conversion to JSON: keys become strings, a null key is an error, and a `<<` overrides the keys before it
- * but not those after it. In a list of merged maps, the first one wins.
- */
-const jsonMap = defineMappingTag<MapUnderConstruction, JsonObject>('tag:yaml.org,2002:map', {
-  create: () => ({ map: {}, merged: null, asked: null }),
-  addPair: (under, key, value) => {
-    const text = keyText(key)
-    if (text === null)
-      return key === null ? t`a key must not be empty or null` : t`a key must not be a list or a map`
-    if (under.asked === text) under.merged?.add(text)
-    else under.merged = null
-    under.asked = null
-    put(under.map, text, value as Json)
-    return obstacle(value)
-  },
-  has: (under, key) => {
-    under.merged ??= new Set()
-    under.asked = keyText(key)
-    return under.asked !== null && under.merged.has(under.asked)
-  },
-  keys: (map) => Object.keys(map),
-  get: (map, key) => map[String(key)],
-  finalize: (under) => under.map,
-  identify: () => false,
-})
+const invalidKey = (key: unknown): string =>
+  key === null ? t`a key must not be empty or null` : t`a key must not be a list or a map`
 
 const jsonList = defineSequenceTag<unknown[], unknown[]>('tag:yaml.org,2002:seq', {
   create: () => [],
@@ -79,7 +40,7 @@ const jsonList = defineSequenceTag<unknown[], unknown[]>('tag:yaml.org,2002:seq'
 })
 
 /** js-yaml tags that produce plain JSON and report the place of anything that JSON cannot represent. */
-const jsonTags = [jsonMap, jsonList]
+const jsonTags = [defineMappingTag('tag:yaml.org,2002:map', jsonMap(invalidKey, obstacle)), jsonList]
 
 let last: { readonly source: string; readonly events: readonly Event[] } | null = null
 

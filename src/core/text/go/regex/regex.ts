@@ -45,9 +45,6 @@ function compile({ root }: Pattern): readonly Instruction[] {
   const repeat = ({ inner, min, max, lazy }: RegexNode & { type: 'repeat' }): void => {
     for (let i = 0; i < min; i++) write(inner)
     const skips: { first: number; second: number }[] = []
-    const leave = (): void => {
-      for (const skip of skips) skip[lazy ? 'first' : 'second'] = program.length
-    }
     const enter = (): void => {
       skips.push(add({ type: 'split', first: program.length + 1, second: program.length + 1 }))
     }
@@ -61,7 +58,7 @@ function compile({ root }: Pattern): readonly Instruction[] {
         enter()
         write(inner)
       }
-    leave()
+    for (const skip of skips) skip[lazy ? 'first' : 'second'] = program.length
   }
   write({ type: 'group', index: 0, inner: root })
   add({ type: 'match' })
@@ -171,20 +168,17 @@ function machineOf(source: string): Machine {
 /** A regular expression with the syntax and semantics of Go's `regexp`. `spend` receives the work done. */
 export class Regex {
   private readonly source: string
-  private readonly pattern: Pattern
-  private readonly program: readonly Instruction[]
+  private readonly machine: Machine
   private readonly spend: (steps: number) => void
 
   constructor(source: string, spend: (steps: number) => void) {
     this.source = source
     this.spend = spend
-    const { pattern, program } = machineOf(source)
-    this.pattern = pattern
-    this.program = program
+    this.machine = machineOf(source)
   }
 
   matches(text: string): boolean {
-    return search(this.program, text, 0, this.spend) !== null
+    return search(this.machine.program, text, 0, this.spend) !== null
   }
 
   /** Up to `most` matches, or all if it is negative. An empty match never directly follows another match. */
@@ -193,7 +187,7 @@ export class Regex {
     let behind = -1
     const limit = most < 0 ? Number.POSITIVE_INFINITY : most
     for (let place = 0; place <= text.length && found.length < limit;) {
-      const groups = search(this.program, text, place, this.spend)
+      const groups = search(this.machine.program, text, place, this.spend)
       if (!groups) break
       const [start = 0, end = 0] = groups
       if (end > start || start !== behind) found.push(groups)
@@ -235,7 +229,7 @@ export class Regex {
       (whole, bare?: string, braced?: string) => {
         const name = bare ?? braced
         if (name === undefined) return whole.slice(1)
-        const index = /^\d+$/.test(name) ? Number(name) : this.pattern.groups.indexOf(name)
+        const index = /^\d+$/.test(name) ? Number(name) : this.machine.pattern.groups.indexOf(name)
         const [start, end] = index < 0 ? [] : groups.slice(index * 2, index * 2 + 2)
         return start === undefined || end === undefined ? '' : text.slice(start, end)
       },

@@ -143,13 +143,7 @@ class PatternParser {
 
   /** Consumes a string if it comes next. */
   private skip(text: string): boolean {
-    if (
-      !this.characters
-        .slice(this.at, this.at + text.length)
-        .join('')
-        .startsWith(text)
-    )
-      return false
+    if (this.characters.slice(this.at, this.at + text.length).join('') !== text) return false
     this.at += text.length
     return true
   }

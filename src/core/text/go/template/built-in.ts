@@ -2,15 +2,10 @@ import { base64Of, textOfBytes } from '../encodings.ts'
 import { quoteMeta, Regex } from '../regex/regex.ts'
 import { parseVersion } from '../semver.ts'
 import { toYaml } from '../to-yaml.ts'
+import type { Release } from '../../../config.ts'
 import { define } from './function.ts'
-import { GoInt, GoObject, mapOf, nilList, type GoMap } from './value.ts'
+import { GoInt, GoObject, nilList, type GoMap } from './value.ts'
 import { baseName } from '../../basics.ts'
-
-interface Release {
-  readonly name: string
-  readonly namespace: string
-  readonly isUpgrade: boolean
-}
 
 /**
  * A matcher for paths: `*` and `?` stay within a folder, `**` does not; also `[a-z]`, `[!a]` and `{one,other}`. Takes time proportional to
@@ -73,45 +68,23 @@ const apiVersions = Object.entries({
   versions.split(' ').map((version) => (group ? `${group}/${version}` : version)),
 )
 
-/** `.Capabilities` for a Kubernetes version, with additional API versions like `--api-versions`. */
-export function capabilities(kubeVersion: string, more: readonly string[]): GoObject {
+/** `.Capabilities` for a Kubernetes version. */
+export function capabilities(kubeVersion: string): GoObject {
   const { major, minor } = parseVersion(kubeVersion)
   const version = kubeVersion.startsWith('v') ? kubeVersion : `v${kubeVersion}`
-  const known = [...apiVersions, ...more]
-  return new GoObject(
-    '*common.Capabilities',
-    mapOf([
-      [
-        'KubeVersion',
-        new GoObject(
-          'common.KubeVersion',
-          mapOf([
-            ['Version', version],
-            ['Major', String(major)],
-            ['Minor', String(minor)],
-          ]),
-          { GitVersion: define([], () => version), String: define([], () => version) },
-          version,
-        ),
-      ],
-      [
-        'APIVersions',
-        new GoObject('common.VersionSet', known, {
-          Has: define(['string'], ([name]) => known.includes(name)),
-        }),
-      ],
-      [
-        'HelmVersion',
-        mapOf([
-          ['Version', 'v4.1.4'],
-          ['GoVersion', 'go1.25.9'],
-          ['GitCommit', ''],
-          ['GitTreeState', 'clean'],
-        ]),
-      ],
-    ]),
-    {},
-  )
+  const fields = {
+    KubeVersion: new GoObject(
+      'common.KubeVersion',
+      { Version: version, Major: String(major), Minor: String(minor) },
+      { GitVersion: define([], () => version), String: define([], () => version) },
+      version,
+    ),
+    APIVersions: new GoObject('common.VersionSet', apiVersions, {
+      Has: define(['string'], ([name]) => apiVersions.includes(name)),
+    }),
+    HelmVersion: { Version: 'v4.1.4', GoVersion: 'go1.25.9', GitCommit: '', GitTreeState: 'clean' },
+  }
+  return new GoObject('*common.Capabilities', fields, {})
 }
 
 /** A file's content: a string in templates, base64 in JSON. */

@@ -175,9 +175,18 @@ export class Evaluator {
     return 'done'
   }
 
-  /** The keys and values of a range. */
-  protected entries(value: GoValue): readonly (readonly [GoValue, GoValue])[] {
-    return entries(value)
+  /** The entries of a range: a list with its indices, a map by its sorted keys, the whole numbers below a number. */
+  protected entries(ranged: GoValue): readonly (readonly [GoValue, GoValue])[] {
+    const value = bare(ranged)
+    if (value === undefined || value === null) return []
+    if (isList(value)) return value.map((item, index) => [new GoInt(index, 'int'), item])
+    if (isMap(value)) return sortedKeys(value as never).map((key) => [key, value[key] ?? null])
+    if (value instanceof GoInt && value.value < 100_000n)
+      return Array.from({ length: Math.max(Number(value.value), 0) }, (_, i) => {
+        const item = new GoInt(i, value.kind)
+        return [item, item]
+      })
+    throw goError(`range can't iterate over ${goTypeOf(value)}`)
   }
 
   private setTargets({ targets, assigns }: Pipeline, key: GoValue, item: GoValue): void {
@@ -335,18 +344,4 @@ export class Evaluator {
       throw goError(`cannot assign nil to ${type}`)
     return this.convert(this.expression(dot, expression), type)
   }
-}
-
-/** The entries of a range: a list with its indices, a map by its sorted keys, the whole numbers below a number. */
-function entries(callArguments: GoValue): readonly (readonly [GoValue, GoValue])[] {
-  const value = bare(callArguments)
-  if (value === undefined || value === null) return []
-  if (isList(value)) return value.map((item, index) => [new GoInt(index, 'int'), item])
-  if (isMap(value)) return sortedKeys(value as never).map((key) => [key, value[key] ?? null])
-  if (value instanceof GoInt && value.value < 100_000n)
-    return Array.from({ length: Math.max(Number(value.value), 0) }, (_, i) => {
-      const item = new GoInt(i, value.kind)
-      return [item, item]
-    })
-  throw goError(`range can't iterate over ${goTypeOf(value)}`)
 }

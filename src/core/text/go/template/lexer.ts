@@ -1,3 +1,4 @@
+import { trimBlankEnd } from '../line-breaks.ts'
 import { goError } from './value.ts'
 
 export type TokenKind =
@@ -88,7 +89,7 @@ export function tokenize(source: string): Token[] {
     const inside = start + 2
     const trimRight = start >= 0 && /^-[ \t\r\n]/.test(source.slice(inside, inside + 2))
     const kept = trimLeft ? text.replace(/^[ \t\r\n]+/, '') : text
-    const shown = trimRight ? trimEnd(kept) : kept
+    const shown = trimRight ? trimBlankEnd(kept) : kept
     if (shown) tokens.push({ kind: 'text', text: shown, at: position + text.length - kept.length })
     if (start < 0) break
     const from = inside + (trimRight ? 2 : 0)
@@ -106,13 +107,6 @@ interface Action {
   /** Start of the text after the action. */
   readonly end: number
   readonly trims: boolean
-}
-
-/** Without a regular expression, which would take quadratic time for long runs of spaces. */
-function trimEnd(text: string): string {
-  let end = text.length
-  while (end > 0 && ' \t\r\n'.includes(text.charAt(end - 1))) end--
-  return text.slice(0, end)
 }
 
 const closing = /}}|[ \t\r\n]-}}/y

@@ -26,17 +26,11 @@ const parseText = (text: string, more?: Functions): Program =>
 /** Parses files into one set; of two templates with the same name, the later one wins, unless it is blank. */
 export function parseFiles(files: readonly SourceFile[]): TemplateSet {
   const set = new Map<string, Template>()
-  for (const file of files)
-    addTo(
-      set,
-      file,
-      located(file, null, () => parseText(file.text)),
-    )
+  for (const file of files) {
+    const { body, defined } = located(file, null, () => parseText(file.text))
+    for (const [name, own] of [...defined, [file.name, body] as const]) add(set, name, { body: own, file })
+  }
   return set
-}
-
-function addTo(set: Map<string, Template>, file: SourceFile, { body, defined }: Program): void {
-  for (const [name, own] of [...defined, [file.name, body] as const]) add(set, name, { body: own, file })
 }
 
 function add(set: Map<string, Template>, name: string, template: Template): void {

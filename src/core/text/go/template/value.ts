@@ -1,4 +1,4 @@
-import type { Json } from '../../json.ts'
+import { type Json, put } from '../../json.ts'
 import { toInt, formatFloat, compareText } from '../print.ts'
 import { parseGoInt } from '../read-yaml.ts'
 import { TemplateError } from '../template-error.ts'
@@ -145,7 +145,7 @@ export function toPlain(value: GoValue): Json {
   if (isList(value)) return isPlain(value) ? (value as Json) : value.map(toPlain)
   if (isPlain(value)) return value as Json
   const plain: Record<string, Json> = {}
-  for (const key of Object.keys(value)) setEntry(plain, key, toPlain(value[key]))
+  for (const key of Object.keys(value)) put(plain, key, toPlain(value[key]))
   return plain
 }
 
@@ -158,16 +158,7 @@ function isPlain(value: GoValue): boolean {
   return true
 }
 
-/** Sets an entry; `__proto__` is an ordinary key. */
-export function setEntry<T>(map: Record<string, T>, key: string, value: T): void {
-  if (key === '__proto__')
-    Object.defineProperty(map, key, { value, enumerable: true, configurable: true, writable: true })
-  else map[key] = value
-}
-
-export function mapOf(entries: Iterable<readonly [string, GoValue]>): GoMap {
-  return Object.fromEntries(entries)
-}
+export const mapOf = (entries: Iterable<readonly [string, GoValue]>): GoMap => Object.fromEntries(entries)
 
 /** The entry of a map; undefined if there is none. */
 export const own = (map: GoMap, key: string): GoValue => (Object.hasOwn(map, key) ? map[key] : undefined)
@@ -181,7 +172,7 @@ export function deepCopy(value: GoValue): GoValue {
   if (isList(value)) return value.map(deepCopy)
   if (!isMap(value)) return value
   const copy: GoMap = {}
-  for (const key of Object.keys(value)) setEntry(copy, key, deepCopy(value[key]))
+  for (const key of Object.keys(value)) put(copy, key, deepCopy(value[key]))
   return copy
 }
 

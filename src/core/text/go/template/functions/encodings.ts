@@ -8,17 +8,7 @@ import { fromYaml } from '../../read-yaml.ts'
 import { TemplateError } from '../../template-error.ts'
 import { toYaml } from '../../to-yaml.ts'
 import { define, withMust, type Functions, variadic } from '../function.ts'
-import {
-  deepCopy,
-  isList,
-  isMap,
-  goError,
-  toPlain,
-  type GoValue,
-  GoInt,
-  mapOf,
-  type GoFunction,
-} from '../value.ts'
+import { deepCopy, isList, isMap, goError, toPlain, type GoValue, GoInt, type GoFunction } from '../value.ts'
 
 /** Go's indented JSON: 2 spaces, with empty lists and maps on one line. */
 function prettyJson(value: Json, pad = ''): string {
@@ -150,11 +140,7 @@ const random = (alphabet: string): GoFunction =>
 const pem = (what: string): string =>
   `-----BEGIN ${what}-----\nTWFkZSBieSBIZWxtIGF0IGluc3RhbGxhdGlvbg==\n-----END ${what}-----\n`
 
-const certificate = (): GoValue =>
-  mapOf([
-    ['Cert', pem('CERTIFICATE')],
-    ['Key', pem('RSA PRIVATE KEY')],
-  ])
+const certificate = (): GoValue => ({ Cert: pem('CERTIFICATE'), Key: pem('RSA PRIVATE KEY') })
 const made = variadic([], 'any', certificate)
 
 /** Random strings, keys and certificates: placeholders in the same format. */

@@ -10,10 +10,8 @@ import {
   isList,
   isMap,
   isTrue,
-  mapOf,
   own,
   goError,
-  setEntry,
   goTypeOf,
   type GoMap,
   type GoValue,
@@ -22,13 +20,15 @@ import {
   nilList,
   type GoFunction,
   type Engine,
+  mapOf,
 } from '../value.ts'
+import { put } from '../../../json.ts'
 import { textList, texts } from './strings.ts'
 
 function dict(values: readonly GoValue[]): GoMap {
   const map: GoMap = {}
   for (let i = 0; i < values.length; i += 2)
-    setEntry(map, formatValue(values[i]), i + 1 < values.length ? values[i + 1] : '')
+    put(map, formatValue(values[i]), i + 1 < values.length ? values[i + 1] : '')
   return map
 }
 
@@ -42,14 +42,14 @@ function mergeInto(target: GoMap, source: GoMap, overwrite: boolean, budget: Eng
     const value = source[key]
     const current = own(target, key)
     if (value === null || value === undefined) {
-      if (overwrite) setEntry(target, key, null)
+      if (overwrite) put(target, key, null)
       continue
     }
     if (isMap(current) && isMap(value)) {
       mergeInto(current, value, overwrite, budget)
       if (isTrue(current)) continue
     }
-    if (overwrite || !isTrue(current)) setEntry(target, key, value)
+    if (overwrite || !isTrue(current)) put(target, key, value)
   }
   return target
 }
@@ -61,7 +61,7 @@ const merge = (overwrite: boolean): GoFunction =>
   })
 
 function set(map: GoMap, key: string, value: GoValue): GoMap {
-  setEntry(map, key, value)
+  put(map, key, value)
   return map
 }
 

@@ -10,12 +10,12 @@ import {
   type GoValue,
   GoInt,
   isMap,
-  mapOf,
   goError,
   goTypeOf,
   own,
   type GoMap,
   type Engine,
+  mapOf,
 } from '../value.ts'
 
 /** A list of Go type `[]string`. */
@@ -243,22 +243,22 @@ function parseUrl(text: string): GoValue {
   if (!match) throw goError('unable to parse url')
   const [, scheme = '', userinfo = '', host = '', path = '', query = '', fragment = ''] = match
   const opaque = scheme !== '' && host === '' && path !== '' && !path.startsWith('/')
-  return mapOf([
-    ['scheme', scheme.toLowerCase()],
-    ['host', host],
-    ['hostname', host.replace(/:\d*$/, '').replace(/^\[|\]$/g, '')],
-    ['path', opaque ? '' : decodeURIComponent(path)],
-    ['query', query],
-    ['opaque', opaque ? path : ''],
-    ['fragment', decodeURIComponent(fragment)],
-    ['userinfo', userinfo],
-  ])
+  return {
+    scheme: scheme.toLowerCase(),
+    host,
+    hostname: host.replace(/:\d*$/, '').replace(/^\[|\]$/g, ''),
+    path: opaque ? '' : decodeURIComponent(path),
+    query,
+    opaque: opaque ? path : '',
+    fragment: decodeURIComponent(fragment),
+    userinfo,
+  }
 }
 
 function joinUrl(parts: GoMap): string {
   const part = (name: string): string => {
     const value = own(parts, name) ?? ''
-    if (typeof value !== 'string' || isMap(value)) throw goError(`unable to parse ${name} key`)
+    if (typeof value !== 'string') throw goError(`unable to parse ${name} key`)
     return value
   }
   const [scheme, user, host, path] = ['scheme', 'userinfo', 'host', 'path'].map(part)
