@@ -1,7 +1,9 @@
 import type { LoadedChart } from '../render-config.ts'
 import { base64 } from '../../text/go/encodings.ts'
-import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
 import { renderValues, type RenderedValues } from '../render-values.ts'
+import type { Manifest } from '../render/chart.ts'
+import { get } from '../../text/values/tree.ts'
 
 /** One recorded run of `helm template`. */
 export interface CorpusCase {
@@ -14,7 +16,7 @@ export interface CorpusCase {
   /** Text of the values file. */
   readonly values: string
   readonly expect: {
-    readonly docs?: readonly Doc[]
+    readonly docs?: readonly Manifest[]
     /** The decoded `config.yaml`; the Secret in `docs` contains the placeholder `@config`. */
     readonly config?: string
     readonly configHash?: string | null
@@ -57,14 +59,8 @@ export function compareCase(version: LoadedChart, record: CorpusCase, template?:
   return template ? differences : [...differences, ...compareConfig(result, expect)]
 }
 
-/** A document of the output; `null` if it contains only comments. */
-interface Doc {
-  readonly source: string
-  readonly object: JsonObject | null
-}
-
 /** Replaces the Secret's placeholder with the rendered text, so that only `compareConfig` reports a difference in it. */
-function withConfig(doc: Doc, config: string): Doc {
+function withConfig(doc: Manifest, config: string): Manifest {
   const data = doc.object?.['data'] as JsonObject | undefined
   if (!doc.object || data?.['config.yaml'] !== '@config') return doc
   return { ...doc, object: { ...doc.object, data: { ...data, 'config.yaml': base64(config) } } }
@@ -87,13 +83,12 @@ function firstDifferentLine(actual: string, expected: string): string {
   return `line ${at + 1}: we have ${JSON.stringify(ours[at])}, Helm ${JSON.stringify(theirs[at])}`
 }
 
-function keyOf({ source, object }: Doc): string {
-  const metadata = object?.['metadata']
-  const name = isObject(metadata) ? metadata['name'] : undefined
+function keyOf({ source, object }: Manifest): string {
+  const name = get(object, ['metadata', 'name'])
   return `${source} ${JSON.stringify(object?.['kind'])} ${JSON.stringify(name)}`
 }
 
-function compareDocs(actual: readonly Doc[], expected: readonly Doc[]): CaseDifference[] {
+function compareDocs(actual: readonly Manifest[], expected: readonly Manifest[]): CaseDifference[] {
   const ours = actual.map(keyOf)
   const theirs = expected.map(keyOf)
   const sameOrder = ours.join('\n') === theirs.join('\n')

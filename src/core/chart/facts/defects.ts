@@ -1,5 +1,6 @@
 import { minorOf, patchOf } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
+import { get, pathOf } from '../../text/values/tree.ts'
 
 /** What is known besides the values. */
 export interface DefectContext {
@@ -148,14 +149,10 @@ export function defectsOf(
   values: JsonObject,
   context: DefectContext = {},
 ): readonly (Defect & { readonly warning: DefectWarning })[] {
-  const setting = (path: string): Json | undefined =>
-    path.split('.').reduce<Json | undefined>((value, key) => (isMap(value) ? value[key] : undefined), values)
+  const setting = (path: string): Json | undefined => get(values, pathOf(path))
   return Object.values<Defect>(defects).flatMap(({ warning, ...defect }) =>
     warning && isAffected(defect, version) && warning.applies(setting, context)
       ? [{ ...defect, warning }]
       : [],
   )
 }
-
-const isMap = (value: Json | undefined): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { proFeatureAbove, proFeatureAround, proFeatureAt } from './pro-features.ts'
+import { proFeatureAbove, proFeatureAround } from './pro-features.ts'
 
 test.each([
   ['privateNodes.enabled', '0.36', 'free'],
@@ -10,7 +10,7 @@ test.each([
   ['experimental.sleepMode.enabled', '0.23', 'dev'],
   ['telemetry.enabled', '0.36', undefined],
 ])('%s in %s needs %s', (path, minor, tier) => {
-  expect(proFeatureAt(path.split('.'), minor)?.tier).toBe(tier)
+  expect(proFeatureAbove(path.split('.'), minor)?.tier).toBe(tier)
 })
 
 test.each([

@@ -127,11 +127,7 @@ function featuresIn(minor: string): readonly ProFeature[] {
 const startsWith = (path: Path, start: Path): boolean =>
   start.length <= path.length && start.every((key, index) => key === '*' || key === path[index])
 
-/** The Pro feature that a setting enables in a chart minor version (`0.36`); undefined if it needs no licence. */
-export const proFeatureAt = (path: Path, minor: string): ProFeature | undefined =>
-  featuresIn(minor).find((one) => one.path.length === path.length && startsWith(path, one.path))
-
-/** The same, also for a part of the value that enables it: `sleep.auto.afterInactivity`. */
+/** The Pro feature that a setting, or a part of one (`sleep.auto.afterInactivity`), enables in a chart minor version (`0.36`). */
 export const proFeatureAbove = (path: Path, minor: string): ProFeature | undefined =>
   featuresIn(minor).find((one) => startsWith(path, one.path))
 

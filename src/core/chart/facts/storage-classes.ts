@@ -16,7 +16,6 @@ interface StorageClassFact {
   readonly names: readonly string[]
   readonly kind: StorageKind
   readonly confidence: Confidence
-  readonly note: string
 }
 
 const eks: readonly Platform[] = ['eks']
@@ -30,9 +29,8 @@ function storageClass(
   names: string,
   kind: StorageKind,
   confidence: Confidence,
-  note: string,
 ): StorageClassFact {
-  return { platforms, names: names.split(' '), kind, confidence, note }
+  return { platforms, names: names.split(' '), kind, confidence }
 }
 
 /**
@@ -41,111 +39,53 @@ function storageClass(
  * @checked 2026-12-25
  */
 const storageClasses: readonly StorageClassFact[] = [
-  storageClass(eks, 'gp3 ebs-gp3', 'ssd', 'medium', 'You create it; 3000 IOPS and 125 MB/s at any size'),
-  storageClass(
-    eks,
-    'gp2',
-    'ssd-burst',
-    'high',
-    'Comes with EKS; 3 IOPS per GiB, no default class since 1.30',
-  ),
-  storageClass(eks, 'ebs-csi-default-sc', 'ssd', 'medium', 'gp3, created by the EBS driver chart on request'),
-  storageClass(eks, 'auto-ebs-sc', 'ssd', 'low', 'You create it on EKS Auto Mode'),
-  storageClass(eks, 'io1 io2', 'ssd', 'medium', 'You create it; provisioned IOPS'),
-  storageClass(eks, 'st1 sc1 standard', 'hdd', 'medium', 'Hard disks'),
-  storageClass(eks, 'efs efs-sc', 'net-file', 'medium', 'NFS'),
-  storageClass(
-    gke,
-    'dynamic-rwo',
-    'ssd',
-    'high',
-    'Comes with GKE 1.35.3 and later; Hyperdisk or persistent disk, by node',
-  ),
-  storageClass(gke, 'premium-rwo', 'ssd', 'high', 'Comes with GKE; SSD persistent disk'),
-  storageClass(
-    gke,
-    'standard-rwo',
-    'ssd',
-    'high',
-    'Comes with GKE; balanced persistent disk, the usual default',
-  ),
-  storageClass(gke, 'standard', 'hdd', 'high', 'Comes with GKE; the old class, on hard disks'),
-  storageClass(gke, 'standard-rwx premium-rwx enterprise-rwx zonal-rwx', 'net-file', 'high', 'Filestore'),
-  storageClass(gke, 'hyperdisk-*', 'ssd', 'low', 'You create it'),
-  storageClass(gke, 'pd-ssd pd-balanced', 'ssd', 'medium', 'A disk type; you create a class with this name'),
-  storageClass(gke, 'pd-standard', 'hdd', 'medium', 'A disk type; you create a class with this name'),
-  storageClass(
-    aks,
-    'managed-csi-premium managed-premium managed-csi-premium-v2',
-    'ssd',
-    'high',
-    'Comes with AKS; Premium SSD',
-  ),
-  storageClass(aks, 'managed-csi managed default', 'ssd', 'high', 'Comes with AKS; Standard SSD'),
-  storageClass(aks, 'azurefile azurefile-csi', 'net-file', 'high', 'SMB on standard storage'),
-  storageClass(
-    aks,
-    'azurefile-premium azurefile-csi-premium',
-    'net-file',
-    'high',
-    'SMB on SSD, still a file share',
-  ),
-  storageClass(aks, 'azureblob-nfs-premium azureblob-fuse-premium', 'object', 'high', 'Object storage'),
-  storageClass(
-    openshift,
-    'ocs-storagecluster-ceph-rbd',
-    'net-block',
-    'high',
-    'Comes with OpenShift Data Foundation',
-  ),
-  storageClass(openshift, 'ocs-storagecluster-cephfs', 'net-file', 'high', 'CephFS'),
-  storageClass(
-    openshift,
-    'gp3-csi ssd-csi managed-csi',
-    'ssd',
-    'medium',
-    'Created by the storage operator on a cloud',
-  ),
-  storageClass(openshift, 'gp2-csi', 'ssd-burst', 'medium', 'Created by the storage operator on AWS'),
-  storageClass(openshift, 'standard-csi', 'hdd', 'low', 'Default on Google Cloud and OpenStack'),
-  storageClass(openshift, 'thin-csi', 'net-block', 'medium', 'vSphere; depends on the datastore'),
-  storageClass(['kind'], 'standard hostpath', 'local', 'high', 'A directory on the node'),
-  storageClass(any, 'local-path microk8s-hostpath', 'local', 'high', 'A directory on the node'),
-  storageClass(
-    any,
-    'openebs-hostpath openebs-device openebs-lvmpv openebs-zfspv',
-    'local',
-    'medium',
-    'Bound to a node',
-  ),
-  storageClass(any, 'mayastor openebs-single-replica', 'net-block', 'medium', 'NVMe over TCP'),
-  storageClass(
-    any,
-    'longhorn longhorn-static',
-    'net-block',
-    'high',
-    'Replicated; one replica is enough under etcd',
-  ),
-  storageClass(any, 'rook-ceph-block ceph-block csi-rbd-sc', 'net-block', 'medium', 'Ceph block devices'),
-  storageClass(any, 'rook-cephfs ceph-filesystem csi-cephfs-sc', 'net-file', 'medium', 'CephFS'),
-  storageClass(any, 'nfs-client nfs-csi nfs', 'net-file', 'medium', 'NFS'),
-  storageClass(any, 'smb glusterfs* juicefs*', 'net-file', 'low', 'A file protocol'),
-  storageClass(any, 's3*', 'object', 'low', 'Object storage'),
-  storageClass(any, 'thin vsphere-*', 'net-block', 'low', 'Depends on the vSphere datastore'),
-  storageClass(any, 'csi-cinder-* cinder-*', 'net-block', 'low', 'Depends on the OpenStack volume type'),
-  storageClass(any, 'do-block-storage', 'ssd', 'medium', 'DigitalOcean volumes'),
-  storageClass(any, 'linode-block-storage linode-block-storage-retain', 'ssd', 'medium', 'Linode volumes'),
-  storageClass(any, 'hcloud-volumes', 'ssd', 'medium', 'Hetzner volumes'),
-  storageClass(any, 'alicloud-disk-ssd alicloud-disk-essd', 'ssd', 'medium', 'Alibaba SSD disks'),
-  storageClass(any, 'alicloud-disk-efficiency', 'hdd', 'medium', 'Alibaba disks as slow as hard disks'),
-  storageClass(any, 'px-*', 'net-block', 'low', 'Portworx; depends on pool and profile'),
+  storageClass(eks, 'gp3 ebs-gp3', 'ssd', 'medium'), // You create it; 3000 IOPS and 125 MB/s at any size
+  storageClass(eks, 'gp2', 'ssd-burst', 'high'), // Comes with EKS; 3 IOPS per GiB, no default class since 1.30
+  storageClass(eks, 'ebs-csi-default-sc', 'ssd', 'medium'), // gp3, created by the EBS driver chart on request
+  storageClass(eks, 'auto-ebs-sc', 'ssd', 'low'), // You create it on EKS Auto Mode
+  storageClass(eks, 'io1 io2', 'ssd', 'medium'), // You create it; provisioned IOPS
+  storageClass(eks, 'st1 sc1 standard', 'hdd', 'medium'), // Hard disks
+  storageClass(eks, 'efs efs-sc', 'net-file', 'medium'), // NFS
+  storageClass(gke, 'dynamic-rwo', 'ssd', 'high'), // Comes with GKE 1.35.3 and later; Hyperdisk or persistent disk, by node
+  storageClass(gke, 'premium-rwo', 'ssd', 'high'), // Comes with GKE; SSD persistent disk
+  storageClass(gke, 'standard-rwo', 'ssd', 'high'), // Comes with GKE; balanced persistent disk, the usual default
+  storageClass(gke, 'standard', 'hdd', 'high'), // Comes with GKE; the old class, on hard disks
+  storageClass(gke, 'standard-rwx premium-rwx enterprise-rwx zonal-rwx', 'net-file', 'high'), // Filestore
+  storageClass(gke, 'hyperdisk-*', 'ssd', 'low'), // You create it
+  storageClass(gke, 'pd-ssd pd-balanced', 'ssd', 'medium'), // A disk type; you create a class with this name
+  storageClass(gke, 'pd-standard', 'hdd', 'medium'), // A disk type; you create a class with this name
+  storageClass(aks, 'managed-csi-premium managed-premium managed-csi-premium-v2', 'ssd', 'high'), // Comes with AKS; Premium SSD
+  storageClass(aks, 'managed-csi managed default', 'ssd', 'high'), // Comes with AKS; Standard SSD
+  storageClass(aks, 'azurefile azurefile-csi', 'net-file', 'high'), // SMB on standard storage
+  storageClass(aks, 'azurefile-premium azurefile-csi-premium', 'net-file', 'high'), // SMB on SSD, still a file share
+  storageClass(aks, 'azureblob-nfs-premium azureblob-fuse-premium', 'object', 'high'), // Object storage
+  storageClass(openshift, 'ocs-storagecluster-ceph-rbd', 'net-block', 'high'), // Comes with OpenShift Data Foundation
+  storageClass(openshift, 'ocs-storagecluster-cephfs', 'net-file', 'high'), // CephFS
+  storageClass(openshift, 'gp3-csi ssd-csi managed-csi', 'ssd', 'medium'), // Created by the storage operator on a cloud
+  storageClass(openshift, 'gp2-csi', 'ssd-burst', 'medium'), // Created by the storage operator on AWS
+  storageClass(openshift, 'standard-csi', 'hdd', 'low'), // Default on Google Cloud and OpenStack
+  storageClass(openshift, 'thin-csi', 'net-block', 'medium'), // vSphere; depends on the datastore
+  storageClass(['kind'], 'standard hostpath', 'local', 'high'), // A directory on the node
+  storageClass(any, 'local-path microk8s-hostpath', 'local', 'high'), // A directory on the node
+  storageClass(any, 'openebs-hostpath openebs-device openebs-lvmpv openebs-zfspv', 'local', 'medium'), // Bound to a node
+  storageClass(any, 'mayastor openebs-single-replica', 'net-block', 'medium'), // NVMe over TCP
+  storageClass(any, 'longhorn longhorn-static', 'net-block', 'high'), // Replicated; one replica is enough under etcd
+  storageClass(any, 'rook-ceph-block ceph-block csi-rbd-sc', 'net-block', 'medium'), // Ceph block devices
+  storageClass(any, 'rook-cephfs ceph-filesystem csi-cephfs-sc', 'net-file', 'medium'), // CephFS
+  storageClass(any, 'nfs-client nfs-csi nfs', 'net-file', 'medium'), // NFS
+  storageClass(any, 'smb glusterfs* juicefs*', 'net-file', 'low'), // A file protocol
+  storageClass(any, 's3*', 'object', 'low'), // Object storage
+  storageClass(any, 'thin vsphere-*', 'net-block', 'low'), // Depends on the vSphere datastore
+  storageClass(any, 'csi-cinder-* cinder-*', 'net-block', 'low'), // Depends on the OpenStack volume type
+  storageClass(any, 'do-block-storage', 'ssd', 'medium'), // DigitalOcean volumes
+  storageClass(any, 'linode-block-storage linode-block-storage-retain', 'ssd', 'medium'), // Linode volumes
+  storageClass(any, 'hcloud-volumes', 'ssd', 'medium'), // Hetzner volumes
+  storageClass(any, 'alicloud-disk-ssd alicloud-disk-essd', 'ssd', 'medium'), // Alibaba SSD disks
+  storageClass(any, 'alicloud-disk-efficiency', 'hdd', 'medium'), // Alibaba disks as slow as hard disks
+  storageClass(any, 'px-*', 'net-block', 'low'), // Portworx; depends on pool and profile
 ]
 
-interface StorageVerdict {
-  readonly kind: StorageKind
-  readonly confidence: Confidence
-  readonly note: string
-}
+type StorageVerdict = Pick<StorageClassFact, 'kind' | 'confidence'>
 
 /** Fallbacks for unknown names; the first match wins. */
 const patterns: readonly (readonly [RegExp, StorageKind])[] = [
@@ -173,9 +113,9 @@ export function classifyStorageClass(name: string, platform: Platform | null): S
   const [first, ...others] = named
   const agreed = first && others.every((fact) => fact.kind === first.kind) ? first : undefined
   const known = here ?? general ?? (name === 'standard' || name === 'default' ? undefined : agreed)
-  if (known) return { kind: known.kind, confidence: known.confidence, note: known.note }
+  if (known) return { kind: known.kind, confidence: known.confidence }
   const guess = patterns.find(([pattern]) => pattern.test(name.toLowerCase()))
-  return guess ? { kind: guess[1], confidence: 'low', note: 'A guess from the name' } : null
+  return guess ? { kind: guess[1], confidence: 'low' } : null
 }
 
 /** Hard disks whose name belongs to one cloud, with an SSD class of that cloud. Of the clouds, only GKE has a class `standard`. */

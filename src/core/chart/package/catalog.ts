@@ -1,7 +1,7 @@
 import type { Catalog } from '../catalog/catalog.ts'
 import { listFields } from '../catalog/lifetimes.ts'
 import { genericText, placeBelow, rootPlace, type SchemaPlace } from '../catalog/schema.ts'
-import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, asMap } from '../../text/json.ts'
 import type { PackedChart } from './chart.ts'
 import { resolve } from './values.ts'
 
@@ -45,18 +45,17 @@ function rejectedPaths(catalog: Catalog, templates: readonly string[]): string[]
 const maxSteps = 25
 
 /** The topmost paths whose own schema entry has a mark, in schema order. It also applies to everything below them. */
-function markedPaths(catalog: Catalog, has: (entry: JsonObject) => boolean): string[] {
-  return [...walk(catalog, rootPlace(catalog), has)]
-}
-
-function* walk(catalog: Catalog, place: SchemaPlace, has: (entry: JsonObject) => boolean): Generator<string> {
-  if (place.generic.length >= maxSteps) return
-  for (const [segment, entry] of entries(place)) {
+function markedPaths(
+  catalog: Catalog,
+  has: (entry: JsonObject) => boolean,
+  place = rootPlace(catalog),
+): string[] {
+  if (place.generic.length >= maxSteps) return []
+  return entries(place).flatMap(([segment, entry]) => {
     const next = placeBelow(catalog, place, segment)
-    if (!next) continue
-    if (isObject(entry) && has(entry)) yield genericText(next.generic)
-    else yield* walk(catalog, next, has)
-  }
+    if (!next) return []
+    return isObject(entry) && has(entry) ? [genericText(next.generic)] : markedPaths(catalog, has, next)
+  })
 }
 
 function entries({ schema }: SchemaPlace): readonly (readonly [segment: string, entry: Json | undefined])[] {
@@ -90,8 +89,7 @@ function schemaOf(chart: PackedChart, pointer: string): JsonObject {
     subchart.name,
     schemaOf(subchart, `${pointer}/properties/${subchart.name}`),
   ])
-  const properties = isObject(own['properties']) ? own['properties'] : {}
-  return { ...own, properties: { ...properties, ...Object.fromEntries(subcharts) } }
+  return { ...own, properties: { ...asMap(own['properties']), ...Object.fromEntries(subcharts) } }
 }
 
 /** Adjusts the references of a schema to its new location. */

@@ -4,7 +4,7 @@ import { strval } from '../../text/go/print.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
 import { TemplateError } from '../../text/go/template-error.ts'
 import type { PackedFile } from '../../text/go/template/built-in.ts'
-import { type JsonObject, isObject, type Json } from '../../text/json.ts'
+import { type JsonObject, isObject, type Json, asMap, listOf } from '../../text/json.ts'
 import { ChartRejection, readTgz } from './archive.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 
@@ -138,15 +138,13 @@ function subchartsOf(files: readonly PackedFile[], depth: number): PackedChart[]
 
 function dependency(entry: JsonObject): Dependency {
   const text = (key: string): string => textOf(entry[key])
-  const list = (key: string): readonly Json[] =>
-    Array.isArray(entry[key]) ? (entry[key] as readonly Json[]) : []
   return {
     name: text('name'),
     version: text('version'),
     alias: text('alias'),
     condition: text('condition'),
-    tags: list('tags').map(textOf),
-    importValues: list('import-values').map((item) =>
+    tags: listOf(entry['tags']).map(textOf),
+    importValues: listOf(entry['import-values']).map((item) =>
       isObject(item) ? { child: textOf(item['child']), parent: textOf(item['parent']) } : textOf(item),
     ),
   }
@@ -158,16 +156,15 @@ const field = (key: string): string => key.charAt(0).toUpperCase() + key.slice(1
 
 /** `.Chart`: Go's field names, with an empty value for missing fields. */
 function shownMetadata(metadata: JsonObject): JsonObject {
-  const list = (key: string): Json => (Array.isArray(metadata[key]) ? (metadata[key] ?? []) : [])
-  const annotations = isObject(metadata['annotations']) ? Object.entries(metadata['annotations']) : []
+  const annotations = Object.entries(asMap(metadata['annotations']))
   return {
     ...Object.fromEntries(texts.map((key) => [field(key), textOf(metadata[key])])),
     APIVersion: textOf(metadata['apiVersion']) || 'v1',
     Deprecated: metadata['deprecated'] === true,
     Annotations: Object.fromEntries(annotations.map(([key, value]) => [key, textOf(value)])),
-    Sources: list('sources'),
-    Keywords: list('keywords'),
-    Maintainers: (list('maintainers') as readonly Json[])
+    Sources: listOf(metadata['sources']),
+    Keywords: listOf(metadata['keywords']),
+    Maintainers: listOf(metadata['maintainers'])
       .filter(isObject)
       .map((one) => ({ Name: textOf(one['name']), Email: textOf(one['email']), URL: textOf(one['url']) })),
     Dependencies: [],
