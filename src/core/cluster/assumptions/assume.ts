@@ -16,27 +16,16 @@ import { read } from '../../text/values/tree.ts'
 export const isConfirmed = ({ cluster }: Pick<Config, 'cluster'>, fact: FactId): boolean =>
   cluster.confirmed?.includes(fact) === true
 
-/** What suggests the purpose of a virtual cluster. */
-export interface Signs {
-  readonly replicas: number
-  readonly members: number
-}
-
-/** Reads overrides, because the chart defaults suggest nothing. */
-const signsIn = (overrides: JsonObject): Signs => ({
-  replicas: read.number(overrides, paths.replicas) ?? 1,
-  members: read.flag(overrides, paths.deployedEtcdEnabled)
-    ? (read.number(overrides, paths.etcdReplicas) ?? 1)
-    : 1,
-})
-
 /**
  * The purpose of a virtual cluster: as stated, else production if anything runs more than once. `development` was the silent default of
  * earlier versions, so it counts only if it is confirmed.
  */
 export function purposeOf({ cluster, overrides }: Pick<Config, 'cluster' | 'overrides'>): Intent {
   if (cluster.intent !== 'development' || isConfirmed({ cluster }, 'purpose')) return cluster.intent
-  const { replicas, members } = signsIn(overrides)
+  // The chart defaults suggest nothing, so the overrides are enough.
+  const replicas = read.number(overrides, paths.replicas) ?? 1
+  const hasEtcd = read.flag(overrides, paths.deployedEtcdEnabled)
+  const members = hasEtcd ? (read.number(overrides, paths.etcdReplicas) ?? 1) : 1
   return Math.max(replicas, members) > 1 ? 'production' : 'development'
 }
 

@@ -1,5 +1,4 @@
 import { t } from '../../../i18n/index.ts'
-import type { Manifest } from '../../chart/render/chart.ts'
 import { corednsIn } from '../topology/workloads.ts'
 import type { Path } from '../../text/json.ts'
 import { pathOf } from '../../text/values/tree.ts'
@@ -14,7 +13,7 @@ export interface Loss {
 }
 
 const count = ({ manifests }: State, kind: string): number =>
-  manifests.filter(({ object }: Manifest) => object?.['kind'] === kind).length
+  manifests.filter(({ object }) => object?.['kind'] === kind).length
 
 const dnsReplicas = (state: State): number => corednsIn(state.effective, minorNumberOf(state))?.replicas ?? 0
 
@@ -25,10 +24,8 @@ const loss = (isLost: boolean, path: string, title: string, explanation: string)
 
 /** Everything that a change takes away for good, the worst first. */
 export function permanentLosses(from: State, to: State): readonly Loss[] {
-  const [was, is] = [from, to].map((state) => workloadReplicas(workloadsOfState(state).controlPlane)) as [
-    number,
-    number,
-  ]
+  const was = workloadReplicas(workloadsOfState(from).controlPlane)
+  const is = workloadReplicas(workloadsOfState(to).controlPlane)
   const isGone = (kind: string): boolean => count(from, kind) > 0 && count(to, kind) === 0
   return [
     ...loss(

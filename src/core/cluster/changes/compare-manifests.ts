@@ -8,10 +8,6 @@ import { type PathChange, equals, get, diff, formatPath, read } from '../../text
  * The leaves that differ between two Kubernetes objects. Lists whose items all have names (containers, volumes, ports, claim templates) are
  * compared by name, and the path contains the name. Other lists are compared by index if they have the same length, else as a whole.
  */
-function diffObject(before: JsonObject, after: JsonObject): readonly PathChange[] {
-  return differences(before, after, [])
-}
-
 function differences(before: Json | undefined, after: Json | undefined, path: Path): readonly PathChange[] {
   if (equals(before, after)) return []
   const parts = isObject(before) && isObject(after) ? [before, after] : listParts(before, after)
@@ -55,23 +51,9 @@ export interface ObjectRef {
   readonly name: string
 }
 
-/** Identifies the object of a manifest; null if the document is not an object. YAML may read a name as a number or boolean. */
-function objectRef({ object }: Manifest): ObjectRef | null {
-  const kind = object?.['kind']
-  if (!object || typeof kind !== 'string') return null
-  const namespace = get(object, ['metadata', 'namespace'])
-  const name = get(object, ['metadata', 'name'])
-  return {
-    kind,
-    namespace: nameText(namespace),
-    name: nameText(name) ?? '',
-  }
-}
-
-function nameText(value: Json | undefined): string | null {
-  if (typeof value === 'string') return value
-  return typeof value === 'number' || typeof value === 'boolean' ? String(value) : null
-}
+/** YAML may read a name as a number or boolean. */
+const nameText = (value: Json | undefined): string | null =>
+  value === undefined || typeof value === 'object' ? null : String(value)
 
 interface Listed {
   readonly ref: ObjectRef
@@ -137,14 +119,6 @@ function isSmaller(size: Json | undefined, other: Json | undefined): boolean {
   return a !== null && b !== null && a < b
 }
 
-/** A field that Kubernetes does not allow an update to change. */
-export interface RejectedChange {
-  /** Path in the object: `spec.selector`. */
-  readonly path: Path
-  readonly before: Json | undefined
-  readonly after: Json | undefined
-}
-
 /** Immutable fields by kind. Source: kubernetes/kubernetes pkg/apis, the update validation of each group. */
 const fixedFields: ReadonlyMap<string, readonly string[]> = new Map([
   ['ClusterRoleBinding', ['roleRef']],
@@ -178,7 +152,7 @@ function rejectedChanges(
   before: JsonObject,
   after: JsonObject,
   changes: readonly PathChange[],
-): readonly RejectedChange[] {
+): readonly PathChange[] {
   const paths = [
     ...(fixedFields.get(kind) ?? []).map((path) => path.split('.')),
     ...(kind === 'StatefulSet'
@@ -245,7 +219,7 @@ function fixedClaim(before: JsonObject, after: JsonObject, changes: readonly Pat
 const frozenFields: readonly Path[] = [['data'], ['stringData'], ['binaryData'], ['immutable']]
 
 const isFrozen = (kind: string, object: JsonObject): boolean =>
-  (kind === 'Secret' || kind === 'ConfigMap') && isObject(object) && object['immutable'] === true
+  (kind === 'Secret' || kind === 'ConfigMap') && object['immutable'] === true
 
 /**
  * Why an object must be replaced. `refused`: Kubernetes does not allow a field to change. `kind`, `name`: another object replaces it, so
@@ -264,7 +238,7 @@ export interface ObjectChange {
   readonly isLabelOnly: boolean
   readonly replaced: Replacement | null
   /** The fields that cause `refused`. */
-  readonly rejectedFields: readonly RejectedChange[]
+  readonly rejectedFields: readonly PathChange[]
 }
 
 export interface ManifestChanges {
@@ -286,19 +260,22 @@ export function compareManifests(before: readonly Manifest[], after: readonly Ma
   }
 }
 
+/** The documents that are objects. */
 function listed(manifests: readonly Manifest[]): readonly Listed[] {
-  return manifests.flatMap((manifest) => {
-    const ref = objectRef(manifest)
-    return ref && manifest.object ? [{ ref, source: manifest.source, object: manifest.object }] : []
+  return manifests.flatMap(({ source, object }) => {
+    const kind = object?.['kind']
+    if (!object || typeof kind !== 'string') return []
+    const { namespace, name } = read.map(object, ['metadata'])
+    return [{ ref: { kind, namespace: nameText(namespace), name: nameText(name) ?? '' }, source, object }]
   })
 }
 
 function changeOf([before, after]: readonly [Listed, Listed]): ObjectChange {
-  const changes = diffObject(before.object, after.object)
+  const changes = differences(before.object, after.object, [])
   const isSameKind = before.ref.kind === after.ref.kind
   const isSameName = before.ref.name === after.ref.name
   const rejectedFields =
-    isSameKind && isSameName ? rejectedOf(after.ref, before.object, after.object, changes) : []
+    isSameKind && isSameName ? rejectedChanges(after.ref.kind, before.object, after.object, changes) : []
   const replaced = !isSameKind ? 'kind' : !isSameName ? 'name' : rejectedFields.length > 0 ? 'refused' : null
   return {
     before: before.ref,
@@ -312,13 +289,6 @@ function changeOf([before, after]: readonly [Listed, Listed]): ObjectChange {
 }
 
 const isChartLabel = ({ path }: PathChange): boolean => path.at(-1) === 'chart' && path.at(-2) === 'labels'
-
-const rejectedOf = (
-  { kind }: ObjectRef,
-  before: JsonObject,
-  after: JsonObject,
-  changes: readonly PathChange[],
-): readonly RejectedChange[] => (changes.length > 0 ? rejectedChanges(kind, before, after, changes) : [])
 
 /** A summary such as `2 objects added, 1 removed, 3 changed, 1 of them replaced`. */
 export function countObjectChanges({ added, removed, changed }: ManifestChanges): string {

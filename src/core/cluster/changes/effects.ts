@@ -5,7 +5,7 @@ import { dataLocationOf } from '../topology/data-location.ts'
 import type { Store } from '../topology/topology.ts'
 import { bySeverity } from '../topology/severity.ts'
 import type { Workload } from '../topology/workloads.ts'
-import { type JsonObject, type Path, isObject } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { equals, get, isPrefix, pathOf, read } from '../../text/values/tree.ts'
 import { deployedEffects } from './deployed.ts'
 import { type ChangeEffect, effect, type Headline } from './effect.ts'
@@ -111,8 +111,7 @@ function fileEffects(before: Workload | null, after: Workload | null): readonly 
 
 /** The user ID of the control plane; root by default. */
 function userOf(pod: JsonObject): number {
-  const [container] = read.list(pod, ['containers'])
-  const own = container === undefined ? undefined : get(container, pathOf('securityContext.runAsUser'))
+  const own = get(pod, pathOf('containers.0.securityContext.runAsUser'))
   return Number(own ?? get(pod, pathOf('securityContext.runAsUser')) ?? 0)
 }
 
@@ -201,10 +200,8 @@ const gatewayKinds = (effective: JsonObject): readonly Path[] =>
 
 /** Paths of the synced resource types: `sync.toHost.ingresses`, and one for each custom resource. */
 function synced({ effective }: State, direction: 'toHost' | 'fromHost'): readonly Path[] {
-  const below = (path: Path): readonly Path[] => {
-    const section = get(effective, path)
-    return isObject(section) ? Object.keys(section).map((key) => [...path, key]) : []
-  }
+  const below = (path: Path): readonly Path[] =>
+    Object.keys(read.map(effective, path)).map((key) => [...path, key])
   const base: Path = ['sync', direction]
   const kinds = [...below(base), ...below([...base, 'customResources'])].filter(
     (path) => !isPrefix(gatewayApi, path) && isOn(get(effective, [...path, 'enabled'])),

@@ -3,16 +3,13 @@ export {
   type ManifestChanges,
   type ObjectChange,
   type ObjectRef,
-  type RejectedChange,
-  type Replacement,
   countObjectChanges,
   compareValues,
   type ValueChange,
 } from './compare-manifests.ts'
 export { type Changes, effectsOf } from './effects.ts'
 export { type ChangeEffect, replacedEffect, effectSummary } from './effect.ts'
-export { type EffectName, type EffectGroup, groups } from './effect-kinds.ts'
-export type { StepName } from './steps.ts'
+export { type EffectGroup, groups } from './effect-kinds.ts'
 export {
   changedDefaults,
   countUpgrades,
@@ -25,7 +22,7 @@ export {
 } from './rows.ts'
 export { type WayForward, wayForward } from './corrections.ts'
 export { previousOf } from './previous.ts'
-export { carry, effectsAlong, type IntermediateUpgrade } from './intermediate.ts'
+export { carry, effectsAlong } from './intermediate.ts'
 export { isEtcdTooOld, skipEffects } from './versions.ts'
 export { type State } from './state.ts'
 export { kubernetesEdit } from './kubernetes-upgrade-path.ts'

@@ -3,6 +3,7 @@ import { minorOf } from '../../text/formats/minor.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get, pathOf, read, unset } from '../../text/values/tree.ts'
+import { shippedTag } from '../../chart/catalog/validate.ts'
 import { minorNumberOf, type State, stateValueAt } from './state.ts'
 import { distroOfState } from './stores.ts'
 import { dependsOnHost, kubernetesTagOf } from './versions.ts'
@@ -32,12 +33,6 @@ export interface KubernetesStage {
   readonly chart: Catalog
 }
 
-/** The tag that a chart release ships for a Kubernetes minor version; null if it ships none. */
-function shippedFor({ kubernetesVersionSupport: support }: Catalog, minor: string): string | null {
-  const image = (support['k8s'] ?? support['k8sApiServer'] ?? {})[minor]
-  return image === undefined ? null : image.slice(image.lastIndexOf(':') + 1)
-}
-
 /**
  * Keeps Kubernetes on its way to the wanted version at an intermediate chart: one minor version further if that chart has it by default, and
  * never back. Null if its values already do so, or if another version cannot be set there.
@@ -58,7 +53,7 @@ export function kubernetesInBetween(running: State, between: State, wanted: Stat
   if (!have || !given || !want || !most) return null
   const next = Math.min(want, most) > have ? have + 1 : have
   if (given === next) return null
-  const tag = next === have ? kubernetesTagOf(running) : shippedFor(between.catalog, `1.${next}`)
+  const tag = next === have ? kubernetesTagOf(running) : shippedTag(between.catalog, `1.${next}`)
   return tag === null ? null : kubernetesEdit(between, tag)
 }
 
@@ -67,9 +62,8 @@ export function kubernetesInBetween(running: State, between: State, wanted: Stat
  * skipped, or if the chart does not ship one of them.
  */
 export function kubernetesUpgradePath(running: State, wanted: State): readonly KubernetesStage[] {
-  const [have, want] = [running, wanted].map((state) => minorOf(kubernetesTagOf(state)))
-  if (!have || !want || want - have < 2) return []
-  return stagesBetween(running, wanted)
+  const stages = stagesBetween(running, wanted)
+  return stages.length > 1 ? stages : []
 }
 
 /**
@@ -94,7 +88,7 @@ function stagesBetween(running: State, wanted: State): readonly KubernetesStage[
   const stages = Array.from({ length: want - have }, (_, index) => {
     const number = have + index + 1
     const minor = `1.${number}`
-    const tag = number === want ? kubernetesTagOf(wanted) : shippedFor(wanted.catalog, minor)
+    const tag = number === want ? kubernetesTagOf(wanted) : shippedTag(wanted.catalog, minor)
     return tag === null ? null : { minor, edit: kubernetesEdit(running, tag), chart: wanted.catalog }
   })
   return stages.every((stage) => stage !== null) ? stages : []

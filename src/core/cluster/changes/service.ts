@@ -1,4 +1,4 @@
-import type { Json, JsonObject, Path } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { fixedInService } from './compare-manifests.ts'
 import { type ChangeEffect, effect } from './effect.ts'
@@ -31,9 +31,7 @@ export function serviceEffects(from: State, to: State): readonly ChangeEffect[] 
   const [was, is] = [typeOf(before), typeOf(after)]
   const type: Path = pathOf(`${section}.spec.type`)
   if (is === 'ExternalName') return was === is ? [] : [effect('service-redirected', [type])]
-  const addresses: readonly (Json | undefined)[] = [before, after].map((service) =>
-    read.text(service, pathOf('spec.clusterIP')),
-  )
+  const addresses = [before, after].map((service) => read.text(service, pathOf('spec.clusterIP')))
   return [
     ...(was === 'LoadBalancer' && is !== was ? [effect('address-lost', [type])] : []),
     // An update without an address keeps the current one, which is none here.

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { inlineCommand } from '../../text/shell/command.ts'
 import { type Crowd, crowdIn } from './crowd.ts'
-import { isDnsUnprotected, outcomeOf, type FailureOutcome } from './failure.ts'
+import { isDnsUnprotected, outcomeOf } from './failure.ts'
 import type { Failure, PlacedInstallation } from './losses.ts'
 import { type BlockedEviction, drainAllNodes } from './moves.ts'
 import { place } from './placement.ts'
@@ -20,7 +20,7 @@ export function afterDrain(
   isWaiting: boolean,
 ): readonly ToDo[] {
   return [
-    ...afterRejection(installation, outcomeOf(installation, failure)),
+    ...afterRejection(installation, outcomeOf(installation, failure).refused),
     ...(isWaiting ? [uncordon()] : []),
   ]
 }
@@ -32,10 +32,9 @@ const uncordon = (): ToDo => ({
 
 function afterRejection(
   { workloads }: PlacedInstallation,
-  { refused }: Pick<FailureOutcome, 'refused'>,
+  refused: readonly BlockedEviction[],
 ): readonly ToDo[] {
-  const budgets = new Map<string, BlockedEviction>(refused.map((one) => [one.budget, one]))
-  return [...budgets.values()].map(({ budget: name }) => {
+  return [...new Set(refused.map(({ budget }) => budget))].map((name) => {
     const allowsNone = workloads.some(({ budget, count }) => budget?.name === name && budget.healthy >= count)
     return {
       text: allowsNone
@@ -55,7 +54,7 @@ export function afterUpgrade(installation: PlacedInstallation, namespace: string
   const members = workloads.find(({ holdsData, count }) => holdsData && count > 1)
   const crowd = crowdIn(installation, pods)
   return [
-    ...afterRejection(installation, { refused }),
+    ...afterRejection(installation, refused),
     ...(isWaiting ? [uncordon()] : []),
     ...(members && !members.budget
       ? [

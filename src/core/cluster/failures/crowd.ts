@@ -1,6 +1,6 @@
 import type { Domain } from '../topology/placement.ts'
 import type { PlacedInstallation } from './losses.ts'
-import { nodeFor, noNodes, type SchedulableNode, type PlacedComponent, type Pod } from './placement.ts'
+import { nodeFor, noNodes, type PlacedComponent, type Pod, domainOf } from './placement.ts'
 import { outlives } from './survival.ts'
 
 /** A node or zone with so many pods of one workload that its failure takes the API down, although it did not before. */
@@ -30,15 +30,12 @@ interface Group {
   readonly pods: readonly Pod[]
 }
 
-const domainOf = (by: Domain, node: SchedulableNode): string =>
-  by === 'node' ? node.name : (node.zone ?? '')
-
 /** Pods of the same workload in the same domain, the largest share first. */
 function groupsBy(by: Domain, pods: readonly Pod[]): readonly Group[] {
   const groups = new Map<string, Group>()
   for (const pod of pods) {
     if (!pod.node || pod.workload.part === 'coredns') continue
-    const name = domainOf(by, pod.node)
+    const name = domainOf(by, pod.node) ?? ''
     const key = `${pod.workload.part} ${name}`
     groups.set(key, { name, pods: [...(groups.get(key)?.pods ?? []), pod] })
   }

@@ -1,10 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json } from '../../text/json.ts'
+import { groupBy } from '../../text/values/group-by.ts'
 import { type FailureAnswer, answersTo } from './answers.ts'
 import { outcomeOf } from './failure.ts'
 import type { Failure } from './losses.ts'
 import type { PlannedInstallation } from './installation.ts'
-import { type SchedulableNode, place, type Pod, type PlacedWorkload } from './placement.ts'
+import { type SchedulableNode, place, type PlacedWorkload } from './placement.ts'
 
 export interface FailureRow {
   readonly title: string
@@ -22,6 +23,9 @@ const either = (names: readonly string[]): string => {
 /** One row for each possible failure. Nodes and zones with the same answers share a row. */
 export function failureTable(installation: PlannedInstallation): readonly FailureRow[] {
   const pods = place(installation.nodes, installation.workloads)
+  const used = installation.nodes.filter((node) => pods.some((pod) => pod.node === node))
+  const compared = used.slice(0, maxCompared)
+  const hangs: Hangs = (failure) => outcomeOf(installation, failure, pods).refused.length > 0
   const row = (title: string, failure: Failure): FailureRow => ({
     title,
     failure,
@@ -29,16 +33,19 @@ export function failureTable(installation: PlannedInstallation): readonly Failur
     answers: answersTo(installation, failure, pods),
   })
   return [
-    ...upgradeRow(installation, pods, row),
-    ...nodeRows(installation, pods, row),
-    ...pairRow(installation, pods, row),
-    ...drainRow(installation, pods, row),
+    ...(installation.nodes.length > 1 && pods.length > 0 ? [upgradeRow(hangs, row)] : []),
+    ...nodeRows(installation, used, row),
+    ...pairRow(installation, compared, row),
+    ...drainRow(compared, hangs, row),
     ...podRows(installation, row),
     ...diskRows(installation, row),
     ...(installation.store.startsWith('external') ? [row(t`The external store`, { store: true })] : []),
     row(t`The host API server`, { host: true }),
   ]
 }
+
+/** Whether a disruption budget blocks a drain. */
+type Hangs = (failure: Failure) => boolean
 
 type MakeRow = (title: string, failure: Failure) => FailureRow
 
@@ -49,9 +56,7 @@ function merged(
   rows: readonly FailureRow[],
   title: (names: readonly string[]) => string,
 ): readonly FailureRow[] {
-  const groups = new Map<string, FailureRow[]>()
-  for (const row of rows) groups.set(shown(row), [...(groups.get(shown(row)) ?? []), row])
-  return [...groups.values()].flatMap((group) => {
+  return [...groupBy(rows, shown).values()].flatMap((group) => {
     const [first] = group
     if (!first) return []
     return [
@@ -66,10 +71,9 @@ function merged(
 
 function nodeRows(
   { nodes, size, zones }: PlannedInstallation,
-  pods: readonly Pod[],
+  used: readonly SchedulableNode[],
   row: MakeRow,
 ): readonly FailureRow[] {
-  const used = nodes.filter((node) => pods.some((pod) => pod.node === node))
   const idle = nodes.find((node) => !used.includes(node))
   const isAlone = zones.length > 1 && zones.length === size
   const zoneOf = (name: string): string => nodes.find((node) => node.name === name)?.zone ?? ''
@@ -106,8 +110,11 @@ function worst(rows: readonly FailureRow[]): FailureRow | undefined {
 }
 
 /** Two nodes at once: the worst pair, or any pair if all have the same answers. */
-function pairRow({ nodes }: PlannedInstallation, pods: readonly Pod[], row: MakeRow): readonly FailureRow[] {
-  const used = nodes.filter((node) => pods.some((pod) => pod.node === node)).slice(0, maxCompared)
+function pairRow(
+  { nodes }: PlannedInstallation,
+  used: readonly SchedulableNode[],
+  row: MakeRow,
+): readonly FailureRow[] {
   const pairs = used.flatMap((one, index) =>
     used
       .slice(index + 1)
@@ -123,28 +130,16 @@ function pairRow({ nodes }: PlannedInstallation, pods: readonly Pod[], row: Make
 }
 
 /** The most frequent event. On a single node, it is the same as its drain. */
-function upgradeRow(
-  installation: PlannedInstallation,
-  pods: readonly Pod[],
-  row: MakeRow,
-): readonly FailureRow[] {
+function upgradeRow(hangs: Hangs, row: MakeRow): FailureRow {
   const failure = { upgrade: true } as const
-  if (installation.nodes.length < 2 || pods.length === 0) return []
-  const hangs = outcomeOf(installation, failure, pods).refused.length > 0
-  return [
-    row(hangs ? t`All nodes are upgraded, but a drain hangs` : t`All nodes are upgraded in turn`, failure),
-  ]
+  return row(
+    hangs(failure) ? t`All nodes are upgraded, but a drain hangs` : t`All nodes are upgraded in turn`,
+    failure,
+  )
 }
 
-function drainRow(
-  installation: PlannedInstallation,
-  pods: readonly Pod[],
-  row: MakeRow,
-): readonly FailureRow[] {
-  const used = installation.nodes
-    .filter((node) => pods.some((pod) => pod.node === node))
-    .slice(0, maxCompared)
-  const hanging = used.find(({ name }) => outcomeOf(installation, { drain: name }, pods).refused.length > 0)
+function drainRow(used: readonly SchedulableNode[], hangs: Hangs, row: MakeRow): readonly FailureRow[] {
+  const hanging = used.find(({ name }) => hangs({ drain: name }))
   if (hanging) return [row(t`A node is drained, but the drain hangs`, { drain: hanging.name })]
   const first = worst(used.map(({ name }) => row(t`A node is drained`, { drain: name })))
   return first ? [first] : []

@@ -10,7 +10,6 @@ import {
   type Failure,
   failureTable,
   installationOf,
-  isPlacementCertain,
   outcomeOf,
   outlives,
   place,
@@ -392,8 +391,3 @@ test('the suggested rule makes survival certain, and all pods can still be sched
     }),
     { numRuns: runsOf(30) },
   ))
-
-test('placement is certain only with strict rules', () => {
-  const { workloads, nodes } = plan(deployed(3, 3), { nodes: 3 })
-  expect(workloads.map((one) => isPlacementCertain(one, 'node', nodes))).toEqual([false, false, false])
-})

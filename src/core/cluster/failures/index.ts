@@ -11,13 +11,7 @@ export { installationOf, type PlannedInstallation } from './installation.ts'
 export { answersWithout, machineFailures, machinesVerdict, machineTitle, toDoWithout } from './machines.ts'
 export { ruleAgainst, unruled } from './rule-against.ts'
 export { verdictOf } from './verdict.ts'
-export {
-  isPlacementCertain,
-  type SchedulableNode,
-  type PlacedComponent,
-  place,
-  type Pod,
-} from './placement.ts'
+export { type SchedulableNode, type PlacedComponent, place, type Pod } from './placement.ts'
 export { survivesZone, vitalWorkloads } from './zone-failure.ts'
 export { toDoAfter } from './to-do.ts'
 export { atWorst, type WorstCase, worstCaseOf, worstSpread } from './worst-case.ts'

@@ -1,14 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { commandText } from '../../text/shell/command.ts'
 import type { Machine, Machines } from '../assumptions/machines.ts'
+import type { FailureAnswer } from './answers.ts'
+import type { ToDo } from './after-drain.ts'
 
 // Inferred from how etcd and Kubernetes behave. Nothing here was measured on machines.
 
-export interface MachineAnswer {
-  readonly title: string
-  readonly tone: 'ok' | 'warning' | 'error'
-  readonly text: string
-}
+type MachineAnswer = Pick<FailureAnswer, 'title' | 'tone' | 'text'>
 
 /** `Machine 2`, or the name of a container's node. */
 export const machineTitle = ({ deploymentMode }: Machines, { name }: Machine): string =>
@@ -79,10 +77,7 @@ export function machineFailures({
 }
 
 /** What to do about machines that are off. Commands that only read come first. */
-export function toDoWithout(
-  machines: Machines,
-  off: readonly string[],
-): readonly { readonly text: string; readonly command?: string }[] {
+export function toDoWithout(machines: Machines, off: readonly string[]): readonly ToDo[] {
   if (machines.deploymentMode === 'docker')
     return [
       {

@@ -57,7 +57,8 @@ export interface Placed {
   readonly isLeaving?: boolean
 }
 
-const domainOf = (by: Domain, { name, zone }: SchedulableNode): string | null => (by === 'node' ? name : zone)
+export const domainOf = (by: Domain, { name, zone }: SchedulableNode): string | null =>
+  by === 'node' ? name : zone
 
 function tally(by: Domain, placed: readonly Placed[]): ReadonlyMap<string | null, number> {
   const counts = new Map<string | null, number>()
@@ -258,14 +259,4 @@ function limit({ rules, count }: PodConstraints, by: Domain, nodes: readonly Sch
       return domains < minDomains ? skew : Math.floor((count + (domains - 1) * skew) / Math.max(1, domains))
     })
   return Math.min(count, ...limits)
-}
-
-/** Whether strict rules determine the placement, so that `place` is certain and not only probable. */
-export function isPlacementCertain(
-  workload: PlacedWorkload,
-  by: Domain,
-  nodes: readonly SchedulableNode[],
-): boolean {
-  const domains = new Set(nodes.map((node) => domainOf(by, node))).size
-  return workload.count === domains * most(workload, by, nodes)
 }

@@ -1,7 +1,7 @@
 import type { Domain, PlacementRule } from '../topology/placement.ts'
 import { outcomeOf } from './failure.ts'
 import type { PlacedInstallation } from './losses.ts'
-import { most, type SchedulableNode, place, type PlacedWorkload, zoneSizes } from './placement.ts'
+import { most, type SchedulableNode, place, type PlacedWorkload, zoneSizes, domainOf } from './placement.ts'
 import { podsNeeded } from '../topology/availability.ts'
 
 /**
@@ -16,13 +16,13 @@ export function outlives(
   const { nodes, workloads } = installation
   const groups = workloads.filter(({ part }) => part !== 'coredns')
   const own = pods.filter(({ workload }) => workload.part !== 'coredns')
-  const domainOf = (node: SchedulableNode): string | null => (by === 'node' ? node.name : node.zone)
-  const used = new Set(own.flatMap(({ node }) => (node ? [domainOf(node)] : [])))
+  const used = new Set(own.flatMap(({ node }) => (node ? [domainOf(by, node)] : [])))
   const stands = (gone: readonly SchedulableNode[]): boolean => {
     const { api } = outcomeOf(installation, { nodes: gone.map(({ name }) => name) }, own)
     return api.state === 'works' || api.state === 'partly'
   }
-  const isUp = stands([]) && [...used].every((one) => stands(nodes.filter((node) => domainOf(node) === one)))
+  const isUp =
+    stands([]) && [...used].every((one) => stands(nodes.filter((node) => domainOf(by, node) === one)))
   if (!isUp || (by === 'zone' && groups.some((one) => isLeftToChance(one, nodes)))) return 'no'
   const isSure = groups.every((one) => isKeptApart(one, by, nodes))
   return isSure && own.every(({ node }) => node) ? 'always' : 'as placed'

@@ -3,9 +3,9 @@ import type { Domain } from '../topology/placement.ts'
 import { outcomeOf } from './failure.ts'
 import type { PlannedInstallation } from './installation.ts'
 import { drainAllNodes } from './moves.ts'
-import { nodeOutage } from './node-outage.ts'
 import { place } from './placement.ts'
 import { isLeftToChance, outlives, waitsForTainted } from './survival.ts'
+import { howLong } from './answers.ts'
 
 /** How the failure of a node or zone affects the API in the probable placement, and how certain that is. */
 export function verdictOf(installation: PlannedInstallation): string {
@@ -55,13 +55,18 @@ function waitingVerdict(installation: PlannedInstallation): string | null {
   return pending.length === 1 ? t`1 pod cannot be scheduled` : t`${pending.length} pods cannot be scheduled`
 }
 
-/** The node whose failure takes the API down, and for how long. */
+/** The first node whose failure takes the API down, and for how long. */
 function whatIsLost(installation: PlannedInstallation): string {
-  const outage = nodeOutage(installation)
-  if (!outage) return t`Survives the failure of any node`
-  const { node, isLost, lasts } = outage
-  if (isLost) return t`If node ${node} fails, all data is lost: there is no persistent volume`
-  if (installation.workloads.every(({ part, count }) => part === 'coredns' || count === 1))
-    return t`If its node fails, the API is unavailable ${lasts}`
-  return t`If node ${node} fails, the API is unavailable ${lasts}`
+  const { nodes, workloads } = installation
+  const pods = place(nodes, workloads)
+  for (const { name: node } of nodes) {
+    const { api } = outcomeOf(installation, { nodes: [node] }, pods)
+    if (api.state === 'lost') return t`If node ${node} fails, all data is lost: there is no persistent volume`
+    if (api.state !== 'down') continue
+    const lasts = api.until === 'hand' ? t`until you act` : howLong(api, 1)
+    return workloads.every(({ part, count }) => part === 'coredns' || count === 1)
+      ? t`If its node fails, the API is unavailable ${lasts}`
+      : t`If node ${node} fails, the API is unavailable ${lasts}`
+  }
+  return t`Survives the failure of any node`
 }

@@ -92,12 +92,11 @@ interface PodFootprint {
   readonly limits: Amounts<number | null>
 }
 
-const names = ['cpu', 'memory', 'ephemeral'] as const
-
-const amounts = <Amount>(of: (name: keyof Amounts) => Amount): Amounts<Amount> => {
-  const [cpu, memory, ephemeral] = names
-  return { cpu: of(cpu), memory: of(memory), ephemeral: of(ephemeral) }
-}
+const amounts = <Amount>(of: (name: keyof Amounts) => Amount): Amounts<Amount> => ({
+  cpu: of('cpu'),
+  memory: of('memory'),
+  ephemeral: of('ephemeral'),
+})
 
 type Containers = Pick<Workload, 'containers' | 'initContainers'>
 
@@ -264,14 +263,8 @@ export function footprint(manifests: readonly Manifest[], effective: JsonObject 
   const perReplica = workloads.map((one) => one.replicas * sum(one.claims.map(({ size }) => size)))
   return {
     pods: sum(workloads.map(({ replicas }) => replicas)),
-    cpu: requested(workloads, 'cpu'),
-    memory: requested(workloads, 'memory'),
-    ephemeral: requested(workloads, 'ephemeral'),
-    limits: {
-      cpu: limited(workloads, 'cpu'),
-      memory: limited(workloads, 'memory'),
-      ephemeral: limited(workloads, 'ephemeral'),
-    },
+    ...amounts((name) => requested(workloads, name)),
+    limits: amounts((name) => limited(workloads, name)),
     storage: sum(perReplica) + sum(claims.map(({ size }) => size)),
     ...nodesOf(workloads),
     workloads,

@@ -1,33 +1,24 @@
 import type { StorageKind } from '../../chart/facts/storage-classes.ts'
-import type { ResourceAmounts, LimitRangeItem, Taint } from './host-facts.ts'
+import type { ResourceAmounts, LimitRangeItem, Taint, HostNode, HostStorageClass } from './host-facts.ts'
 import type { HostKind } from './kinds.ts'
 
 type Word = string | null | undefined
 
 /** What an output says about an object. Undefined: it does not say. Null: the object has none. */
 interface Details {
-  readonly Node: {
-    readonly ready: boolean
-    readonly zone?: Word
+  readonly Node: Pick<
+    HostNode,
+    'ready' | 'zone' | 'os' | 'arch' | 'version' | 'machine' | 'cpu' | 'memory'
+  > & {
     readonly taints?: readonly Taint[] | undefined
     readonly isCordoned?: boolean | undefined
     readonly isControlPlane?: boolean | undefined
     /** Whether a virtual cluster made it up. */
     readonly isFake?: boolean | undefined
-    readonly os?: Word
-    readonly arch?: Word
-    readonly version?: Word
-    readonly machine?: Word
-    readonly cpu?: Word
-    readonly memory?: Word
   }
-  readonly StorageClass: {
-    readonly isDefault: boolean
+  readonly StorageClass: Omit<HostStorageClass, 'provisioner' | 'disk'> & {
     readonly provisioner?: Word
-    readonly binding?: Word
-    readonly expands?: boolean | undefined
     readonly disk?: StorageKind | null | undefined
-    readonly diskType?: Word
   }
   readonly Namespace: { readonly enforce?: Word }
   readonly ResourceQuota: { readonly hard: ResourceAmounts; readonly used: ResourceAmounts }

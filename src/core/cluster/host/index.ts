@@ -1,4 +1,4 @@
-export { hostCommands, type ReadingCommand, selectContext } from './commands.ts'
+export { hostCommands, selectContext } from './commands.ts'
 export type * from './host-facts.ts'
 export { hostClusterOf, taintedNodesOf, usableNodesOf } from './host-cluster.ts'
 export { podTroubles } from './pod-troubles.ts'

@@ -1,16 +1,18 @@
 import { t } from '../../../i18n/index.ts'
+import { fromYaml } from '../../text/go/read-yaml.ts'
+import { TemplateError } from '../../text/go/template-error.ts'
+import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
 import { hasColumns, hostColumns, hostKinds, runningColumns } from './columns.ts'
 import { concludeFacts } from './conclude-facts.ts'
 import { FoundObjects } from './found-objects.ts'
 import type { HostFacts } from './host-facts.ts'
-import { findKind, type HostKind } from './kinds.ts'
-import { kindsListedIn, rejectedKindIn } from './listed-kinds.ts'
-import { readHostObjects } from './read-documents.ts'
+import { findKind, type HostKind, isNamespacedKind } from './kinds.ts'
 import { readObject } from './read-object.ts'
 import { createRowReader } from './read-row.ts'
-import { readTable, type PrintedTable } from './read-table.ts'
+import { readTable, type PrintedTable, isTableHeader } from './read-table.ts'
 import { readTableRow } from './read-table-row.ts'
-import { splitOutputs } from './split-outputs.ts'
+import { splitOutputs, type OutputPart } from './split-outputs.ts'
 import { findEdge } from './window-width.ts'
 
 /** Limits of the text, far above the output for 500 nodes. docs/limits.md lists them. */
@@ -76,5 +78,54 @@ function addTable({ columns, rows }: PrintedTable, found: FoundObjects): void {
     const one = readRow ? readObject(readRow(row)) : readTableRow(row, columns)
     if (one) found.add(one)
     if (found.size > limits.objects) return
+  }
+}
+
+/**
+ * The kinds that a command listed completely, if its result follows: there are no objects but those in the result. A table of a single kind
+ * has its objects, and says nothing about other kinds.
+ */
+function kindsListedIn({ text, next }: Extract<OutputPart, { kind: 'line' }>): readonly HostKind[] {
+  const [, words = '', options = ''] =
+    /(?:^|\s)(?:kubectl|oc|k)(?: --?[\w-]+(?:=\S+)?)* get ([\w.,]+)(.*)$/.exec(text) ?? []
+  // Names, selectors, filters and redirected messages.
+  if (/^\s+[a-z]|\s(?:-l|--selector|--field-selector)\b|[|>]/.test(options)) return []
+  const isEmpty = next.startsWith('No resources found')
+  if (!isEmpty && !(words.includes(',') && isTableHeader(next))) return []
+  const hasAll = /\s(?:-A|--all-namespaces)\b/.test(options)
+  return words
+    .split(',')
+    .flatMap((word) => findKind(word) ?? [])
+    .filter((kind) => hasAll || !isNamespacedKind(kind))
+}
+
+/** The kind that the user may not list, as kubectl reports it. */
+const rejectedKindIn = (text: string): HostKind | null =>
+  findKind(/\(Forbidden\): (\w+)/.exec(text)?.[1] ?? '')
+
+/** The objects in the JSON or YAML of kubectl and helm. None if the text was cut, because half of it proves nothing. */
+function readHostObjects(kind: 'json' | 'yaml', text: string): readonly JsonObject[] {
+  const document = kind === 'json' ? readJson(text) : readYaml(text)
+  if (Array.isArray(document)) return document.filter(isObject)
+  if (!isObject(document)) return []
+  const isList = 'items' in document
+  // kubectl prints the kind of a list after its items.
+  return isList ? ('kind' in document ? read.maps(document, ['items']) : []) : [document]
+}
+
+function readJson(text: string): Json {
+  try {
+    return JSON.parse(text) as Json
+  } catch {
+    return null
+  }
+}
+
+function readYaml(text: string): Json {
+  try {
+    return fromYaml(text)
+  } catch (error) {
+    if (error instanceof TemplateError) return null
+    throw error
   }
 }

@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { type Json, type JsonObject, asMap, listOf } from '../../text/json.ts'
 import { readGoValue } from './read-go-value.ts'
 import type { CellsByColumn } from './read-table.ts'
 
@@ -21,18 +21,18 @@ export function createRowReader(
       const cell = row[name]
       if (cell !== undefined) object = place(object, steps, cell)
     }
-    return isObject(object) ? object : {}
+    return asMap(object)
   }
 }
 
 function place(node: Json | undefined, [step, ...rest]: readonly Step[], cell: string): Json {
   if (step === undefined) return /^(?:map)?\[/.test(cell) ? readGoValue(cell) : cell
   if (step === 'each') {
-    const items = Array.isArray(node) ? (node as readonly Json[]) : []
+    const items = listOf(node)
     const parts = cell.split(',')
     return [...parts.map((part, index) => place(items[index], rest, part)), ...items.slice(parts.length)]
   }
   if ('type' in step) return [place({ type: step.type }, rest, cell)]
-  const map = isObject(node) ? node : {}
+  const map = asMap(node)
   return { ...map, [step.key]: place(map[step.key], rest, cell) }
 }

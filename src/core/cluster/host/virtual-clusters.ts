@@ -1,3 +1,4 @@
+import { groupBy } from '../../text/values/group-by.ts'
 import { byPlace, type FoundObject, type FoundObjects } from './found-objects.ts'
 import type { RunningClaim, RunningPod, RunningVirtualCluster } from './host-facts.ts'
 
@@ -37,8 +38,8 @@ export function findVirtualClusters(
   if (all.length === 0 && !isListed) return null
   // Tables still show 1/1 for pods of a node that no longer answers.
   const down = new Set(found.list('Node').flatMap(({ ready, name }) => (ready ? [] : [name])))
-  const pods = byOwner(found.list('Pod'), mains)
-  const claims = byOwner(found.list('PersistentVolumeClaim'), mains)
+  const pods = groupBy(found.list('Pod'), (pod) => ownerOf(pod, mains))
+  const claims = groupBy(found.list('PersistentVolumeClaim'), (claim) => ownerOf(claim, mains))
   return all.toSorted(byPlace).map(({ namespace, name }) => {
     const id = idOf(namespace, name)
     const main = mains.get(id)
@@ -74,36 +75,21 @@ function versionsOf(
   }
 }
 
-/** The members of each virtual cluster. */
-function byOwner<One extends FoundObject<'Pod' | 'PersistentVolumeClaim'>>(
-  all: readonly One[],
-  mains: ReadonlyMap<Id, Workload>,
-): ReadonlyMap<Id | null, readonly One[]> {
-  const members = new Map<Id | null, One[]>()
-  for (const one of all) {
-    const owner = ownerOf(one, mains)
-    const others = members.get(owner)
-    if (others) others.push(one)
-    else members.set(owner, [one])
-  }
-  return members
-}
-
 /**
  * The virtual cluster that a pod or volume claim belongs to: by its label, else by the name that Kubernetes gives to pods and claims of a
- * workload. Null if there is none.
+ * workload. Empty if there is none.
  */
 function ownerOf(
   { kind, name, namespace, release }: FoundObject<'Pod' | 'PersistentVolumeClaim'>,
   mains: ReadonlyMap<Id, Workload>,
-): Id | null {
+): Id {
   if (release) return idOf(namespace, release)
   const own = kind === 'Pod' ? name : name.replace(/^data-/, '')
   // The end of the pods of a Deployment can look like a number.
   const [, member = ''] = /^(.+?)(?:-etcd)?-\d+$/.exec(own) ?? []
   const [, deployed = ''] = /^(.+)-[\da-z]{6,10}-[\da-z]{5}$/.exec(own) ?? []
   if (mains.has(idOf(namespace, member))) return idOf(namespace, member)
-  return mains.get(idOf(namespace, deployed))?.kind === 'Deployment' ? idOf(namespace, deployed) : null
+  return mains.get(idOf(namespace, deployed))?.kind === 'Deployment' ? idOf(namespace, deployed) : ''
 }
 
 const podOf = (

@@ -1,6 +1,6 @@
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { read } from '../../text/values/tree.ts'
 
 /** What the control plane may do with one resource of the host cluster. */
 export interface Permission {
@@ -14,10 +14,8 @@ export interface Permission {
   readonly isNamed: boolean
 }
 
-function texts(rule: JsonObject, key: string): readonly string[] {
-  const list = get(rule, [key])
-  return Array.isArray(list) ? list.filter((one) => typeof one === 'string') : []
-}
+const texts = (rule: JsonObject, key: string): readonly string[] =>
+  read.list(rule, [key]).filter((item) => typeof item === 'string')
 
 function* permissionsOfRule(rule: JsonObject, scope: Permission['scope']): Generator<Permission> {
   const verbs = texts(rule, 'verbs')

@@ -5,6 +5,7 @@ import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { HostFacts, HostNode, Taint } from '../host/host-facts.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
+import { groupBy } from '../../text/values/group-by.ts'
 import { labelOf, meetsLabels } from './node-labels.ts'
 import { nodeNeedsOf } from './nodes.ts'
 
@@ -30,13 +31,9 @@ export function findFittingNodes({ nodes }: HostFacts, pods: Pods): NodeFit | nu
       ? labelsText(node, needs)
       : null) ??
     lacking(node, asked)
-  const fitting: HostNode[] = []
-  const others = new Map<string, HostNode[]>()
-  for (const node of nodes) {
-    const reason = reasonFor(node)
-    if (reason === null) fitting.push(node)
-    else others.set(reason, [...(others.get(reason) ?? []), node])
-  }
+  const others = new Map(groupBy(nodes, (node) => reasonFor(node) ?? ''))
+  const fitting = others.get('') ?? []
+  others.delete('')
   return { fitting, others }
 }
 

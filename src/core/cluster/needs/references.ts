@@ -1,10 +1,9 @@
-import { t } from '../../../i18n/index.ts'
 import { allContainers, type Workload } from '../topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
-import { type HostCheck, clusterObject, namespacedObject } from './check.ts'
+import { type HostCheck, clusterObject, namespacedObject, preparation } from './check.ts'
 
 /** What the checks of references depend on. */
 export interface ReferenceInput {
@@ -91,10 +90,8 @@ const pullSecret = (
 ): HostCheck => ({
   ...namespacedObject('Secret', name, namespace),
   ...(!release.isUpgrade && {
-    help: {
-      label: t`How to create it`,
-      kind: 'preparation' as const,
-      text: commandText(
+    help: preparation(
+      commandText(
         'kubectl create secret docker-registry',
         name,
         ['--docker-server', registry],
@@ -102,6 +99,6 @@ const pullSecret = (
         ['--docker-password', 'PASSWORD'],
         ['--namespace', namespace],
       ),
-    },
+    ),
   }),
 })

@@ -14,8 +14,6 @@ export interface Claim {
   readonly hasTemplates: boolean
   /** Whether there is a claim from either source. */
   readonly exists: boolean
-  /** Number of claims: one per pod. */
-  readonly count: number
 }
 
 /** Volume claims of the control plane, and of etcd if the chart renders it. */
@@ -30,7 +28,6 @@ export function claimsOf(context: Settings): readonly Claim[] {
       isRendered: topology.data === 'claim' && !own,
       hasTemplates: own,
       exists: topology.data === 'claim' || own,
-      count: topology.replicas,
     },
   ]
   if (topology.etcd) {
@@ -43,7 +40,6 @@ export function claimsOf(context: Settings): readonly Claim[] {
       isRendered,
       hasTemplates,
       exists: isRendered || hasTemplates,
-      count: topology.etcdReplicas,
     })
   }
   return claims
