@@ -1,11 +1,16 @@
-import { useId, useState } from 'react'
-import { isDeploymentMode } from '../../core/exchange/targets/targets.ts'
+import { useId } from 'react'
+import { useController, useForm } from 'react-hook-form'
+import * as z from 'zod/mini'
+import { isDeploymentMode, targetFiles } from '../../core/exchange/targets/targets.ts'
 import { Button } from '../../ui/Button.tsx'
-import { TextInput } from '../../ui/Field.tsx'
-import { Fold } from '../../ui/Group.tsx'
+import { LabelledText } from '../base/components/LabelledInput.tsx'
+import { parsedBy } from '../base/form/field.ts'
+import { schemaResolver } from '../base/form/schema-resolver.ts'
+import { current } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { save } from '../export/save.ts'
 import { LinkSwitch } from '../export/SaveDialog.tsx'
+import { ClosedFold } from '../summary/Summary.tsx'
 import styles from './Install.module.css'
 import { messages } from './messages.ts'
 
@@ -16,14 +21,9 @@ interface GuideOptionsProps {
 
 /** What to know about the selected tool, options for its files, and other files to save. */
 export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.Element {
-  const [isOpen, setOpen] = useState(false)
   return (
-    <Fold
-      title={messages.options()}
-      value={notes.length > 0 && messages.optionsValue(notes.length)}
-      open={isOpen}
-      onToggle={() => setOpen(!isOpen)}
-    >
+    <ClosedFold title={messages.options()} value={notes.length > 0 && messages.optionsValue(notes.length)}>
+      {target === 'flux' && <OciChart />}
       <div className={styles['options']}>
         {notes.length > 0 && (
           <ul>
@@ -32,7 +32,6 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
             ))}
           </ul>
         )}
-        {target === 'flux' && <OciChart />}
         <LinkSwitch />
         <div className={styles['others']}>
           {!isDeploymentMode(target) && (
@@ -45,23 +44,46 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
           </Button>
         </div>
       </div>
-    </Fold>
+    </ClosedFold>
   )
 }
+
+/** The writer of Flux's files decides what an address is. */
+const ociSchema = z.object({
+  ociChart: parsedBy<string>((text) => {
+    const value = text.trim()
+    const written = targetFiles('flux', { ...current(), secrets: null, options: { ociChart: value || null } })
+    return written.ok ? { ok: true, value } : { ok: false, reason: written.message }
+  }),
+})
 
 /** OCI registry from which Flux loads the chart, if it is not the public chart repository. */
 function OciChart(): React.JSX.Element {
   const id = useId()
-  const { ociChart } = useChoices()
+  const { control } = useForm({
+    resolver: schemaResolver(ociSchema),
+    defaultValues: { ociChart: useChoices().ociChart },
+    mode: 'onTouched',
+  })
+  const { field, fieldState } = useController({ control, name: 'ociChart' })
+  const change = (text: string): void => {
+    field.onChange(text)
+    // An invalid address counts too: it stops the files, which would otherwise name another source.
+    chooseExport({ ociChart: text.trim() })
+  }
+  const input = {
+    content: field.value,
+    error: fieldState.error?.message ?? null,
+    change,
+    onBlur: field.onBlur,
+  }
   return (
-    <div className={styles['oci']}>
-      <label htmlFor={id}>{messages.ociChart()}</label>
-      <TextInput
-        id={id}
-        value={ociChart}
-        placeholder={messages.noOciChart()}
-        onChange={(event) => chooseExport({ ociChart: event.target.value.trim() })}
-      />
-    </div>
+    <LabelledText
+      id={id}
+      title={messages.ociChart()}
+      placeholder={messages.noOciChart()}
+      input={input}
+      wide
+    />
   )
 }

@@ -81,14 +81,12 @@ export function HowMany(): React.JSX.Element {
 export function FleetRepository(): React.JSX.Element {
   const repository = useWizard(({ config }) => config.cluster.fleet?.repository ?? '')
   return (
-    <>
-      <TextRow
-        name="fleet-repository"
-        wide
-        help={messages.repositoryHelp()}
-        placeholder="https://github.com/OWNER/REPOSITORY.git"
-        below={repository === '' && <p className={styles['sum']}>{messages.noRepository()}</p>}
-      />
-    </>
+    <TextRow
+      name="fleet-repository"
+      wide
+      help={messages.repositoryHelp()}
+      placeholder="https://github.com/OWNER/REPOSITORY.git"
+      below={repository === '' && <p className={styles['sum']}>{messages.noRepository()}</p>}
+    />
   )
 }

@@ -174,3 +174,18 @@ test.each([null, { chart: defaultConfig.chart, values: {} }])(
     expect(fold.parentElement?.textContent).toContain('kind: StorageClass')
   },
 )
+
+test('an invalid OCI address has an error at its field once it is left, and stops the files', async () => {
+  const page = await openInstall(named)
+  await choice(page, 'Flux')
+  await page.user.click(await screen.findByRole('button', { name: /^Options and notes/ }))
+  const field = screen.getByRole('textbox', { name: 'Chart in an OCI registry' })
+  await page.user.type(field, ' oci://a')
+  expect(field.getAttribute('aria-invalid')).toBeNull()
+  await page.user.tab()
+  await screen.findByRole('textbox', { description: /oci:..HOST.PATH.CHART/ })
+  screen.getByRole('heading', { name: 'Nothing to export yet' })
+  await page.user.type(field, '/b/c')
+  await waitFor(() => expect(field.getAttribute('aria-invalid')).toBeNull())
+  expect(steps().textContent).toContain('url: oci://a/b')
+})
