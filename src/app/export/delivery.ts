@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { type Config, defaultConfig, encodeAddress } from '../../core/index.ts'
+import { type Config, defaultConfig, encodeAddress, onceFor } from '../../core/index.ts'
 import { deliver, type Delivery } from '../../wizard/delivery/deliver.ts'
 import type { BoundChart, DeliveryRequest, Parcel } from '../../wizard/delivery/request.ts'
 import { hasOwnFile, type OwnFiles, ownFiles } from '../../wizard/delivery/own-file.ts'
@@ -17,10 +17,10 @@ export const chooseSecrets = ({ question }: Delivery, choice: SecretChoice): voi
   useSecretAnswers.setState({ [question]: choice })
 
 /** The link for files. Nobody sees what it contains, so it names the settings with free text and leaves them out. Null if it is too long. */
-function shareLink(config: Config): string | null {
+const shareLink = onceFor((config: Config): string | null => {
   const fragment = encodeAddress(config, defaultConfig)
   return fragment !== null ? `${location.origin}${location.pathname}#${fragment}` : null
-}
+})
 
 const chart: BoundChart = { derive: viewAt, perform: (config, action) => tryAction(action, config) }
 

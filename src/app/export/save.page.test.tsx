@@ -1,9 +1,9 @@
 import { screen, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { decodeLink, defaultConfig, type Config } from '../../core/index.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
-import { useSecretAnswers } from './delivery.ts'
+import { currentDelivery, useSecretAnswers } from './delivery.ts'
 
 beforeEach(() => useSecretAnswers.setState({}, true))
 
@@ -104,3 +104,16 @@ function decoded(text: string): string {
   const words = text.match(/[A-Za-z0-9+/]{40,}={0,2}/g) ?? []
   return [text, ...words.map((word) => Buffer.from(word, 'base64').toString('utf8'))].join('\n')
 }
+
+test('a delivery that is known does not read the values again, not even for its link', async () => {
+  const ownKeys = vi.fn<typeof Reflect.ownKeys>(Reflect.ownKeys)
+  await openSteps({
+    ...defaultConfig,
+    overrides: new Proxy<Config['overrides']>({ telemetry: { enabled: false } }, { ownKeys }),
+  })
+  const first = currentDelivery('tool')
+  expect(first.request.link).not.toBeNull()
+  ownKeys.mockClear()
+  expect(currentDelivery('tool')).toBe(first)
+  expect(ownKeys).not.toHaveBeenCalled()
+})
