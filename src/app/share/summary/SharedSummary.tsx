@@ -20,10 +20,17 @@ import { messages } from './messages.ts'
 import { KeepMine } from './SharedFoot.tsx'
 import styles from './SharedSummary.module.css'
 
+/**
+ * The wizard's comment for a missing value, which may be wrapped: `# host: TO FILL IN, the address of the API`. A link may have redacted
+ * that of a connection string.
+ */
+const toFillIn =
+  /^ *# [\w.-]+: TO FILL IN(?:,(?:\r?\n *# {3}\w[^:\r\n]*$)+|, .*|$)|^ *# dataSource: REPLACE-ME$/gm
+
 /** The note and the sender's own comments: text from a stranger, which is never interpreted. */
 function Notes({ note }: { readonly note: string }): React.JSX.Element | null {
   const { text, start } = useWizard((state) => state.config)
-  const comments = useMemo(() => commentsIn(text, start.text), [text, start])
+  const comments = useMemo(() => commentsIn(text.replaceAll(toFillIn, ''), start.text), [text, start])
   if (note === '' && comments.length === 0) return null
   return (
     <div className={styles['notes']}>

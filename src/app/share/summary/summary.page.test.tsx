@@ -6,8 +6,10 @@ import {
   defaultConfig,
   type Edit,
   encodeLink,
+  fragmentYaml,
   get,
   type Json,
+  markValuesToFill,
 } from '../../../core/index.ts'
 import { dispatchEdit } from '../../base/state/dispatch.ts'
 import { recentDrafts, saveDraft } from '../../base/state/drafts.ts'
@@ -162,4 +164,16 @@ test('a link that cannot be opened is reported, and the page works on', async ()
   expect(page.config()).toEqual(newConfig)
   paste(linkOf({ ...shop(), chart: '0.12' }))
   await screen.findByText(/The link is for chart 0\.12/)
+})
+
+test('the comments of the sender do not include what the wizard asks to fill in', async () => {
+  const config = shop(set('controlPlane.backingStore.database.external.enabled', true))
+  const file = `# Ask Kim\n# host: TO FILL IN, an address\n${fragmentYaml(config.overrides)}\n`
+  const text = markValuesToFill(file, config.overrides, [['controlPlane', 'endpoint']])
+  expect(text).toContain('TO FILL IN,\n')
+  await visitPage(linkOf({ ...config, text }, {}, { withComments: true }))
+  const { parentElement } = await screen.findByText('Comments in the values file')
+  expect([...(parentElement?.querySelectorAll('dd') ?? [])].map(({ textContent }) => textContent)).toEqual([
+    'Ask Kim',
+  ])
 })
