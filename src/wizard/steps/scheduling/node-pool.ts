@@ -1,11 +1,20 @@
-import { canNamePool, isObject, type Json, listOf, poolLabelOf, poolLabels } from '../../../core/index.ts'
+import {
+  asMap,
+  canNamePool,
+  formats,
+  isObject,
+  type Json,
+  listOf,
+  poolLabelOf,
+  poolLabels,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 
 export type Pool = readonly [label: string, name: Json]
 
-const labelsIn = (selector: Json | undefined) => Object.entries(isObject(selector) ? selector : {})
+const labelsIn = (selector: Json | undefined) => Object.entries(asMap(selector))
 
 /** The label of a node selector that stands for a pool. */
 export function poolIn(selector: Json | undefined): Pool | undefined {
@@ -21,10 +30,12 @@ export function withPool(selector: Json | undefined, pool: Pool | undefined): Js
   return labels.length > 0 ? Object.fromEntries(labels) : undefined
 }
 
-const word = String.raw`[A-Za-z\d](?:[\w.-]{0,61}[A-Za-z\d])?`
-const labelKey = String.raw`(?:[a-z\d.-]{1,253}/)?${word}`
-export const labelPattern = new RegExp(`^(${labelKey})=(${word})$`)
-const taintPattern = new RegExp(`^(${labelKey})(?:=(${word}))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?$`)
+/** The parts of `key=value:effect`, of which only the key is required; none if Kubernetes would reject one. */
+export function labelParts(text: string): readonly (string | undefined)[] {
+  const [, key = '', value, effect] =
+    /^([^=:]+)(?:=([^:]+))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?$/.exec(text) ?? []
+  return formats['label-key'](key).ok && formats['label-value'](value ?? '').ok ? [key, value, effect] : []
+}
 
 export const poolName: Lens = {
   name: 'POOL',
@@ -32,7 +43,9 @@ export const poolName: Lens = {
   read: (selector) => poolIn(selector)?.[1] || undefined,
   write: (selector, name = '') => withPool(selector, [poolIn(selector)?.[0] ?? poolLabelOf(null), name]),
   rejection: (text) =>
-    labelPattern.test(`a=${text}`) ? null : t`Enter only the name of the pool, such as system.`,
+    text !== '' && formats['label-value'](text).ok
+      ? null
+      : t`Enter only the name of the pool, such as system.`,
 }
 
 export const poolLabel: Lens = {
@@ -43,7 +56,7 @@ export const poolLabel: Lens = {
   write: (selector, label) =>
     withPool(selector, [textWords(label, poolLabelOf(null)), poolIn(selector)?.[1] ?? '']),
   rejection: (text) =>
-    labelPattern.test(`${text}=a`) ? null : t`Enter the key of a label, such as example.com/pool.`,
+    formats['label-key'](text).ok ? null : t`Enter the key of a label, such as example.com/pool.`,
 }
 
 /** Kubernetes sets taints of its own for the conditions of a node. */
@@ -61,7 +74,7 @@ export const poolTaint: Lens = {
     return `${key}${value && `=${value}`}${effect && `:${effect}`}`
   },
   write: (list, text) => {
-    const [, key, value, effect] = taintPattern.exec(textWords(text, '')) ?? []
+    const [key, value, effect] = labelParts(textWords(text, ''))
     const added = key
       ? [{ key, ...(value ? { value } : { operator: 'Exists' }), ...(effect && { effect }) }]
       : []
@@ -70,5 +83,5 @@ export const poolTaint: Lens = {
     return next.length > 0 ? next : undefined
   },
   rejection: (text) =>
-    taintPattern.test(text) ? null : t`Enter a taint such as dedicated=system:NoSchedule.`,
+    labelParts(text).length > 0 ? null : t`Enter a taint such as dedicated=system:NoSchedule.`,
 }

@@ -15,7 +15,7 @@ import {
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
-import { labelPattern } from './node-pool.ts'
+import { labelParts } from './node-pool.ts'
 
 // Other nodes often lack the label of spot nodes, so a node selector cannot avoid them: that takes an affinity with NotIn.
 
@@ -71,17 +71,21 @@ export const withoutSpot = (affinity: Json | undefined, platform: Platform | nul
 const ownIn = (expressions: readonly JsonObject[]) =>
   expressions.find((expression) => !isKnown(expression) && excludedBy(expression))
 
+/** The expression that excludes `key=value`; none for any other text. */
+function excluding(label: string): JsonArray {
+  const [key, value, effect] = labelParts(label)
+  return key && value && !effect ? [notIn(key, value)] : []
+}
+
 /** A label of spot nodes that only the user knows. */
 export const ownSpotLabel: Lens = {
   name: 'SPOT',
   type: 'string',
   read: (affinity) => excludedBy(ownIn(expressionsOf(mapsAt(affinity, termsPath)[0])) ?? {}),
-  write: (affinity, text) => {
-    const [, key, value] = labelPattern.exec(textWords(text, '')) ?? []
-    return withExpressions(affinity, (old) => [
+  write: (affinity, text) =>
+    withExpressions(affinity, (old) => [
       ...old.filter((expression) => expression !== ownIn(old)),
-      ...(key && value ? [notIn(key, value)] : []),
-    ])
-  },
-  rejection: (text) => (labelPattern.test(text) ? null : t`Enter a label such as lifecycle=spot.`),
+      ...excluding(textWords(text, '')),
+    ]),
+  rejection: (text) => (excluding(text).length > 0 ? null : t`Enter a label such as lifecycle=spot.`),
 }
