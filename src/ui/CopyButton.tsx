@@ -149,8 +149,6 @@ export interface CommandStep {
   readonly title: string
   /** Explanations and commands in order. Each command has its own copy button, because the next one may have to wait for it. */
   readonly parts: readonly StepPart[]
-  /** Requirements of the step, shown first. */
-  readonly needs?: React.ReactNode
 }
 
 interface StepTable {
@@ -201,10 +199,9 @@ function partView(part: StepPart, index: number): React.JSX.Element {
 export function CommandSteps({ steps }: { readonly steps: readonly CommandStep[] }): React.JSX.Element {
   return (
     <ol className={styles['steps']}>
-      {steps.map(({ title, parts, needs }, index) => (
+      {steps.map(({ title, parts }, index) => (
         <li key={`${index} ${title}`}>
           <h2>{title}</h2>
-          {needs}
           {parts.map(partView)}
         </li>
       ))}

@@ -7,7 +7,7 @@ interface TableRow {
   readonly id: string
   readonly cells: readonly React.ReactNode[]
   /** Highlights the row. */
-  readonly mark?: 'chosen' | 'warning' | undefined
+  readonly mark?: 'chosen' | undefined
   /** Describes a highlighted row to screen readers: `current`. */
   readonly note?: string | undefined
 }

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef } from 'react'
 import { IconButton, Button, classNames } from './Button.tsx'
 import styles from './Dialog.module.css'
-import { Icon, type IconName } from './Icon.tsx'
+import { Icon } from './Icon.tsx'
 import { messages } from './messages.ts'
 
 interface DialogProps {
@@ -52,31 +52,20 @@ export function Dialog({ title, onClose, actions, wide, children }: DialogProps)
 }
 
 interface NoticeProps {
-  readonly tone?: 'info' | 'ok' | 'warning' | 'error'
-  readonly action?: { readonly title: string; readonly onClick: () => void } | undefined
-  readonly onClose?: (() => void) | undefined
+  readonly tone: 'error'
+  readonly action: { readonly title: string; readonly onClick: () => void }
   readonly children: React.ReactNode
 }
 
-const icons: Readonly<Record<NonNullable<NoticeProps['tone']>, IconName>> = {
-  info: 'info',
-  ok: 'check',
-  warning: 'warning',
-  error: 'error',
-}
-
-/** A message with an optional action. Screen readers announce errors immediately and other messages politely. */
-export function NoticeBar({ tone = 'info', action, onClose, children }: NoticeProps): React.JSX.Element {
+/** An error with its remedy. Screen readers announce it immediately. */
+export function NoticeBar({ tone, action, children }: NoticeProps): React.JSX.Element {
   return (
-    <div role={tone === 'error' ? 'alert' : 'status'} className={classNames(styles['notice'], styles[tone])}>
-      <Icon name={icons[tone]} />
+    <div role="alert" className={classNames(styles['notice'], styles[tone])}>
+      <Icon name={tone} />
       <div className={styles['words']}>{children}</div>
-      {action && (
-        <Button size="small" onClick={action.onClick}>
-          {action.title}
-        </Button>
-      )}
-      {onClose && <IconButton icon="close" label={messages.dismissNotice()} onClick={onClose} />}
+      <Button size="small" onClick={action.onClick}>
+        {action.title}
+      </Button>
     </div>
   )
 }

@@ -76,7 +76,6 @@ export function NumberInput({ className, ...rest }: TextInputProps): React.JSX.E
 interface SelectOption {
   readonly value: string
   readonly label: string
-  readonly disabled?: boolean
 }
 
 interface SelectInputProps extends React.ComponentProps<'select'> {
@@ -93,8 +92,8 @@ export function SelectInput({ options, invalid, className, ...rest }: SelectInpu
         aria-invalid={invalid || undefined}
         className={classNames(styles['select'], className)}
       >
-        {options.map(({ value, label, disabled }) => (
-          <option key={value} value={value} disabled={disabled}>
+        {options.map(({ value, label }) => (
+          <option key={value} value={value}>
             {label}
           </option>
         ))}

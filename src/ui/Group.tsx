@@ -83,8 +83,6 @@ export function LabelledRow(props: DecisionProps): React.JSX.Element {
 }
 
 interface FoldProps {
-  /** Id of the row that opens the section. */
-  readonly id?: string
   readonly title: string
   /** A tag after the title. */
   readonly mark?: React.ReactNode
@@ -102,7 +100,6 @@ interface FoldProps {
 
 /** A collapsible row that shows a summary of its content. */
 export function Fold({
-  id: lineId,
   title,
   mark,
   value,
@@ -115,13 +112,7 @@ export function Fold({
   const id = useId()
   return (
     <div className={styles['fold']} data-open={open || undefined}>
-      <button
-        type="button"
-        id={lineId}
-        aria-expanded={open}
-        aria-controls={open ? id : undefined}
-        onClick={onToggle}
-      >
+      <button type="button" aria-expanded={open} aria-controls={open ? id : undefined} onClick={onToggle}>
         <Icon name={open ? 'chevron-down' : 'chevron-right'} size={14} />
         <span>
           {title}

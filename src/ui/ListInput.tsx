@@ -33,19 +33,15 @@ export function CheckList(props: CheckListProps): React.JSX.Element {
   )
 }
 
-interface SwitchProps extends Omit<React.ComponentProps<'input'>, 'type' | 'role' | 'children'> {
-  /** Text next to the switch that describes its state. If unset, the switch must be labelled elsewhere. */
-  readonly text?: React.ReactNode
-}
+type SwitchProps = Omit<React.ComponentProps<'input'>, 'type' | 'role' | 'children'>
 
-/** A native checkbox with the switch role. The whole line is clickable. */
-export function Switch({ text, ...rest }: SwitchProps): React.JSX.Element {
+/** A native checkbox with the switch role. It must be labelled elsewhere. */
+export function Switch(props: SwitchProps): React.JSX.Element {
   return (
     <label className={styles['line']}>
       {/* A native checkbox exposes its state without `aria-checked`. */}
       {/* eslint-disable-next-line jsx-a11y/role-has-required-aria-props */}
-      <input type="checkbox" role="switch" {...rest} className={styles['switch']} />
-      {text !== undefined && <span className={styles['text']}>{text}</span>}
+      <input type="checkbox" role="switch" {...props} className={styles['switch']} />
     </label>
   )
 }

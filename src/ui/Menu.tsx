@@ -15,15 +15,13 @@ export interface MenuItem {
 }
 
 interface MenuProps extends Omit<ButtonProps, 'onClick' | 'children' | 'title'> {
-  /** Text of the button. Without it, only the icon is visible. */
-  readonly title?: React.ReactNode
   readonly label: string
   /** Called when the menu opens. */
   readonly items: () => readonly MenuItem[]
 }
 
 /** A button that opens a menu. Arrow keys move the selection; Escape and Tab close the menu. */
-export function Menu({ title, label, items, ...button }: MenuProps): React.JSX.Element {
+export function Menu({ label, items, ...button }: MenuProps): React.JSX.Element {
   const [open, setOpen] = useState(false)
   const id = useId()
   const root = useRef<HTMLSpanElement>(null)
@@ -60,9 +58,7 @@ export function Menu({ title, label, items, ...button }: MenuProps): React.JSX.E
         aria-controls={id}
         aria-label={label}
         onClick={() => setOpen(!open)}
-      >
-        {title}
-      </Button>
+      />
       {open && (
         <div
           id={id}

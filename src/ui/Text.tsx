@@ -130,20 +130,21 @@ export function Note({
   )
 }
 
+/** Lets the paths in a text wrap after their dots. */
+export const Breakable = ({ text }: { readonly text: string }): React.ReactNode =>
+  text.split(/(?<=\.)(?=\S)/).map((part, index) => (
+    // oxlint-disable-next-line react/no-array-index-key -- the parts have no other identity
+    <Fragment key={index}>
+      {index > 0 && <wbr />}
+      {part}
+    </Fragment>
+  ))
+
 /** A values path such as `controlPlane.statefulSet.image.tag`. It may break at dots, and one click selects all of it. */
 export function PathCode({ path }: { readonly path: string }): React.JSX.Element {
-  const parts = path.split('.')
   return (
     <code className={styles['path']}>
-      {parts.map((part, index) => (
-        // Parts have no other identity than their position.
-        // eslint-disable-next-line react/no-array-index-key
-        <Fragment key={index}>
-          {index > 0 && '.'}
-          {index > 0 && <wbr />}
-          {part}
-        </Fragment>
-      ))}
+      <Breakable text={path} />
     </code>
   )
 }
@@ -202,14 +203,14 @@ export function StatusRegion({ text }: { readonly text: string }): React.JSX.Ele
 }
 
 interface TagProps {
-  readonly tone?: 'neutral' | 'pro' | 'deprecated' | 'new' | 'error'
+  readonly tone: 'pro' | 'deprecated' | 'error'
   /** Tooltip. Important information must also be in the text. */
   readonly title?: string
   readonly children: React.ReactNode
 }
 
-/** A tag after a title: Pro, deprecated, since 0.31. */
-export function Tag({ tone = 'neutral', title, children }: TagProps): React.JSX.Element {
+/** A tag after a title: Platform, deprecated, rejected. */
+export function Tag({ tone, title, children }: TagProps): React.JSX.Element {
   return (
     <span className={classNames(tagStyles['tag'], tagStyles[tone])} title={title}>
       {children}

@@ -3,13 +3,9 @@ import { plural, t } from '../i18n/index.ts'
 
 /** Texts that components provide themselves. */
 export const messages = {
-  context: () => t`Context`,
-  views: () => t`Views`,
-  done: () => t`, done`,
   sources: () => t`Sources`,
   suggestions: () => t`Suggestions`,
   closeDialog: () => t`Close`,
-  dismissNotice: () => t`Dismiss`,
   why: () => t`Why`,
   add: (item: string) => t`Add ${item}`,
   remove: (item: string, number: number) => t`Remove ${item} ${number}`,

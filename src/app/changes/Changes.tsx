@@ -1,4 +1,4 @@
-import { Fragment, Suspense, useRef, useState } from 'react'
+import { Suspense, useRef, useState } from 'react'
 import {
   type Changes as Change,
   changedDefaults,
@@ -17,17 +17,18 @@ import {
   type Config,
   confirm,
   type Finding,
-  isPrefix,
   isPackageId,
+  isPrefix,
   minors,
   type Path,
   type Previous,
+  toolNames,
 } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel, PanelRow, type Tone, VerdictLine } from '../../ui/Panel.tsx'
-import { VisuallyHidden, RichText } from '../../ui/Text.tsx'
+import { Breakable, RichText, VisuallyHidden } from '../../ui/Text.tsx'
 import { quantityText } from '../../wizard/form/words.ts'
 import { FindingCard, findingKey, forwardTitle } from '../base/components/FindingCard.tsx'
 import { keepingFocus } from '../base/components/keep-focus.ts'
@@ -42,7 +43,7 @@ import { useWizard } from '../base/state/store.ts'
 import { advisedChart, chartSupportText, upgradeCaveat } from '../base/state/support.ts'
 import styles from './Changes.module.css'
 import { settingName } from '../base/text/setting-name.ts'
-import { messages, toolName } from './messages.ts'
+import { messages } from './messages.ts'
 import { NewFindings } from './NewFindings.tsx'
 import { UnknownEffect } from './UnknownEffect.tsx'
 
@@ -198,7 +199,7 @@ function Versions(): React.JSX.Element | null {
     <div className={styles['versions']}>
       <p>
         <span>
-          <RichText text={messages.runs(version, toolName(installer))} marks={bold} />
+          <RichText text={messages.runs(version, toolNames[installer?.tool ?? 'helm'])} marks={bold} />
         </span>
         <Button variant="link" onClick={() => go('runs-now')}>
           {messages.replace()}
@@ -294,22 +295,14 @@ function GroupOfRows({ group, note, rows }: GroupProps): React.JSX.Element | nul
 /** Formats sizes like the form fields: `10 Gi`. */
 const sizeWords = (text: string): string => (/^\d+[KMGT]i$/.test(text) ? quantityText(text) : text)
 
-/** Lets a path wrap after its dots. */
-const breakable = (text: string): React.ReactNode =>
-  text.split(/(?<=\.)(?=\w)/).map((part, index) => (
-    // oxlint-disable-next-line react/no-array-index-key -- the parts have no other identity
-    <Fragment key={index}>
-      {index > 0 && <wbr />}
-      {part}
-    </Fragment>
-  ))
-
 function ChangeRow({ row }: { readonly row: ChangedValueRow }): React.JSX.Element {
   const { path, before, after, explanation, more, keep, forward } = row
   if (row.isMoved)
     return (
       <PanelRow>
-        <span>{breakable(explanation)}</span>
+        <span>
+          <Breakable text={explanation} />
+        </span>
       </PanelRow>
     )
   return (
@@ -351,7 +344,7 @@ function Name({ path }: { readonly path: Path | null }): React.JSX.Element {
   if (!path) return <span className={styles['name']}>{messages.itself()}</span>
   return (
     <button type="button" className={styles['name']} title={path.join('.')} onClick={() => openField(path)}>
-      {breakable(settingName(path))}
+      <Breakable text={settingName(path)} />
     </button>
   )
 }

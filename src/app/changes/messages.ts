@@ -1,4 +1,3 @@
-import { type Installer, toolNames } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 
 /** Messages about an installed virtual cluster. */
@@ -44,7 +43,3 @@ export const messages = {
   nothingToDo: () => t`Nothing to do`,
   onTheLeft: () => t`The steps below depend on it.`,
 }
-
-/** Name of the tool that installs a release. */
-export const toolName = (installer: Pick<Installer, 'tool'> | undefined): string =>
-  toolNames[installer?.tool ?? 'helm']

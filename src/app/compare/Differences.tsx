@@ -74,14 +74,7 @@ function ObjectList({ entries, chosen, onChoose }: ObjectListProps): React.JSX.E
   const real = entries.filter(({ isLabelOnly }) => !isLabelOnly)
   const labels = entries.filter(({ isLabelOnly }) => isLabelOnly)
   const rowOf = (entry: ObjectEntry): React.JSX.Element => (
-    <Row
-      key={entry.key}
-      kind={entry.kind}
-      title={entry.title}
-      words={entry.words}
-      checked={entry.key === chosen}
-      onChoose={() => onChoose(entry.key)}
-    />
+    <Row key={entry.key} entry={entry} checked={entry.key === chosen} onChoose={() => onChoose(entry.key)} />
   )
   return (
     <fieldset className={styles['list']}>
@@ -89,7 +82,7 @@ function ObjectList({ entries, chosen, onChoose }: ObjectListProps): React.JSX.E
         <VisuallyHidden>{messages.object()}</VisuallyHidden>
       </legend>
       <Row
-        title={messages.allOfThese(real.length)}
+        entry={{ title: messages.allOfThese(real.length) }}
         checked={chosen === null}
         onChoose={() => onChoose(null)}
       />
@@ -105,14 +98,12 @@ function ObjectList({ entries, chosen, onChoose }: ObjectListProps): React.JSX.E
 }
 
 interface RowProps {
-  readonly kind?: ObjectEntry['kind']
-  readonly title: string
-  readonly words?: string
+  readonly entry: Partial<ObjectEntry>
   readonly checked: boolean
   readonly onChoose: () => void
 }
 
-function Row({ kind, title, words, checked, onChoose }: RowProps): React.JSX.Element {
+function Row({ entry: { kind, title, words }, checked, onChoose }: RowProps): React.JSX.Element {
   return (
     <label className={styles['row']}>
       <input type="radio" name="compare-object" checked={checked} onChange={onChoose} />

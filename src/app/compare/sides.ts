@@ -180,9 +180,7 @@ export function endsOf(
 }
 
 /** One side of a comparison with everything derived from it. */
-export interface DerivedEnd {
-  readonly title: string
-  readonly config: Config
+export interface DerivedEnd extends End {
   readonly version: LoadedChart
   readonly view: View
 }
@@ -198,19 +196,7 @@ type LoadedPair =
   | { readonly ok: true; readonly pair: Pair }
   | (Extract<Loaded, { readonly ok: false }> & { readonly chart: string })
 
-/** Derives one side and reuses the state of the page where possible. */
-const derived = (
-  { title, config }: End,
-  version: LoadedChart,
-  { config: shown, view }: Pick<WizardState, 'config' | 'view'>,
-): DerivedEnd => ({
-  title,
-  config,
-  version,
-  view: config === shown ? view : derive(config, version, pageEnvironment()),
-})
-
-/** Derives both sides; suspends until their charts are loaded. */
+/** Derives both sides, unless the page has done so; suspends until their charts are loaded. */
 export function usePair({ from, to }: Ends, { config, view }: WizardState): LoadedPair {
   const loads = [cachedChart(from.config.chart), cachedChart(to.config.chart)] as const
   const older = use(loads[0])
@@ -218,8 +204,11 @@ export function usePair({ from, to }: Ends, { config, view }: WizardState): Load
   return useMemo(() => {
     if (!older.ok) return { ...older, chart: from.config.chart }
     if (!newer.ok) return { ...newer, chart: to.config.chart }
-    const shown = { config, view }
-    const pair = { from: derived(from, older.version, shown), to: derived(to, newer.version, shown) }
-    return { ok: true, pair }
+    const derived = (end: End, version: LoadedChart): DerivedEnd => ({
+      ...end,
+      version,
+      view: end.config === config ? view : derive(end.config, version, pageEnvironment()),
+    })
+    return { ok: true, pair: { from: derived(from, older.version), to: derived(to, newer.version) } }
   }, [from, to, older, newer, config, view])
 }

@@ -51,20 +51,9 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
       <form id={`${id}-form`} className={styles['form']} onSubmit={(event) => void accept(event)}>
         <p>{messages.lead()}</p>
         <label htmlFor={id}>{messages.reason()}</label>
-        <TextInput
-          id={id}
-
-          maxLength={longestReason}
-          {...register('reason')}
-        />
+        <TextInput id={id} maxLength={longestReason} {...register('reason')} />
         <label htmlFor={`${id}-until`}>{messages.until()}</label>
-        <TextInput
-          id={`${id}-until`}
-          type="date"
-          min={today()}
-
-          {...register('until')}
-        />
+        <TextInput id={`${id}-until`} type="date" min={today()} {...register('until')} />
       </form>
     </Dialog>
   )

@@ -159,11 +159,8 @@ function FixSeveral(): React.JSX.Element | null {
   const view = useWizard((state) => state.view)
   const several = useMemo(
     () =>
-      fixSeveral(
-        current().config,
-        view,
-        (config) => viewAt(config),
-        (config, patch) => tryAction({ type: 'fix', patch }, config),
+      fixSeveral(current().config, view, viewAt, (config, patch) =>
+        tryAction({ type: 'fix', patch }, config),
       ),
     [view],
   )

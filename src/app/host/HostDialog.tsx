@@ -40,12 +40,7 @@ function ReadingCommand({ text }: { readonly text: string }): React.JSX.Element 
 const focusFirst = (field: HTMLTextAreaElement | null): void => field?.setAttribute('autofocus', '')
 
 const readingSchema = (isForClusters: boolean) =>
-  z.object({
-    output: parsedBy<HostFacts>((text) => {
-      const found = readOutput(text, isForClusters)
-      return found.ok ? { ok: true, value: found.facts } : { ok: false, reason: found.message }
-    }),
-  })
+  z.object({ output: parsedBy((text: string) => readOutput(text, isForClusters)) })
 
 interface ReadingProps {
   /** Also asks for the virtual clusters that run. */

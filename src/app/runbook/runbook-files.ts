@@ -2,8 +2,8 @@ import { topologyOf } from '../../core/index.ts'
 import { type Runbook, runbook, runbookMarkdown } from '../../core/operate/runbook/runbook.ts'
 import type { TargetFile } from '../../core/exchange/targets/targets.ts'
 import { t } from '../../i18n/index.ts'
+import type { ChoiceInput } from '../../wizard/form/step.ts'
 import { fileStem } from '../base/text/describe-config.ts'
-import type { WizardState } from '../base/state/store.ts'
 import { shownCluster } from '../base/state/shown-cluster.ts'
 
 /** Messages around the runbook, whose own text comes from the core. */
@@ -29,16 +29,12 @@ export function missingReason({ sections }: Runbook): string | null {
 }
 
 /** The runbook of the current configuration. Call it only once `ready` is true, because it needs the manifests. */
-export function runbookOf({
-  config,
-  catalog,
-  view,
-}: Pick<WizardState, 'config' | 'catalog' | 'view'>): Runbook {
+export function runbookOf({ config, catalog, view }: ChoiceInput): Runbook {
   return runbook({ config, catalog, view, topology: topologyOf(view.effective, catalog.minor) })
 }
 
 /** `RUNBOOK.md` for a bundle; empty if there is no runbook. It never contains passwords. */
-export function runbookFiles(state: Pick<WizardState, 'config' | 'catalog' | 'view'>): readonly TargetFile[] {
+export function runbookFiles(state: ChoiceInput): readonly TargetFile[] {
   const book = runbookOf(state)
   return missingReason(book) === null
     ? [{ name: 'RUNBOOK.md', text: runbookMarkdown(book), language: 'markdown' }]

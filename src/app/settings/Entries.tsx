@@ -8,7 +8,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { Count, Tag, VisuallyHidden } from '../../ui/Text.tsx'
 import { helpAt } from '../../wizard/help/index.ts'
 import { pathText } from '../../wizard/search/path-text.ts'
-import { type TreeNode } from '../../wizard/search/catalog-tree.ts'
+import type { TreeNode } from '../../wizard/search/catalog-tree.ts'
 import { plainEntry, wizardEntry } from '../../wizard/help/setting-words.ts'
 import { countFindings } from '../base/components/FindingCard.tsx'
 import { schemaResolver } from '../base/form/schema-resolver.ts'
@@ -23,15 +23,12 @@ import styles from './Entries.module.css'
 import { entryMessages, markMessages as messages, messages as settingsMessages } from './messages.ts'
 import { findingsBelow, isUnnamed, rowText } from './tree.ts'
 
-interface SettingMarksProps {
-  readonly pro: boolean
-  readonly deprecated: boolean
-  /** The schema still has the setting, but the chart rejects it. */
-  readonly rejected?: boolean
-}
-
 /** Tags for licensed, deprecated and rejected settings. */
-export function SettingMarks({ pro, deprecated, rejected }: SettingMarksProps): React.JSX.Element {
+export function SettingMarks({
+  pro,
+  deprecated,
+  rejected,
+}: Partial<Pick<Field, 'pro' | 'deprecated' | 'rejected'>>): React.JSX.Element {
   return (
     <>
       {pro && (
@@ -98,13 +95,8 @@ function SettingLink({ path }: { readonly path: Path }): React.JSX.Element {
   const facts = useWizard(({ catalog }) => factsAt(catalog, path))
   const changed = useWizard(({ view }) => get(view.minimal, path) !== undefined)
   const value = useWizard(({ view }) => get(view.effective, path))
-  const { error, warning } = countFindings(
-    findingsBelow(
-      useWizard(({ view }) => view.findings),
-      path,
-      false,
-    ),
-  )
+  const findings = useWizard(({ view }) => view.findings)
+  const { error, warning } = countFindings(findingsBelow(findings, path, false))
   const { name, title } = rowText({ path, value })
   return (
     <a href={`#${settingsAddress(path)}`} className={styles['link']}>
@@ -116,11 +108,7 @@ function SettingLink({ path }: { readonly path: Path }): React.JSX.Element {
           {settingsMessages.changed()}
         </span>
       )}
-      <SettingMarks
-        pro={facts?.pro ?? false}
-        deprecated={facts?.deprecated ?? false}
-        rejected={facts?.rejected ?? false}
-      />
+      <SettingMarks {...facts} />
       <Count severity="error" count={error} />
       <Count severity="warning" count={warning} />
       <Icon name="chevron-right" size={14} />

@@ -1,10 +1,10 @@
-import { Fragment, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { formatPath, get, isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
-import { EmptyState, Kbd } from '../../ui/Text.tsx'
+import { Breakable, EmptyState, Kbd } from '../../ui/Text.tsx'
 import { choiceFor, partFields } from '../../wizard/steps/pages.ts'
 import { versionsText } from '../../wizard/help/setting-words.ts'
-import { type SettingDoc } from '../../wizard/search/setting-docs.ts'
+import type { SettingDoc } from '../../wizard/search/setting-docs.ts'
 import { queryWords } from '../../wizard/search/query.ts'
 import {
   type FoundSetting,
@@ -39,27 +39,13 @@ function Highlighted({ text, words }: HighlightedProps): React.JSX.Element {
           // Parts have no other identity than their position.
           // eslint-disable-next-line react/no-array-index-key
           <mark key={index} className={styles['hit']}>
-            <Breaking text={part.text} />
+            <Breakable text={part.text} />
           </mark>
         ) : (
           // eslint-disable-next-line react/no-array-index-key
-          <Breaking key={index} text={part.text} />
+          <Breakable key={index} text={part.text} />
         ),
       )}
-    </>
-  )
-}
-
-function Breaking({ text }: { readonly text: string }): React.JSX.Element {
-  return (
-    <>
-      {text.split(/(?<=\.)(?=\S)/).map((piece, index) => (
-        // eslint-disable-next-line react/no-array-index-key
-        <Fragment key={index}>
-          {index > 0 && <wbr />}
-          {piece}
-        </Fragment>
-      ))}
     </>
   )
 }
@@ -189,8 +175,8 @@ function Result({ doc, words, index, isChosen }: ResultProps): React.JSX.Element
   const value = useWizard((state) => answerAt(field.join('.'), state) ?? valueOf(doc, state))
   const isOwn = useWizard(({ view }) => get(view.minimal, path) !== undefined)
   const open = (): void => {
-    if (guide) return guide.open()
     endSearch()
+    if (guide) return guide.open()
     const landing = landingOf(doc, current())
     return openPlace(landing.path, landing.place)
   }

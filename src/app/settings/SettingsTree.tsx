@@ -25,15 +25,10 @@ import {
   type OpenSections,
 } from './tree.ts'
 
-interface TreeItemProps {
-  readonly text: string
+interface TreeItemProps extends Pick<TreeRow, 'text' | 'level' | 'position' | 'size' | 'open'> {
   readonly href: string
   readonly name: string
   readonly title: string
-  readonly level: number
-  readonly position: number
-  readonly size: number
-  readonly open: boolean | null
   readonly selected: boolean
   /** Whether Tab reaches this row. Exactly one row is reachable. */
   readonly reachable: boolean
@@ -197,12 +192,8 @@ export function SettingsTree(props: SettingsTreeProps): React.JSX.Element {
   )
 }
 
-interface RowProps {
+interface RowProps extends Pick<TreeItemProps, 'selected' | 'reachable' | 'onToggle' | 'onFocus'> {
   readonly row: TreeRow
-  readonly selected: boolean
-  readonly reachable: boolean
-  readonly onToggle: (text: string) => void
-  readonly onFocus: (text: string) => void
 }
 
 function Row({ row, ...rest }: RowProps): React.JSX.Element {

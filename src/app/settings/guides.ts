@@ -3,17 +3,6 @@ import type { Guide } from '../../wizard/search/setting-docs.ts'
 import { openChapter } from '../base/state/output-view.ts'
 import { openField, openRow, restrictionsFold } from '../base/routing/open-field.ts'
 import { go } from '../base/routing/route.ts'
-import { endSearch } from '../base/routing/setting-address.ts'
-
-function showChapter(id: string): void {
-  endSearch()
-  openChapter(id)
-}
-
-function showView(view: string): void {
-  endSearch()
-  go(view)
-}
 
 const chapter = (id: string, title: string, help: string, words: string): Guide => ({
   id: `runbook/${id}`,
@@ -21,7 +10,7 @@ const chapter = (id: string, title: string, help: string, words: string): Guide 
   place: t`Runbook`,
   help,
   words: `runbook ${words}`,
-  open: () => showChapter(id),
+  open: () => openChapter(id),
 })
 
 const apiFlags = ['controlPlane', 'distro', 'k8s', 'apiServer', 'extraArgs']
@@ -33,10 +22,7 @@ const setUp = (id: string, title: string, place: string, help: string, open: () 
   place,
   help,
   words: '',
-  open: () => {
-    endSearch()
-    open()
-  },
+  open,
 })
 
 const setUps = (): readonly Guide[] => [
@@ -134,7 +120,7 @@ export const guides = (): readonly Guide[] => [
     place: t`Views`,
     help: t`Choose k8s, k3s or k0s, and the versions`,
     words: 'distro distribution k3s k0s',
-    open: () => showView('distro'),
+    open: () => go('distro'),
   },
   {
     id: 'runs-now',
@@ -142,7 +128,7 @@ export const guides = (): readonly Guide[] => [
     place: t`Views`,
     help: t`Shows every step of an upgrade or change`,
     words: 'upgrade update migrate running cluster aktualisieren',
-    open: () => showView('open'),
+    open: () => go('open'),
   },
   {
     id: 'what-if',
@@ -150,7 +136,7 @@ export const guides = (): readonly Guide[] => [
     place: t`Views`,
     help: t`What still works after a node or zone failure`,
     words: 'simulate node failure drain outage availability zone down maintenance ausfall wartung',
-    open: () => showView('what-if'),
+    open: () => go('what-if'),
   },
   {
     id: 'broken',
@@ -158,6 +144,6 @@ export const guides = (): readonly Guide[] => [
     place: t`Views`,
     help: t`Finds the cause of an error message`,
     words: 'error broken crash crashloopbackoff pending debug problem fehler kaputt absturz',
-    open: () => showView('broken'),
+    open: () => go('broken'),
   },
 ]

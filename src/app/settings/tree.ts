@@ -1,12 +1,13 @@
 import { useCallback, useState } from 'react'
 import {
-  isObject,
-  type Json,
   type Catalog,
-  type Path,
   type Finding,
   get,
+  isObject,
+  isPrefix,
+  type Json,
   type JsonObject,
+  type Path,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { TreeNode } from '../../wizard/search/catalog-tree.ts'
@@ -55,8 +56,7 @@ function freeKeys({ node, value }: Branch): readonly string[] {
  */
 function childrenOf(branch: Branch): readonly Branch[] {
   const { path, node, value } = branch
-  const at = (key: string): Json | undefined =>
-    isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined
+  const at = (key: string): Json | undefined => get(value ?? null, [key])
   const named = [...node.below].filter(([key]) => !isUnnamed(key))
   const pattern = [...node.below].find(([key]) => isUnnamed(key))
   const free = freeKeys(branch).slice(0, maxFree)
@@ -64,8 +64,11 @@ function childrenOf(branch: Branch): readonly Branch[] {
     ...named.map(([key, below]): Branch => ({ path: [...path, key], node: below, value: at(key) })),
     ...free.map((key): Branch => {
       const own = [...path, key]
-      const found: Json | undefined = Array.isArray(value) ? (value[Number(key)] as Json) : at(key)
-      return { path: own, node: pattern?.[1] ?? { path: own, isField: true, below: new Map() }, value: found }
+      return {
+        path: own,
+        node: pattern?.[1] ?? { path: own, isField: true, below: new Map() },
+        value: at(key),
+      }
     }),
     ...(pattern && !free.includes(pattern[0])
       ? [{ path: [...path, pattern[0]], node: pattern[1], value: undefined }]
@@ -79,10 +82,9 @@ export const findingsBelow = (
   path: Path,
   isOpen: boolean,
 ): readonly Finding[] =>
-  findings.filter(({ paths: [first] }) => {
-    if (!first || first.length < path.length || (isOpen && first.length > path.length)) return false
-    return path.every((key, index) => key === first[index])
-  })
+  findings.filter(
+    ({ paths: [first] }) => first && isPrefix(path, first) && !(isOpen && first.length > path.length),
+  )
 
 /** The tree node for a path with any indices and keys; null inside free-form maps. */
 export function treeNodeAt(root: TreeNode, path: Path): TreeNode | null {
@@ -158,8 +160,7 @@ export function treeFilter(name: FilterName, catalog: Catalog, minimal: JsonObje
  * focus moves to the setting.
  */
 type TreeAction =
-  | { readonly kind: 'focus'; readonly text: string }
-  | { readonly kind: 'open' | 'close'; readonly text: string }
+  | { readonly kind: 'focus' | 'open' | 'close'; readonly text: string }
   | { readonly kind: 'open-all'; readonly texts: readonly string[] }
   | { readonly kind: 'show'; readonly row: TreeRow; readonly enters: boolean }
 
@@ -171,9 +172,7 @@ const parentOf = (rows: readonly TreeRow[], index: number): TreeRow | undefined 
 
 function siblingsOf(rows: readonly TreeRow[], row: TreeRow): readonly TreeRow[] {
   const prefix = row.path.slice(0, -1)
-  return rows.filter(
-    ({ path }) => path.length === row.path.length && prefix.every((key, index) => key === path[index]),
-  )
+  return rows.filter(({ path }) => path.length === row.path.length && isPrefix(prefix, path))
 }
 
 /** The next row after the focused one, wrapping around, that starts with the letter. */

@@ -8,15 +8,8 @@ interface Loaded {
   readonly of: (path: Path) => Lifetime | null
 }
 
-let loading: Promise<Loaded> | null = null
-
-function load(): Promise<Loaded> {
-  loading ??= Promise.all([listLifetimes(), loadLifetimes()]).then(([all, of]) => ({ all, of }))
-  return loading
-}
-
-// Start loading while the view renders.
-void load()
+// Starts while the view renders.
+const loading = Promise.all([listLifetimes(), loadLifetimes()]).then(([all, of]) => ({ all, of }))
 
 /** First and last version of each setting. Suspends until loaded. */
-export const useLifetimes = (): Loaded => use(load())
+export const useLifetimes = (): Loaded => use(loading)
