@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, topologyOf } from '../../core/index.ts'
+import { asMap, get, type Json, type JsonObject, listOf, topologyOf } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { nodeAnswer, onDifferentNodes, spreadOver } from '../steps/scheduling/anti-affinity.ts'
 import { valueAt } from './conditions.ts'
@@ -55,25 +55,18 @@ export function spreadText(effective: JsonObject, part: 'controlPlane' | 'etcd')
   return answer === null ? t`custom rules` : t`any node`
 }
 
-const claimOf = (volume: Json | undefined): string | undefined => {
-  const claim =
-    isObject(volume) && isObject(volume['persistentVolumeClaim']) ? volume['persistentVolumeClaim'] : {}
-  const name = claim['claimName']
-  return typeof name === 'string' ? name : undefined
-}
+const isData = (volume: Json): boolean => asMap(volume)['name'] === 'data'
 
 /** The name of an existing volume claim for the data of the control plane. */
 export const existingClaim: Lens = {
   name: 'claim',
   type: 'string',
-  read: (volumes) =>
-    claimOf(
-      Array.isArray(volumes) ? volumes.find((one) => isObject(one) && one['name'] === 'data') : undefined,
-    ),
+  read: (volumes) => {
+    const name = get(listOf(volumes).find(isData) ?? null, ['persistentVolumeClaim', 'claimName'])
+    return typeof name === 'string' ? name : undefined
+  },
   write: (volumes, name) => {
-    const others: readonly Json[] = Array.isArray(volumes)
-      ? volumes.filter((one) => !isObject(one) || one['name'] !== 'data')
-      : []
+    const others = listOf(volumes).filter((volume) => !isData(volume))
     // Without a name, the claim is a value to fill in.
     return [{ name: 'data', persistentVolumeClaim: name === undefined ? {} : { claimName: name } }, ...others]
   },

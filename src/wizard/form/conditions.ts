@@ -16,15 +16,12 @@ import type { ConfigTest } from './step.ts'
 interface DistroInfo {
   readonly id: 'k8s' | 'k3s' | 'k0s'
   readonly title: string
-  readonly description: string
   /** Dotted path of the switch. The chart uses k8s if all switches are off. */
   readonly enabled: string
   /** Dotted path of its settings, which are set aside when another distribution is chosen. */
   readonly path: string
   /** Last minor version of the chart that has it; unset if the newest does. */
   readonly to?: string
-  /** First minor version of the chart that deprecates it. */
-  readonly deprecatedFrom?: string
 }
 
 /**
@@ -35,28 +32,22 @@ export const distros: readonly DistroInfo[] = [
   {
     id: 'k8s',
     title: 'Kubernetes',
-    description: 'Upstream Kubernetes. The default, and the only distribution since chart 0.33.',
     enabled: 'controlPlane.distro.k8s.enabled',
     path: 'controlPlane.distro.k8s',
   },
   {
     id: 'k3s',
     title: 'k3s',
-    description:
-      'A single small binary. Only for virtual clusters that already run it; charts 0.25 to 0.32 can migrate them to Kubernetes.',
     enabled: 'controlPlane.distro.k3s.enabled',
     path: 'controlPlane.distro.k3s',
     to: '0.32',
-    deprecatedFrom: '0.25',
   },
   {
     id: 'k0s',
     title: 'k0s',
-    description: 'A single binary. Only for virtual clusters that already run it; they cannot be migrated.',
     enabled: 'controlPlane.distro.k0s.enabled',
     path: 'controlPlane.distro.k0s',
     to: '0.25',
-    deprecatedFrom: '0.25',
   },
 ]
 
@@ -70,29 +61,10 @@ export const intents: readonly { readonly id: Intent; readonly title: string }[]
   { id: 'production', title: 'Production' },
 ]
 
-interface LicenceInfo {
-  readonly id: Licence
-  readonly title: string
-  readonly description: string
-}
-
-/**
- * What each licence includes. Source: the tiers of vCluster Platform in August 2026.
- * @checked 2026-08-21
- */
-export const licences: readonly LicenceInfo[] = [
-  {
-    id: 'none',
-    title: 'None',
-    description: 'Not connected to vCluster Platform: open-source features only.',
-  },
-  {
-    id: 'free',
-    title: 'Free tier',
-    description:
-      'Connected to vCluster Platform. Includes embedded etcd, private nodes and other free features.',
-  },
-  { id: 'paid', title: 'Paid', description: 'A paid plan, for example for external databases.' },
+export const licences: readonly { readonly id: Licence; readonly title: string }[] = [
+  { id: 'none', title: 'None' },
+  { id: 'free', title: 'Free tier' },
+  { id: 'paid', title: 'Paid' },
 ]
 
 /** The host platforms in display order. */
@@ -161,17 +133,5 @@ export const since =
   ({ chart }) =>
     isAtLeast(chart, first)
 
-const otherDistros = ['controlPlane.distro.k3s.enabled', 'controlPlane.distro.k0s.enabled'].map(isOn)
-
 /** Holds if k3s and k0s are off. The chart then uses k8s, even if that is off too. */
-export const usesK8s: ConfigTest = (config, view) => !otherDistros.some((other) => other(config, view))
-
-const otherStores = [
-  'controlPlane.backingStore.database.external.enabled',
-  'controlPlane.backingStore.etcd.embedded.enabled',
-  'controlPlane.backingStore.etcd.deploy.enabled',
-  'controlPlane.backingStore.etcd.external.enabled',
-].map(isOn)
-
-/** Holds if all other stores are off. The chart then uses SQLite. */
-export const usesSqlite: ConfigTest = (config, view) => !otherStores.some((other) => other(config, view))
+export const usesK8s: ConfigTest = (_, { effective }) => distroIn(effective) === 'k8s'

@@ -4,7 +4,7 @@ import type { Suggest, Suggestion } from './step.ts'
 
 /** Suggests the classes of a kind that were read from the host cluster. */
 export const classesOfHost =
-  (kind: 'priorityClasses' | 'runtimeClasses'): Suggest =>
+  (kind: 'ingressClasses' | 'priorityClasses' | 'runtimeClasses'): Suggest =>
   ({ host }) =>
     host?.[kind]?.map((value) => ({ value, note: '' })) ?? []
 

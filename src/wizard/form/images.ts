@@ -1,5 +1,4 @@
 import { allOf, hasEtcdPods, since, usesK8s, valueAt } from './conditions.ts'
-import { imageFields } from './fields.ts'
 import type { FieldEntry, FieldSet, Summariser } from './step.ts'
 import { etcdTags, vclusterBuilds } from './suggest.ts'
 import { textWords } from './words.ts'
@@ -20,13 +19,25 @@ interface ImageParts {
 
 /** The fields of a component's image. `path` is the object with `image` and `imagePullPolicy`. */
 export function imageEntries(path: string, name: string, parts: ImageParts = {}): readonly FieldEntry[] {
-  const { registry, repository, pull } = imageFields(path)
+  const registry = { path: `${path}.image.registry`, title: 'Registry', format: 'image-registry' } as const
+  const repository = {
+    path: `${path}.image.repository`,
+    title: 'Repository',
+    format: 'image-repository',
+  } as const
   const tag = { path: `${path}.image.tag`, title: 'Tag', format: 'image-tag' } as const
   return [
     { ...registry, help: `Host that serves the ${name} image.`, ...parts.registry },
     { ...repository, help: `Path of the ${name} image in the registry.`, ...parts.repository },
     ...(parts.tag ? [{ ...tag, ...parts.tag }] : []),
-    { ...pull, help: `When a node pulls the ${name} image.` },
+    {
+      path: `${path}.imagePullPolicy`,
+      title: 'Pull policy',
+      help: `When a node pulls the ${name} image.`,
+      // If empty, Kubernetes always pulls the tag `latest`, and other tags only if they are missing.
+      options: ['', 'IfNotPresent', 'Always', 'Never'],
+      names: { '': 'Default' },
+    },
   ]
 }
 

@@ -1,4 +1,13 @@
-import { equals, type Field, get, isObject, type Json, type JsonObject } from '../../core/index.ts'
+import {
+  equals,
+  type Field,
+  get,
+  isObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  unset,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { RowColumn, RowShape } from './row-shape.ts'
 import { variableRows } from './variable-rows.ts'
@@ -12,18 +21,14 @@ const labelValue: RowColumn = { ...value, format: 'label-value' }
 const original: RowColumn = { title: () => t`original name`, isRequired: true }
 const copy: RowColumn = { title: () => t`name of the copy`, word: () => t`as`, isRequired: true }
 
-const itemsOf = (list: Json | undefined): readonly JsonObject[] =>
-  Array.isArray(list) ? list.filter(isObject) : []
+const itemsOf = (list: Json | undefined): readonly JsonObject[] => listOf(list).filter(isObject)
 const hasOnly = (map: Json | undefined, ...keys: readonly string[]): boolean =>
   map === undefined || (isObject(map) && Object.keys(map).every((one) => keys.includes(one)))
 
 function servicesOf(rows: Json): JsonObject {
   const lists = ['fromHost', 'toHost'].map((side) => {
     const items = itemsOf(rows).filter(({ direction = 'fromHost' }) => direction === side)
-    return [
-      side,
-      items.map((item) => Object.fromEntries(Object.entries(item).filter(([one]) => one !== 'direction'))),
-    ] as const
+    return [side, items.map((item) => unset(item, ['direction']))] as const
   })
   return Object.fromEntries(lists.filter(([, items]) => items.length > 0))
 }

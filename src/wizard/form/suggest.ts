@@ -1,11 +1,12 @@
 import {
+  type Catalog,
+  groupBy,
   isAtLeast,
   isTestedWith,
   isUsable,
   missingUntil,
-  startingClass,
-  type Catalog,
   type Platform,
+  startingClass,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { describeClasses } from './host-classes.ts'
@@ -39,12 +40,10 @@ export const suggestKubernetesTags =
 
 /** Suggests the etcd tags in the chart's image table, each with its Kubernetes versions. */
 export const etcdTags: Suggest = (_, catalog) => {
-  const minorsOf = new Map<string, string[]>()
-  for (const { tag, minor } of shippedTags(catalog, 'etcd'))
-    minorsOf.set(tag, [...(minorsOf.get(tag) ?? []), minor])
-  return [...minorsOf].map(([value, minors]): Suggestion => ({
+  const byTag = groupBy(shippedTags(catalog, 'etcd'), ({ tag }) => tag)
+  return [...byTag].map(([value, shipped]): Suggestion => ({
     value,
-    note: t`Listed for Kubernetes ${minors.join(', ')}.`,
+    note: t`Listed for Kubernetes ${shipped.map(({ minor }) => minor).join(', ')}.`,
   }))
 }
 

@@ -77,19 +77,13 @@ export const tables: readonly Help[] = [
   genericSyncHelp,
 ]
 
-/** All help by path. */
-const entries: ReadonlyMap<string, HelpEntry> = new Map(tables.flatMap((table) => Object.entries(table)))
-
-const places = patternTree([...entries.keys()].map((path) => [path, path]))
+const entries = patternTree(tables.flatMap((table) => Object.entries(table)))
 
 /**
  * The English entry of a setting or section. The path may have list indices and actual keys, or `[]` and `*` as in catalogs:
  * `networking.resolveDNS[].hostname`.
  */
-export function helpEntryAt(path: Path): HelpEntry | undefined {
-  const place = patternAt(places, path)
-  return place === null ? undefined : entries.get(place)
-}
+export const helpEntryAt = (path: Path): HelpEntry | undefined => patternAt(entries, path) ?? undefined
 
 /** The help of a setting or section in the reader's language. */
 export function helpAt(path: Path): string | undefined {

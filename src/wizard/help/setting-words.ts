@@ -1,17 +1,18 @@
 import {
   type Field,
+  type FieldType,
   fragmentYaml,
+  groupBy,
   isObject,
   type Json,
-  type Path,
-  type FieldType,
-  minors,
   type Lifetime,
+  minors,
+  type Path,
 } from '../../core/index.ts'
 import { plural, t } from '../../i18n/index.ts'
 import { helpAt } from './index.ts'
 import { titleAt } from './title-at.ts'
-import { fieldsOf, pages } from '../steps/pages.ts'
+import { wholeFields } from '../steps/pages.ts'
 import type { ChoiceInput, FieldEntry, FieldFormat } from '../form/step.ts'
 import { pathText } from '../search/path-text.ts'
 
@@ -144,10 +145,7 @@ export function versionsText({ first, last }: Lifetime): string {
   return all ? t`in all versions, ${first} to ${to}` : t`in versions ${first} to ${to}`
 }
 
-const byPath = new Map<string, readonly FieldEntry[]>()
-for (const step of pages)
-  for (const entry of fieldsOf(step))
-    if (!entry.lens) byPath.set(entry.path, [...(byPath.get(entry.path) ?? []), entry])
+const byPath = groupBy(wholeFields, ({ path }) => path)
 
 /** The wizard's field for a path; if there are two, the one that matches the config. Null if no step has it. */
 export function wizardEntry(path: Path, { config, view }: ChoiceInput): FieldEntry | null {

@@ -1,19 +1,15 @@
 import { distribution } from '../steps/distro/distribution.ts'
-import { pages, questionsOf } from '../steps/pages.ts'
+import { allQuestions } from '../steps/pages.ts'
 import { blockQuestions, schemeQuestion } from './blocks.ts'
 import { entryQuestion, type Question } from './question.ts'
 
 export type { Question } from './question.ts'
 
-const entryQuestions = pages.flatMap(({ id, groups }) =>
-  groups
-    .flatMap((group) => [...questionsOf(group)])
-    .flatMap(({ entries, when }) =>
-      // The block `distro` asks for the distribution.
-      entries.flatMap((entry) =>
-        'choice' in entry && entry !== distribution ? entryQuestion(id, entry, when) : [],
-      ),
-    ),
+const entryQuestions = allQuestions.flatMap(({ step, entries, when }) =>
+  // The block `distro` asks for the distribution.
+  entries.flatMap((entry) =>
+    'choice' in entry && entry !== distribution ? entryQuestion(step, entry, when) : [],
+  ),
 )
 
 /** All questions, in an order in which they can be answered. */

@@ -1,4 +1,4 @@
-import { type Catalog, describe, listFields, type Path } from '../../core/index.ts'
+import { type Catalog, describe, listFields, onceFor, type Path } from '../../core/index.ts'
 import { fieldsOf, pages } from '../steps/pages.ts'
 
 /** A setting or section with its children by key. Items are `[]`, free-form keys `*`. */
@@ -13,8 +13,6 @@ interface Growing extends TreeNode {
   isField: boolean
   readonly below: Map<string, Growing>
 }
-
-const cache = new WeakMap<Catalog, TreeNode>()
 
 /** Adds a setting. `isFree`: new parents are in a free-form map, so they accept values as well. */
 function add(root: Growing, path: Path, isFree: boolean): void {
@@ -31,21 +29,16 @@ function add(root: Growing, path: Path, isFree: boolean): void {
 }
 
 /** The wizard's fields inside free-form maps (`resources.limits.memory`), if the chart version has them. */
-function* wizardPaths(catalog: Catalog): Generator<Path> {
-  for (const step of pages)
-    for (const { path } of fieldsOf(step)) {
-      const keys = path.split('.')
-      if (describe(catalog, keys)) yield keys
-    }
-}
+const wizardPaths = (catalog: Catalog): readonly Path[] =>
+  pages
+    .flatMap(fieldsOf)
+    .map(({ path }) => path.split('.'))
+    .filter((path) => describe(catalog, path))
 
 /** All settings of a chart version as a tree in schema order. Cached per catalog. */
-export function catalogTree(catalog: Catalog): TreeNode {
-  const known = cache.get(catalog)
-  if (known) return known
+export const catalogTree = onceFor((catalog: Catalog): TreeNode => {
   const root: Growing = { path: [], isField: false, below: new Map() }
   for (const { path } of listFields(catalog)) add(root, path, false)
   for (const path of wizardPaths(catalog)) add(root, path, true)
-  cache.set(catalog, root)
   return root
-}
+})

@@ -1,16 +1,15 @@
 import MiniSearch, { type SearchOptions } from 'minisearch'
 import { oldNames } from '../../core/exchange/import/index.ts'
-import type { Catalog, JsonObject } from '../../core/index.ts'
-import { fieldsOf, pages } from '../steps/pages.ts'
+import { type Catalog, type JsonObject, onceFor } from '../../core/index.ts'
+import { wholeFields } from '../steps/pages.ts'
 import { pathText } from './path-text.ts'
 import { matchNeeds } from './match-needs.ts'
 import { essence, isPathQuery, maxQuery, singular, splitWords } from './query.ts'
 import { catalogDocs, type Guide, type LoadedLifetimes, ownDocs, type SettingDoc } from './setting-docs.ts'
 import { inNewWords, synonyms } from './synonyms.ts'
 
-const fields = pages.flatMap((page) => fieldsOf(page)).filter(({ lens }) => !lens)
 /** Position of each setting among all fields of the steps, starting at 0. */
-const orders = new Map(fields.map(({ path }, order) => [path, order]).toReversed() as [string, number][])
+const orders = new Map(wholeFields.map(({ path }, order) => [path, order]).toReversed() as [string, number][])
 
 /** Searchable settings by their path text. */
 export interface SearchIndex {
@@ -21,12 +20,12 @@ export interface SearchIndex {
 /** Ranking: settings of the steps in their order, then others by depth, and removed or deprecated ones last. */
 function weightOf({ path, field, step, deprecated, elsewhere, guide }: SettingDoc): number {
   if (guide) return 1.6
-  const order = orders.get(pathText(field)) ?? (step === null ? undefined : fields.length)
+  const order = orders.get(pathText(field)) ?? (step === null ? undefined : wholeFields.length)
   const patterns = path.filter((key) => key === '[]' || key === '*').length
   const rank =
     order === undefined
       ? 1 / (1 + 0.08 * path.length + 0.3 * patterns)
-      : 3 - order / fields.length - 0.1 * path.length
+      : 3 - order / wholeFields.length - 0.1 * path.length
   return rank * (elsewhere ? 0.05 : deprecated ? 0.2 : 1)
 }
 
@@ -71,18 +70,11 @@ function indexDocs(all: readonly SettingDoc[]): SearchIndex {
   return { docs, words }
 }
 
-const cache = new WeakMap<Catalog, SearchIndex>()
-
 /** Indexes the settings of all chart versions, as seen from one of them. Cached per catalog, so a program has one list of guides. */
-export function indexOf(
-  catalog: Catalog,
-  lifetimes: LoadedLifetimes,
-  guides: () => readonly Guide[] = () => [],
-): SearchIndex {
-  let index = cache.get(catalog)
-  if (!index) cache.set(catalog, (index = indexDocs(catalogDocs(catalog, lifetimes, guides()))))
-  return index
-}
+export const indexOf = onceFor(
+  (catalog: Catalog, lifetimes: LoadedLifetimes, guides?: () => readonly Guide[]): SearchIndex =>
+    indexDocs(catalogDocs(catalog, lifetimes, guides?.() ?? [])),
+)
 
 /** Indexes paths that only the user's values have. */
 export const ownIndex = (catalog: Catalog, values: JsonObject, known: SearchIndex): SearchIndex =>

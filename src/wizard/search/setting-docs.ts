@@ -1,7 +1,6 @@
 import {
   type Catalog,
   describe,
-  isObject,
   type Json,
   type JsonObject,
   type Lifetime,
@@ -121,9 +120,7 @@ const maxOwn = 500
 
 function* pathsIn(value: Json, path: Path): Generator<Path> {
   if (path.length > 0) yield path
-  if (Array.isArray(value))
-    for (const [index, item] of value.entries()) yield* pathsIn(item, [...path, `${index}`])
-  else if (isObject(value))
+  if (typeof value === 'object' && value !== null)
     for (const [key, below] of Object.entries(value)) yield* pathsIn(below, [...path, key])
 }
 

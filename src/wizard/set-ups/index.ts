@@ -1,3 +1,4 @@
+import { companionChecks, enforcementTest, mapperStep } from '../../core/index.ts'
 import { auditLog } from '../steps/access/audit.ts'
 import { apiAccess } from '../steps/access/set-up.ts'
 import { signIn } from '../steps/access/sign-in.ts'
@@ -13,7 +14,6 @@ import { whichNodes } from '../steps/scheduling/which-nodes.ts'
 import { httpProxy } from '../steps/start/proxy.ts'
 import { dnsZones } from '../steps/workloads/dns-zones.ts'
 import { cloudIdentity } from '../steps/workloads/features.ts'
-import { hostSoftware } from './host-software.ts'
 import type { SetUp } from './set-up.ts'
 
 /** All set-ups. Their items stand in this order, and their needs are met in it: the quota counts the limits. */
@@ -31,7 +31,9 @@ export const setUps: readonly SetUp[] = [
   signIn,
   ...scheduledSnapshots,
   cloudIdentity,
-  ...hostSoftware,
+  // Software of the host cluster that single switches rely on. It owns no settings.
+  { install: enforcementTest },
+  { host: companionChecks, install: mapperStep },
   serviceAccountTokens,
   kubeletMetrics,
   internetAccess,

@@ -64,6 +64,10 @@ export function withItem(
   return withValue(values, path, joinItems(path, items))
 }
 
+/** The values with the documents of a text among their manifests. */
+export const withManifests = (values: JsonObject, path: string, text: string): JsonObject =>
+  itemsOf(path, text).reduce((all, item) => withItem(all, path, item), values)
+
 /** The values without a set-up. */
 export function withoutOwned(values: JsonObject, { settings = [], items = {} }: Ownership): JsonObject {
   const rest = settings.reduce((all, path) => withValue(all, path, undefined), values)

@@ -111,7 +111,13 @@ export const anchorOf = (entry: StepEntry): string => {
   return entry.lens ? `${entry.path}/${entry.lens.name}` : entry.path
 }
 
-export const allQuestions = pages.flatMap(({ groups }) => groups.flatMap((group) => [...questionsOf(group)]))
+/** The questions of all steps in page order. */
+export const allQuestions = pages.flatMap(({ id: step, groups }) =>
+  groups.flatMap((group) => [...questionsOf(group)]).map((question) => ({ ...question, step })),
+)
+
+/** The fields for a whole value, in page order. */
+export const wholeFields = pages.flatMap(fieldsOf).filter(({ lens }) => !lens)
 
 /** Fields for a part of a value, such as one flag, by their anchor. The title includes that of the question. */
 export const partFields: ReadonlyMap<
@@ -141,16 +147,15 @@ function add(path: string, place: FieldPlace): void {
 
 for (const { enabled } of stores)
   add(enabled, { step: 'backing-store', question: null, anchor: 'stores', when: [] })
-for (const { id: step, groups } of pages)
-  for (const { id: question, entries, when } of groups.flatMap((group) => [...questionsOf(group)]))
-    for (const entry of entries.toSorted((one, other) => rank(one) - rank(other))) {
-      const anchor = anchorOf(entry)
-      // A field for a part of a value is not the place of the whole value. The path of a flag or variable ends with its name.
-      for (const path of 'choice' in entry
-        ? entry.paths
-        : new Set([anchor, anchor.replace('/--', '.--'), anchor.replace(/\/(?=--|[A-Z]+$)/, '.')]))
-        add(path, { step, question, anchor, entry, when })
-    }
+for (const { step, id: question, entries, when } of allQuestions)
+  for (const entry of entries.toSorted((one, other) => rank(one) - rank(other))) {
+    const anchor = anchorOf(entry)
+    // A field for a part of a value is not the place of the whole value. The path of a flag or variable ends with its name.
+    for (const path of 'choice' in entry
+      ? entry.paths
+      : new Set([anchor, anchor.replace('/--', '.--'), anchor.replace(/\/(?=--|[A-Z]+$)/, '.')]))
+      add(path, { step, question, anchor, entry, when })
+  }
 
 const choices: readonly ChoiceEntry[] = allQuestions
   .flatMap(({ entries }) => entries)

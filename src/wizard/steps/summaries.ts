@@ -1,29 +1,25 @@
 import {
-  isObject,
+  asMap,
+  type Config,
+  deploymentModeOf,
+  type JsonObject,
   poolLabels,
   topologyOf,
-  type Config,
-  type JsonObject,
   type View,
-  deploymentModeOf,
 } from '../../core/index.ts'
 import { installationOf, worstSpread } from '../../core/cluster/failures/index.ts'
 import { t } from '../../i18n/index.ts'
 import { accessText } from './access/methods.ts'
 import { valueAt } from '../form/conditions.ts'
-import { fieldsOf, pages } from './pages.ts'
-import { spreadText, replicasOf, claimsDisks } from '../form/components.ts'
+import { fieldsOf } from './pages.ts'
+import { claimsDisks, homes, replicasOf, spreadText } from '../form/components.ts'
 import { questions } from '../questions/index.ts'
 import { isolationSummary } from './isolation/step.ts'
+import { podsAndImageStep } from './pods/step.ts'
 import { workloadsSummary } from './workloads/step.ts'
 import { storeText } from './backing-store/choice.ts'
 import { quantityText, textWords } from '../form/words.ts'
 import { replicaCounts } from './high-availability/choice.ts'
-
-type ViewReader<Result> = (view: View, config: Config) => Result
-
-const controlPlane = 'controlPlane.statefulSet'
-const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 
 /** The control plane, and etcd if it has its own pods. */
 const partsOf = (effective: JsonObject, chart: string): readonly ('controlPlane' | 'etcd')[] =>
@@ -32,7 +28,7 @@ const partsOf = (effective: JsonObject, chart: string): readonly ('controlPlane'
 /** The component whose volumes store the state; null if none does. */
 function keeper(view: View, config: Config): 'etcd' | 'controlPlane' | null {
   if (topologyOf(view.effective, config.chart).etcd)
-    return valueAt(view.effective, `${etcd}.persistence.volumeClaim.enabled`) === false ? null : 'etcd'
+    return valueAt(view.effective, `${homes.etcd}.persistence.volumeClaim.enabled`) === false ? null : 'etcd'
   return claimsDisks(config, view) ? 'controlPlane' : null
 }
 
@@ -40,7 +36,7 @@ function keeper(view: View, config: Config): 'etcd' | 'controlPlane' | null {
 function disks(view: View, config: Config): string {
   const part = keeper(view, config)
   if (part === null) return t`No volumes`
-  const claim = `${part === 'etcd' ? etcd : controlPlane}.persistence.volumeClaim`
+  const claim = `${homes[part]}.persistence.volumeClaim`
   const size = quantityText(valueAt(view.effective, `${claim}.size`))
   const count = replicasOf(view.effective, part)
   const name = textWords(valueAt(view.effective, `${claim}.storageClass`), t`default class`)
@@ -51,10 +47,10 @@ function disks(view: View, config: Config): string {
 function placement(view: View, config: Config): string {
   const { effective } = view
   const parts = partsOf(effective, config.chart)
-  const homes = parts.map((part) => `${part === 'etcd' ? etcd : controlPlane}.scheduling`)
-  const labels = [...homes, 'controlPlane.coredns.deployment'].flatMap((home) => {
+  const sections = parts.map((part) => `${homes[part]}.scheduling`)
+  const labels = [...sections, homes.coredns].flatMap((home) => {
     const selector = valueAt(effective, `${home}.nodeSelector`)
-    return Object.entries(isObject(selector) ? selector : {}).map(([key, value]) =>
+    return Object.entries(asMap(selector)).map(([key, value]) =>
       poolLabels.includes(key) ? t`Pool ${textWords(value, '?')}` : `${key}=${textWords(value, '')}`,
     )
   })
@@ -81,21 +77,17 @@ function apartness(view: View, config: Config): ReadonlyMap<string, boolean> {
   return new Map(several.map((workload) => [workload.part, worstSpread(workload, nodes).together <= 1]))
 }
 
-const countSet = (step: string, minimal: JsonObject): number => {
-  const found = pages.find(({ id }) => id === step)
-  const paths = new Set(found ? fieldsOf(found).map(({ path }) => path) : [])
-  return [...paths].filter((path) => valueAt(minimal, path) !== undefined).length
-}
+const podSettings = [...new Set(fieldsOf(podsAndImageStep).map(({ path }) => path))]
 
 /** What the fields of a step add up to. */
-const lines: Readonly<Record<string, ViewReader<string>>> = {
+const lines: Readonly<Record<string, (view: View, config: Config) => string>> = {
   access: accessText,
   scheduling: placement,
   persistence: disks,
   workloads: workloadsSummary,
   isolation: isolationSummary,
   'pods-and-image': ({ minimal }) => {
-    const count = countSet('pods-and-image', minimal)
+    const count = podSettings.filter((path) => valueAt(minimal, path) !== undefined).length
     if (count === 0) return t`Defaults`
     return count === 1 ? t`1 setting` : t`${count} settings`
   },

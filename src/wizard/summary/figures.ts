@@ -4,16 +4,15 @@ import { homes, replicasPath } from '../form/components.ts'
 import { editAt, valueAt } from '../form/conditions.ts'
 import type { ChoiceInput } from '../form/step.ts'
 import { textWords } from '../form/words.ts'
+import { runsDnsPods } from '../steps/high-availability/step.ts'
 import { summaryOf } from '../steps/summaries.ts'
 
-function replicaCounts({ config, view: { effective } }: ChoiceInput) {
-  const hasDnsPods =
-    valueAt(effective, 'controlPlane.coredns.enabled') === true &&
-    valueAt(effective, 'controlPlane.coredns.embedded') !== true
+function replicaCounts({ config, view }: ChoiceInput) {
+  const { effective } = view
   return [
     { title: t`Control plane`, path: replicasPath('controlPlane') },
     ...(topologyOf(effective, config.chart).etcd ? [{ title: 'etcd', path: replicasPath('etcd') }] : []),
-    ...(hasDnsPods ? [{ title: 'CoreDNS', path: replicasPath('coredns') }] : []),
+    ...(runsDnsPods(config, view) ? [{ title: 'CoreDNS', path: replicasPath('coredns') }] : []),
   ].flatMap((component) => {
     const count = valueAt(effective, component.path)
     return typeof count === 'number' ? { ...component, count } : []

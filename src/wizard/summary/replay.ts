@@ -7,7 +7,7 @@ import { valueAt } from '../form/conditions.ts'
 import { writePart } from '../form/field-value.ts'
 import type { ChoiceInput } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
-import { anchorOf, pages, questionsOf } from '../steps/pages.ts'
+import { allQuestions, anchorOf } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
 import { figureEdits } from './figures.ts'
 import type { SummaryRow } from './row.ts'
@@ -50,12 +50,8 @@ function answersIn(actual: ChoiceInput, charts: Charts): readonly Statement[] {
   })
 }
 
-const fields = pages.flatMap(({ id: step, groups }) =>
-  groups
-    .flatMap((group) => [...questionsOf(group)])
-    .flatMap(({ entries, when }) =>
-      entries.flatMap((entry) => ('path' in entry ? { step, entry, when: [...when, entry.when] } : [])),
-    ),
+const fields = allQuestions.flatMap(({ step, entries, when }) =>
+  entries.flatMap((entry) => ('path' in entry ? { step, entry, when: [...when, entry.when] } : [])),
 )
 
 /** The fields for a part of a value, such as one flag, or the schedule in the backup job. */

@@ -4,7 +4,7 @@ import {
   deploymentModeOf,
   isUneditedManifest,
   type JsonObject,
-  type Manifest,
+  onceFor,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { type Charts, inputOf } from '../actions/choice.ts'
@@ -81,20 +81,9 @@ function asNewCluster(config: Config): Config {
   return { ...bare, start: { ...nearestStart(bare), text: '' } }
 }
 
-function renderingOnce({ catalogOf, manifestsOf }: Charts): Charts {
-  const rendered = new WeakMap<Config, readonly Manifest[]>()
-  return {
-    catalogOf,
-    manifestsOf: (config) => {
-      if (!rendered.has(config)) rendered.set(config, manifestsOf(config))
-      return rendered.get(config) ?? []
-    },
-  }
-}
-
 /** Says what a config will run. Any change of a value changes the result, except that of one secret for another. */
-export function summarise(given: Config, givenCharts: Charts): ConfigSummary {
-  const charts = renderingOnce(givenCharts)
+export function summarise(given: Config, { catalogOf, manifestsOf }: Charts): ConfigSummary {
+  const charts = { catalogOf, manifestsOf: onceFor(manifestsOf) }
   const { config } = redactConfig({ ...given, text: '', invalidText: null, aside: [] })
   const input = inputOf(asNewCluster(config), charts)
   const { result, rows } = replayAnswers(input, charts)

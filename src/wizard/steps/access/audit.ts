@@ -1,11 +1,11 @@
 import { apiFileCheck, apiFiles, apiFlag, deploymentModeOf, type JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { isOn, valueAt, withValue } from '../../form/conditions.ts'
+import { isOn, usesK8s, valueAt, withValue } from '../../form/conditions.ts'
 import type { ChoiceEntry, ChoiceInput, FieldGroup } from '../../form/step.ts'
 import { editsTo } from '../../form/switch.ts'
 import { withoutOwned } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { apiFileItems, apiServerArgs, hasFlagLike, readsApiFlags, withApiFile, withFlag } from './flags.ts'
+import { apiFileItems, apiServerArgs, hasFlagLike, withApiFile, withFlag } from './flags.ts'
 
 const file = apiFiles.auditPolicy
 
@@ -99,7 +99,7 @@ export const auditLog: SetUp = {
 export const auditGroup: FieldGroup = {
   title: 'Audit log',
   isPlain: true,
-  when: readsApiFlags,
+  when: usesK8s,
   decisions: [
     {
       title: 'Audit log',

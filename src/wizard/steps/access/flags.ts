@@ -7,17 +7,14 @@ import {
   listOf,
   namedArgs,
 } from '../../../core/index.ts'
-import { distroIn, valueAt, withValue } from '../../form/conditions.ts'
-import type { ConfigTest, Lens } from '../../form/step.ts'
+import { valueAt, withValue } from '../../form/conditions.ts'
+import type { Lens } from '../../form/step.ts'
 import { itemsOf, withItem, withoutOwned } from '../../set-ups/items.ts'
 import type { Item, Ownership } from '../../set-ups/set-up.ts'
 
 export const apiServerArgs = 'controlPlane.distro.k8s.apiServer.extraArgs'
 const volumes = 'controlPlane.statefulSet.persistence.addVolumes'
 const mounts = 'controlPlane.statefulSet.persistence.addVolumeMounts'
-
-/** k3s and k0s do not read these flags. */
-export const readsApiFlags: ConfigTest = (_, { effective }) => distroIn(effective) === 'k8s'
 
 export const volumeOrder = [apiFiles.auditPolicy.name, apiFiles.issuerCa.name]
 

@@ -5,6 +5,7 @@ import {
   type Json,
   type JsonObject,
   lacksHost,
+  listOf,
   type View,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
@@ -87,10 +88,8 @@ export const stringAt = (values: JsonObject, path: string): string => {
 }
 
 /** The names in `extraSANs`. The certificate has further ones, such as those of the Service. */
-export const certificateNamesIn = (values: JsonObject): readonly Json[] => {
-  const names = valueAt(values, certificateNames)
-  return Array.isArray(names) ? names : []
-}
+export const certificateNamesIn = (values: JsonObject): readonly Json[] =>
+  listOf(valueAt(values, certificateNames))
 
 /** The address of the API in the effective values; null if it is missing. */
 function addressAt(values: JsonObject, method = accessMethodIn(values)): Address | null {

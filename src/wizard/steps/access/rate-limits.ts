@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { usesK8s, valueAt } from '../../form/conditions.ts'
-import { flag } from '../../form/fields.ts'
+import { flag } from './number-flag.ts'
 import type { FieldEntry, FieldSet } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 

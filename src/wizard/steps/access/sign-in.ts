@@ -1,19 +1,11 @@
 import { apiFileCheck, apiFiles, apiFlag, type JsonObject, usersKubeconfig } from '../../../core/index.ts'
-import { allOf } from '../../form/conditions.ts'
+import { allOf, usesK8s } from '../../form/conditions.ts'
 import type { ChoiceEntry, ConfigTest, FieldEntry, FieldGroup, Lens } from '../../form/step.ts'
 import { editsTo, switchEntry } from '../../form/switch.ts'
 import { withoutOwned } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { administrators, initManifests, isAdministratorBinding } from './administrators.ts'
-import {
-  apiFileItems,
-  apiServerArgs,
-  hasFlagLike,
-  readsApiFlags,
-  textFlag,
-  withApiFile,
-  withFlag,
-} from './flags.ts'
+import { apiFileItems, apiServerArgs, hasFlagLike, textFlag, withApiFile, withFlag } from './flags.ts'
 
 const ca = apiFiles.issuerCa
 
@@ -97,7 +89,7 @@ const hasNoConfigFile: ConfigTest = (_, { effective }) =>
 export const signInGroup: FieldGroup = {
   title: 'Sign-in with OIDC',
   isPlain: true,
-  when: allOf(readsApiFlags, hasNoConfigFile),
+  when: allOf(usesK8s, hasNoConfigFile),
   decisions: [
     {
       title: 'Sign-in with OIDC',

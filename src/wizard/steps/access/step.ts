@@ -1,6 +1,7 @@
+import { classesOfHost } from '../../form/host-classes.ts'
 import { accessQuestion, accessMethodIn } from './methods.ts'
 import { isOn } from '../../form/conditions.ts'
-import type { ConfigTest, StepEntry, FieldEntry, Step, Suggest } from '../../form/step.ts'
+import type { ConfigTest, StepEntry, FieldEntry, Step } from '../../form/step.ts'
 import { auditGroup } from './audit.ts'
 import { accessFolds, hasServiceType } from './folds.ts'
 import { rateLimits } from './rate-limits.ts'
@@ -20,14 +21,12 @@ const address = (path: string, help: string, when: ConfigTest): FieldEntry => ({
   when,
 })
 
-const classes: Suggest = ({ host }) => host?.ingressClasses?.map((value) => ({ value, note: '' })) ?? []
-
 const ingressClass: FieldEntry = {
   path: 'controlPlane.ingress.spec.ingressClassName',
   title: 'Ingress class',
   help: 'Empty: the default class of the host cluster.',
   format: 'dns-subdomain',
-  suggestions: classes,
+  suggestions: classesOfHost('ingressClasses'),
   when: isOn('controlPlane.ingress.enabled'),
 }
 

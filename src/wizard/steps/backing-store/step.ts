@@ -1,7 +1,8 @@
-import { hasEtcdPods, isOn, usesSqlite } from '../../form/conditions.ts'
-import { field } from '../../form/field.ts'
-import type { Decision, FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import { hasEtcdPods, isOn } from '../../form/conditions.ts'
+import { decisionFor, field } from '../../form/field.ts'
+import type { FieldEntry, FieldSet, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
+import { storeIn } from './stores.ts'
 
 const store = 'controlPlane.backingStore'
 const deploy = `${store}.etcd.deploy`
@@ -14,8 +15,6 @@ const etcdQuota = 'For a larger quota, use a volume 2.5 times its size.'
 
 const flags = (path: string, help: string, example: string): FieldEntry =>
   field(`${path}.extraArgs`, 'Extra flags', help, example)
-
-const decision = (entry: FieldEntry): Decision => ({ title: entry.title, entries: [entry] })
 
 const services: FieldSet = {
   title: 'Services',
@@ -64,7 +63,7 @@ export const backingStoreStep: Step = {
     { title: 'Where state is stored', isPlain: true, block: 'stores' },
     {
       title: 'SQLite',
-      when: usesSqlite,
+      when: (_, { effective }) => storeIn(effective) === 'sqlite',
       folds: [
         {
           title: 'Data source and flags',
@@ -143,7 +142,7 @@ export const backingStoreStep: Step = {
           'The private key of the client certificate.',
           '/etc/etcd-client/tls.key',
         ),
-      ].map(decision),
+      ].map(decisionFor),
     },
     {
       title: 'External database',
@@ -168,7 +167,7 @@ export const backingStoreStep: Step = {
           options: ['', 'aws'],
           names: { '': 'password', aws: 'AWS IAM role' },
         },
-      ].map(decision),
+      ].map(decisionFor),
       folds: [
         {
           title: 'TLS',

@@ -20,10 +20,6 @@ export interface StoreInfo {
   readonly licence: 'none' | 'free' | 'paid'
   /** First minor version of the chart that has it; unset if all do. */
   readonly from?: string
-  /** Dotted path of the number of etcd members, if the chart runs them. */
-  readonly members?: string
-  /** Whether it supports more than one control-plane replica. */
-  readonly highlyAvailable: boolean
 }
 
 /** The backing stores in display order. */
@@ -38,7 +34,6 @@ export const stores: readonly StoreInfo[] = [
     enabled: 'controlPlane.backingStore.database.embedded.enabled',
     path: 'controlPlane.backingStore.database.embedded',
     licence: 'none',
-    highlyAvailable: false,
   },
   {
     id: 'deployed-etcd',
@@ -50,8 +45,6 @@ export const stores: readonly StoreInfo[] = [
     enabled: 'controlPlane.backingStore.etcd.deploy.enabled',
     path: 'controlPlane.backingStore.etcd.deploy',
     licence: 'none',
-    members: 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas',
-    highlyAvailable: true,
   },
   {
     id: 'embedded-etcd',
@@ -62,8 +55,6 @@ export const stores: readonly StoreInfo[] = [
     enabled: 'controlPlane.backingStore.etcd.embedded.enabled',
     path: 'controlPlane.backingStore.etcd.embedded',
     licence: 'free',
-    members: 'controlPlane.statefulSet.highAvailability.replicas',
-    highlyAvailable: true,
   },
   {
     id: 'external-etcd',
@@ -76,7 +67,6 @@ export const stores: readonly StoreInfo[] = [
     path: 'controlPlane.backingStore.etcd.external',
     licence: 'none',
     from: '0.25',
-    highlyAvailable: true,
   },
   {
     id: 'external-database',
@@ -87,7 +77,6 @@ export const stores: readonly StoreInfo[] = [
     enabled: 'controlPlane.backingStore.database.external.enabled',
     path: 'controlPlane.backingStore.database.external',
     licence: 'paid',
-    highlyAvailable: true,
   },
 ]
 

@@ -1,5 +1,5 @@
-import { type Config, type Edit, isAtLeast, deploymentModeOf } from '../../../core/index.ts'
-import { distroIn, distros, valueAt } from '../../form/conditions.ts'
+import { type Config, isAtLeast, deploymentModeOf } from '../../../core/index.ts'
+import { distroIn, distros, editAt, valueAt } from '../../form/conditions.ts'
 import type { ChoiceEntry, Outcome } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 
@@ -12,11 +12,7 @@ export const distribution: ChoiceEntry = {
   answers: () => distros.map(({ id }) => ({ value: id, title: id })),
   read: ({ view }) => distroIn(view.effective),
   write: (_, value) =>
-    distros.map(({ id, path, enabled }): Edit =>
-      id === value
-        ? { op: 'set', path: enabled.split('.'), value: true }
-        : { op: 'unset', path: path.split('.') },
-    ),
+    distros.map(({ id, path, enabled }) => (id === value ? editAt(enabled, true) : editAt(path, undefined))),
 }
 
 /** Why an older chart is no option, or null if it is one. If the running version is unknown, every older chart may be a downgrade. */

@@ -1,9 +1,9 @@
 import { deploymentModeOf, fipsTag, usesFips } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { allOf, before, isOn, since, usesK8s, valueAt } from '../../form/conditions.ts'
+import { allOf, before, editAt, isOn, since, usesK8s, valueAt } from '../../form/conditions.ts'
 import { distribution } from './distribution.ts'
 import { fipsFold, needsFipsTag } from './fips.ts'
-import { field } from '../../form/field.ts'
+import { decisionFor, field } from '../../form/field.ts'
 import { imageEntries } from '../../form/images.ts'
 import { processFields } from './processes.ts'
 import type { ChoiceEntry, Decision, FieldEntry, FieldSet, Step } from '../../form/step.ts'
@@ -35,9 +35,7 @@ const minorChoice: ChoiceEntry = {
     return shipped(config, catalog).some((one) => one.value === value) ? value : 'own'
   },
   write: ({ config }, value) =>
-    value === 'own'
-      ? []
-      : [{ op: 'set', path: tag.split('.'), value: needsFipsTag(config) ? fipsTag(value) : value }],
+    value === 'own' ? [] : [editAt(tag, needsFipsTag(config) ? fipsTag(value) : value)],
 }
 
 const exactVersion: FieldSet = {
@@ -169,17 +167,14 @@ export const kubernetesStep: Step = {
       when: (config, view) =>
         deploymentModeOf(config) === 'standalone' || valueAt(view.minimal, endpoint) !== undefined,
       decisions: [
-        {
-          title: 'Address of the API',
-          entries: [
-            field(
-              endpoint,
-              'Address of the API',
-              'The host and port that all machines connect to.',
-              'api.example.com:8443',
-            ),
-          ],
-        },
+        decisionFor(
+          field(
+            endpoint,
+            'Address of the API',
+            'The host and port that all machines connect to.',
+            'api.example.com:8443',
+          ),
+        ),
       ],
     },
     {

@@ -19,7 +19,7 @@ import { t } from '../../../i18n/index.ts'
 import { valueAt, withValue } from '../../form/conditions.ts'
 import type { FieldEntry, FoldSet } from '../../form/step.ts'
 import { editsTo, switchEntry } from '../../form/switch.ts'
-import { itemsOf, withItem, withoutOwned } from '../../set-ups/items.ts'
+import { withManifests, withoutOwned } from '../../set-ups/items.ts'
 import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
@@ -45,11 +45,8 @@ const alertSwitch = switchEntry(
       alertRulesManifest({ labels: usualAlertLabels, backupPeriod }),
       sizeMonitorManifest(usualAlertLabels),
     ]
-    const items = fresh.flatMap((text) => itemsOf(manifests, text))
-    return editsTo(
-      input,
-      isOn ? items.reduce((values, item) => withItem(values, manifests, item), rest) : rest,
-    )
+    const added = fresh.reduce((values, text) => withManifests(values, manifests, text), rest)
+    return editsTo(input, isOn ? added : rest)
   },
 )
 

@@ -1,20 +1,16 @@
 import { takeOver } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { replicasOf } from '../../form/components.ts'
-import { valueAt } from '../../form/conditions.ts'
+import { editAt, valueAt } from '../../form/conditions.ts'
 import type { ChoiceAnswer, ChoiceEntry, ChoiceInput, FieldEntry, FoldSet } from '../../form/step.ts'
 import { timeText } from '../../form/words.ts'
 
 const place = 'controlPlane.statefulSet.highAvailability'
 
-/** Timing of the leader election, in seconds. */
-interface LeaseTimes {
-  readonly leaseDuration: number
-  readonly renewDeadline: number
-  readonly retryPeriod: number
-}
-
 const keys = ['leaseDuration', 'renewDeadline', 'retryPeriod'] as const
+
+/** Timing of the leader election, in seconds. */
+type LeaseTimes = Readonly<Record<(typeof keys)[number], number>>
 
 /** The current timing. Missing or invalid numbers count as 0, as in the control plane. */
 function timesIn(values: ChoiceInput['view']['effective']): LeaseTimes {
@@ -54,11 +50,7 @@ const failover: ChoiceEntry = {
     if (same(times, timesIn(catalog.defaults))) return 'usual'
     return same(times, fast) ? 'fast' : null
   },
-  write: (_, value) =>
-    keys.map((key) => {
-      const path = `${place}.${key}`.split('.')
-      return value === 'fast' ? { op: 'set', path, value: fast[key] } : { op: 'unset', path }
-    }),
+  write: (_, value) => keys.map((key) => editAt(`${place}.${key}`, value === 'fast' ? fast[key] : undefined)),
 }
 
 const seconds = (key: string, title: string, help: string): FieldEntry => ({

@@ -2,7 +2,6 @@ import { footprint, quorum, topologyOf } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { replicasOf } from '../../form/components.ts'
 import { allOf, always, hasEtcdPods, isOn, not, valueAt } from '../../form/conditions.ts'
-import { amounts } from '../../form/fields.ts'
 import type { ComponentRow, ConfigTest, Decision, FieldEntry, FoldSet, Step } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
@@ -62,26 +61,37 @@ const replicas: readonly Decision[] = [
   }),
 ]
 
+const quantity = (path: string, title: string, help: string): FieldEntry => ({
+  path,
+  title,
+  help,
+  format: 'quantity',
+})
+
 const resourceRow = (id: string, title: string, path: string, when: ConfigTest): ComponentRow => ({
   id,
   title,
   when,
   cells: {
     cpu: {
-      entries: amounts(
-        path,
-        'cpu',
-        { title: 'CPU request', help: 'Guaranteed to each pod.' },
-        { title: 'CPU limit', help: 'The pod is throttled above this limit.' },
-      ),
+      entries: [
+        quantity(`${path}.requests.cpu`, 'CPU request', 'Guaranteed to each pod.'),
+        quantity(`${path}.limits.cpu`, 'CPU limit', 'The pod is throttled above this limit.'),
+      ],
     },
     memory: {
-      entries: amounts(
-        path,
-        'memory',
-        { title: 'Memory request', help: 'If too low, the pod is evicted first on full nodes.' },
-        { title: 'Memory limit', help: 'The container is killed if it exceeds this limit.' },
-      ),
+      entries: [
+        quantity(
+          `${path}.requests.memory`,
+          'Memory request',
+          'If too low, the pod is evicted first on full nodes.',
+        ),
+        quantity(
+          `${path}.limits.memory`,
+          'Memory limit',
+          'The container is killed if it exceeds this limit.',
+        ),
+      ],
     },
   },
 })
@@ -106,12 +116,18 @@ const resources: FoldSet = {
       resourceRow('coredns', 'CoreDNS', `${coredns}.deployment.resources`, runsDnsPods),
     ],
   },
-  entries: amounts(
-    `${statefulSet}.resources`,
-    'ephemeral-storage',
-    { title: 'Ephemeral storage request', help: 'If too low, the pod is evicted when the disk fills up.' },
-    { title: 'Ephemeral storage limit', help: 'The pod is evicted if it exceeds this limit.' },
-  ),
+  entries: [
+    quantity(
+      `${statefulSet}.resources.requests.ephemeral-storage`,
+      'Ephemeral storage request',
+      'If too low, the pod is evicted when the disk fills up.',
+    ),
+    quantity(
+      `${statefulSet}.resources.limits.ephemeral-storage`,
+      'Ephemeral storage limit',
+      'The pod is evicted if it exceeds this limit.',
+    ),
+  ],
 }
 
 const hasOwnBudget = isOn(`${budget}.enabled`)

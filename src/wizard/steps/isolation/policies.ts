@@ -1,4 +1,4 @@
-import { type Edit, equals, isObject, type JsonObject, type View } from '../../../core/index.ts'
+import { asMap, type Edit, equals, type JsonObject, type View } from '../../../core/index.ts'
 import { editAt, valueAt } from '../../form/conditions.ts'
 import { networkLists, networkNeeds, networkPolicy, withItems } from './network.ts'
 import type { ChoiceInput, ConfigTest } from '../../form/step.ts'
@@ -31,10 +31,8 @@ export function securityLevel({ effective }: View): 'baseline' | 'restricted' | 
   return level === 'baseline' || level === 'restricted' ? level : null
 }
 
-const hasOptions = (overrides: JsonObject, policy: string): boolean => {
-  const own = valueAt(overrides, policy)
-  return isObject(own) && Object.keys(own).some((key) => key !== 'enabled')
-}
+const hasOptions = (overrides: JsonObject, policy: string): boolean =>
+  Object.keys(asMap(valueAt(overrides, policy))).some((key) => key !== 'enabled')
 
 /** Removes a policy. The chart would create it along with the other one, unless it says that it is off. */
 const switchOff = (policy: string, hasOther: boolean): Edit =>

@@ -10,7 +10,7 @@ import {
   set,
 } from '../../../core/index.ts'
 import { valueAt } from '../../form/conditions.ts'
-import type { ChoiceInput, Lens } from '../../form/step.ts'
+import type { Lens, Outcome } from '../../form/step.ts'
 
 export const quotaAmounts = 'policies.resourceQuota.quota'
 
@@ -95,10 +95,7 @@ export const quotaAmount = (key: QuotaKey): Lens => ({
 })
 
 /** What the pods and volumes of the virtual cluster itself take of the quota. */
-export const ownShare = ({
-  config,
-  view,
-}: Pick<ChoiceInput, 'config' | 'view'>): ReadonlyMap<string, number> =>
+export const ownShare = ({ config, view }: Outcome): ReadonlyMap<string, number> =>
   quotaShare(
     view.manifests.flatMap(({ object }) => (object ? [object] : [])),
     view.effective,

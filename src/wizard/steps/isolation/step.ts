@@ -1,4 +1,4 @@
-import { type Config, isObject, type View, deploymentModeOf } from '../../../core/index.ts'
+import { asMap, type Config, deploymentModeOf, type View } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { allOf, always, before, editAt, since, valueAt } from '../../form/conditions.ts'
 import { field, isSyncing } from '../../form/field.ts'
@@ -16,7 +16,7 @@ import {
   securityLevel,
 } from './policies.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, Step } from '../../form/step.ts'
-import type { SwitchEntry } from '../../form/switch.ts'
+import { isInFile, type SwitchEntry } from '../../form/switch.ts'
 import { internetSwitch, kubeletSwitch, tokenSwitch } from './hardening.ts'
 import { morePolicies } from './folds.ts'
 import { nodeSwitch } from '../workloads/features.ts'
@@ -43,10 +43,7 @@ const amount = (key: QuotaKey, title: string, format: 'quantity' | 'natural'): F
   format,
   lens: quotaAmount(key),
   // An empty field would stand for the default, which null has removed.
-  when: (_, { effective }) => {
-    const quota = valueAt(effective, quotaAmounts)
-    return isObject(quota) && (quota[key] ?? null) !== null
-  },
+  when: (_, { effective }) => (asMap(valueAt(effective, quotaAmounts))[key] ?? null) !== null,
 })
 
 const rounded = (value: number): number => Math.round(value * 10) / 10
@@ -178,8 +175,6 @@ const hardening: readonly Decision[] = [
 const poolLabels = 'sync.fromHost.nodes.selector.labels'
 const poolTolerations = 'sync.toHost.pods.enforceTolerations'
 
-const isSet = ({ minimal }: View, path: string): boolean => valueAt(minimal, path) !== undefined
-
 const pool: Decision = {
   title: 'Node pool',
   when: isSyncing,
@@ -226,7 +221,7 @@ export function isolationSummary(view: View, config: Config): string {
     securityLevel(view),
     onHost && hasNetworkIsolation(config, view) && t`network`,
     onHost && hasNetworkIsolation(config, view) && !internetSwitch.isActive(config, view) && t`no internet`,
-    onHost && isSet(view, poolLabels) && t`node pool`,
+    onHost && isInFile(poolLabels)(config, view) && t`node pool`,
   ]
     .filter(Boolean)
     .join(', ')

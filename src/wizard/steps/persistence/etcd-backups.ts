@@ -23,7 +23,7 @@ import { hasEtcdPods, valueAt, withValue } from '../../form/conditions.ts'
 import { field } from '../../form/field.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry } from '../../form/step.ts'
 import { editsTo } from '../../form/switch.ts'
-import { itemsOf, withItem, withoutOwned } from '../../set-ups/items.ts'
+import { withManifests, withoutOwned } from '../../set-ups/items.ts'
 import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
@@ -53,13 +53,7 @@ const storageChoice: ChoiceEntry = {
     const keep = knownBackupSetting(overrides, 'keep') || usualBackupJob.keep
     const isOpenShift = cluster.platform === 'openshift'
     const text = backupJobManifest({ ...usualBackupJob, storage: answer, schedule, keep, isOpenShift })
-    return editsTo(
-      input,
-      itemsOf(manifests, withBackupScratch(text, cluster.platform)).reduce(
-        (all, item) => withItem(all, manifests, item),
-        rest,
-      ),
-    )
+    return editsTo(input, withManifests(rest, manifests, withBackupScratch(text, cluster.platform)))
   },
 }
 

@@ -1,7 +1,8 @@
-import { type Edit, isObject, type JsonObject } from '../../../core/index.ts'
+import { isObject, type JsonObject, listOf } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { hasEtcdPods, since, valueAt } from '../../form/conditions.ts'
+import { editAt, hasEtcdPods, since, valueAt } from '../../form/conditions.ts'
 import { replicasOf, claimsDisks, existingClaim } from '../../form/components.ts'
+import { decisionFor } from '../../form/field.ts'
 import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, FieldGroup, Step } from '../../form/step.ts'
 import { storageClasses } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
@@ -51,13 +52,10 @@ const volumeCount =
 const hasEtcdDisks: ConfigTest = (_, { effective }) =>
   valueAt(effective, `${etcd}.volumeClaim.enabled`) !== false
 
-function hasClaim(effective: JsonObject): boolean {
-  const volumes = valueAt(effective, dataVolume)
-  return (
-    Array.isArray(volumes) &&
-    volumes.some((one) => isObject(one) && one['name'] === 'data' && 'persistentVolumeClaim' in one)
+const hasClaim = (effective: JsonObject): boolean =>
+  listOf(valueAt(effective, dataVolume)).some(
+    (item) => isObject(item) && item['name'] === 'data' && 'persistentVolumeClaim' in item,
   )
-}
 
 /** Null if the switch has a value that no answer writes. */
 function volumeAnswer(effective: JsonObject): string | null {
@@ -80,15 +78,11 @@ const volume: ChoiceEntry = {
   ],
   read: ({ view }) => volumeAnswer(view.effective),
   write: ({ view: { effective } }, answer) => {
-    const path = dataVolume.split('.')
     const volumes = valueAt(effective, dataVolume)
     // The chart ignores an existing claim if it also claims a new volume.
-    const at = enabled.split('.')
-    const own: Edit =
-      answer === 'auto' ? { op: 'unset', path: at } : { op: 'set', path: at, value: answer === 'new' }
-    if (answer !== 'existing') return hasClaim(effective) ? [own, { op: 'unset', path }] : [own]
-    const value = existingClaim.write(volumes, existingClaim.read(volumes)) ?? []
-    return [own, { op: 'set', path, value }]
+    const own = editAt(enabled, answer === 'auto' ? undefined : answer === 'new')
+    if (answer !== 'existing') return hasClaim(effective) ? [own, editAt(dataVolume, undefined)] : [own]
+    return [own, editAt(dataVolume, existingClaim.write(volumes, existingClaim.read(volumes)))]
   },
 }
 
@@ -179,16 +173,11 @@ export const persistenceStep: Step = {
       when: hasEtcdPods,
       note: volumeCount('etcd', hasEtcdDisks),
       decisions: [
-        {
+        decisionFor({
+          path: `${etcd}.volumeClaim.enabled`,
           title: 'Persistent volume',
-          entries: [
-            {
-              path: `${etcd}.volumeClaim.enabled`,
-              title: 'Persistent volume',
-              help: 'Keeps the data, so that a recreated member can rejoin.',
-            },
-          ],
-        },
+          help: 'Keeps the data, so that a recreated member can rejoin.',
+        }),
         claim(etcd, hasEtcdDisks),
       ],
     },

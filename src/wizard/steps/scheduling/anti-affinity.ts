@@ -1,20 +1,21 @@
 import {
   affinityLists,
+  asMap,
   type Config,
   dnsLabels,
   equals,
   get,
-  unset,
   isObject,
+  type Json,
+  type JsonObject,
+  listOf,
   minorOf,
   nodeAntiAffinity,
   requiredZones,
-  type Json,
-  type JsonArray,
-  type JsonObject,
+  unset,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { valueAt } from '../../form/conditions.ts'
+import { editAt, valueAt } from '../../form/conditions.ts'
 import type { ChoiceAnswer, ChoiceEntry } from '../../form/step.ts'
 
 /** How strictly pods are kept apart: required, so that a pod may stay Pending, or preferred. */
@@ -30,14 +31,7 @@ const lists = {
 const strengths = ['always', 'if-possible'] as const
 const heaviest = 100
 
-const mapAt = (value: Json | undefined, key: string): JsonObject => {
-  const below = isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined
-  return isObject(below) ? below : {}
-}
-const listAt = (map: JsonObject, key: string): JsonArray => {
-  const below = Object.hasOwn(map, key) ? map[key] : undefined
-  return Array.isArray(below) ? (below as JsonArray) : []
-}
+const mapAt = (value: Json | undefined, key: string): JsonObject => asMap(asMap(value)[key])
 const hasOnly = (value: Json | undefined, ...keys: readonly string[]): value is JsonObject =>
   isObject(value) &&
   Object.keys(value).length === keys.length &&
@@ -64,7 +58,7 @@ interface Place {
 function findTerm(affinity: Json | undefined, app: string): Place | null {
   const antiAffinity = mapAt(affinity, 'podAntiAffinity')
   for (const strength of strengths)
-    for (const [index, item] of listAt(antiAffinity, lists[strength]).entries())
+    for (const [index, item] of listOf(antiAffinity[lists[strength]]).entries())
       if (isOwnTerm(strength === 'always' ? item : mapAt(item, 'podAffinityTerm'), app))
         return { strength, index }
   return null
@@ -77,24 +71,20 @@ interface Pods {
 
 function itemOf(strength: Strength, { app, release }: Pods, before: Json | undefined): Json {
   if (strength === 'always') return nodeAntiAffinity({ app, release })
-  const { weight } = isObject(before) ? before : {}
+  const { weight } = asMap(before)
   return nodeAntiAffinity({ app, release }, typeof weight === 'number' ? weight : heaviest)
-}
-
-function withList(map: JsonObject, key: string, list: JsonArray): JsonObject {
-  const { [key]: _, ...rest } = map
-  return list.length > 0 ? { ...map, [key]: list } : rest
 }
 
 function withoutTerm(rules: JsonObject, { strength, index }: Place): JsonObject {
   const key = lists[strength]
-  return withList(rules, key, listAt(rules, key).toSpliced(index, 1))
+  const others = listOf(rules[key]).toSpliced(index, 1)
+  return others.length > 0 ? { ...rules, [key]: others } : unset(rules, [key])
 }
 
 /** Adds or replaces the wizard's term, which keeps its position if it stays in the same list. */
 function withTerm(rules: JsonObject, own: Place | null, pods: Pods, strength: Strength): JsonObject {
   const key = lists[strength]
-  const list = listAt(rules, key)
+  const list = listOf(rules[key])
   if (own?.strength === strength)
     return { ...rules, [key]: list.with(own.index, itemOf(strength, pods, list[own.index])) }
   const rest = own ? withoutTerm(rules, own) : rules
@@ -103,8 +93,8 @@ function withTerm(rules: JsonObject, own: Place | null, pods: Pods, strength: St
 
 /** Adds or changes the wizard's term, or removes it if `strength` is null. Other terms stay unchanged. */
 function writeTerm(affinity: Json | undefined, pods: Pods, strength: Strength | null): JsonObject {
-  const { podAntiAffinity, ...others } = isObject(affinity) ? affinity : {}
-  const before = isObject(podAntiAffinity) ? podAntiAffinity : {}
+  const { podAntiAffinity, ...others } = asMap(affinity)
+  const before = asMap(podAntiAffinity)
   const own = findTerm(affinity, pods.app)
   const rules = strength ? withTerm(before, own, pods, strength) : own ? withoutTerm(before, own) : before
   return Object.keys(rules).length > 0 ? { ...others, podAntiAffinity: rules } : others
@@ -127,11 +117,6 @@ interface Workload {
   readonly scheduling: string
   readonly help: string
 }
-
-const edit = (path: string, value: JsonObject | JsonArray) =>
-  Object.keys(value).length > 0
-    ? ({ op: 'set', path: path.split('.'), value } as const)
-    : ({ op: 'unset', path: path.split('.') } as const)
 
 /** The answer that an affinity stands for, or null if it has custom rules. */
 export function nodeAnswer(affinity: Json | undefined, app: string): string | null {
@@ -161,7 +146,8 @@ export function onDifferentNodes({ choice, app, scheduling, help }: Workload): C
       // The chart already prefers different nodes.
       const isDefault = isPreferred && value === 'if-possible' && isOnlyOurs(affinity, app)
       const strength = value === 'none' || isDefault ? null : (value as Strength)
-      return [edit(path, writeTerm(affinity, { app, release: config.release.name }, strength))]
+      const next = writeTerm(affinity, { app, release: config.release.name }, strength)
+      return [editAt(path, Object.keys(next).length > 0 ? next : undefined)]
     },
   }
 }
@@ -215,19 +201,19 @@ export function spreadOver({ choice, app, path, over, help, required }: Spread):
     help,
     answers: () => [answers.always(), answers['if-possible'](), answers.none()],
     read: ({ config, view }) => {
-      const own = constraintsAt(view.effective, path).find((item) =>
+      const own = listOf(valueAt(view.effective, path)).find((item) =>
         spreads(item, topologyKey, labelsOf(app, config)),
       )
       if (!isObject(own)) return 'none'
       return own['whenUnsatisfiable'] === 'ScheduleAnyway' ? 'if-possible' : 'always'
     },
     write: ({ config, view }, value) => {
-      const list = constraintsAt(view.effective, path)
+      const list = listOf(valueAt(view.effective, path))
       const labels = labelsOf(app, config)
       const index = list.findIndex((item) => spreads(item, topologyKey, labels))
       const before = value === 'always' && required ? required : list[index]
       const hasZones = over === 'zones' && (config.cluster.zones ?? 0) >= requiredZones
-      const { minDomains = hasZones ? requiredZones : undefined, ...others } = isObject(before) ? before : {}
+      const { minDomains = hasZones ? requiredZones : undefined, ...others } = asMap(before)
       const changed =
         value === 'none'
           ? []
@@ -253,9 +239,4 @@ export function spreadOver({ choice, app, path, over, help, required }: Spread):
       return [{ op: 'set', path: path.split('.'), value: next }]
     },
   }
-}
-
-function constraintsAt(values: JsonObject, path: string): JsonArray {
-  const value = valueAt(values, path)
-  return Array.isArray(value) ? (value as JsonArray) : []
 }

@@ -12,7 +12,7 @@ import {
   spreadOut,
 } from './parts.ts'
 import type { PointId } from './presets.ts'
-import { ownDatabase, ownEtcd, ownNodes, ownVolume } from './with-your-own.ts'
+import { ownDatabase, ownEtcd, ownNodes, ownVolume, threeReplicas } from './with-your-own.ts'
 import { oneContainer, oneControlPlane, threeContainers, threeControlPlanes } from './without-host.ts'
 
 const tryOut: Layer = {
@@ -44,20 +44,8 @@ const highlyAvailable: Layer = {
 const embeddedComments = [...replicaComments, ...memberComments]
 
 const embeddedEtcd: Layer = {
-  values: (ground) => ({
-    controlPlane: {
-      backingStore: { etcd: { embedded: { enabled: true } } },
-      statefulSet: {
-        highAvailability: { replicas: 3 },
-        persistence: fastClaim('10Gi', ground),
-        resources: productionResources(ground.chart),
-        scheduling: spreadOut('vcluster', ground),
-      },
-      coredns: dnsReplicas(2, ground),
-      ...controlPlaneBudget(ground.chart),
-    },
-    ...budgetManifests(ground.chart, { etcd: false }),
-  }),
+  values: (ground) =>
+    threeReplicas(ground, fastClaim('10Gi', ground), { etcd: { embedded: { enabled: true } } }),
   comments: embeddedComments,
 }
 

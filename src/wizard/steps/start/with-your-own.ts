@@ -57,8 +57,8 @@ const mounted = (name: string, secretName: string, mountPath: string) => ({
   addVolumeMounts: [{ name, mountPath, readOnly: true }],
 })
 
-/** Three replicas without storage, because an external store has the state. */
-const onStoreOfYourOwn = (
+/** Three replicas of the control plane, on a store that has no pods of its own. */
+export const threeReplicas = (
   ground: PresetInput,
   persistence: JsonObject,
   backingStore: JsonObject,
@@ -79,7 +79,7 @@ const onStoreOfYourOwn = (
 
 export const ownDatabase: Layer = {
   values: (ground) =>
-    onStoreOfYourOwn(ground, mounted('db-tls', `${ground.name}-db-tls`, certificates.database), {
+    threeReplicas(ground, mounted('db-tls', `${ground.name}-db-tls`, certificates.database), {
       database: {
         external: {
           enabled: true,
@@ -110,7 +110,7 @@ export const externalEtcdParts = ({ name }: PresetInput) => ({
 export const ownEtcd: Layer = {
   values: (ground) => {
     const { persistence, backingStore } = externalEtcdParts(ground)
-    return onStoreOfYourOwn(ground, persistence, backingStore)
+    return threeReplicas(ground, persistence, backingStore)
   },
   comments: [...replicaComments, fileComments.ownEtcd, fileComments.etcdSecret],
 }

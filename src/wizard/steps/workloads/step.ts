@@ -1,8 +1,8 @@
-import { type Config, isObject, type View } from '../../../core/index.ts'
+import { asMap, type Config, type View } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { not, valueAt } from '../../form/conditions.ts'
-import { field, isSyncing } from '../../form/field.ts'
-import type { ConfigTest, Decision, FieldEntry, Step, StepEntry } from '../../form/step.ts'
+import { decisionFor, field, isSyncing } from '../../form/field.ts'
+import type { ConfigTest, FieldEntry, Step } from '../../form/step.ts'
 import {
   identitySwitch,
   ingressSwitch,
@@ -15,8 +15,6 @@ import { workloadFolds } from './folds.ts'
 import { ownNodeFolds } from './own-nodes.ts'
 import { sleepsWhenIdle } from './sleep.ts'
 import { isInFile } from '../../form/switch.ts'
-
-const row = (entry: StepEntry): Decision => ({ title: entry.title, entries: [entry] })
 
 const copies = (kind: string, title: string): FieldEntry =>
   field(
@@ -34,18 +32,18 @@ export const workloadsStep: Step = {
       when: isSyncing,
       block: 'cloud-identity',
       decisions: [
-        row(ingressSwitch),
-        row(storageClassSwitch),
-        { ...row(nodeSwitch), more: [visibleNodes] },
-        row(metricsSwitch),
-        row(identitySwitch),
+        decisionFor(ingressSwitch),
+        decisionFor(storageClassSwitch),
+        { ...decisionFor(nodeSwitch), more: [visibleNodes] },
+        decisionFor(metricsSwitch),
+        decisionFor(identitySwitch),
       ],
     },
     {
       title: 'Shared with the host cluster',
       when: isSyncing,
       decisions: [
-        row(
+        decisionFor(
           field(
             'networking.replicateServices',
             'Services',
@@ -53,8 +51,8 @@ export const workloadsStep: Step = {
             'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
           ),
         ),
-        row(copies('secrets', 'Secrets')),
-        row(copies('configMaps', 'ConfigMaps')),
+        decisionFor(copies('secrets', 'Secrets')),
+        decisionFor(copies('configMaps', 'ConfigMaps')),
       ],
     },
     {
@@ -65,7 +63,7 @@ export const workloadsStep: Step = {
         field('deploy.localPathProvisioner.enabled', 'Local volumes', 'A storage class on the nodes’ disks.'),
         field('deploy.cni.flannel.enabled', 'Flannel', 'The pod network. Switch it off to install your own.'),
         field('deploy.kubeProxy.enabled', 'kube-proxy', 'Routes Services, unless your network plugin does.'),
-      ].map(row),
+      ].map(decisionFor),
     },
     { title: 'Rarely needed', isPlain: true, folds: [...workloadFolds, ...ownNodeFolds], block: 'synced' },
   ],
@@ -83,10 +81,7 @@ const named: readonly (readonly [string, ConfigTest, () => string])[] = [
 /** How many other kinds, integrations and features the values switch on. */
 function countOthers(config: Config, view: View): number {
   const switched = ['sync.toHost', 'sync.fromHost', 'integrations']
-    .flatMap((parent) => {
-      const section = valueAt(view.minimal, parent)
-      return Object.keys(isObject(section) ? section : {}).map((key) => `${parent}.${key}`)
-    })
+    .flatMap((parent) => Object.keys(asMap(valueAt(view.minimal, parent))).map((key) => `${parent}.${key}`))
     .filter((path) => !named.some(([known]) => known === path))
     .filter((path) => valueAt(view.minimal, `${path}.enabled`) === true || path.endsWith('.customResources'))
   const filled = ['networking.replicateServices', 'experimental.deploy.vcluster'].filter((path) =>

@@ -1,4 +1,5 @@
-import { type Catalog, describe, equals, get, keysAt, knows, type Path } from '../../../core/index.ts'
+import { type Catalog, describe, get, keysAt, knows, type Path } from '../../../core/index.ts'
+import { editAt } from '../../form/conditions.ts'
 import { isSyncing } from '../../form/field.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ChoiceEntry, ComponentRow, ComponentTable } from '../../form/step.ts'
@@ -76,11 +77,7 @@ export function syncedEntry(kind: SyncedKind): ChoiceEntry {
     },
     write: ({ catalog }, answer) => {
       const value = answer === 'auto' ? answer : answer === 'on'
-      return [
-        equals(value, get(catalog.defaults, path) ?? false)
-          ? { op: 'unset', path }
-          : { op: 'set', path, value },
-      ]
+      return [editAt(kind.path, value === (get(catalog.defaults, path) ?? false) ? undefined : value)]
     },
   }
 }

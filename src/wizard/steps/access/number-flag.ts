@@ -1,44 +1,5 @@
-import { type Json, type JsonArray, listOf } from '../../core/index.ts'
-import type { FieldEntry, Lens } from './step.ts'
-
-/** The fields of an image, except its version. `path` is the object with `image` and `imagePullPolicy`. */
-export const imageFields = (path: string) =>
-  ({
-    registry: {
-      path: `${path}.image.registry`,
-      title: 'Registry',
-      help: 'The registry for all images overrides it.',
-      format: 'image-registry',
-    },
-    repository: {
-      path: `${path}.image.repository`,
-      title: 'Repository',
-      help: 'Image path without the registry host.',
-      format: 'image-repository',
-    },
-    /** If empty, Kubernetes always pulls the tag `latest`, and other tags only if they are missing. */
-    pull: {
-      path: `${path}.imagePullPolicy`,
-      title: 'Pull policy',
-      help: 'Default: always for tag latest, otherwise if missing.',
-      options: ['', 'IfNotPresent', 'Always', 'Never'],
-      names: { '': 'Default' },
-    },
-  }) as const satisfies Readonly<Record<string, FieldEntry>>
-
-/** Path, title and help of a field. */
-interface Texts {
-  readonly path: string
-  readonly title: string
-  readonly help: string
-}
-
-/** Request and limit of a container for one resource, such as `cpu`. */
-export const amounts = (path: string, key: string, from: Omit<Texts, 'path'>, to: Omit<Texts, 'path'>) =>
-  [
-    { path: `${path}.requests.${key}`, ...from, format: 'quantity' },
-    { path: `${path}.limits.${key}`, ...to, format: 'quantity' },
-  ] as const satisfies readonly FieldEntry[]
+import { type Json, type JsonArray, listOf } from '../../../core/index.ts'
+import type { Lens } from '../../form/step.ts'
 
 /** Position of a flag in a list of arguments. */
 interface FlagPlace {
