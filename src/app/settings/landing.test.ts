@@ -12,8 +12,7 @@ async function searchIn(config: Config) {
   if (!catalog) throw new Error(`No facts of ${config.chart}`)
   return {
     input: { config, catalog, view: viewOf(config) },
-    // A copy, because other tests have cached an index without guides for the same catalog.
-    index: indexOf({ ...catalog }, await listLifetimes(), guides),
+    index: indexOf(catalog, await listLifetimes(), guides),
   }
 }
 

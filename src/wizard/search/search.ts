@@ -70,11 +70,17 @@ function indexDocs(all: readonly SettingDoc[]): SearchIndex {
   return { docs, words }
 }
 
-/** Indexes the settings of all chart versions, as seen from one of them. Cached per catalog, so a program has one list of guides. */
-export const indexOf = onceFor(
-  (catalog: Catalog, lifetimes: LoadedLifetimes, guides?: () => readonly Guide[]): SearchIndex =>
-    indexDocs(catalogDocs(catalog, lifetimes, guides?.() ?? [])),
+const noGuides = (): readonly Guide[] => []
+
+const indexerFor = onceFor((guides: typeof noGuides) =>
+  onceFor((catalog: Catalog, lifetimes: LoadedLifetimes) =>
+    indexDocs(catalogDocs(catalog, lifetimes, guides())),
+  ),
 )
+
+/** Indexes the settings of all chart versions, as seen from one of them. Cached per catalog and list of guides. */
+export const indexOf = (catalog: Catalog, lifetimes: LoadedLifetimes, guides = noGuides): SearchIndex =>
+  indexerFor(guides)(catalog, lifetimes)
 
 /** Indexes paths that only the user's values have. */
 export const ownIndex = (catalog: Catalog, values: JsonObject, known: SearchIndex): SearchIndex =>
