@@ -2,11 +2,12 @@ import { useId } from 'react'
 import { useController, useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
 import { isDeploymentMode, targetFiles } from '../../core/exchange/targets/targets.ts'
+import { fleetOf } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledText } from '../base/components/LabelledInput.tsx'
 import { parsedBy } from '../base/form/field.ts'
 import { schemaResolver } from '../base/form/schema-resolver.ts'
-import { current } from '../base/state/store.ts'
+import { current, useWizard } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
 import { save } from '../export/save.ts'
 import { LinkSwitch } from '../export/SaveDialog.tsx'
@@ -21,9 +22,11 @@ interface GuideOptionsProps {
 
 /** What to know about the selected tool, options for its files, and other files to save. */
 export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.Element {
+  // The files for several clusters take their registry only from the values.
+  const isSingle = useWizard(({ config }) => fleetOf(config.cluster) === null)
   return (
     <ClosedFold title={messages.options()} value={notes.length > 0 && messages.optionsValue(notes.length)}>
-      {target === 'flux' && <OciChart />}
+      {target === 'flux' && isSingle && <OciChart />}
       <div className={styles['options']}>
         {notes.length > 0 && (
           <ul>

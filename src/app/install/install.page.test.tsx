@@ -189,3 +189,11 @@ test('an invalid OCI address has an error at its field once it is left, and stop
   await waitFor(() => expect(field.getAttribute('aria-invalid')).toBeNull())
   expect(steps().textContent).toContain('url: oci://a/b')
 })
+
+test('several clusters have no field for an OCI address, which their files would ignore', async () => {
+  const fleet = { kind: 'several', names: ['payments', 'search'], repository: '' } as const
+  const page = await openInstall({ ...named, cluster: { ...named.cluster, tool: 'flux', fleet } })
+  await page.user.click(await screen.findByRole('button', { name: /^Options and notes/ }))
+  screen.getByText(/that Flux was bootstrapped with/)
+  expect(screen.queryByRole('textbox', { name: 'Chart in an OCI registry' })).toBeNull()
+})
