@@ -8,10 +8,10 @@ interface TrustedTypes {
 const trustedTypes = (globalThis as { trustedTypes?: TrustedTypes }).trustedTypes
 
 /**
- * Returns a function that starts one specific script as a worker. Each script has its own Trusted Types policy, which the page's CSP lists
- * and which allows no other script. Call it once per policy.
+ * The address of a script, as a worker accepts it. Each script has its own Trusted Types policy, which the page's CSP lists and which allows
+ * no other script. Call it once per policy.
  */
-export function workerStarter(policyName: string, scriptUrl: string, name: string): () => Worker {
+export function trustedScript(policyName: string, scriptUrl: string): string {
   const rules = {
     createScriptURL(url: string): string {
       if (url !== scriptUrl) throw new TypeError('This script may not run as a worker')
@@ -19,5 +19,11 @@ export function workerStarter(policyName: string, scriptUrl: string, name: strin
     },
   }
   const policy = trustedTypes?.createPolicy(policyName, rules) ?? rules
-  return () => new Worker(policy.createScriptURL(scriptUrl), { type: 'module', name })
+  return policy.createScriptURL(scriptUrl)
+}
+
+/** Returns a function that starts one specific script as a worker. Call it once per policy. */
+export function workerStarter(policyName: string, scriptUrl: string, name: string): () => Worker {
+  const script = trustedScript(policyName, scriptUrl)
+  return () => new Worker(script, { type: 'module', name })
 }

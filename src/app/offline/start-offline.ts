@@ -1,3 +1,4 @@
+import { trustedScript } from '../../editor/worker-starter.ts'
 import { t } from '../../i18n/index.ts'
 import type { Filled, Message } from '../../sw/cache.ts'
 import { reloadPage } from '../base/loading/load-failure.ts'
@@ -33,31 +34,15 @@ async function askToFill(worker: ServiceWorker, quiet: () => Promise<void>): Pro
   return isWhole
 }
 
-/** The part of the Trusted Types API that is used here. */
-interface TrustedTypes {
-  createPolicy(
-    name: string,
-    rules: { createScriptURL(url: string): string },
-  ): { createScriptURL(url: string): string }
-}
-
 /** The service worker script is next to the page, so the site works under any path. */
 const scriptUrl = new URL(`${import.meta.env.BASE_URL}sw.js`, document.baseURI).href
-
-const rules = {
-  createScriptURL(url: string): string {
-    if (url !== scriptUrl) throw new TypeError('This script may not run as a service worker')
-    return url
-  },
-}
-const trustedTypes = (globalThis as { trustedTypes?: TrustedTypes }).trustedTypes
-const policy = trustedTypes?.createPolicy('wizard-offline', rules) ?? rules
+const script = trustedScript('wizard-offline', scriptUrl)
 
 /** Registers the service worker; null if the browser does not allow it, for example in a private window or without HTTPS. */
 async function registerWorker(): Promise<ServiceWorkerRegistration | null> {
   if (!('serviceWorker' in navigator) || !location.protocol.startsWith('http')) return null
   try {
-    await navigator.serviceWorker.register(policy.createScriptURL(scriptUrl), { updateViaCache: 'none' })
+    await navigator.serviceWorker.register(script, { updateViaCache: 'none' })
     return (await navigator.serviceWorker.getRegistration()) ?? null
   } catch {
     // Blocked or unavailable: the page still works online.
