@@ -1,5 +1,3 @@
-import { Fragment } from 'react'
-import { classNames } from './Button.tsx'
 import styles from './DataTable.module.css'
 import partsTableStyles from './PartsTable.module.css'
 
@@ -37,11 +35,7 @@ export function DataTable({ caption, columns, rows }: DataTableProps): React.JSX
         </thead>
         <tbody>
           {rows.map(({ id, cells, mark, note }) => (
-            <tr
-              key={id}
-              className={classNames(mark && styles[mark])}
-              aria-current={mark ? 'true' : undefined}
-            >
+            <tr key={id} className={mark && styles[mark]} aria-current={mark ? 'true' : undefined}>
               {cells.map((cell, index) =>
                 index === 0 ? (
                   <th key={columns[index]} scope="row">
@@ -65,8 +59,6 @@ export interface PartsColumn {
   readonly title: string
   /** A second line of the title. Commas separate the headings of several inputs: `request, limit`. */
   readonly note?: string | undefined
-  /** In a narrow table, rows become blocks: `main` needs only as much room as its content, `hidden` is omitted. */
-  readonly narrow?: 'main' | 'hidden' | undefined
 }
 
 interface PartsRowProps {
@@ -81,8 +73,6 @@ interface PartsRowProps {
   readonly below?: React.ReactNode
   /** Receives the element below the row, for content that the cells provide. */
   readonly belowRef?: React.Ref<HTMLTableCellElement>
-  /** The same directly after the main columns, for a row that is a block: its end is far from them. */
-  readonly belowMainRef?: React.Ref<HTMLTableCellElement> | undefined
   /** Whether the row is the selected option. */
   readonly isChosen?: boolean
 }
@@ -112,8 +102,8 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
         <thead>
           <tr>
             <th scope="col">{part}</th>
-            {columns.map(({ id, title, note, narrow }) => (
-              <th key={id} scope="col" className={narrow && partsTableStyles[narrow]}>
+            {columns.map(({ id, title, note }) => (
+              <th key={id} scope="col">
                 {title} {note && <ColumnNote note={note} />}
               </th>
             ))}
@@ -127,8 +117,7 @@ export function PartsTable({ caption, part, columns, children }: PartsTableProps
 
 /** A component with optional content below. */
 export function PartsRow(props: PartsRowProps): React.JSX.Element {
-  const { id, columns, title, note, cells, below, belowRef, belowMainRef, isChosen } = props
-  const lastMain = columns.findLast(({ narrow }) => narrow === 'main')
+  const { id, columns, title, note, cells, below, belowRef, isChosen } = props
   return (
     <tbody data-part={id} className={isChosen ? partsTableStyles['chosen'] : undefined}>
       <tr>
@@ -137,19 +126,12 @@ export function PartsRow(props: PartsRowProps): React.JSX.Element {
           {note && <small>{note}</small>}
         </th>
         {columns.map((column) => (
-          <Fragment key={column.id}>
-            <td className={column.narrow && partsTableStyles[column.narrow]}>
-              <span className={partsTableStyles['label']}>
-                {column.title} {column.note && <small>{column.note}</small>}
-              </span>
-              <div className={partsTableStyles['content']}>{cells[column.id] ?? '–'}</div>
-            </td>
-            {belowMainRef && column === lastMain && (
-              // The cells provide its content.
-              // oxlint-disable-next-line jsx-a11y/control-has-associated-label
-              <td ref={belowMainRef} className={partsTableStyles['belowMain']} />
-            )}
-          </Fragment>
+          <td key={column.id}>
+            <span className={partsTableStyles['label']}>
+              {column.title} {column.note && <small>{column.note}</small>}
+            </span>
+            <div className={partsTableStyles['content']}>{cells[column.id] ?? '–'}</div>
+          </td>
         ))}
       </tr>
       {(below || belowRef) && (

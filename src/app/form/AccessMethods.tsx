@@ -15,7 +15,7 @@ import { textField, type TextName } from '../base/form/text-fields.ts'
 import { useTextField } from '../base/form/use-field.ts'
 import { dispatchAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import { markInUse } from '../base/state/field-in-use.ts'
-import { useWizard } from '../base/state/store.ts'
+import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 import { Entries } from './Entries.tsx'
 import { FieldFindings } from './FieldFindings.tsx'
@@ -52,12 +52,7 @@ const choose = (id: string): void => {
 export function AccessMethods({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const chosen = useWizard((state) => accessQuestion.read(state))
   const coming = useComingAnswer(accessQuestion)
-  const offered = useWizard((state) =>
-    accessQuestion
-      .answers(state)
-      .map(({ value }) => value)
-      .join(' '),
-  ).split(' ')
+  const offered = useDeepSelector((state) => accessQuestion.answers(state).map(({ value }) => value))
   const methods = accessMethods.filter(({ id }) => offered.includes(id))
   const method = methods.find(({ id }) => id === chosen)
   return (
@@ -107,9 +102,7 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
         <AskedField entry={networksText} name="access-networks" help={messages.networksHelp} />
         <AskedField entry={fixedIpText} name="access-ip" help={messages.fixedIpHelp} />
         {method.id === 'load-balancer' && isUnderQuota && (
-          <LabelledRow title={messages.quota()} note={messages.quotaNote()}>
-            {null}
-          </LabelledRow>
+          <LabelledRow title={messages.quota()} note={messages.quotaNote()} />
         )}
         <Entries entries={others} />
       </div>
@@ -146,17 +139,8 @@ function Asked({ entry, name: id, help, below }: AskedFieldProps): React.JSX.Ele
       help={help(value)}
       was={null}
       inUse={null}
-      below={
-        <>
-          {error !== null && (
-            <p id={ids.error} role="alert" className={styles['error']}>
-              <Icon name="error" size={14} />
-              <span>{error}</span>
-            </p>
-          )}
-          {below}
-        </>
-      }
+      error={error}
+      below={below}
     >
       <ToFillIn id={tag} label={isAsked ? formMessages.toFillIn() : null}>
         <TextInput

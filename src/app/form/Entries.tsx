@@ -11,7 +11,7 @@ import { wasText } from '../base/state/running-values.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { dispatchAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import { useDeepSelector } from '../base/state/store.ts'
-import { questionText } from './codecs.ts'
+import { entrySummary } from './codecs.ts'
 import { StepContext, translatedEntry } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { FieldRow } from './FieldRow.tsx'
@@ -31,7 +31,7 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
         ? { needs: entry.needs, off: entry.write(state, 'off') }
         : null,
     usual: defaultAnswer(entry, state),
-    was: wasText(state, (one) => questionText({ entries: [entry] }, one)),
+    was: wasText(state, (one) => entrySummary(entry, one)),
   }))
   const answer = useComingAnswer(entry) ?? given
   const isSelect = cell !== null && !cell.isInline

@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom'
 import { t } from '../../i18n/index.ts'
 import { fieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
+import { Icon } from '../../ui/Icon.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
 import { type Path, proFeatureAbove } from '../../core/index.ts'
 import { markInUse, useFieldInUse } from '../base/state/field-in-use.ts'
@@ -22,6 +23,7 @@ interface FieldFrameProps {
   readonly path: Path
   readonly title: string
   readonly help: string
+  readonly error?: string | null
   /** The running value, if it differs. */
   readonly was: string | null
   /** The control consists of several inputs, which refer to the title. */
@@ -45,7 +47,7 @@ const keepFocus = (event: React.MouseEvent): void => event.preventDefault()
 
 /** Label, help and findings around a control: as a row, or in a table cell with the findings below its row. */
 export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
-  const { id, anchors, path, title, help, was, group, wide, actions, children } = props
+  const { id, anchors, path, title, help, error, was, group, wide, actions, children } = props
   const ids = fieldIds(id)
   const { cell, note } = use(FormFrame)
   const isAlone = use(StepContext) === 'settings'
@@ -89,6 +91,12 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   const below = (
     <>
       {props.inUse && !isAlone && <Consequences id={ids.consequences} {...props.inUse} />}
+      {error && (
+        <p id={ids.error} role="alert" className={styles['error']}>
+          <Icon name="error" size={14} />
+          <span>{cell ? `${title}: ${error}` : error}</span>
+        </p>
+      )}
       {props.below}
       <FindingCards id={ids.findings} findings={findings} />
     </>

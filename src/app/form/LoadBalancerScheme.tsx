@@ -34,7 +34,7 @@ const messages = {
 const titleOf = (platform: Platform): string => platforms.find(({ id }) => id === platform)?.title ?? platform
 
 function choose(value: string): void {
-  markInUse(serviceAnnotations, serviceAnnotations.join('.'))
+  markInUse(serviceAnnotations)
   dispatchAnswer(schemeChoice, value)
 }
 
@@ -47,11 +47,7 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
   const coming = useComingAnswer(schemeChoice)
   const other = useWizard(({ view }) => internalElsewhere(view.effective, platform))
   if (platform === null)
-    return other ? null : (
-      <LabelledRow title={messages.title()} note={messages.noPlatform()}>
-        {null}
-      </LabelledRow>
-    )
+    return other ? null : <LabelledRow title={messages.title()} note={messages.noPlatform()} />
   if (!hasSchemes(platform)) return null
   return (
     <LabelledRow

@@ -4,12 +4,17 @@ import styles from './LongHelp.module.css'
 import { formMessages as messages } from './messages.ts'
 
 /** The full help text of a setting. */
-export function LongHelp({ path }: { readonly path: Path }): React.JSX.Element {
-  return <>{helpAt(path)}</>
+export default function LongHelp(props: { path: Path; isTemplated: boolean }): React.JSX.Element {
+  return (
+    <>
+      {helpAt(props.path)}
+      {props.isTemplated && <TemplateNote />}
+    </>
+  )
 }
 
 /** Lists the template syntax that the preview supports. Anything else is reported as an error, never rendered incorrectly. */
-export function TemplateNote(): React.JSX.Element {
+function TemplateNote(): React.JSX.Element {
   return (
     <details className={styles['note']}>
       <summary>{messages.templates()}</summary>

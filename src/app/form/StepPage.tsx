@@ -19,7 +19,7 @@ import { ChartVersion, OpenChart } from './ChartVersion.tsx'
 import { DistroRows } from './DistroRows.tsx'
 import { FailureCards } from './FailureCards.tsx'
 import { holdingPlace } from '../base/components/hold-place.ts'
-import { pageMessages } from './messages.ts'
+import { stepQuestions } from './messages.ts'
 import { NodesRow } from './NodesRow.tsx'
 import { useNews } from './page-warnings.ts'
 import { PartTable } from './PartTable.tsx'
@@ -130,7 +130,7 @@ export default function StepPage({ id }: { readonly id: string }): React.JSX.Ele
       <h1 ref={heading} tabIndex={-1}>
         {title}
       </h1>
-      <p className={styles['asks']}>{pageMessages.asks[id]?.()}</p>
+      <p className={styles['asks']}>{stepQuestions[id]?.()}</p>
       <StepForm step={step} title={title} />
     </div>
   )

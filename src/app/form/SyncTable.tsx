@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
 import { t } from '../../i18n/index.ts'
-import { hasFields } from '../../wizard/steps/pages.ts'
 import type { ComponentRow, ComponentTable, FieldGroup, FoldSet, StepEntry } from '../../wizard/form/step.ts'
 import { syncedTable, syncedWords } from '../../wizard/steps/workloads/synced-kinds.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -8,7 +7,7 @@ import { FoldRow } from './Questions.tsx'
 import styles from './SyncTable.module.css'
 
 const entriesOf = ({ cells }: ComponentRow): readonly StepEntry[] =>
-  Object.values(cells).flatMap((cell) => (hasFields(cell) ? cell.entries : []))
+  Object.values(cells).flatMap((cell) => cell.entries)
 
 /** Counts the kinds that are switched on in any direction. */
 const foldOf = (table: ComponentTable): FoldSet => ({

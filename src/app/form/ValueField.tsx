@@ -1,8 +1,6 @@
 import { use, useState } from 'react'
 import { get, proFeatureAbove, type Field, type Finding, type View } from '../../core/index.ts'
 import { IconButton } from '../../ui/Button.tsx'
-import { fieldIds } from '../../ui/Field.tsx'
-import { Icon } from '../../ui/Icon.tsx'
 import { Tag } from '../../ui/Text.tsx'
 import { writeField } from '../../wizard/form/field-value.ts'
 import { anchorOf } from '../../wizard/steps/pages.ts'
@@ -12,7 +10,7 @@ import { keepingFocus } from '../base/components/keep-focus.ts'
 import { tryAction } from '../base/state/dispatch.ts'
 import { wasText } from '../base/state/running-values.ts'
 import { useDeepSelector, useWizard, viewAt } from '../base/state/store.ts'
-import { questionText } from './codecs.ts'
+import { entrySummary } from './codecs.ts'
 import type { InUse } from './Consequences.tsx'
 import { StepContext, useFindingsAt } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
@@ -22,11 +20,7 @@ import { formMessages as messages } from './messages.ts'
 import { FormFrame, isEntrySet } from './shown.ts'
 import styles from './ValueField.module.css'
 
-const LongHelp = lazyWithPreload(async () => ({ default: (await import('./LongHelp.tsx')).LongHelp }), null)
-const TemplateNote = lazyWithPreload(
-  async () => ({ default: (await import('./LongHelp.tsx')).TemplateNote }),
-  null,
-)
+const LongHelp = lazyWithPreload(() => import('./LongHelp.tsx'), null)
 
 /** The licence that a setting needs, and whether it is deprecated. */
 function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element {
@@ -107,11 +101,11 @@ export function ValueField(props: ValueFieldProps): React.JSX.Element {
     isSet: entry.lens ? isEntrySet(entry, state) : get(state.view.minimal, facts.path) !== undefined,
     inUse: inUseOf(entry, facts, state.view),
     isTemplated: entry.templated?.(state.config, state.view) ?? false,
-    was: entry.lens ? null : wasText(state, (one) => questionText({ entries: [entry] }, one)),
+    was: entry.lens ? null : wasText(state, (one) => entrySummary(entry, one)),
   }))
   return (
     <FieldFrame
-      {...{ id, anchors, was, inUse, group, wide, isBox }}
+      {...{ id, anchors, error, was, inUse, group, wide, isBox }}
       onHelp={() => setLong(!isLong)}
       path={facts.path}
       title={entry.title}
@@ -133,21 +127,12 @@ export function ValueField(props: ValueFieldProps): React.JSX.Element {
         </>
       }
       below={
-        <>
-          {error !== null && (
-            <p id={fieldIds(id).error} role="alert" className={styles['error']}>
-              <Icon name="error" size={14} />
-              <span>{cell ? `${entry.title}: ${error}` : error}</span>
-            </p>
-          )}
-          {isLong && (
-            <div className={styles['more']}>
-              <FieldTags facts={facts} />
-              <LongHelp path={facts.path} />
-              {isTemplated && <TemplateNote />}
-            </div>
-          )}
-        </>
+        isLong && (
+          <div className={styles['more']}>
+            <FieldTags facts={facts} />
+            <LongHelp path={facts.path} isTemplated={isTemplated} />
+          </div>
+        )
       }
     >
       {children}

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini'
 import { type Json, type Field, fitsPattern, formats, type FormatName, get } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import type { StepEntry, FieldEntry, FieldSet } from '../../wizard/form/step.ts'
+import type { StepEntry, FieldEntry } from '../../wizard/form/step.ts'
 import { entryCountText, quantityText } from '../../wizard/form/words.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { messages } from './messages.ts'
@@ -117,7 +117,9 @@ export function optionText(option: string, { names }: FieldEntry): string {
   return option === '' ? messages.notSet() : option
 }
 
-function entrySummary(entry: StepEntry, state: WizardState): string {
+/** The value of an entry in a few words; empty if it is hidden. */
+export function entrySummary(entry: StepEntry, state: WizardState): string {
+  if (!isEntryShown(entry, state)) return ''
   if ('choice' in entry) {
     const answer = entry.read(state)
     return entry.answers(state).find(({ value }) => value === answer)?.title ?? t`custom rules`
@@ -128,12 +130,4 @@ function entrySummary(entry: StepEntry, state: WizardState): string {
   if (typeof value === 'boolean') return value ? t`yes` : t`no`
   if (value === undefined || value === null || value === '') return t`none`
   return entry.format === 'quantity' ? quantityText(value) : String(value)
-}
-
-/** Summarises the current answer to a question. */
-export function questionText(question: Pick<FieldSet, 'entries' | 'summarise'>, state: WizardState): string {
-  const { entries, summarise } = question
-  if (summarise) return summarise(state.config, state.view, state.catalog)
-  const first = entries.find((entry) => isEntryShown(entry, state))
-  return first ? entrySummary(first, state) : ''
 }

@@ -200,7 +200,7 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
 /** A string of several lines, exactly as it is typed. */
 export function LinesField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => textCodec({ ...facts, type: 'string' }, undefined), [facts])
-  return <PresetOptionField facts={facts} entry={entry} ids={ids} codec={codec} />
+  return <BoxField facts={facts} entry={entry} ids={ids} codec={codec} />
 }
 
 interface BoxFieldProps extends ControlProps {
@@ -208,7 +208,7 @@ interface BoxFieldProps extends ControlProps {
 }
 
 /** A text area at full width. While it is empty, it shows the default, and offers to start from that or from an example. */
-export function PresetOptionField({ facts, entry, ids, codec }: BoxFieldProps): React.JSX.Element {
+export function BoxField({ facts, entry, ids, codec }: BoxFieldProps): React.JSX.Element {
   const { content, error, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
   const issue = error === null ? null : firstIssue(codec.schema, content)
   const fallback = printDefault(facts.default) === printDefault(undefined) ? '' : codec.write(facts.default)

@@ -3,7 +3,6 @@ import { t } from '../../i18n/index.ts'
 import { acceptedRisk, nodesMissing, podsWaiting } from '../base/text/shortage-words.ts'
 
 export const messages = {
-  item: () => t`entry`,
   example: (text: string) => t`e.g. ${text}`,
   auto: () => t`Auto`,
   on: () => t`On`,
@@ -30,20 +29,17 @@ export const formMessages = {
   deprecated: () => t`deprecated`,
 }
 
-/** The page of a step. */
-export const pageMessages = {
-  /** What a step asks, below its title. */
-  asks: {
-    distro: () => t`Which Kubernetes does the virtual cluster run?`,
-    access: () => t`How do people and tools reach the API?`,
-    'backing-store': () => t`Where does the virtual cluster keep its objects?`,
-    'high-availability': () => t`How many nodes may fail at the same time?`,
-    scheduling: () => t`Which nodes should the control plane run on?`,
-    persistence: () => t`Which volumes hold the data?`,
-    'pods-and-image': () => t`Which images and pod settings does the control plane use?`,
-    workloads: () => t`Which features of the host cluster can tenants use?`,
-    isolation: () => t`Which limits apply to tenants?`,
-  } as Readonly<Record<string, () => string>>,
+/** What each step asks, below its title. */
+export const stepQuestions: Readonly<Record<string, () => string>> = {
+  distro: () => t`Which Kubernetes does the virtual cluster run?`,
+  access: () => t`How do people and tools reach the API?`,
+  'backing-store': () => t`Where does the virtual cluster keep its objects?`,
+  'high-availability': () => t`How many nodes may fail at the same time?`,
+  scheduling: () => t`Which nodes should the control plane run on?`,
+  persistence: () => t`Which volumes hold the data?`,
+  'pods-and-image': () => t`Which images and pod settings does the control plane use?`,
+  workloads: () => t`Which features of the host cluster can tenants use?`,
+  isolation: () => t`Which limits apply to tenants?`,
 }
 
 /** The number of nodes, if some are missing. */

@@ -1,7 +1,8 @@
 import { createContext } from 'react'
 import { equals, get } from '../../core/index.ts'
+import { valueAt } from '../../wizard/form/conditions.ts'
 import { isSyncing } from '../../wizard/form/field.ts'
-import { type FieldPlace, hasFields } from '../../wizard/steps/pages.ts'
+import type { FieldPlace } from '../../wizard/steps/pages.ts'
 import type {
   CellEntry,
   ChoiceEntry,
@@ -13,8 +14,6 @@ import type {
 import type { WizardState } from '../base/state/store.ts'
 import { factsOf } from '../base/text/setting-facts.ts'
 
-const keysOf = (path: string): string[] => path.split('.')
-
 /** Whether to show an entry: its condition must be met and, for a field, the chart must have the setting and accept it. */
 export function isEntryShown(entry: StepEntry, state: ChoiceInput): boolean {
   const { config, view, catalog } = state
@@ -25,7 +24,10 @@ export function isEntryShown(entry: StepEntry, state: ChoiceInput): boolean {
   return !entry.rare || get(config.overrides, facts.path) !== undefined
 }
 
-export const isPlaceShown = ({ entry, when }: FieldPlace, state: ChoiceInput): boolean =>
+export const isPlaceShown = (
+  { entry, when }: Pick<FieldPlace, 'entry' | 'when'>,
+  state: ChoiceInput,
+): boolean =>
   when.every((test) => test?.(state.config, state.view) !== false) && (!entry || isEntryShown(entry, state))
 
 type Asked = Pick<FieldSet, 'entries' | 'when'>
@@ -40,7 +42,7 @@ export const isAsked = (question: Asked, state: WizardState): boolean =>
   shownEntries(question, state).length > 0
 
 export const isCellShown = (cell: CellEntry | undefined, state: WizardState): boolean =>
-  cell !== undefined && (!hasFields(cell) || isAsked(cell, state))
+  cell !== undefined && isAsked(cell, state)
 
 /** Whether any row or fold of a group applies. */
 export const hasRows = ({ decisions = [], folds = [] }: FieldGroup, state: WizardState): boolean =>
@@ -60,9 +62,9 @@ export const defaultAnswer = (entry: ChoiceEntry, state: WizardState): string | 
 export function isEntrySet(entry: StepEntry, state: WizardState): boolean {
   const { view, catalog } = state
   if ('choice' in entry) return entry.read(state) !== defaultAnswer(entry, state)
-  const value = get(view.minimal, keysOf(entry.path))
+  const value = valueAt(view.minimal, entry.path)
   if (!entry.lens) return value !== undefined
-  return !equals(entry.lens.read(value), entry.lens.read(get(catalog.defaults, keysOf(entry.path))))
+  return !equals(entry.lens.read(value), entry.lens.read(valueAt(catalog.defaults, entry.path)))
 }
 
 /** Context of a field. */

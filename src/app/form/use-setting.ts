@@ -5,7 +5,7 @@ import type { Action } from '../../wizard/actions/action.ts'
 import { readField, writeField } from '../../wizard/form/field-value.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { steps } from '../../wizard/steps/index.ts'
-import { pages, questionsOf } from '../../wizard/steps/pages.ts'
+import { allQuestions } from '../../wizard/steps/pages.ts'
 import { firstIssue, type FormField, parsedBy } from '../base/form/field.ts'
 import { discardInput } from '../base/form/form.ts'
 import { useField } from '../base/form/use-field.ts'
@@ -15,7 +15,7 @@ import { factsAt } from '../base/text/setting-facts.ts'
 import type { ControlCodec } from './codecs.ts'
 import { fieldName } from './field-name.ts'
 import { StepContext } from './FieldFindings.tsx'
-import { isEntryShown } from './shown.ts'
+import { isPlaceShown } from './shown.ts'
 
 /** Formats a default for placeholders and reset links: `1`, `on`, `empty`. Undefined for lists and maps with content. */
 export function printDefault(value: Json | undefined): string | undefined {
@@ -27,31 +27,24 @@ export function printDefault(value: Json | undefined): string | undefined {
 
 const nameOf = (path: Path, { lens }: FieldEntry): string => fieldName(lens ? [...path, lens.name] : path)
 
-const places = pages.flatMap(({ id, groups }) =>
-  groups
-    .flatMap((group) => [...questionsOf(group)])
-    .flatMap(({ entries, when }) =>
-      entries.flatMap((entry) =>
-        'path' in entry ? { id, name: nameOf(entry.path.split('.'), entry), entry, when } : [],
-      ),
-    ),
+const places = allQuestions.flatMap(({ step, entries, when }) =>
+  entries.flatMap((entry) =>
+    'path' in entry ? { step, name: nameOf(entry.path.split('.'), entry), entry, when } : [],
+  ),
 )
 
 /** What is known about the field of a setting without its control. "All settings" shows every setting that the chart has. */
 export function settingSource(name: string, path: Path, step: string) {
-  const own = places.filter((place) => place.name === name && place.id === step)
+  const own = places.filter((place) => place.name === name && place.step === step)
   const factsIn = ({ catalog }: WizardState) => factsAt(catalog, own[0]?.entry.path.split('.') ?? path)
   const read = (state: WizardState): Json | undefined => {
     const facts = factsIn(state)
     return facts ? readField(own[0]?.entry ?? {}, facts, state) : undefined
   }
   const isShown = (state: WizardState): boolean => {
-    const { config, view } = state
-    if (deploymentModeOf(config) && steps.find(({ id }) => id === step)?.needsHost) return false
+    if (deploymentModeOf(state.config) && steps.find(({ id }) => id === step)?.needsHost) return false
     if (own.length === 0) return factsIn(state) !== null
-    return own.some(
-      ({ entry, when }) => when.every((one) => one?.(config, view) !== false) && isEntryShown(entry, state),
-    )
+    return own.some((place) => isPlaceShown(place, state))
   }
   return { name, path, step, read, isShown }
 }

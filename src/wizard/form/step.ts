@@ -175,17 +175,15 @@ export interface Column {
   readonly title: string
   /** A second line: `request, limit`. */
   readonly note?: string
-  readonly narrow?: 'main' | 'hidden'
 }
 
-/** Content of a table cell: fields or text. */
-export type CellEntry = Omit<FieldSet, 'title'> | Summariser
+/** The fields of a table cell. */
+export type CellEntry = Omit<FieldSet, 'title'>
 
 /** A component of the virtual cluster in a table. */
 export interface ComponentRow {
   readonly id: string
   readonly title: string
-  readonly note?: (config: Config, view: View) => string | null
   readonly when?: ConfigTest
   /** By column ID. Missing cells stay empty. */
   readonly cells: Readonly<Record<string, CellEntry>>

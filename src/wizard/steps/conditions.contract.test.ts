@@ -3,16 +3,8 @@ import { loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
 import { describe } from '../../core/chart/catalog/fields.ts'
 import { defaultConfig } from '../../core/config.ts'
 import { type Config, type JsonObject, partialView } from '../../core/index.ts'
-import { hasFields, pages } from './pages.ts'
-import type {
-  CellEntry,
-  ConfigTest,
-  FieldEntry,
-  FieldGroup,
-  ComponentRow,
-  Step,
-  Suggestion,
-} from '../form/step.ts'
+import { pages } from './pages.ts'
+import type { ConfigTest, FieldEntry, FieldGroup, Step, Suggestion } from '../form/step.ts'
 import { endsOf } from '../../test-depth.setup.ts'
 
 interface Setup {
@@ -25,14 +17,13 @@ async function inputOf({ minor, overrides = {} }: Setup) {
   if (!catalog) throw new Error(`No facts of ${minor}`)
   const config: Config = { ...defaultConfig, chart: minor, overrides }
   const view = partialView(config, catalog)
-  const holds = (part: { readonly when?: ConfigTest } | ComponentRow | CellEntry): boolean =>
-    typeof part === 'function' || (part.when?.(config, view) ?? true)
+  const holds = (part: { readonly when?: ConfigTest }): boolean => part.when?.(config, view) ?? true
   const questionsOf = ({ decisions = [], table, tabs = [], folds = [] }: FieldGroup) => [
     ...decisions.map((one) => ({ ...one, entries: [...one.entries, ...(one.more ?? [])] })),
     ...[table, ...folds.map((one) => one.table)]
       .flatMap((one) => one?.rows ?? [])
       .filter(holds)
-      .flatMap(({ cells }) => Object.values(cells).filter(hasFields)),
+      .flatMap(({ cells }) => Object.values(cells)),
     ...tabs,
     ...folds,
   ]

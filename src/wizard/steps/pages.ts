@@ -1,13 +1,11 @@
 import type { Path } from '../../core/index.ts'
 import type {
-  CellEntry,
   ChoiceEntry,
   ComponentTable,
   ConfigTest,
   StepEntry,
   FieldEntry,
   FieldGroup,
-  FieldSet,
   FoldSet,
   Step,
 } from '../form/step.ts'
@@ -51,9 +49,6 @@ interface Placed {
 export const questionId = (group: FieldGroup, ...place: readonly string[]): string =>
   [group.title, ...place].join('/')
 
-/** Whether a table cell contains fields. */
-export const hasFields = (cell: CellEntry): cell is Omit<FieldSet, 'title'> => typeof cell === 'object'
-
 /** The questions of a group in page order, including those that are hidden. */
 export function* questionsOf(group: FieldGroup): Generator<Placed> {
   for (const { title, entries, more = [], when } of group.decisions ?? [])
@@ -75,14 +70,15 @@ export function* questionsOf(group: FieldGroup): Generator<Placed> {
   }
 }
 
-/** The cells of a table that contain fields. */
+/** The cells of a table. */
 export const cellsOf = (table: ComponentTable | undefined): readonly Placed[] =>
   (table?.rows ?? []).flatMap((row) =>
-    Object.entries(row.cells).flatMap(([column, cell]) =>
-      hasFields(cell)
-        ? { id: `${row.id}/${column}`, title: '', entries: cell.entries, when: [row.when, cell.when] }
-        : [],
-    ),
+    Object.entries(row.cells).map(([column, cell]) => ({
+      id: `${row.id}/${column}`,
+      title: '',
+      entries: cell.entries,
+      when: [row.when, cell.when],
+    })),
   )
 
 /** All fields of a step in page order, including those that are hidden. */
