@@ -1,7 +1,6 @@
 import { useEffect, useId, useRef } from 'react'
-import { IconButton, Button, classNames } from './Button.tsx'
+import { IconButton } from './Button.tsx'
 import styles from './Dialog.module.css'
-import { Icon } from './Icon.tsx'
 import { messages } from './messages.ts'
 
 interface DialogProps {
@@ -48,24 +47,5 @@ export function Dialog({ title, onClose, actions, wide, children }: DialogProps)
         {actions && <div className={styles['foot']}>{actions}</div>}
       </div>
     </dialog>
-  )
-}
-
-interface NoticeProps {
-  readonly tone: 'error'
-  readonly action: { readonly title: string; readonly onClick: () => void }
-  readonly children: React.ReactNode
-}
-
-/** An error with its remedy. Screen readers announce it immediately. */
-export function NoticeBar({ tone, action, children }: NoticeProps): React.JSX.Element {
-  return (
-    <div role="alert" className={classNames(styles['notice'], styles[tone])}>
-      <Icon name={tone} />
-      <div className={styles['words']}>{children}</div>
-      <Button size="small" onClick={action.onClick}>
-        {action.title}
-      </Button>
-    </div>
   )
 }

@@ -2,8 +2,7 @@ import { Fragment } from 'react'
 import type { Severity } from '../core/index.ts'
 import { classNames } from './Button.tsx'
 import { Icon, type IconName } from './Icon.tsx'
-import { findingCountText, severityNames, messages } from './messages.ts'
-import noteStyles from './Note.module.css'
+import { findingCountText, messages } from './messages.ts'
 import tagStyles from './Tag.module.css'
 import styles from './Text.module.css'
 import visuallyHiddenStyles from './VisuallyHidden.module.css'
@@ -85,49 +84,6 @@ export function EmptyState({ icon = 'check', title, children }: EmptyStateProps)
 /** A key of the keyboard. */
 export function Kbd({ children }: { readonly children: React.ReactNode }): React.JSX.Element {
   return <kbd className={styles['key']}>{children}</kbd>
-}
-
-interface NoteProps {
-  readonly severity: Severity
-  /** The fault in a few words. */
-  readonly title?: string | undefined
-  /** The problem in one sentence. */
-  readonly message: string
-  /** A tag behind the sentence. */
-  readonly tag?: React.ReactNode
-  /** Details below the sentence. */
-  readonly children?: React.ReactNode
-  /** Fixes next to the text. */
-  readonly fixes?: React.ReactNode
-  /** Other actions below the text. */
-  readonly links?: React.ReactNode
-}
-
-/** A message with its severity and actions. */
-export function Note({
-  severity,
-  title,
-  message,
-  tag,
-  children,
-  fixes,
-  links,
-}: NoteProps): React.JSX.Element {
-  return (
-    <div className={classNames(noteStyles['note'], noteStyles[severity])} data-severity={severity}>
-      <Icon name={severity} />
-      <div className={noteStyles['words']}>
-        <p className={noteStyles['message']}>
-          <VisuallyHidden>{severityNames[severity]()}: </VisuallyHidden>
-          {title ?? message} {tag}
-        </p>
-        {title !== undefined && <p>{message}</p>}
-        {children}
-      </div>
-      {fixes && <div className={noteStyles['fixes']}>{fixes}</div>}
-      {links && <div className={noteStyles['links']}>{links}</div>}
-    </div>
-  )
 }
 
 /** Lets the paths in a text wrap after their dots. */

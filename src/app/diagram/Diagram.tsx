@@ -6,24 +6,24 @@ import {
   type PlannedInstallation,
   worstCaseOf,
 } from '../../core/cluster/failures/index.ts'
-import { footprint, type Footprint, machinesOf, type Readiness, readiness } from '../../core/index.ts'
+import { type Footprint, machinesOf, type Readiness, readiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { memoSelector, useDeferredSelector } from '../base/state/store.ts'
 import { largeView, openWhatIf } from '../base/state/what-if.ts'
-import { FootprintFigures, figuresOf } from './figures.tsx'
+import styles from './Diagram.module.css'
+import { figuresOf } from './figures.ts'
 import { isFaultyIn } from './file-problem.ts'
 import { headlineOf, isBlocked, withoutNodes } from './headline.ts'
 import { takesFocusBack, useFailure, useHere, useInstallation } from './installation.ts'
 import { MachinesDiagram } from './MachinesDiagram.tsx'
 import { messages } from './messages.ts'
 import { Picture } from './Picture.tsx'
-import { disksIn, PodGrid } from './PodGrid.tsx'
+import { disksIn, footprintIn, PodGrid } from './PodGrid.tsx'
 
 const FootprintDialog = lazyWithPreload(() => import('./FootprintDialog.tsx'), null)
 
 const machinesIn = memoSelector(({ config }) => machinesOf(config))
-const totalIn = memoSelector(({ view }) => footprint(view.manifests, view.effective))
 /** Deferred like the pods, so that the headline always describes the pods that are shown. */
 const statusIn = memoSelector(({ view, config }) => readiness(view, config))
 
@@ -33,7 +33,7 @@ export default function Diagram(): React.JSX.Element {
   const status = useDeferredSelector(statusIn)
   const isFaulty = useDeferredSelector(isFaultyIn)
   const installation = useInstallation()
-  const total = useDeferredSelector(totalIn)
+  const total = useDeferredSelector(footprintIn)
   return machines ? (
     <MachinesDiagram {...{ machines, status, isFaulty }} />
   ) : (
@@ -157,7 +157,14 @@ function Totals({
   return (
     <>
       <span>{hint}</span>
-      <FootprintFigures label={messages.footprint()} figures={figuresOf(total)}>
+      <div className={styles['footprint']}>
+        <ul className={styles['figures']} aria-label={messages.footprint()}>
+          {figuresOf(total).map(({ value, unit, title }) => (
+            <li key={unit} title={title}>
+              <b>{value}</b> {unit}
+            </li>
+          ))}
+        </ul>
         <button
           type="button"
           aria-label={messages.explain()}
@@ -165,7 +172,7 @@ function Totals({
           title={messages.explain()}
           onClick={() => setOpen(true)}
         />
-      </FootprintFigures>
+      </div>
       {open && <FootprintDialog footprint={total} onClose={() => setOpen(false)} />}
     </>
   )

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { footprint, type JsonObject } from '../../core/index.ts'
-import { figuresOf, shortBytes } from './figures.tsx'
+import { figuresOf, shortBytes } from './figures.ts'
 import { describeNodes } from './FootprintDialog.tsx'
 
 const etcd = (pod: JsonObject, replicas = 3): ReturnType<typeof footprint> => {

@@ -2,7 +2,7 @@ import type { Footprint } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { shortBytes, shortNumber } from './figures.tsx'
+import { shortBytes, shortNumber } from './figures.ts'
 import styles from './FootprintDialog.module.css'
 import { footprintMessages as messages } from './messages.ts'
 

@@ -10,12 +10,15 @@ import {
   podsHit,
   type SchedulableNode,
 } from '../../core/cluster/failures/index.ts'
-import type { Footprint } from '../../core/index.ts'
-import { shortBytes } from './figures.tsx'
+import { footprint, type Footprint } from '../../core/index.ts'
+import { memoSelector } from '../base/state/store.ts'
+import { shortBytes } from './figures.ts'
 import { lostQuorum } from './headline.ts'
 import { switched } from './installation.ts'
 import { isNumber, messages } from './messages.ts'
 import { type GridCell, type GridColumn, type GridRow, maxGridColumns, NodeGrid } from './NodeGrid.tsx'
+
+export const footprintIn = memoSelector(({ view }) => footprint(view.manifests, view.effective))
 
 /** Volume size per pod by workload name. */
 export const disksIn = ({ workloads }: Footprint): Readonly<Record<string, string>> =>

@@ -14,7 +14,7 @@ import {
   waitsForTainted,
 } from '../../core/cluster/failures/index.ts'
 import { type RunningOutcome, runningOutcomes } from '../../core/cluster/host/index.ts'
-import { footprint, statedRelease } from '../../core/index.ts'
+import { statedRelease } from '../../core/index.ts'
 import { Button, ButtonLink, classNames } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -27,7 +27,7 @@ import { useTrial } from '../base/state/what-if.ts'
 import { isBlocked } from './headline.ts'
 import { answerTitle, closeWhatIf, switched, useFailure, useInstallation } from './installation.ts'
 import { messages } from './messages.ts'
-import { disksIn, PodGrid } from './PodGrid.tsx'
+import { disksIn, footprintIn, PodGrid } from './PodGrid.tsx'
 import styles from './WhatIf.module.css'
 
 /** Full view of failures: let nodes and zones fail to see what still works and what to do, or compare all failures in a table. */
@@ -93,11 +93,7 @@ export default function WhatIf(): React.JSX.Element {
 interface TrialProps extends PartProps, TableProps {}
 
 function Trial({ installation, failure, onFailure, ...table }: TrialProps): React.JSX.Element {
-  const view = useWizard((state) => state.view)
-  const disks = useMemo(
-    () => disksIn(footprint(view.manifests, view.effective)),
-    [view.manifests, view.effective],
-  )
+  const disks = disksIn(useWizard(footprintIn))
   const isNarrow = useNarrow(true)
   const top = useRef<HTMLDivElement>(null)
   /** On phones, the answer is far above the table. */

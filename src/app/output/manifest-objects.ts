@@ -1,5 +1,5 @@
 import { diffLines } from 'diff'
-import { isObject, type Manifest, manifestsYaml } from '../../core/index.ts'
+import { get, type Manifest, manifestsYaml } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 
 /** One object in the text of all manifests. */
@@ -26,8 +26,7 @@ export interface ManifestChange {
 }
 
 function manifestName({ object }: Manifest): string {
-  const metadata = object?.['metadata']
-  const name = isObject(metadata) ? metadata['name'] : undefined
+  const name = get(object, ['metadata', 'name'])
   return typeof name === 'string' || typeof name === 'number' ? String(name) : ''
 }
 

@@ -1,5 +1,5 @@
 import { footprint, type View } from '../../core/index.ts'
-import { figuresOf } from '../diagram/figures.tsx'
+import { figuresOf } from '../diagram/figures.ts'
 
 /** What a number of virtual clusters need together: `24 pods`, `6.4 CPU`. Empty without manifests. */
 export function totalFigures({ manifests, effective }: View, count: number): readonly string[] {

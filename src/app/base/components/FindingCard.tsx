@@ -2,10 +2,10 @@ import { useState } from 'react'
 import { type Severity, type Finding, type Fix, formatPath } from '../../../core/index.ts'
 import type { WayForward } from '../../../core/cluster/changes/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { Button } from '../../../ui/Button.tsx'
-import { messages } from '../../../ui/messages.ts'
-import { Icon, type IconName } from '../../../ui/Icon.tsx'
-import { Note, FactSources, Tag } from '../../../ui/Text.tsx'
+import { Button, classNames } from '../../../ui/Button.tsx'
+import { messages, severityNames } from '../../../ui/messages.ts'
+import { Icon } from '../../../ui/Icon.tsx'
+import { FactSources, Tag, VisuallyHidden } from '../../../ui/Text.tsx'
 import { keepingFocus } from './keep-focus.ts'
 import { go } from '../routing/route.ts'
 import { needsPreview } from '../state/needs-preview.ts'
@@ -18,7 +18,6 @@ interface NoteAction {
   readonly title: string
   /** Shown instead of the title, which is then only the accessible name. */
   readonly short?: string
-  readonly iconEnd?: IconName
   readonly onClick: () => void
 }
 
@@ -50,45 +49,36 @@ const TeamTag = ({ team }: { readonly team: string }): React.JSX.Element => (
   </Tag>
 )
 
+const buttonsFor = (actions: readonly NoteAction[], variant: 'plain' | 'quiet'): React.ReactNode =>
+  actions.map(({ title, short, onClick }) => (
+    <Button key={title} size="small" variant={variant} aria-label={short && title} onClick={onClick}>
+      {short ?? title}
+    </Button>
+  ))
+
 /** A finding with its severity, reason and fixes. */
 export function FindingNote(props: FindingNoteProps): React.JSX.Element {
-  const { severity, message, team, why, docs = [], fixes = [], links = [] } = props
+  const { severity, title, message, team, why, docs = [], fixes = [], links = [] } = props
   return (
-    <Note
-      severity={severity}
-      title={props.title}
-      message={message}
-      tag={team !== undefined && <TeamTag team={team} />}
-      fixes={
-        fixes.length > 0 &&
-        fixes.map((fix) => (
-          <Button
-            key={fix.title}
-            size="small"
-            aria-label={fix.short === undefined ? undefined : fix.title}
-            onClick={fix.onClick}
-          >
-            {fix.short ?? fix.title}
-          </Button>
-        ))
-      }
-      links={
-        links.length > 0 &&
-        links.map(({ title, iconEnd, onClick }) => (
-          <Button key={title} size="small" variant="quiet" iconEnd={iconEnd} onClick={onClick}>
-            {title}
-          </Button>
-        ))
-      }
-    >
-      {why && (
-        <details className={styles['why']}>
-          <summary>{messages.why()}</summary>
-          <p>{why}</p>
-          <FactSources docs={docs} />
-        </details>
-      )}
-    </Note>
+    <div className={classNames(styles['note'], styles[severity])} data-severity={severity}>
+      <Icon name={severity} />
+      <div className={styles['words']}>
+        <p className={styles['message']}>
+          <VisuallyHidden>{severityNames[severity]()}: </VisuallyHidden>
+          {title ?? message} {team !== undefined && <TeamTag team={team} />}
+        </p>
+        {title !== undefined && <p>{message}</p>}
+        {why && (
+          <details className={styles['why']}>
+            <summary>{messages.why()}</summary>
+            <p>{why}</p>
+            <FactSources docs={docs} />
+          </details>
+        )}
+      </div>
+      {fixes.length > 0 && <div className={styles['fixes']}>{buttonsFor(fixes, 'plain')}</div>}
+      {links.length > 0 && <div className={styles['links']}>{buttonsFor(links, 'quiet')}</div>}
+    </div>
   )
 }
 

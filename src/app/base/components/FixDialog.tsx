@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
 import type { Fix } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { DiffLines } from '../../../ui/DiffLines.tsx'
 import styles from './FixDialog.module.css'
-import { fixMessages as messages } from '../messages.ts'
 import { tryAction } from '../state/dispatch.ts'
 import { current, viewAt } from '../state/store.ts'
 
@@ -25,16 +25,18 @@ export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.
   )
   const actions = (
     <>
-      <Button onClick={onClose}>{messages.cancel()}</Button>
+      <Button onClick={onClose}>{t`Cancel`}</Button>
       <Button variant="primary" onClick={onApply}>
-        {messages.apply()}
+        {t`Apply`}
       </Button>
     </>
   )
   return (
     <Dialog title={fix.title} onClose={onClose} actions={actions} wide>
-      <p className={styles['lead']}>{messages.lead()}</p>
-      <DiffLines label={messages.changes()} {...texts} />
+      <p
+        className={styles['lead']}
+      >{t`Review the changes before you apply them. You can undo them later.`}</p>
+      <DiffLines label={t`Changes to the values file`} {...texts} />
     </Dialog>
   )
 }

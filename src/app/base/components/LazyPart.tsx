@@ -1,6 +1,8 @@
 import { Component, Suspense } from 'react'
-import { NoticeBar } from '../../../ui/Dialog.tsx'
+import { Button } from '../../../ui/Button.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
 import { loadFailure, reloadPage, reportLoadFailure } from '../loading/load-failure.ts'
+import styles from './LazyPart.module.css'
 
 interface PartProps {
   /** Reports a failure as a notice, because the part has no space for an error message. */
@@ -29,9 +31,13 @@ export class LazyPart extends Component<PartProps, { readonly failed: boolean }>
     if (!this.state.failed) return <Suspense fallback={fallback}>{children}</Suspense>
     if (quiet) return instead
     return (
-      <NoticeBar tone="error" action={{ title: loadFailure.reload(), onClick: () => reloadPage() }}>
-        {loadFailure.text()}
-      </NoticeBar>
+      <div role="alert" className={styles['notice']}>
+        <Icon name="error" />
+        <div className={styles['words']}>{loadFailure.text()}</div>
+        <Button size="small" onClick={() => reloadPage()}>
+          {loadFailure.reload()}
+        </Button>
+      </div>
     )
   }
 }

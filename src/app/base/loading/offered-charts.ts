@@ -7,16 +7,13 @@ interface Offered {
   readonly title: string
 }
 
-const store = create<{ readonly offered: readonly Offered[] }>()(() => ({ offered: [] }))
+export const useOffered = create<readonly Offered[]>()(() => [])
 
 /** Adds charts to the top of the version list. */
 export function offer(...charts: readonly Offered[]): void {
-  store.setState(({ offered }) => ({
-    offered: [...charts, ...offered.filter(({ id }) => !charts.some((one) => one.id === id))],
-  }))
+  const others = useOffered.getState().filter(({ id }) => !charts.some((chart) => chart.id === id))
+  useOffered.setState([...charts, ...others], true)
 }
-
-export const useOffered = (): readonly Offered[] => store(({ offered }) => offered)
 
 let rendered = (): void => {}
 
@@ -33,7 +30,6 @@ export const messages = {
   chooseLabel: () => t`Chart to open (.tgz)`,
   fromPackage: (title: string) => t`${title}, from your package`,
   tooLarge: (name: string) => t`${name} is larger than 20 MiB.`,
-  noChart: (name: string) => t`${name} is not a Helm chart.`,
   opened: (title: string) => t`Opened ${title}.`,
   summary: (title: string, than: string, added: number, gone: number, changed: number) =>
     added + gone + changed === 0

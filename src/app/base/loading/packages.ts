@@ -49,12 +49,6 @@ async function keepSource(id: string, source: PackageSource): Promise<void> {
   await run('readwrite', (store) => store.put(source, id))
 }
 
-/** Loads a chart stored by an earlier visit; null if there is none. */
-const keptSource = (id: string): Promise<PackageSource | null> =>
-  run<PackageSource>('readonly', (store) => store.get(id) as IDBRequest<PackageSource>).then(
-    (source) => source ?? null,
-  )
-
 const startPort = portStarter('wizard-package', packageWorkerUrl, 'package')
 
 /** Charts opened on this page, by the id that configs use. */
@@ -111,7 +105,7 @@ export const siteCharts = (): Promise<readonly SiteChart[]> => (listed ??= listC
 export async function packageVersion(id: string): Promise<LoadedChart | null> {
   const known = opened.get(id)
   if (known || !isPackageId(id)) return known ?? null
-  const stored = await keptSource(id)
+  const stored = await run('readonly', (store) => store.get(id) as IDBRequest<PackageSource | undefined>)
   if (stored) return openSource(stored)
   const chart = (await siteCharts()).find((one) => one.id === id)
   const response = chart && (await fetch(`${import.meta.env.BASE_URL}charts/${chart.file}`))

@@ -8,7 +8,7 @@ import {
 import type { PackedFile } from '../../../core/chart/package/open-package.ts'
 import { t } from '../../../i18n/index.ts'
 import { dispatchEdit } from '../state/dispatch.ts'
-import { notify } from '../state/notices.ts'
+import { type Notice, notify } from '../state/notices.ts'
 import { openDialog } from '../state/open-dialog.ts'
 import { messages } from './offered-charts.ts'
 import type { PackageSource } from './package-client.ts'
@@ -81,9 +81,7 @@ export async function takePackage(chart: File | FileSystemDirectoryEntry): Promi
   }
 }
 
-async function describe(
-  catalog: Catalog,
-): Promise<{ text: string; action?: { title: string; onClick: () => void } }> {
+async function describe(catalog: Catalog): Promise<Pick<Notice, 'text' | 'action'>> {
   const newest = await loadCatalog(minors[0] ?? '')
   const title = packageTitle(catalog)
   if (!newest) return { text: messages.opened(title) }

@@ -3,12 +3,10 @@ import type { Finding } from '../../../core/index.ts'
 import { openDialog } from '../state/open-dialog.ts'
 import { go } from './route.ts'
 
-const store = create<{ readonly isOpen: boolean }>()(() => ({ isOpen: false }))
+export const useMore = create<boolean>()(() => false)
 
 /** Opens or closes the section of the first step with names, conditions and more starting points. */
-export const openMore = (isOpen: boolean): void => store.setState({ isOpen })
-
-export const useMore = (): boolean => store(({ isOpen }) => isOpen)
+export const openMore = (isOpen: boolean): void => useMore.setState(isOpen)
 
 /** Leads to the answer that a finding is about; returns false for values, and for facts with a field in the form. */
 export function openFactOf({ field }: Finding): boolean {

@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react'
-import type { DecodedLink } from '../../../core/index.ts'
+import type { DecodedLink, JsonObject } from '../../../core/index.ts'
 import { steps } from '../../../wizard/steps/index.ts'
 import { isLink } from './link-fragment.ts'
-import { addressKey, readInTab, storeInTab } from '../state/storage.ts'
+import { addressKey, parseStored, readInTab, storeInTab } from '../state/storage.ts'
 
 /** Views other than steps that have an address. */
 const otherViews = [
@@ -27,18 +27,9 @@ export interface HistoryEntry {
   readonly tab: string
 }
 
-function savedEntry(): unknown {
-  try {
-    return JSON.parse(readInTab(addressKey) ?? 'null')
-  } catch {
-    // Damaged storage is treated like empty storage.
-    return null
-  }
-}
-
 /** The entry of an address that this page wrote; null for a link from elsewhere. Entering the same address again loses the one in the history. */
 export function currentEntry(): HistoryEntry | null {
-  const state = (history.state ?? savedEntry() ?? {}) as Readonly<Record<string, unknown>>
+  const state = (history.state ?? parseStored(readInTab(addressKey)) ?? {}) as JsonObject
   const { fragment, view, tab } = state
   const isOurs = fragment === location.hash.slice(1)
   return isOurs && typeof view === 'string' && typeof tab === 'string' ? { view, tab } : null

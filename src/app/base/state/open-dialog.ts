@@ -16,10 +16,8 @@ type Request =
   | { readonly name: 'chart'; readonly differences: ChartDifferences }
   | { readonly name: 'save'; readonly parcel: Parcel }
 
-const store = create<{ readonly open: Request | null }>()(() => ({ open: null }))
+/** The open dialog; null if there is none. */
+export const useDialog = create<Request | null>()(() => null)
 
 /** Opens a dialog and closes the previous one; null only closes it. A feature can thus open another's dialog without importing it. */
-export const openDialog = (open: Request | null): void => store.setState({ open })
-
-/** The open dialog; null if there is none. */
-export const useDialog = (): Request | null => store((state) => state.open)
+export const openDialog = (open: Request | null): void => useDialog.setState(open, true)

@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import type { LanguageId } from '../../../i18n/index.ts'
 import { loadInitialMessages, languages } from '../../../i18n/languages.ts'
+import { readStored, store } from './storage.ts'
 
 const key = 'vcluster-wizard.language'
 
@@ -9,13 +10,7 @@ const known = (text: string | null): LanguageId | undefined =>
 
 /** The language selected by the user, otherwise the first supported browser language, otherwise English. */
 function wanted(): LanguageId {
-  try {
-    const chosen = known(localStorage.getItem(key))
-    if (chosen) return chosen
-  } catch {
-    // Blocked storage: there is no saved language.
-  }
-  return navigator.languages.map(known).find((id) => id !== undefined) ?? 'en'
+  return known(readStored(key)) ?? navigator.languages.map(known).find((id) => id !== undefined) ?? 'en'
 }
 
 /** Loads the user's language. Falls back to English if its translations cannot be loaded. */
@@ -32,28 +27,16 @@ export async function startLanguage(): Promise<void> {
 }
 
 /** Saves the language for the next page load. False if the browser does not allow it. */
-export function rememberLanguage(id: LanguageId): boolean {
-  try {
-    localStorage.setItem(key, id)
-    return true
-  } catch {
-    return false
-  }
-}
+export const rememberLanguage = (id: LanguageId): boolean => store(key, id) === 'kept'
 
 type Theme = 'system' | 'light' | 'dark'
 
 const themeKey = 'vcluster-wizard.theme'
-const isSystemDark = (): boolean => window.matchMedia('(prefers-color-scheme: dark)').matches
+const systemDark = (): MediaQueryList => window.matchMedia('(prefers-color-scheme: dark)')
 
 function stored(): Theme {
-  try {
-    const value = localStorage.getItem(themeKey)
-    return value === 'light' || value === 'dark' ? value : 'system'
-  } catch {
-    // Blocked storage: follow the system theme.
-    return 'system'
-  }
+  const value = readStored(themeKey)
+  return value === 'light' || value === 'dark' ? value : 'system'
 }
 
 /** The selected theme and the current system theme. */
@@ -65,24 +48,18 @@ const themes = create<{ readonly chosen: Theme; readonly isDark: boolean }>()(()
 function show(chosen: Theme): void {
   if (chosen === 'system') delete document.documentElement.dataset['theme']
   else document.documentElement.dataset['theme'] = chosen
-  themes.setState({ chosen, isDark: isSystemDark() })
+  themes.setState({ chosen, isDark: systemDark().matches })
 }
 
 /** Applies the saved theme before the first paint and follows the system theme. */
 export function startTheme(): void {
-  window
-    .matchMedia('(prefers-color-scheme: dark)')
-    .addEventListener('change', () => show(themes.getState().chosen))
+  systemDark().addEventListener('change', () => show(themes.getState().chosen))
   show(stored())
 }
 
 /** Selects a theme and saves it if the browser allows it. */
 export function setTheme(next: Theme): void {
-  try {
-    localStorage.setItem(themeKey, next)
-  } catch {
-    // Blocked storage: the theme applies until the page is closed.
-  }
+  store(themeKey, next)
   show(next)
 }
 

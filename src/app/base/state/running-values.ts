@@ -1,8 +1,8 @@
 import type { Changes, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
 import { get, partialView } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
 import { summaryOfBlock } from '../../../wizard/help/block-words.ts'
 import type { WizardState } from './store.ts'
-import { runningMessages as messages } from '../messages.ts'
 
 const known = new WeakMap<Changes['from'], WizardState>()
 
@@ -20,14 +20,14 @@ function runningState(state: WizardState): WizardState | null {
   return running
 }
 
-/** Removes the shared suffix from the old value: `10` for `20 Gi` and `10 Gi`. */
-function shorten(now: string, was: string): string {
+/** The old value without the shared suffix: `was 10` for `20 Gi` and `10 Gi`. */
+function wasWords(now: string, was: string): string {
   const [after, before] = [now.split(' '), was.split(' ')]
   while (before.length > 1 && before.at(-1) === after.at(-1)) {
     before.pop()
     after.pop()
   }
-  return before.join(' ')
+  return t`was ${before.join(' ')}`
 }
 
 /** Describes the running configuration if it differs from the current one. */
@@ -35,7 +35,7 @@ export function wasText(state: WizardState, format: (state: WizardState) => stri
   const running = runningState(state)
   if (!running) return null
   const [now, was] = [format(state), format(running)]
-  return now === was || was === '' ? null : messages.was(shorten(now, was))
+  return now === was || was === '' ? null : wasWords(now, was)
 }
 
 /** Appends the running value: `20 Gi, was 10`. */
@@ -50,7 +50,6 @@ export function changedText({ from, to }: Changes, rows: readonly ChangedValueRo
   const [now, was] = [to, from].map(({ effective }) =>
     summaryOfBlock(path.slice(0, -1), { [path.at(-1) ?? '']: get(effective, path) ?? null }),
   )
-  return now && was && now !== was
-    ? `${now}, ${messages.was(shorten(now, was))}`
-    : messages.changed(rows.length)
+  if (now && was && now !== was) return `${now}, ${wasWords(now, was)}`
+  return rows.length === 1 ? t`1 change` : t`${rows.length} changes`
 }

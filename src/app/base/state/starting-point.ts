@@ -1,9 +1,8 @@
 import { deploymentModeOf, type JsonObject } from '../../../core/index.ts'
-import { translate } from '../../../i18n/index.ts'
+import { t, translate } from '../../../i18n/index.ts'
 import { platforms } from '../../../wizard/form/conditions.ts'
 import { allPresets, presetOptions } from '../../../wizard/steps/start/presets.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
-import { startMessages as messages } from '../messages.ts'
 import { actionCode, dispatch, dispatchAnswer } from './dispatch.ts'
 import { notify } from './notices.ts'
 import { setResumed } from './resumed.ts'
@@ -22,9 +21,7 @@ function announceStart(): void {
   const { platform } = state.config.cluster
   const subject = titleOf(allPresets, actionCode?.startAnswers(state).chosen ?? null)
   const isNamed = platform !== null && platform !== 'other' && deploymentModeOf(state.config) === null
-  const text = isNamed
-    ? messages.inPlaceFor(subject, titleOf(platforms, platform))
-    : messages.inPlace(subject)
+  const text = isNamed ? t`Applied ${subject} for ${titleOf(platforms, platform)}` : t`Applied ${subject}`
   if (subject !== '') notify({ tone: 'info', text, subject })
 }
 
@@ -40,13 +37,13 @@ export function chooseTeamStart({
   readonly title: string
   readonly values: JsonObject
 }): void {
-  const onDone = (): void => notify({ tone: 'info', text: messages.inPlace(title), subject: title })
+  const onDone = (): void => notify({ tone: 'info', text: t`Applied ${title}`, subject: title })
   dispatch({ type: 'team', title, values }, { control: 'preset', onDone })
 }
 
 export function choosePresetOption(option: string, isTicked: boolean): void {
   const subject = titleOf(presetOptions, option)
-  const text = (isTicked ? messages.optionOn : messages.optionOff)(subject)
+  const text = isTicked ? t`Applied: ${subject}` : t`Removed: ${subject}`
   const onDone = (): void => notify({ tone: 'info', text, subject })
   dispatchAnswer(`option.${option}`, isTicked ? 'on' : 'off', { onDone })
 }

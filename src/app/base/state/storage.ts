@@ -1,3 +1,5 @@
+import { isObject, type Json, type JsonObject } from '../../../core/index.ts'
+
 /** Common prefix of all draft keys. */
 export const draftPrefix = 'vcluster-wizard.draft.2.'
 
@@ -68,5 +70,15 @@ export function storedKeys(prefix: string): readonly string[] {
     return Object.keys(localStorage).filter((key) => key.startsWith(prefix))
   } catch {
     return []
+  }
+}
+
+/** The object in a stored text; null if it is missing or damaged. */
+export function parseStored(text: string | null): JsonObject | null {
+  try {
+    const value = JSON.parse(text ?? 'null') as Json
+    return isObject(value) ? value : null
+  } catch {
+    return null
   }
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { dateText } from '../text/dates.ts'
+import { parseStored, readStored } from './storage.ts'
 
 /** The current UTC date: `2026-12-17`. */
 export const today = (): string => new Date().toISOString().slice(0, 10)
@@ -20,14 +21,9 @@ export const exportKey = 'vcluster-wizard.export'
 
 /** The tool of the last visit; nothing for first-time visitors. */
 function usualTool(): Pick<Cluster, 'tool'> {
-  try {
-    const stored = JSON.parse(localStorage.getItem(exportKey) ?? '{}') as { state?: { target?: unknown } }
-    const tool = toolFor(String(stored.state?.target))
-    return tool === undefined || tool === 'helm' ? {} : { tool }
-  } catch {
-    // Blocked storage, or no browser: the page is rendered during the build.
-    return {}
-  }
+  const target = get(parseStored(readStored(exportKey)), ['state', 'target'])
+  const tool = typeof target === 'string' ? toolFor(target) : undefined
+  return tool === undefined || tool === 'helm' ? {} : { tool }
 }
 
 /** The initial config of a new visitor: with the chart version that is right today, the usual tool, and the facts of the team. */

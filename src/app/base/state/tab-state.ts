@@ -2,7 +2,7 @@ import { type Config, isObject, type Json, type JsonObject, toStoredConfig } fro
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
 import { untouchedLink } from '../routing/received-link.ts'
-import { readInTab, storeInTab } from './storage.ts'
+import { parseStored, readInTab, storeInTab } from './storage.ts'
 import { current } from './store.ts'
 import { newConfig } from './support.ts'
 import { useInvalidInputs } from './invalid-inputs.ts'
@@ -27,18 +27,14 @@ interface TabState {
 
 /** The state that this tab saved, or the tab that it was duplicated from; null if it is missing or damaged. */
 export function readTabState(): TabState | null {
-  try {
-    const stored = JSON.parse(readInTab(tabStateKey) ?? 'null') as Json
-    if (!isObject(stored)) return null
-    const { config, past, link, inputs } = stored
-    return {
-      config,
-      past: Array.isArray(past) ? (past as readonly Json[]) : [],
-      link: typeof link === 'string' ? link : null,
-      inputs: isObject(inputs) ? inputs : {},
-    }
-  } catch {
-    return null
+  const stored = parseStored(readInTab(tabStateKey))
+  if (!stored) return null
+  const { config, past, link, inputs } = stored
+  return {
+    config,
+    past: Array.isArray(past) ? (past as readonly Json[]) : [],
+    link: typeof link === 'string' ? link : null,
+    inputs: isObject(inputs) ? inputs : {},
   }
 }
 

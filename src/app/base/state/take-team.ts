@@ -7,23 +7,20 @@ import { notify } from './notices.ts'
 import { openDialog } from './open-dialog.ts'
 import { current, setTeam } from './store.ts'
 import { changeNewConfig, newConfig } from './support.ts'
-import { showTeamFile, teamTitle } from './team.ts'
+import { type SiteTeamFile, teamTitle, useTeamFile } from './team.ts'
 
-let inUse: Team | null = null
-
-function use(team: Team | null): void {
-  inUse = team
-  setTeam(teamCheck(team))
+function use(file: SiteTeamFile | null): void {
+  useTeamFile.setState(file, true)
+  setTeam(teamCheck(file?.read.ok ? file.read.team : null))
 }
 
 /** Lets comments in the values file accept findings. */
-export const readComments = (): void => use(inUse)
+export const readComments = (): void => use(useTeamFile.getState())
 
 /** Uses the rules and defaults in a file until the page is closed. An invalid file is reported, and none of it is used. */
 export async function takeTeam(name: string, text: string): Promise<void> {
   const read = readTeam(text)
-  showTeamFile({ name, text, read })
-  use(read.ok ? read.team : null)
+  use({ name, text, read })
   if (read.ok) await adoptFacts(read.team)
   else {
     const action = { title: t`Show`, onClick: () => openDialog({ name: 'team' }) }
@@ -46,10 +43,7 @@ export async function takeTeamFile(file: File): Promise<boolean> {
 }
 
 /** Removes the file for this visit. */
-export function dropTeam(): void {
-  showTeamFile(null)
-  use(null)
-}
+export const dropTeam = (): void => use(null)
 
 /** Fills in the facts that the user has not stated. A page without work starts with them, so that there is nothing to undo. */
 async function adoptFacts({ cluster = {} }: Team): Promise<void> {

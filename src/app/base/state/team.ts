@@ -9,11 +9,8 @@ export interface SiteTeamFile {
   readonly read: ReadTeam
 }
 
-const store = create<{ readonly file: SiteTeamFile | null }>()(() => ({ file: null }))
-
 /** The file in use, valid or not; null if there is none. */
-export const useTeamFile = (): SiteTeamFile | null => store(({ file }) => file)
-export const showTeamFile = (file: SiteTeamFile | null): void => store.setState({ file })
+export const useTeamFile = create<SiteTeamFile | null>()(() => null)
 
 /** `Platform team rules`, or why they are not used. */
 export function teamTitle({ read }: SiteTeamFile): string {

@@ -1,6 +1,5 @@
 import type { Footprint } from '../../core/index.ts'
 import { figureText, t } from '../../i18n/index.ts'
-import styles from './figures.module.css'
 
 /** At most two decimals, without trailing zeros. */
 export const shortNumber = (value: number): string => figureText(Math.round(value * 100) / 100)
@@ -36,27 +35,4 @@ interface FootprintFigure {
   readonly unit: string
   /** Tooltip that explains what is included. */
   readonly title: string
-}
-
-interface FootprintProps {
-  readonly figures: readonly FootprintFigure[]
-  readonly label: string
-  /** A button that covers the figures and opens their explanation. */
-  readonly children?: React.ReactNode
-}
-
-/** Resources that a configuration needs from the host cluster, on one line. */
-export function FootprintFigures({ figures, label, children }: FootprintProps): React.JSX.Element {
-  return (
-    <div className={styles['footprint']}>
-      <ul className={styles['figures']} aria-label={label}>
-        {figures.map(({ value, unit, title }) => (
-          <li key={unit} title={title}>
-            <b>{value}</b> {unit}
-          </li>
-        ))}
-      </ul>
-      {children}
-    </div>
-  )
 }
