@@ -256,3 +256,13 @@ describe('tpl', () => {
     )
   })
 })
+
+test.each(['https://a/%zz', 'https://a/#%'])('urlParse rejects the invalid escape in %s', (url) => {
+  expect(() => render(`{{ urlParse "${url}" }}`)).toThrow('unable to parse url')
+})
+
+test('urlParse decodes escapes to bytes, which need not be UTF-8', () => {
+  expect(render('{{ (urlParse "/%C3%A4%20b").path }} {{ (urlParse "/%ff").path | b64enc }}')).toBe(
+    '/ä b L/8=',
+  )
+})

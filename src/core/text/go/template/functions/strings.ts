@@ -1,4 +1,5 @@
-import { decodeUtf8, encodeUtf8 } from '../../encodings.ts'
+import { hexToBytes } from '@noble/hashes/utils.js'
+import { decodeUtf8, encodeUtf8, textOfBytes } from '../../encodings.ts'
 import { trunc } from '../../print.ts'
 import { define, variadic, type Functions } from '../function.ts'
 import { goQuote, sprint, sprintf } from '../printf.ts'
@@ -238,6 +239,13 @@ const queryEscaped = (text: string): string =>
 const url =
   /^(?:([A-Za-z][A-Za-z0-9+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s
 
+/** Unlike `decodeURIComponent`, Go accepts bytes that are not UTF-8, such as `%ff`. */
+function unescapeUrl(text: string): string {
+  const [invalid] = /%(?![\da-f]{2}).{0,2}/i.exec(text) ?? []
+  if (invalid) throw goError(`unable to parse url: invalid URL escape ${goQuote(invalid)}`)
+  return text.replaceAll(/(?:%..)+/g, (escapes) => textOfBytes(hexToBytes(escapes.replaceAll('%', ''))))
+}
+
 function parseUrl(text: string): GoValue {
   const match = url.exec(text)
   if (!match) throw goError('unable to parse url')
@@ -247,10 +255,10 @@ function parseUrl(text: string): GoValue {
     scheme: scheme.toLowerCase(),
     host,
     hostname: host.replace(/:\d*$/, '').replace(/^\[|\]$/g, ''),
-    path: opaque ? '' : decodeURIComponent(path),
+    path: opaque ? '' : unescapeUrl(path),
     query,
     opaque: opaque ? path : '',
-    fragment: decodeURIComponent(fragment),
+    fragment: unescapeUrl(fragment),
     userinfo,
   }
 }
