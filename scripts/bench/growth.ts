@@ -3,7 +3,7 @@ import { derive } from '../../src/core/derive.ts'
 import { diagnoseInput, loadErrorFacts } from '../../src/diagnosis/index.ts'
 import { readInput } from '../../src/core/exchange/import/index.ts'
 import type { JsonObject } from '../../src/core/text/json.ts'
-import { completionsAt, hoverAt, problemsOf, symbolsOf } from '../../src/core/checks/language/index.ts'
+import { completionsAt, hoverAt, problemsOf } from '../../src/core/checks/language/index.ts'
 import { languageOf } from '../../src/core/checks/language/language.fixture.ts'
 import { loadVersion } from '../../src/core/chart/load-version.ts'
 import { patchText } from '../../src/core/text/values/patch-text.ts'
@@ -45,7 +45,6 @@ async function works(): Promise<Readonly<Record<string, Work>>> {
     ),
     check: withValues((overrides) => derive({ ...defaultConfig, overrides }, version)),
     problems: (text) => problemsOf(text, language),
-    outline: (text) => symbolsOf(text),
     complete: (text) => completionsAt(text, text.length >> 1, language),
     hover: (text) => hoverAt(text, text.length >> 1, language),
   }

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { type Changes, effectsOf, isSame } from './changes/effects.ts'
+import { type Changes, effectsOf } from './changes/effects.ts'
 import type { ChangeEffect, Headline } from './changes/effect.ts'
 import { countUpgrades, headline, rowsOf } from './changes/rows.ts'
 import type { State } from './changes/state.ts'
@@ -112,7 +112,6 @@ export function changesOf(
     from,
     to,
     effects,
-    isSame: !isUnknown && isSame(from, to),
     isUnknown,
     chart: version,
     render,

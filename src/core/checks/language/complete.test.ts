@@ -1,12 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import {
-  type Completion,
-  type Hover,
-  type TextSymbol,
-  completionsAt,
-  hoverAt,
-  symbolsOf,
-} from './complete.ts'
+import { type Completion, type Hover, completionsAt, hoverAt } from './complete.ts'
 import { languageOf } from './language.fixture.ts'
 import type { Language } from './setting-at.ts'
 import { marked } from './marked.fixture.ts'
@@ -250,23 +243,4 @@ describe('hoverAt', () => {
     'returns nothing for %j',
     (source) => expect(over(source)).toBeNull(),
   )
-})
-
-const deriveValues = (symbols: readonly TextSymbol[]): readonly unknown[] =>
-  symbols.map(({ name, detail, children }) => [name, ...(detail ? [detail] : []), ...deriveValues(children)])
-
-describe('symbolsOf', () => {
-  it('returns nested keys and items', () => {
-    const text = 'a:\n  b: 1 # x\n  c:\n    - d: "y"\n    - e\nf:'
-    expect(deriveValues(symbolsOf(text))).toEqual([
-      ['a', ['b', '1'], ['c', ['0', ['d', '"y"']], ['1', 'e']]],
-      ['f'],
-    ])
-  })
-
-  it('includes everything below a key in its range', () => {
-    const [first] = symbolsOf('a:\n  b: 1\nc: 2\n')
-    expect(first?.range).toEqual({ startLine: 1, startColumn: 1, endLine: 2, endColumn: 7 })
-    expect(first?.selection).toEqual({ startLine: 1, startColumn: 1, endLine: 1, endColumn: 2 })
-  })
 })

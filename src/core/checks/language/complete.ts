@@ -223,35 +223,3 @@ function linesOfUnknown(language: Language, path: Path): readonly string[] {
   const life = language.lifetimes(path)
   return life ? [t`Chart ${language.catalog.minor} does not have this setting.`, lifetimeText(life)] : []
 }
-
-/** A key or item of a values text, for an outline. */
-export interface TextSymbol {
-  /** The key, or the index of an item. */
-  readonly name: string
-  /** The value, if it is a scalar on one line. */
-  readonly detail: string
-  readonly isItem: boolean
-  /** From the key to the end of everything below it. */
-  readonly range: TextSpan
-  readonly selection: TextSpan
-  readonly children: readonly TextSymbol[]
-}
-
-/** The outline of a values text, which may be incomplete. */
-export function symbolsOf(text: string): readonly TextSymbol[] {
-  const { span } = positions(text)
-  const symbolOf = (node: TolerantNode): TextSymbol => ({
-    name: node.segment,
-    detail: node.value === 'scalar' ? (text.slice(node.valueStart, node.valueEnd).split('\n')[0] ?? '') : '',
-    isItem: node.isItem,
-    range: span(node.start, endOf(node)),
-    selection: span(node.start, node.end),
-    children: node.children.map(symbolOf),
-  })
-  return parseTolerantly(text).root.children.map(symbolOf)
-}
-
-function endOf(node: TolerantNode): number {
-  const last = node.children.at(-1)
-  return Math.max(node.valueEnd, last ? endOf(last) : 0)
-}

@@ -1,11 +1,4 @@
-export {
-  type Completion,
-  completionsAt,
-  type Hover,
-  type TextSymbol,
-  hoverAt,
-  symbolsOf,
-} from './complete.ts'
+export { type Completion, completionsAt, type Hover, hoverAt } from './complete.ts'
 export { rejectedValues } from './rejected-values.ts'
 export { type Language } from './setting-at.ts'
 export type { TextFix } from '../../text/values/mistakes.ts'

@@ -6,7 +6,7 @@ import { minors } from '../../chart/catalog/catalog.ts'
 import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
 import type { Completion } from './complete.ts'
 import { contextAt } from './context-at.ts'
-import { completionsAt, hoverAt, problemsOf, symbolsOf } from './index.ts'
+import { completionsAt, hoverAt, problemsOf } from './index.ts'
 import { languageOf } from './language.fixture.ts'
 import { positions } from '../../text/values/positions.ts'
 import type { Language } from './setting-at.ts'
@@ -80,7 +80,6 @@ it('answers every question about any truncated text', () => {
         for (const one of completionsAt(cut, offset, language))
           expect(one.range.startLine).toBe(one.range.endLine)
         hoverAt(cut, offset, language)
-        symbolsOf(cut)
         problemsOf(cut, language)
       },
     ),
@@ -143,7 +142,6 @@ it.runIf(isExhaustive)('handles hostile texts', () => {
   for (const text of hostile) {
     expect(completionsAt(text, text.length, language).filter(({ kind }) => kind === 'item')).toEqual([])
     expect(hoverAt(text, 1, language)).toBeNull()
-    expect(symbolsOf(text).length).toBeLessThan(5)
     expect(problemsOf(text, language).length).toBeGreaterThan(0)
   }
 })

@@ -247,8 +247,6 @@ export interface Changes {
   readonly from: State
   readonly to: State
   readonly effects: readonly ChangeEffect[]
-  /** Nothing differs from the running configuration. */
-  readonly isSame: boolean
   /** An address left out values of one state, so `effects` may be incomplete. */
   readonly isUnknown: boolean
   /** The new chart, with the running one and those between them. */
