@@ -402,11 +402,13 @@ function violation(file: string, one: Import): string | null {
   return allowed ? null : `${file} imports ${one.target}: ${layer.folder} may not, because ${layer.why}`
 }
 
-/** Modules that any folder may import: small helpers for JSON and text, the config, the functions that change it, and translations. */
+/** Modules that any folder may import: small helpers for JSON, text and caches, the config, the functions that change it, and translations. */
 const sharedCore = (file: string): boolean =>
   [
     'core/text/json.ts',
     'core/text/basics.ts',
+    'core/text/keep-last.ts',
+    'core/text/once-for.ts',
     'core/config.ts',
     'core/apply.ts',
     'core/revise-text.ts',

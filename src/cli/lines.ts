@@ -1,4 +1,4 @@
-import { areValues, isObject, type Json, type JsonObject, type Path } from '../core/index.ts'
+import { areValues, isObject, type Json, type JsonObject, type Path, parseJson } from '../core/index.ts'
 import { type RequestFieldType, readRequest } from '../core/text/requests/fields.ts'
 import { escapedJson } from './print.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
@@ -58,10 +58,7 @@ async function answerLine<Request>(
 }
 
 function parseLine(text: string): { readonly fields: JsonObject } | LineProblem {
-  try {
-    const fields = JSON.parse(text) as Json
-    return isObject(fields) ? { fields } : { kind: 'schema', message: 'The line is not a JSON object.' }
-  } catch {
-    return { kind: 'yaml', message: 'The line is not valid JSON.' }
-  }
+  const fields = parseJson(text)
+  if (fields === undefined) return { kind: 'yaml', message: 'The line is not valid JSON.' }
+  return isObject(fields) ? { fields } : { kind: 'schema', message: 'The line is not a JSON object.' }
 }

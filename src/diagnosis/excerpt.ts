@@ -1,5 +1,5 @@
 import { redactText } from '../core/cluster/secrets/redact.ts'
-import { secretPlaceholder } from '../core/cluster/secrets/secrets.ts'
+import { secretPlaceholder } from '../core/text/values/placeholders.ts'
 import type { Evidence } from './evidence/evidence.ts'
 
 /** The relevant part of the text, without secrets. `start` and `end` mark what shows the symptom. */

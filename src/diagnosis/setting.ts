@@ -1,7 +1,7 @@
 import { t } from '../i18n/index.ts'
 import type { Lifetime, Lifetimes } from '../core/chart/catalog/lifetimes.ts'
 import type { Json, JsonObject, Path } from '../core/text/json.ts'
-import { isSecretName } from '../core/cluster/secrets/secrets.ts'
+import { isSecretName } from '../core/cluster/secrets/names.ts'
 import { get, pathOf } from '../core/text/values/tree.ts'
 import { walkKeys } from '../core/text/values/walk-keys.ts'
 import { masked, sign } from './excerpt.ts'

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { type Field, fragmentYaml, isObject, type Json, readFragment } from '../../core/index.ts'
+import { type Field, fragmentYaml, isObject, type Json, parseYaml } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { parsedBy } from '../base/form/field.ts'
 import type { ControlCodec } from './codecs.ts'
@@ -15,7 +15,7 @@ const types: Readonly<Partial<Record<Field['type'], z.ZodMiniType<Json, Json>>>>
 }
 
 const yaml = parsedBy<Json | undefined>((text) => {
-  const parsed = readFragment(text)
+  const parsed = parseYaml(text)
   if (!parsed.ok) return { ...parsed, reason: parsed.message }
   return { ok: true, value: parsed.value ?? (/^\s*(null|~)\s*$/.test(text) ? null : undefined) }
 })

@@ -1,4 +1,4 @@
-import type { Json } from '../../core/index.ts'
+import { type Json, parseJson } from '../../core/index.ts'
 import type { Io } from '../command.ts'
 import { escapedJson } from '../print.ts'
 import { KnownSecrets } from './known-secrets.ts'
@@ -29,9 +29,5 @@ function hideInReport(text: string, secrets: KnownSecrets): string {
 
 /** Null if the report is not JSON. */
 function parseReport(text: string): Json {
-  try {
-    return /^[[{]/.test(text) ? (JSON.parse(text) as Json) : null
-  } catch {
-    return null
-  }
+  return /^[[{]/.test(text) ? (parseJson(text) ?? null) : null
 }

@@ -1,15 +1,11 @@
 import { t } from '../../i18n/index.ts'
 import { leftOutSettings, leftOutWords } from '../cluster/secrets/left-out.ts'
-import {
-  missingValues,
-  omittedSecret,
-  omittedSecrets,
-  requestedValues,
-} from '../cluster/topology/missing-values.ts'
-import type { Json, JsonObject, Path } from '../text/json.ts'
+import { missingValues, requestedValues } from '../cluster/topology/missing-values.ts'
+import { type JsonObject, type Path, isEmptyValue } from '../text/json.ts'
 import { todoCommentsIn } from '../text/values/todo-comments.ts'
 import { rememberedDocument } from '../text/values/read-document.ts'
 import { formatPath, get } from '../text/values/tree.ts'
+import { omittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
 
 /** A value that only the user knows and that is still missing, such as the address of the API. */
 export interface ValueToFill {
@@ -20,12 +16,6 @@ export interface ValueToFill {
   readonly help: string
 }
 
-const isEmpty = (value: Json | undefined): boolean =>
-  value === undefined ||
-  value === null ||
-  value === '' ||
-  (typeof value === 'object' && Object.keys(value).length === 0)
-
 /**
  * The values that only a comment of the file asks for, such as `# defaultImageRegistry: TO FILL IN, the registry that mirrors all images`.
  * `effective`: the values with the chart's defaults.
@@ -33,7 +23,7 @@ const isEmpty = (value: Json | undefined): boolean =>
 export function findMarkedValues(effective: JsonObject, text: string): readonly ValueToFill[] {
   const known = new Map(requestedValues.map((one) => [formatPath(one.path), one]))
   const asked = todoCommentsIn(text)
-    .filter(({ path, words }) => words !== leftOutWords && isEmpty(get(effective, path)))
+    .filter(({ path, words }) => words !== leftOutWords && isEmptyValue(get(effective, path)))
     .map(({ path, words }) => {
       const { title, help } = known.get(formatPath(path)) ?? {}
       return { path, title: title?.() ?? titleOf(path, words), help: help?.() ?? '' }
@@ -63,7 +53,7 @@ export function findValuesToFill(effective: JsonObject, text: string): readonly 
     ...omittedSecrets(effective).map((path) => ({
       path,
       title: t`Password, token or key`,
-      help: t`Replace ${omittedSecret} in ${formatPath(path)}`,
+      help: t`Replace ${secretPlaceholder} in ${formatPath(path)}`,
     })),
     ...findMarkedValues(effective, text),
   ]

@@ -8,3 +8,15 @@ export const folderOf = (path: string): string =>
 
 /** The width of the white space at the start of a line, which is all of a blank one. */
 export const indentOf = (line: string): number => line.length - line.trimStart().length
+
+/** The number of items that pass a test, in a list that has them all at its start. A binary search. */
+export function countLeading<Item>(sorted: readonly Item[], passes: (item: Item) => boolean): number {
+  let low = 0
+  let high = sorted.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (passes(sorted[middle] as Item)) low = middle + 1
+    else high = middle
+  }
+  return low
+}

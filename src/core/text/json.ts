@@ -8,6 +8,12 @@ export interface JsonObject {
 /** A path in a values tree, as a list because keys may contain dots. List items have decimal indices. */
 export type Path = readonly string[]
 
+/** A value with its place in a tree. */
+export interface PathValue {
+  readonly path: Path
+  readonly value: Json
+}
+
 /** Whether a value is a map (not null or a list). */
 export const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -29,3 +35,16 @@ export function put<Value>(map: Record<string, Value>, key: string, value: NoInf
     Object.defineProperty(map, key, { value, enumerable: true, configurable: true, writable: true })
   else map[key] = value
 }
+
+/** Undefined if the text is invalid, or nested too deeply for the engine. */
+export function parseJson(text: string): Json | undefined {
+  try {
+    return JSON.parse(text) as Json
+  } catch {
+    return undefined
+  }
+}
+
+/** Whether a value is missing, null, or a string, list or map with nothing in it. */
+export const isEmptyValue = (value: Json = null): boolean =>
+  value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0)

@@ -1,17 +1,14 @@
 import type { SettingCondition } from '../symptoms/symptom.ts'
-import type { Json, JsonObject } from '../../core/text/json.ts'
+import { type Json, type JsonObject, isEmptyValue } from '../../core/text/json.ts'
 import { get, pathOf } from '../../core/text/values/tree.ts'
-
-const isEmpty = (value: Json): boolean =>
-  value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0)
 
 /** The templates read switches that may be `auto` as text, so "false" is false. */
 const isSame = (value: Json, expected?: Json): boolean =>
   value === expected || (typeof expected === 'boolean' && value === String(expected))
 
 const tests: Readonly<Record<SettingCondition[1], (value: Json, expected?: Json) => boolean>> = {
-  set: (value) => !isEmpty(value) && value !== 0 && value !== false,
-  unset: isEmpty,
+  set: (value) => !isEmptyValue(value) && value !== 0 && value !== false,
+  unset: isEmptyValue,
   is: isSame,
   not: (value, expected) => !isSame(value, expected),
   gt: (value, expected) => Number(value) > Number(expected),

@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
+import { isObject, type JsonObject, parseJson } from '../../core/text/json.ts'
 import { get, read } from '../../core/text/values/tree.ts'
 import { parseYaml } from '../../core/text/values/yaml.ts'
 
@@ -63,12 +63,8 @@ function parseObject(lines: readonly string[], first: string): JsonObject | null
     const parsed = parseYaml(text)
     return parsed.ok && isObject(parsed.value) ? parsed.value : null
   }
-  try {
-    const value = JSON.parse(text) as Json
-    return isObject(value) && ['kind', 'items', 'metadata'].some((key) => key in value) ? value : null
-  } catch {
-    return null
-  }
+  const value = parseJson(text)
+  return isObject(value) && ['kind', 'items', 'metadata'].some((key) => key in value) ? value : null
 }
 
 const titled = (title: string, value: string): readonly string[] =>

@@ -1,7 +1,7 @@
 import { isObject, type Json } from '../../core/text/json.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 import { get } from '../../core/text/values/tree.ts'
-import { readFragment } from '../../core/text/values/yaml.ts'
+import { parseYaml } from '../../core/text/values/yaml.ts'
 import { isVclusterChart } from '../../core/exchange/import/releases.ts'
 
 /** Values need not contain the name, and Terraform may have the name of the chart in another file. */
@@ -47,7 +47,7 @@ export const installsVcluster = (text: string): boolean =>
   mentionsVcluster(text) &&
   splitDocuments(text).some((document) => {
     if (/^kind: CustomResourceDefinition\b/m.test(document.text)) return false
-    const read = readFragment(document.text)
+    const read = parseYaml(document.text)
     return read.ok && typeof read.value === 'object' && !document.text.includes('{{')
       ? hasRelease(read.value)
       : releaseInText.test(withoutComments(document.text))

@@ -8,6 +8,7 @@ import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { clusterFiles } from '../evaluate/index.ts'
 import { isConnected } from '../../core/checks/rules/licence.ts'
 import type { JsonObject } from '../../core/text/json.ts'
+import { countLeading } from '../../core/text/basics.ts'
 import type { FileAccount } from './accounts.ts'
 import type { NamedFile } from './identify.ts'
 import { nameFromPath } from './labels.ts'
@@ -110,13 +111,8 @@ const isTemplateOfSet = ({ found, input }: OpenedCluster): boolean =>
 
 /** Adds a cluster to a sorted list. */
 function inOrder(sorted: readonly SurveyedCluster[], added: SurveyedCluster): readonly SurveyedCluster[] {
-  let [low, high] = [0, sorted.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (byUrgency(sorted[middle] ?? added, added) > 0) high = middle
-    else low = middle + 1
-  }
-  return sorted.toSpliced(low, 0, added)
+  const index = countLeading(sorted, (cluster) => byUrgency(cluster, added) <= 0)
+  return sorted.toSpliced(index, 0, added)
 }
 
 const states: readonly SurveyedCluster['state'][] = ['blocked', 'ready', 'latest']

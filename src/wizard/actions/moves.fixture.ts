@@ -6,7 +6,7 @@ import {
   type Path,
   patchOfText,
   readConfig,
-  readFragment,
+  parseYaml,
   toStoredConfig,
 } from '../../core/index.ts'
 import fc from 'fast-check'
@@ -45,7 +45,7 @@ function sampleFor({ path, format, example, options, lens }: FieldEntry, facts: 
   if (format && format in samples) return samples[format]
   if (options && facts.type === 'string') return options.at(-1)
   if (lens ? !lens.rows : facts.type === 'string') return example ?? 'mine'
-  const read = example === undefined ? null : readFragment(example)
+  const read = example === undefined ? null : parseYaml(example)
   return read?.ok ? read.value : undefined
 }
 

@@ -1,10 +1,9 @@
 import { isObject, type Path, asMap } from '../../text/json.ts'
+import { onceFor } from '../../text/once-for.ts'
 import type { Catalog } from './catalog.ts'
 import { fieldAt } from './fields.ts'
 import { type PatternNode, patternAt, patternTree } from '../../text/values/pattern-tree.ts'
 import { type Field, placeBelow, rootPlace, type SchemaPlace, genericText } from './schema.ts'
-
-const cache = new WeakMap<Catalog, readonly Field[]>()
 
 /** The charts' schemas are about 10 levels deep; a recursive reference would never end. */
 const maxSteps = 25
@@ -13,11 +12,9 @@ const maxSteps = 25
  * Every setting of a chart version that takes a value, in schema order: scalars, lists and maps with free keys. Fields below items and free
  * keys follow under `[]` and `*`. Computed once per catalog.
  */
-export function listFields(catalog: Catalog): readonly Field[] {
-  let fields = cache.get(catalog)
-  if (!fields) cache.set(catalog, (fields = [...walk(catalog, rootPlace(catalog))]))
-  return fields
-}
+export const listFields = onceFor((catalog: Catalog): readonly Field[] => [
+  ...walk(catalog, rootPlace(catalog)),
+])
 
 function* walk(catalog: Catalog, place: SchemaPlace): Generator<Field> {
   const keys = Object.keys(asMap(place.schema['properties']))

@@ -1,6 +1,6 @@
 import type { Edit } from '../../config.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
 import { equals, get, isPrefix, pathOf, set, unset } from '../../text/values/tree.ts'
 import { groupBy } from '../../text/values/group-by.ts'
 import type { Catalog } from './catalog.ts'
@@ -81,12 +81,7 @@ function isOutdated(setting: MovedSetting, value: Json, catalog: Catalog): boole
 
 const wholeOf = ({ to }: MovedSetting): readonly Part[] => to.map((path) => ['', path.join('.')])
 
-interface Leaf {
-  readonly path: Path
-  readonly value: Json
-}
-
-const leavesOf = (value: Json, path: Path = []): readonly Leaf[] =>
+const leavesOf = (value: Json, path: Path = []): readonly PathValue[] =>
   isObject(value) && Object.keys(value).length > 0
     ? Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...path, key]))
     : [{ path, value }]
@@ -94,7 +89,7 @@ const leavesOf = (value: Json, path: Path = []): readonly Leaf[] =>
 /** The values that the chart has a free place for, at their new paths, and the old paths that are dealt with. */
 function place(parts: readonly Part[], from: Path, values: JsonObject, catalog: Catalog) {
   const kept: Path[] = []
-  const placed: Leaf[] = []
+  const placed: PathValue[] = []
   for (const [key, to, convert] of parts) {
     const old = key === '' ? from : [...from, ...pathOf(key)]
     const given = get(values, old)

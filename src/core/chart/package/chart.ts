@@ -4,7 +4,7 @@ import { strval } from '../../text/go/print.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
 import { TemplateError } from '../../text/go/template-error.ts'
 import type { PackedFile } from '../../text/go/template/built-in.ts'
-import { type JsonObject, isObject, type Json, asMap, listOf } from '../../text/json.ts'
+import { type JsonObject, isObject, type Json, asMap, listOf, parseJson } from '../../text/json.ts'
 import { ChartRejection, readTgz } from './archive.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 
@@ -107,12 +107,9 @@ const readValuesFile = (name: string, text: string): JsonObject =>
 function schemaOf(files: readonly PackedFile[]): JsonObject | null {
   const file = files.find(({ name }) => name === 'values.schema.json')
   if (!file) return null
-  try {
-    const schema = JSON.parse(decodeUtf8(file.data)) as Json
-    return isObject(schema) ? schema : null
-  } catch {
-    throw new ChartRejection(t`values.schema.json is not valid JSON.`)
-  }
+  const schema = parseJson(decodeUtf8(file.data))
+  if (schema === undefined) throw new ChartRejection(t`values.schema.json is not valid JSON.`)
+  return isObject(schema) ? schema : null
 }
 
 function subchartsOf(files: readonly PackedFile[], depth: number): PackedChart[] {

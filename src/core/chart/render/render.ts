@@ -1,4 +1,5 @@
 import type { JsonObject } from '../../text/json.ts'
+import { onceFor } from '../../text/once-for.ts'
 import type { Manifest, RenderInput, RenderResult } from './chart.ts'
 import {
   type ChartTemplates,
@@ -79,16 +80,11 @@ function runTemplates(
 }
 
 type NamedTemplate = readonly [file: string, template: Template]
-const orders = new WeakMap<ChartTemplates, readonly NamedTemplate[]>()
 
 /** The templates in execution order. A chart never changes, so they are sorted once. */
-function inOrder(chart: ChartTemplates): readonly NamedTemplate[] {
-  const known = orders.get(chart)
-  if (known) return known
-  const sorted = Object.entries(chart.templates).toSorted(byName)
-  orders.set(chart, sorted)
-  return sorted
-}
+const inOrder = onceFor((chart: ChartTemplates): readonly NamedTemplate[] =>
+  Object.entries(chart.templates).toSorted(byName),
+)
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
   a < b ? -1 : a > b ? 1 : 0

@@ -2,6 +2,7 @@ import type { ConfigMap, PodTemplateSpec, Secret } from 'kubernetes-types/core/v
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { t } from '../../../i18n/index.ts'
 import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
+import { parseJson } from '../../text/json.ts'
 import {
   checkAnnotations,
   type ChecksByType,
@@ -31,12 +32,8 @@ const keysOf: Readonly<Record<string, readonly string[]>> = {
 }
 
 function isJsonMap(text: string): boolean {
-  try {
-    const value: unknown = JSON.parse(text)
-    return typeof value === 'object' && !Array.isArray(value)
-  } catch {
-    return false
-  }
+  const value = parseJson(text)
+  return typeof value === 'object' && !Array.isArray(value)
 }
 
 export function checkFinalizers(finalizers: readonly string[] = [], reportFault: ReportFault['pod']): void {

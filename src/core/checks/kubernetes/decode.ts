@@ -3,6 +3,7 @@ import { t } from '../../../i18n/index.ts'
 import { type KubernetesType, kubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { onceFor } from '../../text/once-for.ts'
+import { isBase64 } from '../../text/go/encodings.ts'
 import { notAnAmount, parseAmount, type ExactAmounts } from './amounts.ts'
 import { duplicate, needed, wrongType } from './reasons.ts'
 
@@ -119,16 +120,6 @@ const scalars: Readonly<Record<string, readonly [(value: Json) => boolean, () =>
     () => t`a time such as 2026-01-31T12:00:00Z`,
   ],
   bytes: [(value) => typeof value === 'string' && isBase64(value), () => t`base64`],
-}
-
-function isBase64(text: string): boolean {
-  const compact = /[\r\n]/.test(text) ? text.replaceAll(/[\r\n]/g, '') : text
-  return (
-    compact.length % 4 === 0 &&
-    !/[^A-Za-z0-9+/]/.test(
-      compact.slice(0, compact.endsWith('==') ? -2 : compact.endsWith('=') ? -1 : undefined),
-    )
-  )
 }
 
 function decodeScalar(name: string, value: Json, path: Path, report: Report): unknown {

@@ -9,7 +9,7 @@ import { coalesce, minimise } from '../../text/values/coalesce.ts'
 import { type Cleaned, cleanPaste } from '../../text/paste/clean-paste.ts'
 import type { Damage } from '../../text/paste/step.ts'
 import { firstDocument } from '../../text/values/documents.ts'
-import { positions, type TextSpan } from '../../text/values/positions.ts'
+import { positions, type TextSpan, type Extent } from '../../text/values/positions.ts'
 import type { TextFix } from '../../text/values/mistakes.ts'
 import { type YamlNode, repeatedKeys } from '../../text/values/nodes.ts'
 import { rootsOf } from '../../text/values/read-nodes.ts'
@@ -18,7 +18,7 @@ import { type Unreadable, readValues } from '../../text/values/yaml.ts'
 import type { KubernetesProblem } from './kubernetes.ts'
 import { rejectedValues } from './rejected-values.ts'
 import { type Language, keysOfSpot, spotAt } from './setting-at.ts'
-import { markOf, textPlaceOf, type Range, rangeOf } from './text-place.ts'
+import { markOf, textPlaceOf, rangeOf } from './text-place.ts'
 
 /** Duplicate keys in a map: Helm uses the last one and ignores the others without a message. */
 const duplicateKeys = ({ root, span }: Examined): readonly TextProblem[] =>
@@ -212,7 +212,7 @@ interface Examined {
   readonly root: YamlNode
   readonly language: Language
   readonly values: JsonObject
-  readonly span: (range: Range) => TextSpan
+  readonly span: (range: Extent) => TextSpan
 }
 
 /** The category of a problem in a values text. */

@@ -1,5 +1,6 @@
 import type { Path } from '../../text/json.ts'
 import { entriesTo, type Child, type YamlNode } from '../../text/values/nodes.ts'
+import type { Extent } from '../../text/values/positions.ts'
 
 /** The place of a setting in the text, or that of its nearest ancestor. */
 export interface TextPlace {
@@ -24,7 +25,7 @@ export function textPlaceOf(root: YamlNode, path: Path): TextPlace {
 }
 
 /** The part of the text that represents a setting: its key, the value of a scalar, or the first line of an item without a key. */
-export function markOf(text: string, { key, value }: TextPlace, part: 'key' | 'value'): Range {
+export function markOf(text: string, { key, value }: TextPlace, part: 'key' | 'value'): Extent {
   const isShort = value.kind === 'scalar' || value.kind === 'alias'
   if (key && (part === 'key' || !isShort)) return rangeOf(key)
   const { start, end } = rangeOf(value)
@@ -33,10 +34,4 @@ export function markOf(text: string, { key, value }: TextPlace, part: 'key' | 'v
 }
 
 /** A key or value with its quotes, but without anchor and tag. */
-export const rangeOf = ({ body, end }: YamlNode): Range => ({ start: body, end })
-
-/** Offsets of a part of a text; the end is exclusive. */
-export interface Range {
-  readonly start: number
-  readonly end: number
-}
+export const rangeOf = ({ body, end }: YamlNode): Extent => ({ start: body, end })

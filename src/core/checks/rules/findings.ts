@@ -10,6 +10,7 @@ import { groupBy } from '../../text/values/group-by.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { placeholdersIn, withoutPlaceholders } from '../../text/values/placeholders.ts'
 import { isPrefix } from '../../text/values/tree.ts'
+import { onceFor } from '../../text/once-for.ts'
 import { rules } from './index.ts'
 import { withoutRedundant } from './redundant.ts'
 import type { Finding, Fix, Deployed, Problem, Rule, RuleContext, RuleInput } from './rule.ts'
@@ -103,16 +104,10 @@ function deployedOf({ cluster, catalog }: RuleInput): Deployed | null {
 }
 
 /** The first and last chart version of each rule as numbers. */
-const ranges = new WeakMap<Rule, readonly [from: number, to: number]>()
-
-function rangeOf(rule: Rule): readonly [from: number, to: number] {
-  const known = ranges.get(rule)
-  if (known) return known
-  const { from, to } = rule.versions ?? {}
-  const range = [minorOf(from) ?? 0, minorOf(to) ?? Infinity] as const
-  ranges.set(rule, range)
-  return range
-}
+const rangeOf = onceFor(({ versions }: Rule): readonly [from: number, to: number] => [
+  minorOf(versions?.from) ?? 0,
+  minorOf(versions?.to) ?? Infinity,
+])
 
 function findingsOf(rule: Rule, context: RuleContext): readonly Finding[] {
   const [from, to] = rangeOf(rule)

@@ -7,13 +7,13 @@ import { defects, fixesAfter, hasDefect } from '../../chart/facts/defects.ts'
 import { adviseVersion, isTestedWith, supportAsOf, testedKubernetes } from '../../chart/facts/support.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import { get } from '../../text/values/tree.ts'
+import { flagComponents } from './flags/extra-args.ts'
 import { imageTag, k8s, kubernetesTags, template, version } from './kubernetes-images.ts'
 import type { Fix, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { withFixedIn } from './wording.ts'
 
-const components = ['apiServer', 'controllerManager', 'scheduler']
-const componentTags = components.map((name) => [...paths.k8s, name, 'image', 'tag'])
+const componentTags = flagComponents.map((name) => [...paths.k8s, name, 'image', 'tag'])
 const supportSource = 'loft-sh/vcluster config/default_extra_values.go@v0.36.1'
 
 const isK8s = ({ values, minor }: RuleContext): boolean => distroOf(values, minor) === 'k8s'

@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
 import type { Rejection } from '../kubernetes/validate.ts'
 import { equals, get } from '../../text/values/tree.ts'
 
@@ -21,25 +21,19 @@ type Faults = ReadonlyMap<string, readonly Rejection[]>
 const maxProbes = 40
 const likely = 6
 
-/** A setting with its value. */
-export interface Candidate {
-  readonly path: Path
-  readonly value: Json
-}
-
-const childrenOf = (value: Json, path: Path): readonly Candidate[] =>
+const childrenOf = (value: Json, path: Path): readonly PathValue[] =>
   typeof value === 'object' && value !== null
     ? Object.entries(value as JsonObject).map(([key, inner]) => ({ path: [...path, key], value: inner }))
     : []
 
 /** All settings below a value. */
-export const nodesOf = (value: Json, path: Path = []): readonly Candidate[] =>
+export const nodesOf = (value: Json, path: Path = []): readonly PathValue[] =>
   childrenOf(value, path).flatMap((child) => [child, ...nodesOf(child.value, child.path)])
 
 const isIndex = (key: string | undefined): boolean => /^\d+$/.test(key ?? '')
 
 /** How well settings fit the place in the object: the same value, and the same last keys. */
-function fitOf({ object, path: place }: Rejection): (candidate: Candidate) => number {
+function fitOf({ object, path: place }: Rejection): (candidate: PathValue) => number {
   const end = place.findLastIndex((_, index) => get(object, place.slice(0, index + 1)) !== undefined) + 1
   const found = get(object, place.slice(0, end))
   const names = place.filter((key) => !isIndex(key))
@@ -75,14 +69,14 @@ type Effect = 'cured' | 'gone' | 'none'
 export function settingOf(
   rejection: Rejection,
   all: Faults,
-  { overrides, nodes }: { readonly overrides: JsonObject; readonly nodes: readonly Candidate[] },
+  { overrides, nodes }: { readonly overrides: JsonObject; readonly nodes: readonly PathValue[] },
   releaseName: string,
   probe: Probe,
 ): Path | null {
   const id = idOf(rejection)
   const before = count(all, id)
   let left = maxProbes
-  const effectOf = ({ path }: Candidate): Effect => {
+  const effectOf = ({ path }: PathValue): Effect => {
     if (left === 0) return 'none'
     left -= 1
     const outcome = probe(path)
@@ -91,7 +85,7 @@ export function settingOf(
     return outcome.objects.some((object) => nameOf(object) === name) ? 'cured' : 'gone'
   }
   const fit = fitOf(rejection)
-  const ranked = (candidates: readonly Candidate[]): readonly Candidate[] =>
+  const ranked = (candidates: readonly PathValue[]): readonly PathValue[] =>
     candidates
       .map((candidate) => ({ candidate, rank: fit(candidate) }))
       .toSorted((a, b) => b.rank - a.rank)
@@ -104,7 +98,7 @@ export function settingOf(
   // Names that contain the name of the release are wrong because of it, even if a setting creates the object.
   const wrong = rejection.path.at(-1) === 'name' ? get(rejection.object, rejection.path) : undefined
   if (typeof wrong === 'string' && wrong.includes(releaseName)) return null
-  let found: Candidate = { path: [], value: overrides }
+  let found: PathValue = { path: [], value: overrides }
   for (;;) {
     const effects = ranked(childrenOf(found.value, found.path)).map((one) => ({ one, effect: effectOf(one) }))
     const next =

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { omittedSecret, omittedSecrets } from '../../cluster/topology/missing-values.ts'
 import { formatPath, read } from '../../text/values/tree.ts'
+import { omittedSecrets, secretPlaceholder } from '../../text/values/placeholders.ts'
 import { exampleWith } from './example.ts'
 import type { Rule, Example } from './rule.ts'
 
@@ -76,10 +76,13 @@ export const secretPlaceholderLeft: Rule = {
   check: ({ overrides }) =>
     omittedSecrets(overrides).map((path) => ({
       paths: [path],
-      message: t`${formatPath(path)} contains the placeholder ${omittedSecret} instead of a secret.`,
+      message: t`${formatPath(path)} contains the placeholder ${secretPlaceholder} instead of a secret.`,
     })),
   examples: {
-    bad: [database(`postgres://vc:${omittedSecret}@db.example.com:5432/team_a`), withVariable(omittedSecret)],
+    bad: [
+      database(`postgres://vc:${secretPlaceholder}@db.example.com:5432/team_a`),
+      withVariable(secretPlaceholder),
+    ],
     good: [database('postgres://vc:s3cret@db.example.com:5432/team_a'), withVariable('s3cret'), {}],
   },
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { parseDuration } from '../../text/formats/numbers.ts'
 import { isObject, type Json } from '../../text/json.ts'
-import { isBase64 } from './grammars.ts'
+import { isBase64 } from '../../text/go/encodings.ts'
 import { places, scalarText, type StartupRejection, type StartupInput } from './rejection.ts'
 
 /** Returns what is wrong with a value; null if it can be decoded. */

@@ -22,12 +22,6 @@ export const isQuantity = (text: string): boolean =>
   !/^[-+]?\.?[PE]i$/.test(text) &&
   /^[-+]?\d*(?:\.\d*)?(?:[numkMGTPE]|[KMGTPE]i|[eE][-+]?\d{1,18})?$/.test(text)
 
-/** Standard base64 with padding; line breaks are ignored, spaces are not. */
-export function isBase64(text: string): boolean {
-  const plain = text.replaceAll(/[\r\n]/g, '')
-  return plain.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(plain)
-}
-
 /** `host:port` as Go splits it: neither part is checked, but IPv6 addresses need brackets. */
 export function isHostPort(text: string): boolean {
   const last = text.lastIndexOf(':')

@@ -1,10 +1,9 @@
 import { t } from '../../../i18n/index.ts'
-import { decodeBase64 } from '../../text/go/encodings.ts'
+import { decodeBase64, isBase64 } from '../../text/go/encodings.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { get, read } from '../../text/values/tree.ts'
 import { misfits, webhookShape } from './free-form.ts'
 import { isGoUrl } from './go-url.ts'
-import { isBase64 } from './grammars.ts'
 import { places, settingText, type StartupRejection, type StartupInput } from './rejection.ts'
 import { exactlyOne, missing, wrongForm } from './wording.ts'
 

@@ -4,7 +4,7 @@ import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
 import { explainErrors } from '../../chart/catalog/validate.ts'
 import type { Edit } from '../../config.ts'
 import { TemplateError } from '../../text/go/template-error.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
 import type { Fix, Problem, Rule, RuleContext } from '../rules/rule.ts'
 import { placeholdersIn } from '../../text/values/placeholders.ts'
 import { readPath } from '../../text/values/read-path.ts'
@@ -98,13 +98,8 @@ function inObjects(own: TeamRule, work: Work): Find {
       })
 }
 
-interface Field {
-  readonly path: Path
-  readonly value: Json
-}
-
 /** The values at a path, in which `[]` stands for all items and `*` for all keys. A missing key of a map that exists counts as null. */
-function fieldsAt(value: Json, [key, ...rest]: Path, above: Path = []): readonly Field[] {
+function fieldsAt(value: Json, [key, ...rest]: Path, above: Path = []): readonly PathValue[] {
   if (key === undefined) return [{ path: above, value }]
   const isAll = key === '*' ? isObject(value) : key === '[]' && Array.isArray(value)
   return (isAll ? Object.keys(value as JsonObject) : [key]).flatMap((one) => {

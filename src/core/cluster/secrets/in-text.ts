@@ -1,15 +1,10 @@
+import { secretPlaceholder } from '../../text/values/placeholders.ts'
+import type { Extent } from '../../text/values/positions.ts'
 import { isDataSource, secretsOfAddresses, secretsOfDataSource, secretsOfValue } from './addresses.ts'
 import { isName, isPasswordName, isSecretValue, looksRandom } from './names.ts'
 import { secretsByPattern } from './patterns.ts'
 import { bracesIn, outlineStructure, parseStructure, type TextBranch } from './read-structure.ts'
-import {
-  type Extent,
-  type SecretReason,
-  type SecretSpan,
-  searchParts,
-  secretPlaceholder,
-  shiftSpans,
-} from './spans.ts'
+import { type SecretReason, type SecretSpan, searchParts, shiftSpans } from './spans.ts'
 import { type ClassifiedScalar, classifyScalars } from './walk.ts'
 import { secretsOfArgument } from './arguments.ts'
 import { searchQuoted } from './quoted.ts'

@@ -1,4 +1,4 @@
-import { secretPlaceholder } from './spans.ts'
+import { secretPlaceholder } from '../../text/values/placeholders.ts'
 
 const secretWord =
   /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared)[-_.]?key|key[-_]data$/i

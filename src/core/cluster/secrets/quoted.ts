@@ -1,4 +1,5 @@
-import { secretPlaceholder, type SecretSpan } from './spans.ts'
+import { secretPlaceholder } from '../../text/values/placeholders.ts'
+import type { SecretSpan } from './spans.ts'
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
 

@@ -2,7 +2,7 @@ import { limits } from '../../text/values/limits.ts'
 import type { YamlNode } from '../../text/values/nodes.ts'
 import { rootsOf } from '../../text/values/read-nodes.ts'
 import { closingQuote } from '../../text/values/tolerant-reader.ts'
-import type { Extent } from './spans.ts'
+import type { Extent } from '../../text/values/positions.ts'
 import type { KeyedNode } from './walk.ts'
 
 /** A value in a text. The extent of a scalar is its content, without quotes or the header of a block. */

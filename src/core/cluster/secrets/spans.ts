@@ -1,5 +1,5 @@
-/** Replaces a secret. A rule reports it, and if it is deployed anyway, it fails at once instead of half working. */
-export const secretPlaceholder = 'REPLACE-ME'
+import { secretPlaceholder } from '../../text/values/placeholders.ts'
+import type { Extent } from '../../text/values/positions.ts'
 
 /** Why a value was treated as a secret. */
 export type SecretReason =
@@ -10,12 +10,6 @@ export type SecretReason =
   | 'flag'
   | 'token'
   | 'data of a Secret'
-
-/** A part of a text by offsets; the end is exclusive. */
-export interface Extent {
-  readonly start: number
-  readonly end: number
-}
 
 /** Where a text has a secret. */
 export interface SecretSpan extends Extent {

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { poolLabelOf, poolLabels } from '../../chart/facts/node-labels.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { missingBackupBucket } from './host-manifests.ts'
 import { paths } from './paths.ts'
@@ -172,23 +172,3 @@ export const requestedValues: readonly MissingValue[] = [
     words: 'host and port of the load balancer in front of the machines',
   },
 ]
-
-/** Links, drafts and exports contain this instead of secrets. */
-export const omittedSecret = 'REPLACE-ME'
-
-/** Paths of all strings that contain it. */
-export function omittedSecrets(values: JsonObject): readonly Path[] {
-  const found: Path[] = []
-  const path: string[] = []
-  const visit = (value: Json): void => {
-    if (typeof value === 'string' && value.includes(omittedSecret)) found.push([...path])
-    if (typeof value !== 'object' || value === null) return
-    for (const [key, child] of Object.entries(value)) {
-      path.push(key)
-      visit(child)
-      path.pop()
-    }
-  }
-  visit(values)
-  return found
-}

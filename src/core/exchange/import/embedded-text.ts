@@ -1,8 +1,8 @@
 import { trimBlankEnd, trimBlankStart } from '../../text/go/line-breaks.ts'
 import type { Path } from '../../text/json.ts'
 import { locator } from '../../text/values/locate.ts'
-import { keepLast } from './keep-last.ts'
 import { indentOf } from '../../text/basics.ts'
+import { keepLast } from '../../text/keep-last.ts'
 
 /** The place of the values in the original text. */
 export interface TextOrigin {

@@ -3,7 +3,7 @@ import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { isObject } from '../../text/json.ts'
 import { cleanOutput } from '../../text/paste/clean-output.ts'
 import { get } from '../../text/values/tree.ts'
-import { readFragment, reasonOf } from '../../text/values/yaml.ts'
+import { parseYaml, reasonOf } from '../../text/values/yaml.ts'
 import { ownText } from './embedded-text.ts'
 import { type FoundRelease, releaseOf } from './found-release.ts'
 import { noteStatus, type HelmFacts, valuesMissing } from './helm-facts.ts'
@@ -125,7 +125,7 @@ function withoutValues(releases: readonly HelmFacts[]): ImportFailure {
 }
 
 function readValuesIn({ text, line, at, hasDefaults }: PrintedValues): FoundRelease | ImportFailure {
-  const read = readFragment(text)
+  const read = parseYaml(text)
   if (!read.ok) return fail('unreadable', reasonOf(read), line + read.line, read.column)
   // Helm prints `null` for no values, so an empty text was cut off.
   if (text.trim() === '') return fail('unrecognised', valuesMissing({}), line + 1)

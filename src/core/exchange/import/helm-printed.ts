@@ -1,7 +1,7 @@
 import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
 import { get } from '../../text/values/tree.ts'
-import { readFragment } from '../../text/values/yaml.ts'
+import { parseYaml } from '../../text/values/yaml.ts'
 import { readOptions } from './command.ts'
 import {
   factsInLines,
@@ -133,7 +133,7 @@ function addValues(
 
 /** JSON or YAML without a heading: only its content shows what it is. */
 function addBare(all: Reading, bare: Pick<PrintedValues, 'text' | 'line'>, tree: Lifetimes): void {
-  const read = readFragment(bare.text)
+  const read = parseYaml(bare.text)
   if (!read.ok) {
     const isValues = all.waiting.length > 0 || tree.below.has(/\w+/.exec(bare.text)?.[0] ?? '')
     if (isValues) addValues(all, bare)

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { type JsonObject, isObject, type Json, type Path } from '../../text/json.ts'
 import { type SourceDocument, splitDocuments } from '../../text/values/documents.ts'
-import { readFragment, reasonOf } from '../../text/values/yaml.ts'
+import { parseYaml, reasonOf } from '../../text/values/yaml.ts'
 import { textAt } from './found-release.ts'
 import { fail, type ImportFailure } from './result.ts'
 import { quoteTemplates } from './templates.ts'
@@ -39,9 +39,9 @@ export function readDocuments(documents: readonly SourceDocument[]): Documents {
   const parsed: ParsedDocument[] = []
   let failure: ImportFailure | null = null
   for (const source of documents) {
-    const first = readFragment(source.text)
+    const first = parseYaml(source.text)
     const text = first.ok ? source.text : quoteTemplates(source.text)
-    const read = first.ok ? first : readFragment(text)
+    const read = first.ok ? first : parseYaml(text)
     if (!read.ok) {
       failure ??= fail('unreadable', reasonOf(read), source.line + read.line, read.column)
       continue

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Damage } from '../../text/paste/step.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
-import { readFragment, readValues } from '../../text/values/yaml.ts'
+import { parseYaml, readValues } from '../../text/values/yaml.ts'
 import { importText } from './import-text.ts'
 import { fail, type ImportFailure, type ImportOptions, type ImportResult } from './result.ts'
 
@@ -25,7 +25,7 @@ export async function readInput(
 }
 
 function explainList(text: string, failure: ImportFailure): ImportFailure {
-  const fragment = readFragment(text)
+  const fragment = parseYaml(text)
   const read = fragment.ok && Array.isArray(fragment.value) ? readValues(text) : null
   return read?.ok === false ? { ...failure, message: read.message } : failure
 }

@@ -1,7 +1,7 @@
 import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
 import { splitDocuments } from '../../text/values/documents.ts'
+import { keepLast } from '../../text/keep-last.ts'
 import { explainCut } from './excerpt.ts'
-import { keepLast } from './keep-last.ts'
 import { explainGuide, explainLanguage } from './other-language.ts'
 import { base64ConfigReader } from './readers/base64-config.ts'
 import { emptyTextReader, noValuesReader } from './readers/empty.ts'

@@ -2,7 +2,7 @@ import { concatBytes } from '@noble/hashes/utils.js'
 import { Gunzip } from 'fflate'
 import { t } from '../../../i18n/index.ts'
 import { base64Bytes, decodeBase64, decodeUtf8 } from '../../text/go/encodings.ts'
-import { type JsonObject, isObject, type Json } from '../../text/json.ts'
+import { type JsonObject, isObject, type Json, parseJson } from '../../text/json.ts'
 import { limits } from '../../text/values/limits.ts'
 import { get } from '../../text/values/tree.ts'
 import { countNodes, readValues, reasonOf } from '../../text/values/yaml.ts'
@@ -115,10 +115,5 @@ export const releaseSecret: ReleaseReader = (placed) => {
 
 function parseRelease(encoded: string | null): Json {
   const json = encoded === null ? null : gunzipText(encoded)
-  try {
-    return json === null ? null : (JSON.parse(json) as Json)
-  } catch {
-    // Invalid JSON is not a release; the caller reports it.
-    return null
-  }
+  return json === null ? null : (parseJson(json) ?? null)
 }

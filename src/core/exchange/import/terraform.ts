@@ -4,7 +4,7 @@ import { mergeAll } from '../../text/values/coalesce.ts'
 import type { Locator } from '../../text/values/locate.ts'
 import { lineIndexAt, positions } from '../../text/values/positions.ts'
 import { get } from '../../text/values/tree.ts'
-import { readFragment, reasonOf } from '../../text/values/yaml.ts'
+import { parseYaml, reasonOf } from '../../text/values/yaml.ts'
 import {
   changedLater,
   type FoundRelease,
@@ -295,7 +295,7 @@ function optionOf(one: JsonObject): SetOption {
   if (Array.isArray(value))
     return { kind: 'auto', text: `${name}={${(value as readonly Json[]).map(String).join(',')}}` }
   // A literal is YAML, and its name a single key.
-  const read = one['type'] === 'literal' && typeof value === 'string' ? readFragment(value) : null
+  const read = one['type'] === 'literal' && typeof value === 'string' ? parseYaml(value) : null
   return read?.ok
     ? { kind: 'json', text: JSON.stringify({ [name]: read.value }) }
     : setOption(name, value, one['type'] === 'string' ? 'string' : 'auto')

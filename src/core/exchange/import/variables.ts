@@ -1,4 +1,5 @@
 import { limits } from '../../text/values/limits.ts'
+import { countLeading } from '../../text/basics.ts'
 import {
   argumentsOf,
   expand,
@@ -40,7 +41,7 @@ export function variablesIn(text: string): (line: number) => ShellVariables {
     (line: number, looksAhead = true): ShellVariables =>
     (name) => {
       const all = found.get(name) ?? []
-      const count = countUpTo(all, line)
+      const count = countLeading(all, (assignment) => assignment.line <= line)
       const [last, next] = [all[count - 1], looksAhead ? all[count] : undefined]
       // The variables of a step can follow its command.
       const own =
@@ -90,16 +91,6 @@ export function variablesIn(text: string): (line: number) => ShellVariables {
     }
   }
   return at
-}
-
-function countUpTo(all: readonly Assignment[], line: number): number {
-  let [low, high] = [0, all.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((all[middle]?.line ?? 0) <= line) low = middle + 1
-    else high = middle
-  }
-  return low
 }
 
 /** The result of `+=`. Only the running script knows whether a branch adds its part. */

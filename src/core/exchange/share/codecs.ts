@@ -1,6 +1,6 @@
 import { deflateSync, strFromU8, strToU8 } from 'fflate'
 import type { Config } from '../../config.ts'
-import { type Json, isObject, type JsonObject, type Path } from '../../text/json.ts'
+import { type Json, isObject, type JsonObject, type Path, parseJson } from '../../text/json.ts'
 import { crc24, fromBase64url, inflate, toBase64url } from './bytes.ts'
 import pieces from './dictionary-2.json'
 import wizardTexts from './passages-5.json'
@@ -8,16 +8,6 @@ import { type PassageCoder, passageCoder } from './passages.ts'
 
 /** Limits of a link: characters of the fragment, and bytes after decompression. */
 export const linkLimits = { fragment: 65_536, inflated: 1_048_576 } as const
-
-/** Undefined if the text is invalid, or nested too deeply for the engine. */
-function parseJson(text: string): Json | undefined {
-  try {
-    return JSON.parse(text) as Json
-  } catch {
-    // The caller reports the error to the user.
-    return undefined
-  }
-}
 
 /** Raw deflate of the JSON, in base64url. Used by the first links; no longer written. */
 const codec1: LinkCodec = {

@@ -7,6 +7,7 @@ import type { Json, JsonObject } from '../../text/json.ts'
 import { reviseText } from '../../revise-text.ts'
 import { formatPath, equals, get } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
+import { omittedSecrets } from '../../text/values/placeholders.ts'
 import {
   linkCodecs,
   linkLimits,
@@ -25,7 +26,6 @@ import {
 import { areValues, noteLimits, sparseSchema } from './config-schema.ts'
 import { hideSecrets, redact, redactConfig, type Omission } from '../../cluster/secrets/redact.ts'
 import { currentMarks, markAt } from '../../cluster/secrets/marks.ts'
-import { findPlaceholders } from '../../cluster/secrets/secrets.ts'
 export { noteLimits } from './config-schema.ts'
 export {
   hideSecrets,
@@ -36,7 +36,7 @@ export {
   type RedactedConfig,
 } from '../../cluster/secrets/redact.ts'
 export { currentMarks, markAt } from '../../cluster/secrets/marks.ts'
-export { secretPlaceholder } from '../../cluster/secrets/secrets.ts'
+export { secretPlaceholder } from '../../text/values/placeholders.ts'
 
 /** The chart minor version itself if it is offered, else the next later one, else the newest; null if none is offered. */
 function nearestMinor(minor: string, offered: readonly string[]): string | null {
@@ -166,7 +166,7 @@ function chartNotes(asked: string, input: string): readonly string[] {
 }
 
 function secretNotes({ overrides }: Config): readonly string[] {
-  const paths = findPlaceholders(overrides)
+  const paths = omittedSecrets(overrides)
   if (paths.length === 0) return []
   const list = paths.slice(0, named).map((path) => formatPath(path))
   if (paths.length > named) list.push(t`${paths.length - named} more`)

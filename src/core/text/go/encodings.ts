@@ -121,7 +121,11 @@ export interface FastEncodings {
 /** The built-in implementation, which runs everywhere. */
 export const codec: FastEncodings = { base64, sha256 }
 
-const standard = /^[A-Za-z0-9+/]*={0,2}$/
+/** Standard base64 with padding; line breaks are ignored, spaces are not. */
+export function isBase64(text: string): boolean {
+  const compact = /[\r\n]/.test(text) ? text.replaceAll(/[\r\n]/g, '') : text
+  return compact.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(compact)
+}
 
 /** Decodes standard base64 to UTF-8 text and ignores newlines. Null if it is invalid. */
 export function decodeBase64(encoded: string): string | null {
@@ -132,9 +136,8 @@ export function decodeBase64(encoded: string): string | null {
 
 /** The same for any bytes. */
 export function base64Bytes(encoded: string): Uint8Array | null {
-  const compact = /[\r\n]/.test(encoded) ? encoded.replaceAll(/[\r\n]/g, '') : encoded
-  if (compact.length % 4 !== 0 || !standard.test(compact)) return null
-  const characters = atob(compact)
+  if (!isBase64(encoded)) return null
+  const characters = atob(encoded)
   const bytes = new Uint8Array(characters.length)
   for (let at = 0; at < bytes.length; at++) bytes[at] = characters.charCodeAt(at)
   return bytes

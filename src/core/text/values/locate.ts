@@ -1,4 +1,5 @@
 import type { Path } from '../json.ts'
+import { keepLast } from '../keep-last.ts'
 import { entriesTo } from './nodes.ts'
 import { positions, type TextSpan } from './positions.ts'
 import { rootsOf } from './read-nodes.ts'
@@ -12,13 +13,7 @@ export interface Located extends TextSpan {
 export type Locator = (path: Path) => Located | null
 
 /** Finds paths in a YAML text. For an unreadable text, every path returns null. */
-export function locator(text: string): Locator {
-  if (last?.text !== text) last = { text, find: locatorOf(text) }
-  return last.find
-}
-
-/** Cache for the last text: a file may have thousands of releases, and each is located in it. */
-let last: { readonly text: string; readonly find: Locator } | null = null
+export const locator = keepLast(locatorOf)
 
 function locatorOf(text: string): Locator {
   const roots = rootsOf(text)

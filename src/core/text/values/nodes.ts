@@ -1,4 +1,5 @@
 import type { Path } from '../json.ts'
+import { onceFor } from '../once-for.ts'
 
 /** The syntax of a value. For a block map or list, `isFlow` is false; multi-line scalars with `|` or `>` are `block-scalar`. */
 type NodeKind = 'empty' | 'scalar' | 'block-scalar' | 'alias' | 'map' | 'list'
@@ -66,21 +67,14 @@ export function nodeAt(root: YamlNode, path: Path): YamlNode | null {
   return entries.length < path.length ? null : (entries.at(-1)?.value ?? root)
 }
 
-/** Indexes of maps, built on first use: a text may have thousands of keys, and each is looked up. */
-const indexes = new WeakMap<YamlNode, ReadonlyMap<string, Child>>()
-
-/** The entries of a map by key and, unless that is another one's key, by the key as written. */
-function entriesOf(node: YamlNode): ReadonlyMap<string, Child> {
-  const known = indexes.get(node)
-  if (known) return known
+/** The entries of a map by key and, unless that is another one's key, by the key as written. Each of thousands may be looked up. */
+const entriesOf = onceFor((node: YamlNode): ReadonlyMap<string, Child> => {
   const own = node.children.filter(({ isMerge }) => !isMerge)
-  const entries = new Map([
+  return new Map([
     ...own.map((child) => [child.written, child] as const),
     ...own.map((child) => [child.key, child] as const),
   ])
-  indexes.set(node, entries)
-  return entries
-}
+})
 
 /** A key that appears again in the same map. */
 interface RepeatedKey {

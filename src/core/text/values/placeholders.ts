@@ -61,3 +61,23 @@ function knownPart(value: Json, path: Path, keepsItems: boolean): Json | undefin
   )
   return items.every((item) => item !== undefined) ? items : undefined
 }
+
+/** Replaces a secret. A rule reports it, and if it is deployed anyway, it fails at once instead of half working. */
+export const secretPlaceholder = 'REPLACE-ME'
+
+/** The paths of strings in which a secret was replaced by the placeholder. */
+export function omittedSecrets(values: JsonObject): readonly Path[] {
+  const found: Path[] = []
+  const path: string[] = []
+  const visit = (value: Json): void => {
+    if (typeof value === 'string' && value.includes(secretPlaceholder)) found.push([...path])
+    if (typeof value !== 'object' || value === null) return
+    for (const [key, child] of Object.entries(value)) {
+      path.push(key)
+      visit(child)
+      path.pop()
+    }
+  }
+  visit(values)
+  return found
+}

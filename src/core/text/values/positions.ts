@@ -1,3 +1,5 @@
+import { countLeading } from '../basics.ts'
+
 /** A range of a text in lines and columns from 1; the end is exclusive. */
 export interface TextSpan {
   readonly startLine: number
@@ -29,13 +31,11 @@ export function positions(text: string): Positions {
 }
 
 /** Index of the last line start that is not after the offset. */
-export function lineIndexAt(lineStarts: readonly number[], offset: number): number {
-  let low = 0
-  let high = lineStarts.length - 1
-  while (low < high) {
-    const middle = (low + high + 1) >> 1
-    if ((lineStarts[middle] ?? 0) <= offset) low = middle
-    else high = middle - 1
-  }
-  return low
+export const lineIndexAt = (lineStarts: readonly number[], offset: number): number =>
+  Math.max(0, countLeading(lineStarts, (start) => start <= offset) - 1)
+
+/** A part of a text by offsets; the end is exclusive. */
+export interface Extent {
+  readonly start: number
+  readonly end: number
 }

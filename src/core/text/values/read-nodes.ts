@@ -17,6 +17,7 @@ import {
 } from 'js-yaml'
 import { trimBlankEnd } from '../go/line-breaks.ts'
 import { resolveScalar } from '../go/read-yaml.ts'
+import { keepLast } from '../keep-last.ts'
 import { type Child, lineAt, type YamlNode, skipBlank } from './nodes.ts'
 import { yamlEvents } from './yaml.ts'
 
@@ -34,17 +35,11 @@ interface ReadNodes {
   readonly scalars: readonly (readonly [start: number, end: number])[]
 }
 
-/** Cache for the last text, which is edited, searched and checked in turn. */
-let last: { readonly source: string; readonly nodes: ReadNodes } | null = null
-
 /**
  * Parses a YAML text into nodes with offsets.
  * @throws YAMLException
  */
-export function readNodes(source: string): ReadNodes {
-  if (last?.source !== source) last = { source, nodes: parseNodes(source) }
-  return last.nodes
-}
+export const readNodes = keepLast(parseNodes)
 
 function parseNodes(source: string): ReadNodes {
   const reader: Reader = { source, events: yamlEvents(source), scalars: [], at: 0 }

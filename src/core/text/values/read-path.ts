@@ -1,4 +1,4 @@
-import type { Path } from '../json.ts'
+import { type Path, parseJson } from '../json.ts'
 
 /** Longer than any real path. Addresses and search texts may have any length. */
 const maxLength = 2000
@@ -8,13 +8,8 @@ const maxSteps = 40
 const step = /\[("(?:[^"\\]|\\.)*")\]|\[(\d*)\]|(\.?)([^.[\]"]+)/y
 
 function quoted(text: string): string | null {
-  try {
-    const key: unknown = JSON.parse(text)
-    return typeof key === 'string' ? key : null
-  } catch {
-    // An invalid escape sequence: not a valid path.
-    return null
-  }
+  const key = parseJson(text)
+  return typeof key === 'string' ? key : null
 }
 
 /** Parses a path such as `plugins["a.b"].image` or `taints[].key`; null if it is not valid. */

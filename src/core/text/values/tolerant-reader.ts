@@ -1,3 +1,4 @@
+import { parseJson } from '../json.ts'
 import { firstDocument } from './documents.ts'
 
 /** Offset after the closing quote; -1 if there is none. */
@@ -63,12 +64,8 @@ function quotedKey(text: string, from: number, end: number, quote: '"' | "'"): K
 /** The content of a double-quoted string; unchanged if it has escapes that only YAML supports. */
 function unescaped(inner: string): string {
   if (!inner.includes('\\')) return inner
-  try {
-    return String(JSON.parse(`"${inner}"`))
-  } catch {
-    // Escapes that JSON does not support: no schema has such a key.
-    return inner
-  }
+  const parsed = parseJson(`"${inner}"`)
+  return typeof parsed === 'string' ? parsed : inner
 }
 
 function plainKey(text: string, from: number, end: number): Key | null {

@@ -23,7 +23,7 @@ const scalarStyleRules = [...Object.values(DEFAULT_SCALAR_STYLE_RULES), quoteLoo
 export const dumpYaml = (value: Json): string =>
   dump(value, { lineWidth: -1, noRefs: true, scalarStyleRules })
 
-/** A single value for a field that takes YAML, in key order and without a final newline. `readFragment` reads it back. */
+/** A single value for a field that takes YAML, in key order and without a final newline. `parseYaml` reads it back. */
 export const fragmentYaml = (value: Json): string => dumpYaml(value).replace(/\n$/, '')
 
 /** The comment in which Helm names the template of a document; templates of the vCluster chart are stored without the chart name. */

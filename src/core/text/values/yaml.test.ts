@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { setLanguage } from '../../../i18n/index.ts'
 import { fragmentYaml } from './write-yaml.ts'
-import { readFragment, readValues, reasonOf } from './yaml.ts'
+import { parseYaml, readValues, reasonOf } from './yaml.ts'
 
 describe('values', () => {
   it.each([
@@ -109,21 +109,21 @@ describe('a fragment', () => {
     ['- a\n- b: 1', ['a', { b: 1 }]],
     ['cpu: 1', { cpu: 1 }],
   ])('%j', (text, value) => {
-    expect(readFragment(text)).toEqual({ ok: true, value })
+    expect(parseYaml(text)).toEqual({ ok: true, value })
   })
 
   it.each(['a\u00a0', 'a\u2003', 'a\ufeff', 'a\n\n', ' '])('reads %j back as it was written', (value) => {
     for (const one of [value, { key: value }, [value]])
-      expect(readFragment(fragmentYaml(one))).toEqual({ ok: true, value: one })
+      expect(parseYaml(fragmentYaml(one))).toEqual({ ok: true, value: one })
   })
 
   it('reports the place of a mistake', () => {
-    expect(readFragment('a: [')).toMatchObject({ ok: false, line: 1 })
+    expect(parseYaml('a: [')).toMatchObject({ ok: false, line: 1 })
   })
 })
 
 const reason = (): string => {
-  const read = readFragment('a:\n\tb: 1')
+  const read = parseYaml('a:\n\tb: 1')
   return read.ok ? '' : reasonOf(read)
 }
 

@@ -10,6 +10,7 @@ import { t } from '../../../i18n/index.ts'
 import { inMergeOrder } from '../go/merge-order.ts'
 import { yamlOptions, readEvents, jsonMap } from '../go/read-yaml.ts'
 import { isObject, type Json, type JsonObject } from '../json.ts'
+import { keepLast } from '../keep-last.ts'
 import { mergeAll } from './coalesce.ts'
 import { firstDocument, splitDocuments } from './documents.ts'
 import { explainYaml } from './explain-yaml.ts'
@@ -42,16 +43,13 @@ const jsonList = defineSequenceTag<unknown[], unknown[]>('tag:yaml.org,2002:seq'
 /** js-yaml tags that produce plain JSON and report the place of anything that JSON cannot represent. */
 const jsonTags = [defineMappingTag('tag:yaml.org,2002:map', jsonMap(invalidKey, obstacle)), jsonList]
 
-let last: { readonly source: string; readonly events: readonly Event[] } | null = null
-
 /**
  * The parser events of a YAML text, cached for the last text: values, lines and places are read from the same events. Throws a
  * `YAMLException` for invalid YAML.
  */
-export function yamlEvents(source: string): readonly Event[] {
-  if (last?.source !== source) last = { source, events: readEvents(source, { maxDepth: limits.depth }) }
-  return last.events
-}
+export const yamlEvents = keepLast((source: string): readonly Event[] =>
+  readEvents(source, { maxDepth: limits.depth }),
+)
 
 /** Why a text is not readable YAML, and where (both from 1). */
 export interface Unreadable {
@@ -119,13 +117,7 @@ type ReadValues = { readonly ok: true; readonly values: JsonObject } | Unreadabl
  * Reads a values file like Helm 4: YAML 1.1 words and numbers, duplicate keys (the last wins), keys converted to strings, and several
  * documents merged (Helm 3 uses the first). An empty text is an empty map; anything but a map at the top is an error.
  */
-export function readValues(text: string): ReadValues {
-  if (lastRead?.text !== text) lastRead = { text, read: read(text) }
-  return lastRead.read
-}
-
-/** Cache for the last text, which several callers read. */
-let lastRead: { readonly text: string; readonly read: ReadValues } | null = null
+export const readValues = keepLast(read)
 
 function read(text: string): ReadValues {
   const documents = /[\r\n]---/.test(text) ? splitDocuments(text) : []
@@ -148,9 +140,4 @@ function readMap(text: string): ReadValues {
   if (isObject(value)) return { ok: true, values: value }
   const actualType = Array.isArray(value) ? t`a list` : t`a single value`
   return unreadable(t`a values file must be a map of settings ("key: value"), but this is ${actualType}.`)
-}
-
-/** The value of a single field that takes YAML, read by the same rules; an empty text is null. */
-export function readFragment(text: string): ParsedYaml {
-  return parseYaml(text)
 }

@@ -2,9 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { encodeUtf8 } from '../../../core/text/go/encodings.ts'
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
 import { type Dependency, type PackedChart, readChart } from '../../../core/chart/package/chart.ts'
-import { isEnabled } from '../../../core/chart/package/values.ts'
-import { parseVersion, satisfies } from '../../../core/text/go/semver.ts'
-import { TemplateError } from '../../../core/text/go/template-error.ts'
+import { isEnabled, fits } from '../../../core/chart/package/values.ts'
 import { onceFor } from '../../../core/text/once-for.ts'
 import { reportOtherChart } from '../other-charts.ts'
 import { filesBelowFolder, joinPath, type Repository } from '../read-folder.ts'
@@ -238,11 +236,5 @@ function lockedVersion(
 }
 
 /** For a chart without a repository, Helm copies the range into the lock file. */
-function isAllowed(version: string, range: string): boolean {
-  try {
-    return version === range || range === '' || satisfies(range, parseVersion(version))
-  } catch (error) {
-    if (error instanceof TemplateError) return false
-    throw error
-  }
-}
+const isAllowed = (version: string, range: string): boolean =>
+  version === range || range === '' || fits(range, version)

@@ -1,4 +1,4 @@
-import { fragmentYaml, get, isObject, type Json, type JsonObject, readFragment } from '../../../core/index.ts'
+import { fragmentYaml, get, isObject, type Json, type JsonObject, parseYaml } from '../../../core/index.ts'
 import type { Lens } from '../../form/step.ts'
 import { itemsOf, joinItems } from '../../set-ups/items.ts'
 import type { Item } from '../../set-ups/set-up.ts'
@@ -22,8 +22,7 @@ export const isAdministratorBinding = ({ key }: Item): boolean => key === admini
 
 /** The binding to cluster-admin in a document; null if it has something else. */
 function bindingIn({ entries: [document] }: Item): JsonObject | null {
-  const read =
-    typeof document === 'string' && document.includes('cluster-admin') ? readFragment(document) : null
+  const read = typeof document === 'string' && document.includes('cluster-admin') ? parseYaml(document) : null
   const object = read?.ok && isObject(read.value) ? read.value : {}
   return object['kind'] === 'ClusterRoleBinding' && get(object, ['roleRef', 'name']) === 'cluster-admin'
     ? object

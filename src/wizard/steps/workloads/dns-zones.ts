@@ -6,7 +6,7 @@ import {
   type Json,
   type JsonObject,
   parseIpAddress,
-  readFragment,
+  parseYaml,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { valueAt, withValue } from '../../form/conditions.ts'
@@ -42,7 +42,7 @@ function withKey(map: Json | undefined, key: string, text: string | undefined): 
 
 function configMapIn(manifests: Json | undefined): JsonObject {
   const [text] = itemsOf(initManifests, manifests).findLast(({ key }) => key === configMapKey)?.entries ?? []
-  const read = typeof text === 'string' ? readFragment(text) : null
+  const read = typeof text === 'string' ? parseYaml(text) : null
   return read?.ok
     ? asMap(read.value)
     : { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'coredns-custom', namespace: 'kube-system' } }

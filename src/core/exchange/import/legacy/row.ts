@@ -1,6 +1,6 @@
 import { type Json, isObject, type JsonObject } from '../../../text/json.ts'
 import { put } from '../../../text/values/tree.ts'
-import { readFragment } from '../../../text/values/yaml.ts'
+import { parseYaml } from '../../../text/values/yaml.ts'
 import type { LegacyDistro } from '../result.ts'
 
 /** Converts a value; undefined if it had no effect, null if it cannot be used. */
@@ -100,7 +100,7 @@ export const turns = {
   withoutSlash: text((value) => value.replace(/\/$/, '')),
   /** A map that is written as a string. */
   parsed: text((value) => {
-    const read = readFragment(value.replace(/^---\s*$/m, ''))
+    const read = parseYaml(value.replace(/^---\s*$/m, ''))
     return read.ok && isObject(read.value) ? read.value : null
   }),
   /** The old charts listed the mount of their own volume in the values. Current ones add it themselves. */

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { decodeBase64 } from '../../../text/go/encodings.ts'
 import { isObject } from '../../../text/json.ts'
-import { readFragment } from '../../../text/values/yaml.ts'
+import { parseYaml } from '../../../text/values/yaml.ts'
 import { plainRelease } from '../values-file.ts'
 import type { ImportReader } from './reader.ts'
 
@@ -11,7 +11,7 @@ export const base64ConfigReader: ImportReader = ({ source }) => {
   // A short word can look like base64.
   if (compact.length < 64) return null
   const decoded = decodeBase64(compact)
-  const read = decoded === null ? null : readFragment(decoded)
+  const read = decoded === null ? null : parseYaml(decoded)
   if (decoded === null || !read?.ok || !isObject(read.value)) return null
   return {
     ...plainRelease({ text: decoded, line: 0 }, read.value),

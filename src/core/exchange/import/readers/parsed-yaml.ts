@@ -2,12 +2,12 @@ import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, oneOrMore } from '../../../text/json.ts'
 import type { SourceDocument } from '../../../text/values/documents.ts'
 import { type FoundRelease, textAt } from '../found-release.ts'
-import { keepLast } from '../keep-last.ts'
 import { releasesInObjects } from '../object-releases.ts'
 import { type ParsedDocument, readDocuments } from '../read-documents.ts'
 import { chooseRelease } from '../releases.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
 import { plainValues } from '../values-file.ts'
+import { keepLast } from '../../../text/keep-last.ts'
 
 /** The parsed documents of a text, and the releases in them. */
 export interface ParsedYaml extends ReturnType<typeof readDocuments> {

@@ -1,4 +1,4 @@
-/** A pure function that is not run again for the same arguments as last time. Each release of a file is imported from the same text. */
+/** A pure function that is not run again for the same arguments as last time. A text is often edited, searched and checked in turn. */
 export function keepLast<Args extends readonly unknown[], Result>(
   compute: (...args: Args) => Result,
 ): (...args: Args) => Result {
