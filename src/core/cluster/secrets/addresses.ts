@@ -134,10 +134,15 @@ function isComplete(address: string): boolean {
   return parts['path'] !== undefined || !rest.includes(':') || certainHost.test(parts['hosts'] ?? '')
 }
 
+/** The wizard's to-do comments for a data source, word for word: anything else may be a secret that the user typed there. */
+const todoComment =
+  /^TO FILL IN(?:, (?:the connection string of your database|a value that the address lacks|a value from the second file))?$/
+
 /** The secrets of a data source. If it cannot be parsed, as while it is typed, all of it is a secret. */
 export function secretsOfDataSource(text: string): readonly SecretSpan[] {
   if (!isSecretValue(text)) return []
   const value = text.trim()
+  if (todoComment.test(value.replaceAll(/\s+/g, ' '))) return []
   const isShort = value.length <= longestAddress
   const isParsed = isShort && value.split(/,(?=https?:\/\/)/).every(isComplete)
   const spans =

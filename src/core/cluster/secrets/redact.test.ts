@@ -5,7 +5,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { secretPlaceholderLeft } from '../../checks/rules/unfilled-values.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { redact, secretPlaceholder } from '../../exchange/share/index.ts'
-import { redactConfig } from './redact.ts'
+import { redactConfig, redactText } from './redact.ts'
 import { anySecretTree } from './secret-tree.arbitrary.ts'
 import { isExhaustive, runsOf } from '../../../test-depth.setup.ts'
 
@@ -227,5 +227,30 @@ describe('a config without its secrets', () => {
   it('is unchanged if there are none', () => {
     const config = { ...defaultConfig, overrides: { a: 1 }, text: 'a: 1 # one\n' }
     expect(redactConfig(config)).toEqual({ config, omitted: [] })
+  })
+})
+
+describe('a to-do comment for a connection string', () => {
+  const fileWith = (words: string): string =>
+    `external:\n  enabled: true\n  # dataSource: TO FILL IN${words}\n`
+
+  test.each([
+    '',
+    ', the connection string of your database',
+    ',\n  #   the connection string of your database',
+    ', a value that the address lacks',
+    ', a value from the second file',
+  ])('stays as the wizard wrote it: %j', (words) => {
+    expect(redactText(fileWith(words))).toBe(fileWith(words))
+  })
+
+  test.each([
+    ', postgres://vc:swordfish@db/vc',
+    ', swordfish',
+    ', the password is swordfish',
+    ', the connection string of your database swordfish',
+    ',\n  #   the connection string of your database\n  #   host=db password=swordfish',
+  ])('loses a secret that the user added: %j', (words) => {
+    expect(redactText(fileWith(words))).not.toContain('swordfish')
   })
 })

@@ -18,6 +18,7 @@ import {
 import { loadVersion } from '../../../core/chart/load-version.ts'
 import { revisedHeading } from '../../../core/exchange/values-file/file-heading.ts'
 import { unwrapComments } from '../../../core/text/values/wrap-comment.ts'
+import { redactText } from '../../../core/cluster/secrets/redact.ts'
 import { allPresets, presetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
 import { writeStartingPoint } from './write.ts'
 import { recipes } from './starting-points.ts'
@@ -204,6 +205,7 @@ test.each(asPods)('$id contains nothing that only the user knows', (point) => {
   expect(missing).toEqual([...(open[point.id] ? [open[point.id]] : []), 'defaultImageRegistry'])
   expect(text.match(/TO FILL IN/g)).toHaveLength(missing.length)
   expect(text).not.toMatch(/example|CHANGE_ME|my-existing/)
+  expect(redactText(text)).toBe(text)
 })
 
 test('the file starts with the number of replicas', () => {
