@@ -16,12 +16,14 @@ import { acted, clicked, filled, viewOf } from './wander.fixture.ts'
 
 type Line = { id: string; draft: Json } & Record<'link' | 'address', { fragment: string; config: Config }>
 
-/** Written by 1.1.0, with what it read from each link. Never record them again. */
-const saved = gunzipSync(readFileSync(join(import.meta.dirname, 'saved-1.1.0.jsonl.gz')))
-  .toString()
-  .trimEnd()
-  .split('\n')
-  .map((line) => JSON.parse(line) as Line)
+/** Written by each release, with what it read from each link. Never record them again. */
+const saved = ['1.1.0', '1.2.0'].flatMap((version) =>
+  gunzipSync(readFileSync(join(import.meta.dirname, `saved-${version}.jsonl.gz`)))
+    .toString()
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as Line),
+)
 
 const draftOf = (id: string) => readConfig(saved.find((one) => one.id === id)?.draft) as Config
 const findingsOf = (config: Config, id: string) => viewOf(config).findings.filter(({ rule }) => rule === id)
@@ -39,6 +41,7 @@ test.each([
   ['volume', 'Backup volume size', 'size', '5Gi'],
   ['quota', 'Backups to keep', 'keep', '3'],
   ['s3', 'Region', 'region', 'eu'],
+  ['production', 'Region', 'region', 'eu'],
   ['no-bucket', 'Bucket URL', 'bucket', 's3://ab'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
@@ -46,16 +49,20 @@ test.each([
   expect(viewOf(edited).valuesYaml.match(/.*TO FILL IN/g)).toBeNull()
 })
 
-test('a job that was set aside returns with deployed etcd', () => {
+test.each([
+  ['set-aside', 's3'],
+  ['switched-store', 'production'],
+])('the job of %s returns with deployed etcd', (id, before) => {
   // SQLite has no budgets, so the click writes those of today.
-  const { overrides } = clicked(draftOf('set-aside'), 'store: deployed-etcd')
-  expect(withBudget(overrides, 'coredns', false)).toEqual(draftOf('s3').overrides)
+  const { overrides } = clicked(draftOf(id), 'store: deployed-etcd')
+  expect(withBudget(overrides, 'coredns', false)).toEqual(draftOf(before).overrides)
 })
 
 test.each([
   ['volume', 'backup-job-broken', 1],
   ['quota', 'backup-job-broken', 1],
   ['s3', 'backup-job-broken', 1],
+  ['production', 'alerts-outdated', 1],
   ['several', 'fleet-setting-not-shareable', 2],
 ])('%s is repaired by the fixes of %s', (id, rule, count) => {
   const old = draftOf(id)

@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest'
+import { tryRun } from '../try-run.fixture.ts'
+import first from './release-1.0.0.json'
+import later from './release-1.2.0.json'
+
+// Version 1.0.0 has the library of the fourth release, and promised its command line too. Each JSON file has what that build printed.
+
+/** The paths of all fields, down to the third level. Below that are the user's values and Kubernetes objects. */
+function fieldsOf(value: unknown, path = ''): readonly string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => fieldsOf(item, `${path}[]`))
+  if (typeof value !== 'object' || value === null || path.split('.').length > 2) return [path]
+  return Object.entries(value).flatMap(([key, inner]) => fieldsOf(inner, path ? `${path}.${key}` : key))
+}
+
+describe.each([
+  ['1.0.0', first],
+  ['1.2.0', later],
+])('as in %s,', (_, recorded) => {
+  test.each(Object.entries(recorded.options))('%s has its options', async (command, options) => {
+    const { out, code } = await tryRun([command, '--help'])
+    expect(code).toBe(0)
+    expect(out.match(/--[a-z-]+/g) ?? []).toEqual(expect.arrayContaining(options.match(/\S+/g) ?? []))
+  })
+
+  test.each(recorded.calls)(
+    '$args has its exit code and its fields',
+    async ({ args, input, code, fields }) => {
+      const result = await tryRun(args.split(' '), { '-': input, 'v.yaml': input })
+      const printed = new Set(fieldsOf(JSON.parse(result.out)))
+      expect(result.code).toBe(code)
+      expect(fields.split(', ').filter((field) => !printed.has(field))).toEqual([])
+    },
+  )
+})
