@@ -127,7 +127,7 @@ const optionsWithNames = [
 const sources: readonly { file: string; data: unknown; keys: readonly string[] }[] = [
   { file: 'src/core/checks/rules', data: rules, keys: ['title', 'why'] },
   {
-    file: 'src/core/chart/facts/symptoms',
+    file: 'src/diagnosis/symptoms',
     data: symptoms,
     keys: ['means', 'title', 'expected', 'never', 'text'],
   },

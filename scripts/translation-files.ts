@@ -49,7 +49,7 @@ export const translationsByFile = (
   ])
 
 /** Only the messages of these sources may be translated in `diagnose.json`. */
-const isDiagnosis = ({ file }: Place): boolean => /app.troubleshoot|src.diagnosis|facts.symptoms/.test(file)
+const isDiagnosis = ({ file }: Place): boolean => /app.troubleshoot|src.diagnosis/.test(file)
 
 /** The parts that are loaded when a message is shown. */
 const partsFor = (place: Place): readonly Part[] => (isDiagnosis(place) ? parts : ['page', 'rest'])
