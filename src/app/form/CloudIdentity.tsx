@@ -4,7 +4,8 @@ import * as z from 'zod/mini'
 import { create } from 'zustand'
 import { t } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
-import { CommandBlock, CopyButton } from '../../ui/CopyButton.tsx'
+import { CommandBlock } from '../../ui/Commands.tsx'
+import { CopyButton } from '../../ui/CopyButton.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import {
   accountOnHost,

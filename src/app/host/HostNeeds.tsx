@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { View } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CommandBlock } from '../../ui/CopyButton.tsx'
+import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { Group, LabelledRow } from '../../ui/Group.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Button } from '../../ui/Button.tsx'
-import { CommandBlock } from '../../ui/CopyButton.tsx'
+import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { go } from '../base/routing/route.ts'

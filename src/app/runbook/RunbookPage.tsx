@@ -6,7 +6,8 @@ import {
   type Runbook,
 } from '../../core/operate/runbook/runbook.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CommandBlock, CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
+import { CommandBlock } from '../../ui/Commands.tsx'
+import { CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
 import { useDeferredOutput } from '../../ui/pending-loads.ts'
 import { copyNames } from '../../ui/messages.ts'
 import { DataTable } from '../../ui/DataTable.tsx'

@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import { choicesFor, deploymentModeIn } from '../../diagnosis/index.ts'
-import { CommandBlock } from '../../ui/CopyButton.tsx'
+import { CommandBlock } from '../../ui/Commands.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import styles from './Troubleshoot.module.css'

@@ -1,0 +1,108 @@
+import styles from './Commands.module.css'
+import { CopyButton } from './CopyButton.tsx'
+import { copyNames } from './messages.ts'
+
+/** Commands to run together, and the expected output. */
+export interface CommandBox {
+  readonly text: string
+  readonly note?: string | undefined
+}
+
+/** Command options. Splitting a text by this pattern yields them at odd indices. */
+const flags = /(?<=\s)(--?[a-z][\w-]*)/
+
+/** Prevents line breaks after the hyphens of an option, which would make it look like a different one. */
+const wordOrFlag = (part: string, index: number): React.ReactNode =>
+  index % 2 === 0 ? (
+    part
+  ) : (
+    // Parts have no other identity than their position.
+    // oxlint-disable-next-line react/no-array-index-key
+    <span key={index} className={styles['flag']}>
+      {part}
+    </span>
+  )
+
+/** Enough of a command to identify it. */
+function firstLine(text: string): string {
+  const line = text.split('\n', 1)[0] ?? ''
+  return line.replace(/ \\$/, '')
+}
+
+/** Commands with a copy button and the expected output. */
+export function CommandBlock({ text, note }: CommandBox): React.JSX.Element {
+  return (
+    <div className={styles['command']}>
+      <pre>{text.split(flags).map(wordOrFlag)}</pre>
+      <div className={styles['copy']}>
+        <CopyButton text={() => text} what={copyNames.command(firstLine(text))} />
+      </div>
+      {note !== undefined && note !== '' && <p className={styles['note']}>{note}</p>}
+    </div>
+  )
+}
+
+/** One step of a procedure. */
+export interface CommandStep {
+  readonly title: string
+  /** Explanations and commands in order. Each command has its own copy button, because the next one may have to wait for it. */
+  readonly parts: readonly StepPart[]
+}
+
+interface StepTable {
+  readonly head: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+}
+
+type StepPart = string | { readonly warning: string } | CommandBox | StepTable
+
+function TableView({ head, rows }: StepTable): React.JSX.Element {
+  return (
+    <table className={styles['table']}>
+      <thead>
+        <tr>
+          {head.map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row[0]}>
+            {head.map((title, column) => (
+              <td key={title}>{row[column]}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** The same command can occur in several branches of a step, so the position is the key. */
+function partView(part: StepPart, index: number): React.JSX.Element {
+  if (typeof part === 'string') return <p key={index}>{part}</p>
+  if ('rows' in part) return <TableView key={index} {...part} />
+  if (!('warning' in part)) return <CommandBlock key={index} {...part} />
+  return (
+    <p key={index} className={styles['warning']}>
+      {part.warning}
+    </p>
+  )
+}
+
+/** A numbered procedure with commands to copy. */
+export function CommandSteps({ steps }: { readonly steps: readonly CommandStep[] }): React.JSX.Element {
+  return (
+    <ol className={styles['steps']}>
+      {steps.map(({ title, parts }, index) => (
+        <li key={`${index} ${title}`}>
+          <h2>{title}</h2>
+          {parts.map(partView)}
+        </li>
+      ))}
+    </ol>
+  )
+}
