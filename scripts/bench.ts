@@ -1,3 +1,5 @@
+import { parseArgs } from 'node:util'
+import { benchClicks } from './bench/clicks.ts'
 import { benchCommands } from './bench/commands.ts'
 import { benchCore } from './bench/core.ts'
 import { benchFirstVisit } from './bench/first-visit.ts'
@@ -9,10 +11,15 @@ import { benchTyping } from './bench/typing.ts'
 /**
  * `npm run bench` prints times, and builds what it needs. `npm run bench -- keystroke lighthouse` runs only
  * these parts. Charts (`.tgz` or folder) may follow `core`. Only `growth` can fail: if the time to read a text grows faster than its length.
+ * `--site dist --site OTHER` measures built sites side by side.
  */
 
 const isChart = (text: string): boolean => /[/\\]|\.tgz$/.test(text)
-const args = process.argv.slice(2)
+const { positionals: args, values } = parseArgs({
+  allowPositionals: true,
+  options: { site: { type: 'string', multiple: true } },
+})
+const sites = values.site ?? []
 const charts = args.filter(isChart)
 const names = args.filter((text) => !isChart(text))
 
@@ -22,10 +29,11 @@ const parts: Readonly<Record<string, () => Promise<unknown>>> = {
   growth: async () => {
     if (!(await benchGrowth())) process.exitCode = 1
   },
-  keystroke: benchKeystroke,
+  keystroke: () => benchKeystroke(sites),
+  clicks: () => benchClicks(sites),
   typing: benchTyping,
-  'first-visit': benchFirstVisit,
-  lighthouse: benchLighthouse,
+  'first-visit': () => benchFirstVisit(sites),
+  lighthouse: () => benchLighthouse(sites),
 }
 
 const unknown = names.filter((name) => !Object.hasOwn(parts, name))

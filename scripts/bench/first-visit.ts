@@ -1,38 +1,39 @@
-import { chromium, devices, type Browser } from '@playwright/test'
-import { ensureBrowser } from '../find-browser.ts'
-import { percentile } from './core.ts'
-import { withGzip } from './lighthouse.ts'
+import { devices, type Browser, type Page } from '@playwright/test'
+import { compareInBrowser, type Figures } from './sites.ts'
 
 /** A slow phone: what Lighthouse only simulates, Chromium does here. */
 const line = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 0.75e6 / 8 }
 const slowdown = 4
 const runs = 3
 
-interface Visit {
-  /** When the first step can be read, and when it can be used. */
-  readonly readable: number
-  readonly usable: number
-  /** Sum of what tasks take beyond 50 ms after the first paint. */
-  readonly blocked: number
-}
-
-/** Runs in the page: notes when the first step can be used, and all long tasks. */
+/** Runs in the page: notes all long tasks, the first click, and the first frame in which each state is visible. */
 const watch = `
   globalThis.tasks = []
+  globalThis.seen = {}
   new PerformanceObserver((list) => tasks.push(...list.getEntries())).observe({ type: 'longtask', buffered: true })
+  addEventListener('input', () => (seen.click ??= performance.now()), true)
   const look = () => {
-    if (document.querySelector('#root:not([data-prerendered]) h1')) globalThis.usable = performance.now()
-    else requestAnimationFrame(look)
+    const status = document.querySelector('a[href="#output"] small')?.innerText ?? ''
+    if (document.querySelector('#root:not([data-prerendered]) h1')) seen.usable ??= performance.now()
+    if (status === 'No warnings') seen.verdict ??= performance.now()
+    if (/\\d warning/.test(status)) seen.warning ??= performance.now()
+    requestAnimationFrame(look)
   }
   requestAnimationFrame(look)`
 
+/** Blocked time is the sum of what tasks take beyond 50 ms after the first paint. */
 const result = `(() => {
   const readable = performance.getEntriesByName('first-contentful-paint')[0].startTime
   const late = tasks.filter(({ startTime }) => startTime >= readable)
-  return { readable, usable, blocked: late.reduce((sum, { duration }) => sum + duration - 50, 0) }
+  return {
+    'ms until the form is readable': readable,
+    'ms to the first verdict': Math.max(readable, seen.verdict),
+    'ms until the form is usable': seen.usable,
+    'ms blocked': late.reduce((sum, { duration }) => sum + duration - 50, 0),
+  }
 })()`
 
-async function visit(browser: Browser, url: string): Promise<Visit> {
+async function openOnPhone(browser: Browser, url: string): Promise<Page> {
   const context = await browser.newContext({ ...devices['Pixel 7'], serviceWorkers: 'block' })
   const page = await context.newPage()
   const devtools = await context.newCDPSession(page)
@@ -41,27 +42,35 @@ async function visit(browser: Browser, url: string): Promise<Visit> {
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
   await page.addInitScript(watch)
   await page.goto(url)
-  await page.locator('#root:not([data-prerendered]) h1').waitFor()
-  await page.waitForTimeout(5000)
-  const seen = await page.evaluate<Visit>(result)
-  await context.close()
-  return seen
+  await page.waitForFunction('seen.usable')
+  return page
 }
 
-/** Prints what a first visitor with a slow phone experiences, the median of several visits. */
-export async function benchFirstVisit(): Promise<void> {
-  await withGzip(async (url) => {
-    const browser = await chromium.launch({ executablePath: ensureBrowser(), args: ['--disable-gpu'] })
-    const visits: Visit[] = []
-    for (let run = 0; run < runs; run++) visits.push(await visit(browser, url))
-    await browser.close()
-    const median = (key: keyof Visit): string =>
-      percentile(
-        visits.map((one) => one[key]),
-        0.5,
-      ).toFixed(0)
-    console.log(
-      `first visit with a slow phone: readable after ${median('readable')} ms, usable after ${median('usable')} ms, blocked for ${median('blocked')} ms`,
-    )
-  })
+/** A single pod gets a warning in production. Closes the page. */
+async function timeToWarning(page: Page): Promise<number> {
+  await page.evaluate(`{
+    document.querySelector('input[value=try-out]').click()
+    const purpose = document.getElementById('release-purpose')
+    purpose.value = 'production'
+    purpose.dispatchEvent(new Event('change', { bubbles: true }))
+  }`)
+  await page.waitForFunction('seen.warning')
+  const time = await page.evaluate<number>('seen.warning - seen.click')
+  await page.context().close()
+  return time
 }
+
+async function visit(browser: Browser, url: string): Promise<Figures> {
+  const page = await openOnPhone(browser, url)
+  await page.waitForFunction('seen.verdict && !document.querySelector("[data-first-verdict]")')
+  await page.waitForTimeout(2000)
+  return {
+    ...(await page.evaluate<Figures>(result)),
+    'ms from a click to the first warning, once all has loaded': await timeToWarning(page),
+    'the same, as soon as the form is usable': await timeToWarning(await openOnPhone(browser, url)),
+  }
+}
+
+/** Prints what a first visitor with a slow phone experiences. */
+export const benchFirstVisit = (sites: readonly string[]): Promise<void> =>
+  compareInBrowser(sites, runs, visit)

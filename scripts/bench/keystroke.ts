@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test'
-import { withSite } from '../with-site.ts'
 import { percentile } from './core.ts'
+import { compareInBrowser, type Figures } from './sites.ts'
 
 /** A text field and the keys to type into it. */
 interface Field {
@@ -13,14 +13,15 @@ interface Field {
   readonly expectedText: ((key: string) => string) | null
 }
 
+const emptyPage: Field = {
+  name: 'an empty page with one input',
+  address: null,
+  input: 'input',
+  keys: 'abcdefgh',
+  expectedText: null,
+}
+
 const fields: readonly Field[] = [
-  {
-    name: 'an empty page with one input',
-    address: null,
-    input: 'input',
-    keys: 'abcdefgh',
-    expectedText: null,
-  },
   {
     name: 'outputs only',
     address: '#high-availability',
@@ -37,25 +38,24 @@ const fields: readonly Field[] = [
   },
 ]
 
-/** The fields take turns, because the machine's speed changes during the run. */
-const rounds = 2
+const runs = 3
 const keysEach = 36
 
 /** Prints the time from a key to the painted outputs, compared with an empty page in the same run. */
-export const benchKeystroke = (): Promise<void> =>
-  withSite(async (browser, url) => {
-    const times = new Map(fields.map((field): [Field, number[]] => [field, []]))
-    for (let round = 0; round < rounds; round++)
-      for (const field of fields) times.get(field)?.push(...(await measure(browser, url, field)))
-    const [bare = []] = times.values()
-    for (const [{ name }, own] of times) {
-      const figures = [0.5, 0.95].map((share) => {
-        const [time, least] = [percentile(own, share), percentile(bare, share)]
-        return `${time.toFixed(1).padStart(6)} (+${(time - least).toFixed(1)})`
-      })
-      console.log(`key to painted, ms: median ${figures.join(', p95 ')}  ${name}, ${own.length} keys`)
-    }
-  })
+export const benchKeystroke = (sites: readonly string[]): Promise<void> =>
+  compareInBrowser(sites, runs, addedTimes)
+
+async function addedTimes(browser: Browser, url: string): Promise<Figures> {
+  const bare = await measure(browser, url, emptyPage)
+  const figures: Record<string, number> = { [`ms for a key in ${emptyPage.name}`]: percentile(bare, 0.5) }
+  for (const field of fields) {
+    const times = await measure(browser, url, field)
+    const added = (share: number): number => percentile(times, share) - percentile(bare, share)
+    figures[`ms more, ${field.name} (goal 10)`] = added(0.5)
+    figures[`ms more at p95, ${field.name} (goal 16)`] = added(0.95)
+  }
+  return figures
+}
 
 async function measure(browser: Browser, url: string, field: Field): Promise<readonly number[]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
