@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { t } from '../i18n/index.ts'
 import { editModel } from './create-editor.ts'
 import './editor.css'
-import { monaco } from './monaco.ts'
+import { editorFont, monaco } from './monaco.ts'
 import { toEditor } from './text.ts'
 
 /** A mounted diff editor. */
@@ -30,7 +30,7 @@ const options: NonNullable<Parameters<typeof monaco.editor.createDiffEditor>[1]>
   scrollBeyondLastLine: false,
   fontSize: 12.5,
   lineHeight: 18,
-  fontFamily: 'var(--mono)',
+  fontFamily: editorFont,
   fontLigatures: false,
   renderLineHighlight: 'none',
   fixedOverflowWidgets: true,

@@ -1,5 +1,5 @@
 import { t } from '../i18n/index.ts'
-import { monaco } from './monaco.ts'
+import { editorFont, monaco } from './monaco.ts'
 import { minimalEdit } from './text.ts'
 
 /** Creates the element for popups and hovers. It is next to the pane, because the pane would clip them, and in the same landmark. */
@@ -21,14 +21,13 @@ const nameOf = (label: string, canWrite: boolean): string =>
     ? t`${label}. Tab leaves the editor until you type; then press Escape first.`
     : t`${label}. Read only. Press Control M to let Tab leave the editor.`
 
+/** Marking brackets would parse the text once more for each key. Models know the first option only by its dotted name. */
+const withoutBrackets = { 'bracketPairColorization.enabled': false, matchBrackets: 'never' } as const
+
 /** Creates a YAML editor. Tab leaves it until the user types. */
 export function createEditor(host: HTMLElement, label: string, canWrite: boolean): Editor {
   const layer = widgetLayer(host)
   const model = monaco.editor.createModel('', 'yaml')
-  // Coloured brackets would parse the text once more for each key.
-  model.updateOptions({
-    bracketColorizationOptions: { enabled: false, independentColorPoolPerBracketType: false },
-  })
   const editor = monaco.editor.create(host, {
     model,
     ariaLabel: nameOf(label, canWrite),
@@ -41,13 +40,14 @@ export function createEditor(host: HTMLElement, label: string, canWrite: boolean
     scrollBeyondLastLine: false,
     fontSize: 12.5,
     lineHeight: 18,
-    fontFamily: 'var(--mono)',
+    fontFamily: editorFont,
     fontLigatures: false,
     tabSize: 2,
     insertSpaces: true,
     detectIndentation: false,
     lineNumbersMinChars: 4,
     lineDecorationsWidth: 0,
+    ...withoutBrackets,
     guides: { indentation: false },
     occurrencesHighlight: 'off',
     renderLineHighlight: 'none',

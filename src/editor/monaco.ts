@@ -27,6 +27,9 @@ const startEditorWorker = workerStarter('wizard-worker', editorWorkerUrl, 'edito
 
 globalThis.MonacoEnvironment = { getWorker: startEditorWorker }
 
+/** Not `--mono`, which may change after the measuring. */
+export const editorFont = "'JetBrains Mono', var(--mono-installed)"
+
 // Monaco measures characters once. If the font cannot be loaded, the measures of its fallback stay right.
 document.fonts.load("1em 'JetBrains Mono', monospace").then(monaco.editor.remeasureFonts, () => {})
 

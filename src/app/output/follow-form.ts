@@ -80,9 +80,10 @@ function followFields(): () => void {
     const { path } = useFieldInUse.getState()
     const own = path && lines.length > 1 ? lineOf(path) : null
     const line = own !== null && lines.includes(own) ? own : main
-    changed = lines
+    // The same list spares the editor a second update while the user types in one line.
+    if (!equals(changed, lines)) changed = lines
     editedIn = document.activeElement
-    store.setState({ markedLines: lines, reveal: line === null ? null : { line, place: 'middle' } })
+    store.setState({ markedLines: changed, reveal: line === null ? null : { line, place: 'middle' } })
   })
   const stopFields = useFieldInUse.subscribe(({ path }) => {
     if (!path || document.activeElement === editedIn) return
