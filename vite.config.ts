@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { defineConfig, type Plugin } from 'vite'
 import { preloadFirst } from './scripts/build/first-imports.ts'
 import { prerender } from './scripts/build/prerender.ts'
+import { compileHint, lateGroups, listLateChunks } from './scripts/build/late-chunks.ts'
 import { lateScripts } from './scripts/build/late-scripts.ts'
 import { notices } from './scripts/build/notices.ts'
 import { serviceWorker } from './scripts/build/service-worker.ts'
@@ -65,45 +66,6 @@ const csp: Plugin = {
   },
 }
 
-/**
- * Chunks that load right after the first paint. There are few, because on a phone an extra request is slower than a larger file.
- * The first three hold shared code, so that a step opened by its URL can render before the rules and templates have loaded.
- */
-const afterPaintChunks = [
-  {
-    name: 'values',
-    priority: 3,
-    test: /\/js-yaml\/|src\/core\/(text\/values\/(?!pattern-tree|walk-keys)|revise-text\.|cluster\/footprint\/|text\/go\/(read-yaml|encodings)\.|cluster\/topology\/(workloads|host-manifests)\.)/,
-  },
-  {
-    name: 'facts',
-    priority: 2,
-    test: /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field)\.ts$/,
-  },
-  // The step definitions, shared by the form, the step list and the output.
-  { name: 'steps', priority: 2, test: /src\/wizard\/steps\/pages\.ts$/ },
-  // Presets need this to write their values file.
-  { name: 'file-text', priority: 2, test: /src\/core\/exchange\/values-file\/file-text\.ts$/ },
-  // Start and the form share what a choice does.
-  { name: 'choices', priority: 2, test: /src\/wizard\/actions\/perform\.ts$/ },
-  { name: 'schema', priority: 2, test: /src\/core\/chart\/catalog\/schema-validator\.ts$/ },
-  { name: 'templates', priority: 2, test: /src\/core\/chart\/render\/templates\/index\.ts$/ },
-  {
-    name: 'objects',
-    priority: 2,
-    test: /src\/core\/checks\/(kubernetes\/validate|startup-validation\/index)\.ts$/,
-  },
-  // Half of the rules, because linking all of them at once is a long task.
-  { name: 'rules', priority: 2, test: /src\/core\/checks\/rules\/(?!example|findings)[a-h][\w-]*\.ts$/ },
-  {
-    name: 'engine',
-    priority: 1,
-    test: /src\/core\/(derive|chart\/load-version|chart\/render\/templates\/index)\.ts$/,
-  },
-  { name: 'output', test: /src\/app\/(output\/ValuesPane|import\/(DropHint|take-files))\.tsx?$/ },
-  { name: 'form', test: /src\/app\/(form\/StepPage|start\/Problems)\.tsx$/ },
-]
-
 export default defineConfig({
   // Relative URLs, so that the site works under any path, such as the repository's name on GitHub Pages.
   base: './',
@@ -113,6 +75,7 @@ export default defineConfig({
     prerender(),
     preloadFirst(),
     lateScripts,
+    listLateChunks,
     csp,
     notices(['app', 'core', 'editor', 'i18n', 'ui', 'wizard']),
     teamSchema,
@@ -127,6 +90,7 @@ export default defineConfig({
     // The entry module is not part of it, because Vite omits an entry from the manifest if it only contains an import.
     rolldownOptions: {
       output: {
+        postBanner: compileHint,
         codeSplitting: {
           groups: [
             {
@@ -136,7 +100,7 @@ export default defineConfig({
               test: (id) => !/(index\.html|main\.tsx)$/.test(id),
             },
             { name: 'react-dom', priority: 5, test: /\/node_modules\/(react-dom|scheduler)\// },
-            ...afterPaintChunks,
+            ...lateGroups,
           ],
         },
       },

@@ -52,7 +52,7 @@ for (const viewport of [
     const { page, release } = await held(browser, baseURL, { viewport })
     await page.goto('./', { waitUntil: 'commit' })
     await painted(page)
-    // Findings are loaded later and are not part of the prerendered page.
+    // The picture is the prerendered one until then.
     await page.route(/\/engine-[^/]*\.js$/, () => {})
     await page.route(/\.woff2$/, () => {})
     const seen = (): Promise<readonly unknown[][]> =>
@@ -178,3 +178,85 @@ for (const [who, prepare] of [
     await expect(heading(page)).toBeVisible()
     await page.context().close()
   })
+
+/** All that the page says about the values: status, summaries, number of manifests and picture. */
+const verdictOf = async (page: Page): Promise<string> =>
+  (await page.locator('#root').innerText()).replace(/\n#[^]*/, '')
+const status = (page: Page) => page.getByText('No warnings').filter({ visible: true })
+const firstNode = (page: Page) => page.getByRole('button', { name: /^Node 1/ })
+
+for (const width of [1440, 390])
+  test(`the verdict is there before any script, and is that of the rules, ${width} pixels wide`, async ({
+    browser,
+    baseURL,
+  }) => {
+    const { page, release } = await held(browser, baseURL, { viewport: { width, height: 900 } })
+    const errors: Error[] = []
+    page.on('pageerror', (error) => errors.push(error))
+    await page.goto('./', { waitUntil: 'commit' })
+    await expect(status(page)).toBeVisible()
+    await expect(firstNode(page)).toBeDisabled()
+    const early = await verdictOf(page)
+    const gaps = await page.evaluateHandle(() => {
+      const seen: string[] = []
+      new MutationObserver(() => {
+        if (document.querySelector('[data-state=loading], [role=tabpanel] > [aria-busy=true]'))
+          seen.push('loading')
+      }).observe(document.body, { subtree: true, childList: true, attributes: true })
+      return seen
+    })
+    release()
+    await expect(firstNode(page)).toBeEnabled()
+    // The announcement for screen readers may follow.
+    expect(await verdictOf(page)).toContain(early)
+    expect([...errors, ...(await gaps.jsonValue())]).toEqual([])
+    await page.context().close()
+  })
+
+const teamFile = 'cluster: { nodes: 1 }'
+
+const doubts: Record<string, (page: Page) => Promise<unknown>> = {
+  'has a team file': async (page) => {
+    await page.route('**/standard.yaml', (route) => route.fulfill({ body: teamFile }))
+    await Promise.all([
+      page.waitForEvent('requestfinished', (request) => request.url().endsWith('.yaml')),
+      page.goto('./', { waitUntil: 'commit' }),
+    ])
+  },
+  'comes when the chart has no support': async (page) => {
+    await page.clock.setFixedTime('2040-01-01')
+    await page.goto('./', { waitUntil: 'commit' })
+  },
+  'answers before the scripts have loaded': async (page) => {
+    await page.goto('./', { waitUntil: 'commit' })
+    await expect(status(page)).toBeVisible()
+    await page.getByRole('radio', { name: /^Throw-away/ }).check()
+  },
+}
+
+for (const [who, visit] of Object.entries(doubts))
+  test(`a user who ${who} does not see the prerendered verdict`, async ({ browser, baseURL }) => {
+    const { page, release } = await held(browser, baseURL)
+    await page.route(/\/engine-[^/]*\.js$/, () => {})
+    await visit(page)
+    await page.locator('#late').waitFor({ state: 'attached' })
+    expect(await status(page).or(firstNode(page)).count()).toBe(0)
+    release()
+    await expect(page.locator('main [data-state]')).toHaveText('Checking…')
+    await page.context().close()
+  })
+
+test('an answer ends the prerendered verdict while the rules are still loading', async ({ page }) => {
+  await page.route(/\/(engine|choices)-[^/]*\.js$/, () => {})
+  await page.goto('./', { waitUntil: 'commit' })
+  await expect(page.locator('#root:not([data-prerendered]) main [data-state]')).toHaveText('No warnings')
+  await page.getByRole('radio', { name: /^Throw-away/ }).check()
+  await expect(page.locator('main [data-state]')).toHaveText('Checking…')
+  await expect(firstNode(page)).toHaveCount(0)
+})
+
+test('the rules run even if the server never sends the file of the team', async ({ page }) => {
+  await page.route('**/standard.yaml', () => {})
+  await page.goto('./', { waitUntil: 'commit' })
+  await expect(firstNode(page)).toBeEnabled()
+})

@@ -352,7 +352,6 @@ const entryPoints = new Set([
   'core/index.ts',
   'core/derive.ts',
   'core/chart/load-version.ts',
-  'core/preload-order.ts',
   'core/cluster/failures/index.ts',
   'core/text/requests/fields.ts',
   'core/chart/package/open-package.ts',

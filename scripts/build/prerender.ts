@@ -1,5 +1,6 @@
 import { createServer, type Plugin, type ResolvedConfig } from 'vite'
 import type { PrerenderedPage } from '../../src/app/prerender.tsx'
+import { verdictGuard } from './verdict-guard.ts'
 
 /** Renders the page for a first visitor. Class names match those of the build, because both use the same configuration. */
 async function render({ root, configFile, base }: ResolvedConfig): Promise<PrerenderedPage> {
@@ -24,10 +25,15 @@ async function render({ root, configFile, base }: ResolvedConfig): Promise<Prere
   }
 }
 
-/** Classes in the rendered page that no style sheet of the build defines, so that their elements would be unstyled. */
-function unknownClasses(html: string, styles: string): readonly string[] {
-  const classes = [...html.matchAll(/ class="([^"]*)"/g)].flatMap(([, names = '']) => names.split(' '))
-  return [...new Set(classes)].filter((name) => name !== '' && !styles.includes(`.${name}`))
+/** The first style sheet, and those of the parts that are prerendered although their scripts load later. */
+function stylesFor(html: string, first: string, sheets: readonly string[]): string {
+  const classes = [...html.matchAll(/ class="([^"]+)"/g)].flatMap(([, names = '']) => names.split(' '))
+  const used = classes.map((name) => {
+    const sheet = [first, ...sheets].find((styles) => styles.includes(`.${name}`))
+    if (sheet === undefined) throw new Error(`The prerendered page has a class without styles: ${name}`)
+    return sheet
+  })
+  return [...new Set([first, ...used])].join('')
 }
 
 /**
@@ -57,17 +63,23 @@ export function prerender(): Plugin {
     transformIndexHtml: {
       order: 'post',
       async handler(html, { bundle }) {
-        const { html: picture, data } = await render(config)
+        const { html: page, data, until } = await render(config)
         const file = /<link rel="stylesheet"[^>]*href="[^"]*\/([\w-]+\.css)"/.exec(html)?.[1] ?? ''
-        const sheet = Object.values(bundle ?? {}).find(({ fileName }) => fileName.endsWith(`/${file}`))
-        const styles = sheet?.type === 'asset' ? String(sheet.source) : ''
-        const unknown = unknownClasses(picture, styles)
-        if (unknown.length > 0)
-          throw new Error(`The prerendered page has classes without styles: ${unknown.join(', ')}`)
-        return inlineStyles(html, styles).replace(
+        const sheets = Object.values(bundle ?? {})
+          .filter((part) => part.type === 'asset')
+          .filter(({ fileName }) => fileName.endsWith('.css'))
+        const first = sheets.find(({ fileName }) => fileName.endsWith(`/${file}`))
+        const styles = stylesFor(
+          page,
+          String(first?.source),
+          sheets.map(({ source }) => String(source)),
+        )
+        // The first script decides whether this is a first visit.
+        const guarded = html.replace('</script>', (end) => `${end}\n    ${verdictGuard(until)}`)
+        return inlineStyles(guarded, styles).replace(
           '<div id="root">',
           () =>
-            `<script type="application/json" id="${data.id}">${data.json}</script>\n    <div id="root" data-prerendered>${picture}`,
+            `<script type="application/json" id="${data.id}">${data.json}</script>\n    <div id="root" data-prerendered>${page}`,
         )
       },
     },

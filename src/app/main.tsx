@@ -1,5 +1,4 @@
 import { StrictMode, startTransition } from 'react'
-import { preloadOrder, preloadValues } from '../core/preload-order.ts'
 import { localeReady } from '../i18n/languages.ts'
 import '../ui/base.css'
 import '../ui/tokens.css'
@@ -8,8 +7,11 @@ import { FormStep } from './form/form-engine.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { startLanguage, startTheme } from './base/state/preferences.ts'
 import { startSession } from './session.ts'
+import { preloadDiagram } from './diagram/LazyDiagram.tsx'
+import { preloadStepStatus } from './shell/Steps.tsx'
 import { App } from './shell/App.tsx'
-import { afterFirstPaint, beforeOtherLoads, yieldToMain } from './base/loading/first-paint.tsx'
+import { afterFirstPaint, afterRuleChunks, yieldToMain } from './base/loading/first-paint.tsx'
+import { loadFonts } from './base/loading/first-start.ts'
 import { startEngine } from './base/state/store.ts'
 import { startTeam } from './base/loading/start-team.ts'
 import { loadActions } from './base/state/dispatch.ts'
@@ -19,7 +21,6 @@ function startPage(): void {
   startTheme()
   const root = document.getElementById('root')
   if (!root) throw new Error('index.html has no #root')
-  beforeOtherLoads(() => preloadSharedModules().catch(reportLoadFailure))
   void showFirstView(root)
 
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
@@ -43,6 +44,7 @@ async function showFirstView(root: HTMLElement): Promise<void> {
   const replayInput = capturePrehydrationInput(root)
   const onShown = (): void => {
     root.removeAttribute('data-prerendered')
+    void loadFonts()
     document.getElementById('late')?.remove()
     replayInput()
   }
@@ -58,18 +60,14 @@ async function showFirstView(root: HTMLElement): Promise<void> {
   })
 }
 
-/** Most parts of the page need these. Whichever came first would evaluate both in one long task. */
-async function preloadSharedModules(): Promise<void> {
-  await preloadValues()
-  await yieldToMain()
-  await import('../wizard/steps/pages.ts')
-}
-
-/** Loads the translations, the rules and templates, and then the team's rules. They occupy the main thread, so the form is shown first. */
+/**
+ * Loads the translations, rules and templates. They occupy the main thread, so the form is shown first. The team's rules and the parts
+ * that show a verdict come before the first `derive`, so that no verdict is taken back, or missing for a moment.
+ */
 async function startRules(): Promise<void> {
-  await Promise.all([localeReady().catch(reportLoadFailure), ...preloadOrder.map((load) => load())])
+  const others = [afterRuleChunks, localeReady, startTeam, preloadDiagram, preloadStepStatus]
+  await Promise.all(others.map((load) => load().catch(reportLoadFailure)))
   await startEngine()
-  await startTeam()
 }
 
 async function enableOffline(): Promise<void> {

@@ -1,10 +1,14 @@
 import { StrictMode } from 'react'
 import { renderToString } from 'react-dom/server'
-import { fileText, loadCatalog } from '../core/index.ts'
+import { fileText, loadCatalog, readiness, supportOf } from '../core/index.ts'
 import { computeFirstValues, firstStartId, giveFirstStart } from './base/loading/first-start.ts'
+import { type FirstVerdict, setFirstVerdict } from './base/loading/first-verdict.ts'
 import { start } from './base/state/dispatch.ts'
-import { newConfig } from './base/state/support.ts'
+import { current, startEngine } from './base/state/store.ts'
+import { newConfig, today } from './base/state/support.ts'
+import Diagram from './diagram/Diagram.tsx'
 import { App } from './shell/App.tsx'
+import { stepStatusesIn } from './shell/step-status.ts'
 
 /** What the build adds to `index.html`. */
 export interface PrerenderedPage {
@@ -12,6 +16,21 @@ export interface PrerenderedPage {
   readonly html: string
   /** The values that it shows, as data for the script that takes over. */
   readonly data: { readonly id: string; readonly json: string }
+  /** The first day on which its verdict is not shown. */
+  readonly until: string
+}
+
+async function deriveVerdict(): Promise<FirstVerdict> {
+  await startEngine()
+  const { view, config } = current()
+  const { summaries } = stepStatusesIn(current())
+  return { status: readiness(view, config), summaries, manifests: view.manifests.length }
+}
+
+/** Rules read the date only for the chart's support. Once that has ended, any later day will do. */
+function expiryOf(chart: string): string {
+  const { until = '' } = supportOf(chart, { today: today() }) ?? {}
+  return until > today() ? until : `${new Date().getUTCFullYear() + 2}-01-01`
 }
 
 export async function prerender(): Promise<PrerenderedPage> {
@@ -21,13 +40,17 @@ export async function prerender(): Promise<PrerenderedPage> {
   const first = { values, file: fileText({ ...newConfig, ...values }, catalog, values.overrides) }
   await giveFirstStart(first)
   await start(newConfig)
-  const json = JSON.stringify(first).replaceAll('<', String.raw`\u003c`)
+  const verdict = await deriveVerdict()
+  setFirstVerdict(verdict)
+  const json = JSON.stringify({ ...first, verdict }).replaceAll('<', String.raw`\u003c`)
+  const page = renderToString(
+    <StrictMode>
+      <App />
+    </StrictMode>,
+  )
   return {
-    html: renderToString(
-      <StrictMode>
-        <App />
-      </StrictMode>,
-    ),
+    html: page.replace('data-first-verdict="picture">', (slot) => slot + renderToString(<Diagram />)),
     data: { id: firstStartId, json },
+    until: expiryOf(values.chart),
   }
 }

@@ -1,5 +1,6 @@
 import type { Config } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import { yieldToMain } from '../base/loading/first-paint.tsx'
 import { isLink } from '../base/routing/link-fragment.ts'
 import type { DraftResult } from '../base/state/drafts.ts'
 import { notify } from '../base/state/notices.ts'
@@ -46,6 +47,7 @@ export function keepDrafts(id: string, isAhead: boolean, signal: AbortSignal): v
   let save: ((id: string, config: Config) => DraftResult) | null = null
   // Wait until the page is ready, but not after the first change: the user may leave right after it.
   void whenState(({ ready, config }) => ready || config !== saved)
+    .then(yieldToMain)
     .then(() => import('../base/state/drafts.ts'))
     .then(({ saveDraft }) => {
       save = saveDraft

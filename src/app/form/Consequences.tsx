@@ -10,8 +10,7 @@ import styles from './FieldFrame.module.css'
 const keys = new WeakMap<View, string>()
 
 /** Changes if the roles or any switch change, but not with other input. Null while the permissions cannot be computed. */
-function rolesKey(state: WizardState): string | null {
-  const { config, view, ready } = state.complete ?? state
+function rolesKey({ config, view, ready }: WizardState): string | null {
   // A chart from a package renders in a worker, and answers with earlier manifests until it is done.
   if (!ready || isPackageId(config.chart) || view.manifests.length === 0) return null
   let key = keys.get(view)

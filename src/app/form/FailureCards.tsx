@@ -76,7 +76,7 @@ const offersOf = memoSelector((state) => {
 /** Asks how many nodes may fail. The chosen card is the one that the values keep. */
 export function FailureCards(): React.JSX.Element {
   const name = useId()
-  const given = useWizard((state) => chosenOf(state.complete ?? state))
+  const given = useWizard(chosenOf)
   const chosen = useComingAnswer('failures') ?? given
   const offers = useDeferredSelector(offersOf)
   const isReady = useWizard(({ ready }) => ready)

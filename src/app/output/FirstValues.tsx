@@ -1,4 +1,4 @@
-import { useWizard, valuesText } from '../base/state/store.ts'
+import { useValuesText } from '../base/state/store.ts'
 import styles from './FirstValues.module.css'
 import { PlainText } from './PlainText.tsx'
 
@@ -6,7 +6,7 @@ import { PlainText } from './PlainText.tsx'
 export function FirstValues(): React.JSX.Element {
   return (
     <div className={styles['text']}>
-      <PlainText label="values.yaml" text={useWizard(valuesText)} />
+      <PlainText label="values.yaml" text={useValuesText()} />
     </div>
   )
 }

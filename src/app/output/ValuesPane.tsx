@@ -8,7 +8,7 @@ import { editValues, settleValues, shownValues } from '../base/state/edit-values
 import { useNarrow } from '../base/state/output-view.ts'
 import { type FindingMarker, findMarkers } from '../base/routing/place-finding.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
-import { current, useWizard, valuesText } from '../base/state/store.ts'
+import { current, useValuesText, useWizard, valuesText } from '../base/state/store.ts'
 import { useOffer } from './FileActions.tsx'
 import { useFollowed } from './follow-form.ts'
 import { messages } from './messages.ts'
@@ -33,7 +33,13 @@ function usePhoneMarkers(text: string): readonly FindingMarker[] {
     isPhone && config.invalidText === null ? view.findings : null,
   )
   return useMemo(
-    () => (findings ? findMarkers(toEditor(text), findings).map(({ marker }) => marker) : []),
+    () =>
+      findings
+        ? findMarkers(
+            toEditor(text),
+            findings.filter(({ severity }) => severity !== 'info'),
+          ).map(({ marker }) => marker)
+        : [],
     [text, findings],
   )
 }
@@ -55,10 +61,10 @@ function Foot(): React.JSX.Element {
   const path = useFieldInUse((field) => field.path?.join('.'))
   return (
     <p className={styles['foot']}>
-      <code>
+      <code className={styles['path']}>
         <bdi>{path}</bdi>
       </code>
-      <span>
+      <span className={styles['hint']}>
         <RichText text={messages.leaveEditor()} marks={marks} />
       </span>
     </p>
@@ -67,7 +73,7 @@ function Foot(): React.JSX.Element {
 
 /** Shows and edits the values file, and follows the field in use. */
 function EditedValues(): React.JSX.Element {
-  const text = useWizard(valuesText)
+  const text = useValuesText()
   // Before that, the text of a link has not been computed yet.
   const ready = useWizard((state) => state.ready)
   const followed = useFollowed()

@@ -39,10 +39,11 @@ function Announcer(): React.JSX.Element {
   const [announcement, setAnnouncement] = useState('')
   const known = useRef<readonly string[] | null>(null)
   useEffect(() => {
-    if (state !== 'loading') known.current ??= problems
+    if (state === 'loading') return undefined
+    known.current ??= problems
     const timer = setTimeout(() => {
       const before = known.current ?? problems
-      if (state !== 'loading') known.current = problems
+      known.current = problems
       const added = problems.filter((one) => !before.includes(one)).slice(0, 2)
       setAnnouncement(added.length === 0 ? title : `${title}. ${added.join(' ')}`)
     }, debounceMs)

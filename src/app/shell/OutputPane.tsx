@@ -2,6 +2,8 @@ import { Suspense } from 'react'
 import { Menu } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
 import { lazyAfterPaint, busy, lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { useFirstVerdict } from '../base/loading/first-verdict.ts'
+import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { isNarrow, type OutputSize, openTab, useOutputTab } from '../base/state/output-view.ts'
 import { toolFileName } from '../base/text/tool-file-name.ts'
@@ -12,10 +14,6 @@ import { FileActions } from '../output/FileActions.tsx'
 import { actionMessages } from '../output/messages.ts'
 import { FirstValues } from '../output/FirstValues.tsx'
 
-/** Has the height of the diagram, to avoid a layout shift. */
-const frame = <div className={styles['frame']} aria-busy="true" />
-const Diagram = lazyAfterPaint(() => import('../diagram/Diagram.tsx'), frame)
-
 const ValuesPane = lazyAfterPaint(() => import('../output/ValuesPane.tsx'), <FirstValues />)
 const ManifestsPane = lazyWithPreload(() => import('../output/ManifestsPane.tsx'))
 const ToolPane = lazyWithPreload(() => import('../output/ToolPane.tsx'))
@@ -25,7 +23,8 @@ const ComparePane = lazyWithPreload(() => import('../compare/ComparePane.tsx'))
 export function OutputPane({ size }: { readonly size: OutputSize }): React.JSX.Element {
   const asked = useOutputTab()
   const hasManifests = useDeploymentMode() === null
-  const objects = useWizard(({ ready, view }) => (ready ? view.manifests.length : null))
+  const first = useFirstVerdict()
+  const objects = useWizard(({ ready, view }) => (ready ? view.manifests.length : (first?.manifests ?? null)))
   const toolFile = useWizard(({ config }) => toolFileName(config))
   const values = { id: 'values', title: 'values.yaml', Content: ValuesPane }
   const tabs = [
@@ -60,7 +59,7 @@ export function OutputPane({ size }: { readonly size: OutputSize }): React.JSX.E
         </div>
       </div>
       <TabPanel name="output" id={tab} className={styles['panel']}>
-        {tab === 'values' && <Diagram />}
+        {tab === 'values' && <LazyDiagram />}
         <Suspense fallback={busy}>
           <Content />
         </Suspense>

@@ -2,6 +2,7 @@ import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { useFirstVerdict } from '../base/loading/first-verdict.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { openField, openInput } from '../base/routing/open-field.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
@@ -23,11 +24,18 @@ function resolve(): void {
   else openDialog({ name: 'host' })
 }
 
+/** The status, which may still be that of the build, and the props of the element that shows it. */
+function useStatus() {
+  const [first, derived] = [useFirstVerdict(), useReadiness()]
+  return { ...(first?.status ?? derived), mark: first && { 'data-first-verdict': true } }
+}
+
 /** The one status, which leads to the place that resolves it. */
 function Status(): React.JSX.Element {
-  const { state, title, tone } = useReadiness()
+  const { state, title, tone, mark } = useStatus()
   const words = title.split(/(?<=· )/).map((part) => <span key={part}>{part}</span>)
   const props = {
+    ...mark,
     className: styles['status'],
     'data-state': state,
     children: <VerdictLine tone={tone}>{words}</VerdictLine>,
@@ -99,7 +107,7 @@ export function StepFoot({ view, step }: FootProps): React.JSX.Element {
 
 /** Bottom bar on phones: the output with the status, or a button to leave it, and the neighbouring steps. */
 export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
-  const { short, tone, errors, warnings } = useReadiness()
+  const { short, tone, errors, warnings, mark } = useStatus()
   const { back, next } = useNeighbours({ view, step })
   return (
     <nav aria-label={messages.views()} className={styles['bar']}>
@@ -111,7 +119,7 @@ export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
       ) : (
         <ButtonLink href="#output" className={styles['result']}>
           <VerdictLine tone={tone}>
-            {messages.result()} <small>{short}</small>
+            {messages.result()} <small {...mark}>{short}</small>
           </VerdictLine>
         </ButtonLink>
       )}

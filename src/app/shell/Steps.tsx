@@ -2,7 +2,8 @@ import { useEffect, useRef, useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { lazyAfterPaint, lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { afterRuleChunks, lazyAfterPaint, lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { useFirstVerdict } from '../base/loading/first-verdict.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -11,7 +12,20 @@ import { messages } from './messages.ts'
 import styles from './Steps.module.css'
 
 const HostCorner = lazyWithPreload(() => import('../host/HostCorner.tsx'), null)
-const StepStatus = lazyAfterPaint(() => import('./StepStatus.tsx'))
+const StepStatus = lazyAfterPaint(() => import('./StepStatus.tsx'), null, afterRuleChunks)
+export const preloadStepStatus = StepStatus.preload
+
+function Summary({ id }: { readonly id: string }): React.ReactNode {
+  const summaries = useFirstVerdict()?.summaries
+  if (!summaries) return <StepStatus id={id} />
+  return (
+    summaries[id] && (
+      <small className={styles['summary']} data-first-verdict>
+        {summaries[id]}
+      </small>
+    )
+  )
+}
 
 interface Entry {
   readonly id: string
@@ -50,7 +64,7 @@ export function StepList({ view }: { readonly view: string }): React.JSX.Element
       >
         <span className={styles['title']}>{entry.title}</span>{' '}
         <LazyPart quiet>
-          <StepStatus id={entry.id} />
+          <Summary id={entry.id} />
         </LazyPart>
       </a>
     </li>

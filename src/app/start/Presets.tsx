@@ -5,7 +5,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
 import { actionCode, useComingAnswer } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { memoSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 
@@ -117,13 +117,15 @@ function Preset(props: ChoiceProps): React.JSX.Element {
 }
 
 /** The answer that the values stand for, and whether they differ from its own. Until the page is ready, it is the one last given. */
+const startIn = memoSelector((state) =>
+  state.ready && actionCode
+    ? { ...actionCode.startAnswers(state), isEdited: actionCode.isEdited(state.config, state.catalog) }
+    : { chosen: state.config.start.presetId, own: null, isEdited: false },
+)
+
 export function useStart() {
   const coming = useComingAnswer('preset')
-  const start = useDeepSelector((state) =>
-    state.ready && actionCode
-      ? { ...actionCode.startAnswers(state), isEdited: actionCode.isEdited(state.config, state.catalog) }
-      : { chosen: state.config.start.presetId, own: null, isEdited: false },
-  )
+  const start = useWizard(startIn)
   return { ...start, chosen: coming ?? start.chosen }
 }
 

@@ -13,13 +13,13 @@ import { Purpose } from '../base/components/Purpose.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { restrictionsFold, setFold, useOpened } from '../base/routing/open-field.ts'
 import { openMore, useMore } from '../base/routing/open-fact.ts'
-import { useNarrow } from '../base/state/output-view.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useResumed } from '../base/state/resumed.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { classNeeded, nodesNeeded } from '../base/state/host-needs.ts'
+import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
 import { Continuing } from './Continuing.tsx'
 import { Presets, useStart } from './Presets.tsx'
 import { messages } from './messages.ts'
@@ -28,7 +28,6 @@ import styles from './StartStep.module.css'
 
 /** Findings appear only after the first paint. */
 const Problems = lazyAfterPaint(() => import('./Problems.tsx'))
-const Diagram = lazyAfterPaint(() => import('../diagram/Diagram.tsx'))
 const TeamStarts = lazyWithPreload(() => import('./TeamStarts.tsx'), null)
 const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), null)
 const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), null)
@@ -107,8 +106,6 @@ export function StartStep(): React.JSX.Element {
   const resumed = useResumed()
   const isShared = useReceivedLink() !== null
   const teamFile = useTeamFile()
-  // Elsewhere, the diagram is beside the questions.
-  const isPhone = useNarrow(true)
   const heading = useStepTitle('start')
   return (
     <div {...holdingPlace} className={styles['start']}>
@@ -127,11 +124,9 @@ export function StartStep(): React.JSX.Element {
       {deploymentMode === 'standalone' && <MachineCount config={config} />}
       {teamFile && <TeamStarts file={teamFile} />}
       <div className={styles['picture']}>
-        {isPhone && (
-          <LazyPart quiet>
-            <Diagram />
-          </LazyPart>
-        )}
+        <LazyPart quiet>
+          <LazyDiagram isForPhones />
+        </LazyPart>
       </div>
       <fieldset>
         <legend>{messages.called()}</legend>

@@ -1,8 +1,9 @@
 import { startTransition, useEffect, useState } from 'react'
 import { localeReady } from '../../../i18n/languages.ts'
 
-/** Yields to input and rendering. */
-export const yieldToMain = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0))
+/** Yields to input and rendering. Timers are the second choice, because a chain of them waits 4 ms each. */
+export const yieldToMain = (): Promise<void> =>
+  globalThis.scheduler?.postTask(() => {}) ?? new Promise((resolve) => setTimeout(resolve, 0))
 
 /** Background tabs get no animation frames; continue after this time, in milliseconds. */
 const timeoutMs = 60
@@ -38,17 +39,33 @@ const firstPaint = new Promise<void>((done) => {
   report = done
 })
 
-/** Resolves after the first paint, for each caller in its own task: requesting many files at once blocks a slow phone. */
-export const afterFirstPaint = (): Promise<void> => firstPaint.then(yieldToMain)
+/** The files that `scripts/build/late-chunks.ts` lists for a part of the page. */
+const chunksOf = (part: 'form' | 'rules'): readonly string[] =>
+  document.querySelector<HTMLMetaElement>(`meta[name=${part}-chunks]`)?.content.split(' ') ?? []
 
-let preloadFirst = async (): Promise<void> => {}
+function requestChunks(): void {
+  for (const href of [...chunksOf('form'), ...chunksOf('rules')])
+    document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }))
+}
 
-/** Sets what loads between the first paint and everything that waits for it. It must not fail. */
-export const beforeOtherLoads = (load: () => Promise<void>): void => void (preloadFirst = load)
+/** Importing only the last would evaluate all of them in one long task. A failure is reported by what needs that chunk. */
+async function importInTurn(files: readonly string[]): Promise<void> {
+  for (const file of files)
+    await import(/* @vite-ignore */ new URL(file, location.href).href).then(yieldToMain, () => {})
+}
+
+const formChunks = firstPaint.then(requestChunks).then(() => importInTurn(chunksOf('form')))
+const ruleChunks = formChunks.then(() => importInTurn(chunksOf('rules')))
+
+/** Resolves after the first paint and the code of the form, for each caller in its own task. */
+export const afterFirstPaint = (): Promise<void> => formChunks.then(yieldToMain)
+
+/** Like `afterFirstPaint`, for what imports rules or templates. */
+export const afterRuleChunks = (): Promise<void> => ruleChunks.then(yieldToMain)
 
 /** Called once the first page is in the document. The browser paints it in the next frame. */
 export function reportFirstPaint(): void {
-  requestAnimationFrame(() => setTimeout(() => void preloadFirst().then(report), 0))
+  requestAnimationFrame(() => setTimeout(report, 0))
 }
 
 /** Placeholder for content that is loading. */
@@ -103,6 +120,7 @@ export function lazyWithPreload<Props extends object>(
 export function lazyAfterPaint<Props extends object>(
   load: () => Promise<{ default: React.ComponentType<Props> }>,
   fallback: React.ReactNode = null,
-): React.ComponentType<Props> {
-  return lazyWithPreload(() => afterFirstPaint().then(load), fallback)
+  waitForTurn = afterFirstPaint,
+): LazyComponent<Props> {
+  return lazyWithPreload(() => waitForTurn().then(load), fallback)
 }

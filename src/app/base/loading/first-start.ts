@@ -1,5 +1,6 @@
 import type { Config } from '../../../core/index.ts'
 import { changeNewConfig, newConfig } from '../state/support.ts'
+import { endFirstVerdict, type FirstVerdict, setFirstVerdict } from './first-verdict.ts'
 
 /** The values that a new visitor sees, and the chart version that they are for. */
 type FirstValues = Pick<Config, 'chart' | 'overrides' | 'text' | 'start'>
@@ -8,6 +9,7 @@ export interface FirstStart {
   readonly values: FirstValues
   /** Their values file, with its header. */
   readonly file: string
+  readonly verdict?: FirstVerdict
 }
 
 /** Element of the page into which the build writes these values, because the code that computes them loads later. */
@@ -34,5 +36,13 @@ export const earlyFile = (config: Config): string => (config === newConfig && fi
 export async function giveFirstStart(known = readFirstStart()): Promise<void> {
   const isCurrent = known?.values.chart === newConfig.chart
   firstFile = isCurrent ? known.file : null
+  setFirstVerdict(known?.verdict)
+  if (!isCurrent || globalThis.document?.querySelector('[data-in-doubt]')) endFirstVerdict()
   changeNewConfig({ ...newConfig, ...(isCurrent ? known.values : await computeFirstValues(newConfig)) })
+}
+
+/** A first visit changes its fonts once, when both have arrived or failed, because each change lays out all text again. */
+export async function loadFonts(): Promise<void> {
+  await Promise.allSettled(['Inter', 'JetBrains Mono'].map((name) => document.fonts.load(`1em "${name}"`)))
+  document.body.removeAttribute('data-installed-fonts')
 }

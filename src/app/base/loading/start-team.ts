@@ -1,3 +1,4 @@
+import { reportLoadFailure } from './load-failure.ts'
 import { current, subscribe } from '../state/store.ts'
 
 /** The reader is loaded only if there is something to read. */
@@ -15,6 +16,14 @@ async function standard(): Promise<string> {
   }
 }
 
+async function takeStandard(): Promise<void> {
+  const text = await standard()
+  if (/^[^#\s]/m.test(text)) await (await preload()).takeTeam('standard.yaml', text)
+}
+
+/** A cached page must work while its server does not answer, such as without a VPN. A file that comes later is still used. */
+const patienceMs = 5000
+
 /** Uses the rules beside the page, and comments in the values file that accept findings. */
 export async function startTeam(): Promise<void> {
   const look = (): void => {
@@ -24,6 +33,6 @@ export async function startTeam(): Promise<void> {
   }
   const stop = subscribe(look)
   look()
-  const text = await standard()
-  if (/^[^#\s]/m.test(text)) await (await preload()).takeTeam('standard.yaml', text)
+  const timeout = new Promise((resolve) => setTimeout(resolve, patienceMs))
+  await Promise.race([takeStandard().catch(reportLoadFailure), timeout])
 }

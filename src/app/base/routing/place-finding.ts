@@ -39,6 +39,7 @@ interface PlacedFinding {
 
 /** Locates findings in a values text. Those without a line appear only on the findings page. */
 export function findMarkers(text: string, findings: readonly Finding[]): PlacedFinding[] {
+  if (findings.length === 0) return []
   const locate = locator(text)
   return findings.flatMap((finding) => {
     const span = placeFinding(locate, finding)

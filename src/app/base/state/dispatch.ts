@@ -12,6 +12,7 @@ import { trackLoad } from '../../../ui/pending-loads.ts'
 import { type Action, type Answer, controlId } from '../../../wizard/actions/action.ts'
 import type { Charts } from '../../../wizard/actions/choice.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
+import { endFirstVerdict } from '../loading/first-verdict.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { rememberChoice } from './last-choice.ts'
 import { current, loadChartsOf, manifestsAt, showConfig, showOptimistic, type UndoSteps } from './writer.ts'
@@ -141,6 +142,7 @@ async function work(): Promise<void> {
 }
 
 function take(turn: Turn): void {
+  endFirstVerdict()
   // Only the last of several answers in a row counts.
   const isReplaced = turn.control !== undefined && turns.at(-1)?.control === turn.control
   turns = [...(isReplaced ? turns.slice(0, -1) : turns), turn]

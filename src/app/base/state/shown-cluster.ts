@@ -56,6 +56,5 @@ export function useShownName(until: UntilChosen): string {
 /** Like `useWizard`, for the virtual cluster that is shown. */
 export function useShownCluster<Part>(until: UntilChosen, select: (state: WizardState) => Part): Part {
   const name = useShownName(until)
-  // While a key is being painted, `complete` is the state before it.
-  return useWizard((state) => select(name === '' ? state : memberState(state.complete ?? state, name)))
+  return useWizard((state) => select(memberState(state, name)))
 }

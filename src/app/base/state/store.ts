@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo } from 'react'
 import { isLoading, whenLoaded } from '../../../ui/pending-loads.ts'
 import { earlyFile } from '../loading/first-start.ts'
-import { current, engineStart, firstState, type WizardState, wizardStore } from './writer.ts'
+import { completeStore, current, engineStart, firstState, type WizardState, wizardStore } from './writer.ts'
 
 // Components read the state with this module, and change it with `dispatch.ts`.
 export { current, pageEnvironment, setTeam, startEngine, viewAt, type WizardState } from './writer.ts'
@@ -11,11 +11,15 @@ export { current, pageEnvironment, setTeam, startEngine, viewAt, type WizardStat
  * `useDeepSelector` or `memoSelector`. Components render only after `start`, or hydrate the prerendered page.
  */
 export const useWizard = <T>(select: (state: WizardState) => T): T =>
-  wizardStore((state) => select(state ?? firstState ?? current()))
+  completeStore((state) => select(state ?? firstState ?? current()))
 
 /** The values file: the user's text until other edits can be merged into it. */
 export const valuesText = ({ config, view, ready }: WizardState): string =>
   config.invalidText ?? (ready ? view.valuesYaml : earlyFile(config))
+
+/** Only the file follows a key in the same frame. All else waits for the rules, so that a key costs little however large the form is. */
+export const useValuesText = (): string =>
+  wizardStore((state) => valuesText(state ?? firstState ?? current()))
 
 /** Parses a JSON text again only if it has changed. Undefined has no text. */
 const useParsed = (text: string | undefined): unknown =>
@@ -48,7 +52,7 @@ export function memoSelector<Part>(select: (state: WizardState) => Part): (state
 
 /** Selects a `memoSelector` value with a delay, so that typed text, its errors and the values file are updated first. */
 export const useDeferredSelector = <Part>(select: (state: WizardState) => Part): Part =>
-  select(useDeferredValue(useWizard((state) => state.complete ?? state)))
+  select(useDeferredValue(useWizard((state) => state)))
 
 /** Calls back on every change. Returns a function to unsubscribe. */
 export const subscribe = (listener: (state: WizardState) => void): (() => void) =>

@@ -15,8 +15,9 @@ import { trackLoad } from '../../../ui/pending-loads.ts'
 import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
 import { afterFrame, runTimeSliced, yieldToMain } from '../loading/first-paint.tsx'
+import { endFirstVerdict } from '../loading/first-verdict.ts'
 import { onRendered } from '../loading/offered-charts.ts'
-import { today } from './support.ts'
+import { newConfig, today } from './support.ts'
 
 /** The state of the page: the config, everything derived from it, and the undo history. */
 export interface WizardState {
@@ -35,6 +36,14 @@ export interface WizardState {
 }
 
 export const wizardStore = create<WizardState | null>()(() => null)
+
+/** What components show: the last state whose findings and manifests belong to its config. */
+export const completeStore = create<WizardState | null>()(() => null)
+
+wizardStore.subscribe((state, before) => {
+  if (before || state?.config !== newConfig) endFirstVerdict()
+  completeStore.setState(state?.complete ?? state, true)
+})
 
 /** The current state. Call it only after `start`. */
 export function current(): WizardState {
@@ -112,7 +121,7 @@ export function showConfig(
     { config, catalog: installed, view, ready, past, future, before, complete: null },
     true,
   )
-  firstState ??= current()
+  if (!import.meta.env.SSR) firstState ??= current()
 }
 
 /** Shows the values and the file of a config, and derives the rest after the next frame. False if rules and templates are not loaded. */

@@ -1,0 +1,22 @@
+/**
+ * For the head of the page: hides the prerendered verdict unless it holds. The build cannot know the visitor's date, a team's
+ * `standard.yaml`, which replaces ours afterwards, or an answer that is given before the scripts have loaded.
+ * @param until the first day on which the rules may judge otherwise
+ */
+export const verdictGuard = (
+  until: string,
+): string => `<style>[data-in-doubt] [data-first-verdict] { visibility: hidden }</style>
+    <script>
+      (function () {
+        var page = document.documentElement;
+        var isOutdated = !isFirstVisit || new Date().toISOString() >= ${JSON.stringify(until)};
+        page.toggleAttribute('data-in-doubt', true);
+        if (isOutdated) return;
+        addEventListener('input', function (event) {
+          if (event.target.closest('[data-prerendered]')) isOutdated = page.toggleAttribute('data-in-doubt', true);
+        }, { once: true });
+        fetch('standard.yaml', { cache: 'no-cache' })
+          .then(function (response) { return response.text() })
+          .then(function (text) { page.toggleAttribute('data-in-doubt', isOutdated || /^[ \\t]*[^#\\s]/m.test(text)) }, function () {});
+      })();
+    </script>`
