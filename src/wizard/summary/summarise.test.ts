@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { apply, type Config, diff, type Json, noStart, toEdit } from '../../core/index.ts'
+import { isExhaustive, sampleOf } from '../../test-depth.setup.ts'
 import { charts, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
 import { valueAt } from '../form/conditions.ts'
 import { changedSecrets, compareSummaries } from './differences.ts'
@@ -51,7 +52,7 @@ test('says what was decided, also to a reader who has only the values', () => {
 })
 
 test('the answers explain all that a click writes', () => {
-  const unexplained = controlsOf(backedUp)
+  const unexplained = sampleOf(controlsOf(backedUp), 3)
     .filter(({ name }) => name !== 'chart' && !name.startsWith('synced/'))
     .flatMap(({ name, answers, chosen, click }) =>
       answers
@@ -74,7 +75,7 @@ test('different values never have the same summary, and a comparison lists the c
   const config = clicked(backedUp, 'quota: on', 'api-access: load-balancer')
   const original = summaryOf(config)
   const seen = new Map([[summaryMarkdown(original), resultOf(config)]])
-  for (const { path, after: value } of diff({}, config.overrides))
+  for (const { path, after: value } of sampleOf(diff({}, config.overrides), 4))
     for (const after of [otherThan(value), undefined]) {
       const changed = apply(config, { edits: [toEdit({ path, after })] })
       const summary = summaryOf(changed)
@@ -83,7 +84,7 @@ test('different values never have the same summary, and a comparison lists the c
       expect(compareSummaries(original, summary).length > 0).toBe(text !== summaryMarkdown(original))
       seen.set(text, resultOf(changed))
     }
-  expect(seen.size).toBeGreaterThan(30)
+  expect(seen.size).toBeGreaterThan(isExhaustive ? 30 : 7)
 }, 60_000)
 
 test('an edited backup job is not called ours, and nothing hides between manifests', () => {

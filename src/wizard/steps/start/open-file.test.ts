@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseDocument } from 'yaml'
 import { apply, askForSettingsApart, type Config, defaultConfig, settingsApart } from '../../../core/index.ts'
+import { sampleOf } from '../../../test-depth.setup.ts'
 import {
   acted,
   clicked,
@@ -30,7 +31,7 @@ test.each([
   const reopened = pasted(firstVisit(), parseDocument(fileOf(config)).toString({ indent: 4 }))
   const shown = (at: Config) => controlsOf(at).map(({ name, chosen }) => [name, chosen])
   expect(shown(reopened)).toEqual(shown(config))
-  for (const { name, answers, chosen, click } of controlsOf(config))
+  for (const { name, answers, chosen, click } of sampleOf(controlsOf(config), 4, clicks.length))
     for (const answer of answers.filter((other) => other !== chosen).slice(0, 7))
       expect([name, answer, resultOf(click(reopened, answer))]).toEqual([
         name,
