@@ -32,6 +32,7 @@ test('compares values and manifests with the chart defaults', async () => {
   await page.user.clear(replicas)
   await page.user.type(replicas, '3')
   await expectText('Control plane × 3')
+  await expectText(/It needs .*4 pods.* instead of .*2 pods/)
   expect(screen.getByText(/^From/).textContent).toBe('From the defaults of 0.36 to your values')
   await page.user.click(screen.getByRole('button', { name: 'The changed lines' }))
   await expectText(/\+ +replicas: 3/)

@@ -157,6 +157,7 @@ describe('tpl', () => {
     ['{{ end }}', 'unexpected {{end}}'],
     ['{{ if true }}', 'unclosed {{if}}'],
     ['{{ break }}', 'outside {{range}}'],
+    ['{{ range until 1 }}{{ end }}{{ continue }}', 'outside {{range}}'],
     ['{{ "x" | 5 }}', 'non executable command'],
     ['{{ .Values.text "arg" }}', 'is not a method but has arguments'],
     ['{{ upper }}', 'wrong number of args'],
