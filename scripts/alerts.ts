@@ -7,8 +7,9 @@ import type { Config } from '../src/core/index.ts'
 import { safeName } from '../src/core/operate/runbook/runbook-context.ts'
 import { acted, clicked, firstVisit, typed, viewOf } from '../src/wizard/actions/wander.fixture.ts'
 import { valueAt } from '../src/wizard/form/conditions.ts'
+import { findPromtool } from './test/promtool.ts'
 
-/** Runs the rendered alerts through `promtool test rules` (`npm run test:alerts`). Needs promtool on the PATH, or its path in `PROMTOOL`. */
+/** Runs the rendered alerts through `promtool test rules` (`npm run test:alerts`). */
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 const daily = clicked(firstVisit(), 'alerts: on', 'etcd-backups: volume')
@@ -189,7 +190,7 @@ function testFile([title, config, state, firing]: (typeof scenarios)[number], in
 }
 
 try {
-  const program = process.env['PROMTOOL'] ?? 'promtool'
+  const program = findPromtool() ?? 'promtool'
   const files = scenarios.map(testFile)
   const { status, error } = spawnSync(program, ['test', 'rules', ...files], { cwd: folder, stdio: 'inherit' })
   if (error) console.error(`Cannot run promtool: ${error.message}`)

@@ -2,7 +2,9 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { affectedTests, changedFiles } from './test/affected-tests.ts'
 import { readSources } from './test/imports.ts'
+import { findPromtool, isAboutAlerts } from './test/promtool.ts'
 import { cores, runSteps, type Step, type Tally } from './test/run-steps.ts'
+import { parseTestMap, testMapFile } from './test/test-map.ts'
 import { laterTestsInCi, usualTests } from './test/tiers.ts'
 
 /**
@@ -104,11 +106,32 @@ const exhaustive: readonly Step[] = [
 
 const sources = readSources()
 
+/** What a run leaves unchecked. It is printed beside the result. */
+const notes: string[] = []
+
+function alerts(): readonly Step[] {
+  if (findPromtool()) return [{ name: 'alerts', command: script('scripts/alerts.ts') }]
+  notes.push('Not run: the tests of the alerts, which need promtool (bash scripts/get-promtool.sh).')
+  return []
+}
+
+/** Page tests replace Monaco with plain text, so only a browser runs the editor. */
+const editorJourneys = [...site, playwright('editor.spec', '--grep=@journey')]
+
 function ofChange(changed: readonly string[]): readonly Step[] {
   const code = changed.filter(
     (path) => /\.tsx?$/.test(path) && !path.startsWith('release/') && existsSync(path),
   )
-  return [vitest(affectedTests(changed, sources)), unused, ...types, ...(code.length > 0 ? style(code) : [])]
+  const selection = affectedTests(changed, sources, parseTestMap(readFileSync(testMapFile, 'utf8')))
+  notes.push(...selection.notes)
+  return [
+    vitest(selection.tests),
+    ...(changed.some(isAboutAlerts) ? alerts() : []),
+    ...(code.some((path) => path.startsWith('src/editor/')) ? editorJourneys : []),
+    unused,
+    ...types,
+    ...(code.length > 0 ? style(code) : []),
+  ]
 }
 
 function stepsToRun(): readonly Step[] {
@@ -126,6 +149,7 @@ process.env['TEST_DEPTH'] = isExhaustive ? 'full' : 'normal'
 // The type checker and the linter are Go programs, which otherwise spend a quarter of their time collecting garbage.
 process.env['GOGC'] = '400'
 const tallies = await runSteps(stepsToRun(), (isExhaustive ? 60 : 20) * 60_000)
+for (const note of notes) console.log(note)
 for (const [name, { failed }] of tallies) if (failed > 0) console.log(`FAILED ${name}: ${failed}`)
 const sum = (key: keyof Tally): number =>
   [...tallies.values()].reduce((total, tally) => total + tally[key], 0)

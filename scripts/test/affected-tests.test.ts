@@ -1,40 +1,84 @@
-import { expect, test } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
 import { affectedTests } from './affected-tests.ts'
 import { readSources } from './imports.ts'
+import { isAboutAlerts } from './promtool.ts'
+import { parseTestMap, testMapFile } from './test-map.ts'
 
-const sources = new Map([
-  ['src/core/rules/a.ts', ''],
-  ['src/core/rules/a.test.ts', ''],
-  ['src/core/rules-too/b.test.ts', ''],
-  ['src/core/c.contract.test.ts', ''],
-  ['src/cli/d.fixture.ts', "export { a } from '../core/rules/a.ts'"],
-  ['src/cli/d.test.ts', "await import('./d.fixture.ts')"],
-  ['src/cli/e.process.test.ts', "import './d.fixture.ts'"],
-  ['src/diagnosis/f.ts', "import '../core/rules/a.ts'"],
-  ['src/diagnosis/f.test.ts', "import './f.ts'"],
-  ['src/app/form/g.page.test.tsx', "openPage({ at: 'distro' })"],
-])
+describe('in a small repository', () => {
+  const sources = new Map([
+    ['src/rules/rule.ts', "import '../facts/new.ts'"],
+    ['src/rules/near.test.ts', ''],
+    ['src/facts/new.ts', "import './table.json'"],
+    ['src/plan/plan.ts', "import '../rules/rule.ts'"],
+    ['src/plan/unrecorded.test.ts', "import './plan.ts'"],
+    ['src/walks/far.test.ts', "readdirSync('../corpus/cases')"],
+    ['src/walks/slow.test.ts', ''],
+    ['src/cli/built.process.test.ts', ''],
+    ['src/cli/lint/lint.ts', ''],
+    ['src/sw/worker.ts', ''],
+    ['src/rare/rare.ts', ''],
+  ])
+  const map = {
+    seconds: new Map([
+      ['src/rules/near.test.ts', 1],
+      ['src/walks/far.test.ts', 1],
+      ['src/walks/slow.test.ts', 100],
+      ['src/cli/built.process.test.ts', 1],
+    ]),
+    covering: new Map([
+      ['src/rules/rule.ts', ['src/deleted.test.ts', 'src/walks/far.test.ts', 'src/walks/slow.test.ts']],
+      ['src/rare/rare.ts', ['src/walks/slow.test.ts']],
+    ]),
+  }
 
-test.each([
-  ['src/core/rules/a.ts', 'a c d'],
-  ['src/core/rules/a.fixes.txt', 'a c'],
-  ['src/core/rules/a.test.ts', 'a'],
-  ['src/diagnosis/README.md', ''],
-  ['src/wizard/steps/distro/step.ts', 'g'],
-  ['src/cli/e.process.test.ts', 'e'],
-  ['package-lock.json', 'a b c d f g'],
-])('a change of %s runs the tests "%s"', (changed, expected) => {
-  const names = affectedTests([changed], sources).map((path) => /(\w+)\.[\w.]+$/.exec(path)?.[1])
-  expect(names.join(' ')).toBe(expected)
+  test.each([
+    [
+      'src/rules/rule.ts',
+      'far near unrecorded',
+      /^Not run, for lack of time: src.walks.slow.test.ts [^\n]+$/,
+    ],
+    ['src/rare/rare.ts', 'slow', /^$/],
+    ['src/facts/new.ts', 'far unrecorded', /No test is known to run src.facts.new.ts/],
+    ['src/facts/table.json', 'far unrecorded', /lack of time/],
+    ['src/corpus/cases/first.yaml', 'far', /^$/],
+    ['src/cli/lint/lint.ts', 'built', /No test is known/],
+    ['src/sw/worker.ts', '', /^Not run: the browser suite/],
+    ['src/ui/button.css', '', /^Not run: the browser suite/],
+    ['src/walks/slow.test.ts', 'slow', /^$/],
+    ['src/deleted.test.ts', '', /^$/],
+    ['src/rules/NOTES.md', '', /^$/],
+    ['package-lock.json', 'built far near slow unrecorded', /^$/],
+  ])('a change of %s runs the tests "%s"', (changed, expected, note) => {
+    const { tests, notes } = affectedTests([changed], sources, map)
+    const names = tests.map((path) => path.replaceAll(/.*\/|\..*/g, ''))
+    expect(names.toSorted().join(' ')).toBe(expected)
+    expect(notes.join('\n')).toMatch(note)
+  })
 })
 
-test.each([
-  ['src/core/checks/rules/coredns.ts', 'src/core/checks/rules/rules.contract.test.ts'],
-  ['src/wizard/steps/distro/step.ts', 'src/wizard/steps/steps.contract.test.ts'],
-  ['src/wizard/steps/distro/step.ts', 'src/app/form/distro.page.test.tsx'],
-  ['src/wizard/steps/start/presets.ts', 'src/app/start/start.page.test.tsx'],
-  ['src/i18n/de/page.json', 'src/app/german.page.test.tsx'],
-  ['src/i18n/de/page.json', 'scripts/scan-messages.test.ts'],
-])('a change of %s runs %s', (changed, expected) =>
-  expect(affectedTests([changed], readSources())).toContain(expected),
-)
+describe('in this repository', () => {
+  const sources = readSources()
+  const map = parseTestMap(readFileSync(testMapFile, 'utf8'))
+
+  test.each([
+    ['src/core/chart/generators/backup-scripts.ts', 'src/core/operate/runbook/stores/backup-job.test.ts'],
+    ['src/core/checks/rules/backup-job.ts', 'src/wizard/steps/persistence/etcd-backups.test.ts'],
+    ['src/core/checks/rules/coredns.ts', 'src/core/checks/rules/rules.contract.test.ts'],
+    ['src/core/checks/rules/coredns.fixes.txt', 'src/core/checks/rules/rules.contract.test.ts'],
+    ['src/cli/terminal.ts', 'src/cli/terminal.process.test.ts'],
+    ['src/wizard/steps/distro/step.ts', 'src/wizard/steps/steps.contract.test.ts'],
+    ['src/wizard/steps/distro/step.ts', 'src/app/form/distro.page.test.tsx'],
+    ['src/i18n/de/page.json', 'src/app/german.page.test.tsx'],
+    ['src/i18n/de/page.json', 'scripts/scan-messages.test.ts'],
+  ])('a change of %s runs %s', (changed, expected) =>
+    expect(affectedTests([changed], sources, map).tests).toContain(expected),
+  )
+
+  test('a change of the file that writes the alerts asks for promtool', () => {
+    const texts = [...sources].flatMap(([path, text]) =>
+      path.startsWith('src/') && isAboutAlerts(path) ? text : [],
+    )
+    expect(texts.join()).toContain('kubelet_volume_stats')
+  })
+})

@@ -1,53 +1,79 @@
 import { execFileSync } from 'node:child_process'
-import { posix } from 'node:path'
-import { importsOf, type Sources } from './imports.ts'
+import { candidatesIn, inTurns, isCode } from './candidates.ts'
+import type { Sources } from './imports.ts'
+import type { TestMap } from './test-map.ts'
 import { isTest } from './tiers.ts'
 
 /** They read the whole repository: the import rules, the translations and the manual. */
-const readsEverything = /^(?:src\/import-rules\.contract|scripts\/(?:scan-messages|manual-links))\.test\.ts$/
+const readsEverything = /^(?:src\/import-rules\.contract|scripts\/(?:scan-messages|manual-[a-z]+))\.test\.ts$/
 const affectsEverything = /^(?:package(?:-lock)?\.json|vitest\.config\.ts|src\/[^/]+\.setup\.ts)$/
 
-/**
- * The tests that are nearest to changed files. Almost every test reaches the rules through `derive`, so following all imports would select
- * half of them; `npm test` runs the others. A test is near if it
- *
- * - is in the file's folder or in one above it, where the contracts of a family of modules are;
- * - imports the file, directly or through fixtures;
- * - is a page test that names the file's folder, as it does to open a step or to choose a language.
- *
- * Process tests need a build, so they run only if they have changed themselves.
- */
-export function affectedTests(changed: readonly string[], sources: Sources): readonly string[] {
+/** The time for one changed file, as a share of that of all tests. It keeps `npm run check` within 6 builds. */
+const shareOfTime = 1 / 6
+
+export interface Selection {
+  /** The likeliest to fail first. */
+  readonly tests: readonly string[]
+  /** What these tests leave unchecked. */
+  readonly notes: readonly string[]
+}
+
+/** Over a third of all tests run each rule through `derive`, so this takes the best candidates of each changed file until the time is used. */
+export function affectedTests(changed: readonly string[], sources: Sources, map: TestMap): Selection {
+  const all = [...sources.keys()].filter(isTest)
+  const files = changed.filter((path) => !isTest(path) && !path.startsWith('release/'))
+  const candidates = files.map(candidatesIn(sources, map))
+  // However slow they are, each file gets its best two.
+  const selected = new Set([
+    ...all.filter((test) => changed.includes(test)),
+    ...candidates.flatMap((tests) => tests.slice(0, 2)),
+  ])
+
+  // Loading a test file takes time too.
+  const timeOf = (tests: Iterable<string>): number =>
+    [...tests].reduce((sum, test) => sum + (map.seconds.get(test) ?? 2) + 0.2, 0)
+  // The files of one change share many tests, so 4 files get twice the time.
+  const limit = timeOf(all) * shareOfTime * Math.sqrt(Math.max(1, files.filter(isCode).length))
+  const wanted = inTurns(candidates)
+  for (const test of wanted) if (timeOf([...selected, test]) <= limit) selected.add(test)
+
   const isAll = changed.some((path) => affectsEverything.test(path))
-  const folders = changed
-    .filter((path) => !path.endsWith('.md') && !isTest(path))
-    .map((path) => posix.dirname(path))
-  const reached = withImportingTests(changed, sources)
-  const isNear = (test: string, text: string): boolean =>
-    folders.some((folder) => `${folder}/`.startsWith(`${posix.dirname(test)}/`) || opens(test, text, folder))
-  return [...sources].flatMap(([path, text]) => {
-    if (!isTest(path) || (path.includes('.process.test.') && !changed.includes(path))) return []
-    return isAll || reached.has(path) || readsEverything.test(path) || isNear(path, text) ? [path] : []
-  })
+  for (const test of all) if (isAll || readsEverything.test(test)) selected.add(test)
+
+  const skipped = wanted.filter((test) => !selected.has(test))
+  const unreached = files.filter((file) => !map.covering.get(file)?.some((test) => selected.has(test)))
+  const notes = [...skippedNote(skipped), ...unreachedNotes(unreached, sources), ...staleNote(all, map)]
+  return { tests: [...selected], notes }
 }
 
-const ofForm = /^src\/app\/(?:start|form|install)\//
-
-function opens(test: string, text: string, folder: string): boolean {
-  const name = posix.basename(folder)
-  // The tests of other views open a step only to have one.
-  if (!test.includes('.page.test.') || (folder.startsWith('src/wizard/') && !ofForm.test(test))) return false
-  return text.includes(`'${name}'`) || test.endsWith(`/${name}.page.test.tsx`)
+function listed(paths: readonly string[]): string {
+  const rest = paths.length > 2 ? ` and ${paths.length - 2} more` : ''
+  return paths.slice(0, 2).join(', ') + rest
 }
 
-function withImportingTests(changed: readonly string[], sources: Sources): ReadonlySet<string> {
-  const testCode = [...sources]
-    .filter(([path]) => /\.(?:test|fixture|arbitrary|setup)\.tsx?$/.test(path))
-    .map(([path, text]) => ({ path, files: importsOf(path, text).map(({ file }) => file) }))
-  const reached = new Set(changed)
-  for (const one of reached)
-    for (const { path, files } of testCode) if (files.includes(one)) reached.add(path)
-  return reached
+const skippedNote = (tests: readonly string[]): readonly string[] =>
+  tests.length > 0 ? [`Not run, for lack of time: ${listed(tests)} (npm run test:unit).`] : []
+
+function unreachedNotes(files: readonly string[], sources: Sources): readonly string[] {
+  const code = files.filter((file) => sources.has(file))
+  const ofBrowser = [
+    ...files.filter((file) => /\.(?:css|html)$|^(?:e2e|public)\/|^(?:vite|playwright)\.config/.test(file)),
+    ...code.filter((file) => /^src\/(?:app|editor|sw|ui)\//.test(file)),
+  ]
+  const others = code.filter((file) => !ofBrowser.includes(file))
+  const notes: string[] = []
+  if (ofBrowser.length > 0)
+    notes.push(
+      `Not run: the browser suite, which alone may reach ${listed(ofBrowser)} (npm run test:browser).`,
+    )
+  if (others.length > 0)
+    notes.push(`No test is known to run ${listed(others)}, so tests were chosen by imports and folders.`)
+  return notes
+}
+
+function staleNote(tests: readonly string[], map: TestMap): readonly string[] {
+  const { length } = tests.filter((test) => !map.seconds.has(test))
+  return length > 20 ? [`The test map lacks ${length} test files (npm run generate:test-map).`] : []
 }
 
 const git = (...args: readonly string[]): readonly string[] =>
