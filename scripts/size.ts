@@ -49,7 +49,7 @@ function worker(name: string): string[] {
 /** Pages and workers load only the translations of the reader's language; English needs none. */
 const isTranslation = (file: string): boolean => /^assets\/(de|rest|diagnose)-[\w-]+\.js$/.test(file)
 
-/** The files of a chunk that `vite.config.ts` names, and of everything that it imports. */
+/** The files of a chunk that the build names, and of everything that it imports. */
 const chunk = (name: string): ReadonlySet<string> =>
   closure(
     Object.keys(manifest).filter((key) => manifest[key]?.file.startsWith(`assets/${name}-`)),

@@ -34,7 +34,12 @@ const result = `(() => {
 })()`
 
 async function openOnPhone(browser: Browser, url: string): Promise<Page> {
-  const context = await browser.newContext({ ...devices['Pixel 7'], serviceWorkers: 'block' })
+  // The policy would reject the conditions below, which are texts.
+  const context = await browser.newContext({
+    ...devices['Pixel 7'],
+    serviceWorkers: 'block',
+    bypassCSP: true,
+  })
   const page = await context.newPage()
   const devtools = await context.newCDPSession(page)
   await devtools.send('Network.enable')
