@@ -2,7 +2,7 @@ import { StrictMode, startTransition } from 'react'
 import { localeReady } from '../i18n/languages.ts'
 import '../ui/base.css'
 import '../ui/tokens.css'
-import { capturePrehydrationInput } from './start/replay-prehydration-input.ts'
+import { replayPrehydrationInput } from './start/replay-prehydration-input.ts'
 import { FormStep } from './form/form-engine.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { startLanguage, startTheme } from './base/state/preferences.ts'
@@ -25,7 +25,7 @@ function startPage(): void {
 
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
   void afterFirstPaint().then(loadActions).catch(reportLoadFailure)
-  void afterFirstPaint().then(startRules).catch(reportLoadFailure)
+  void afterFirstPaint().then(startRules).catch(reportLoadFailure).then(loadFonts)
   void afterFirstPaint().then(FormStep.preload).catch(reportLoadFailure)
   if (import.meta.env.PROD) void afterFirstPaint().then(enableOffline)
 }
@@ -41,12 +41,11 @@ async function showFirstView(root: HTMLElement): Promise<void> {
   await yieldToMain()
   const { createRoot, hydrateRoot } = await import('react-dom/client')
   await yieldToMain()
-  const replayInput = capturePrehydrationInput(root)
+  const isPrerendered = root.hasChildNodes()
   const onShown = (): void => {
     root.removeAttribute('data-prerendered')
-    void loadFonts()
     document.getElementById('late')?.remove()
-    replayInput()
+    if (isPrerendered) replayPrehydrationInput(root)
   }
   const page = (
     <StrictMode>
@@ -55,7 +54,7 @@ async function showFirstView(root: HTMLElement): Promise<void> {
   )
   // As a transition, so that a slow phone stays responsive. Hydration already works in slices.
   startTransition(() => {
-    if (root.hasChildNodes()) hydrateRoot(root, page)
+    if (isPrerendered) hydrateRoot(root, page)
     else createRoot(root).render(page)
   })
 }

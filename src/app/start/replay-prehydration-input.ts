@@ -20,12 +20,11 @@ function isChanged(input: Input): boolean {
   return input.type === 'radio' ? input.checked && !input.defaultChecked : input.value !== input.defaultValue
 }
 
-/** Reads what the visitor chose on the prerendered page, of which React knows nothing. Returns a function that applies it. */
-export function capturePrehydrationInput(root: HTMLElement): () => void {
-  const chosen = [...root.querySelectorAll<Input>('input, select')]
-    .filter(isChanged)
-    .map(({ type, name, id, value }) => ({ key: type === 'radio' ? name : id, value }))
-  return () => {
-    for (const { key, value } of chosen) actions[key]?.(value)
-  }
+/**
+ * Applies what the visitor chose on the prerendered page, of which React knows nothing. Call it when the hydration is committed: until
+ * then the page takes more input, and the next render overwrites it.
+ */
+export function replayPrehydrationInput(root: HTMLElement): void {
+  const changed = [...root.querySelectorAll<Input>('input, select')].filter(isChanged)
+  for (const { type, name, id, value } of changed) actions[type === 'radio' ? name : id]?.(value)
 }

@@ -3,7 +3,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { startOver } from '../base/state/starting-point.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
-import { capturePrehydrationInput } from './replay-prehydration-input.ts'
+import { replayPrehydrationInput } from './replay-prehydration-input.ts'
 
 const radio = (name: RegExp | string): HTMLElement => screen.getByRole('radio', { name })
 
@@ -117,7 +117,7 @@ test('applies what was chosen and typed before the page could react', async () =
   const [place, field] = early.querySelectorAll('input')
   Object.assign(place ?? {}, { checked: true })
   Object.assign(field ?? {}, { value: 'blue' })
-  act(capturePrehydrationInput(early))
+  act(() => replayPrehydrationInput(early))
   await waitFor(() => expect([config().cluster.platform, config().release.name]).toEqual(['gke', 'blue']))
 })
 

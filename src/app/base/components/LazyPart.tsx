@@ -7,7 +7,7 @@ import styles from './LazyPart.module.css'
 interface PartProps {
   /** Reports a failure as a notice, because the part has no space for an error message. */
   readonly quiet?: boolean
-  /** Shown while loading. */
+  /** Shown while a child suspends. React hydrates such a part later than the rest of the page, so it must not have prerendered inputs. */
   readonly fallback?: React.ReactNode
   /** Shown after a quiet failure: what works without the part. */
   readonly instead?: React.ReactNode
@@ -28,7 +28,7 @@ export class LazyPart extends Component<PartProps, { readonly failed: boolean }>
 
   override render(): React.ReactNode {
     const { quiet = false, fallback, instead = null, children } = this.props
-    if (!this.state.failed) return <Suspense fallback={fallback}>{children}</Suspense>
+    if (!this.state.failed) return fallback ? <Suspense fallback={fallback}>{children}</Suspense> : children
     if (quiet) return instead
     return (
       <div role="alert" className={styles['notice']}>

@@ -41,7 +41,10 @@ export async function giveFirstStart(known = readFirstStart()): Promise<void> {
   changeNewConfig({ ...newConfig, ...(isCurrent ? known.values : await computeFirstValues(newConfig)) })
 }
 
-/** A first visit changes its fonts once, when both have arrived or failed, because each change lays out all text again. */
+/**
+ * A first visit changes its fonts once, when both have arrived or failed, because each change lays out all text again. Call it after the
+ * rules have loaded, or the fonts compete with them for the line and the processor.
+ */
 export async function loadFonts(): Promise<void> {
   await Promise.allSettled(['Inter', 'JetBrains Mono'].map((name) => document.fonts.load(`1em "${name}"`)))
   document.body.removeAttribute('data-installed-fonts')
