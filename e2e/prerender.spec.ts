@@ -161,6 +161,31 @@ test('the page keeps the purpose that was chosen on the prerendered one', async 
   await page.context().close()
 })
 
+const moments = {
+  'while React hydrates the page': `Object.keys(root).some((key) => key.startsWith('__reactContainer'))`,
+  'right after that': `!root.hasAttribute('data-prerendered')`,
+}
+
+for (const [moment, hasCome] of Object.entries(moments))
+  test(`the page keeps answers that are given ${moment}`, async ({ page }) => {
+    // A message is delivered between two slices of React's work.
+    await page.addInitScript(`{
+      const { port1, port2 } = new MessageChannel()
+      port1.onmessage = () => {
+        const root = document.getElementById('root')
+        if (!root || !(${hasCome})) return port2.postMessage(0)
+        root.querySelector('[value=try-out]').click()
+        const purpose = document.getElementById('release-purpose')
+        purpose.value = 'staging'
+        purpose.dispatchEvent(new Event('change', { bubbles: true }))
+      }
+      port2.postMessage(0)
+    }`)
+    await page.goto('./')
+    await expect(page.getByRole('link', { name: /^Start/ })).toContainText('Small')
+    await expect(page.getByRole('combobox', { name: 'Purpose' })).toHaveValue('staging')
+  })
+
 for (const [who, prepare] of [
   ['opens a step', { fragment: '#distro' }],
   ['reads German', { locale: 'de-DE' }],
@@ -241,6 +266,9 @@ for (const [who, visit] of Object.entries(doubts))
     await visit(page)
     await page.locator('#late').waitFor({ state: 'attached' })
     expect(await status(page).or(firstNode(page)).count()).toBe(0)
+    await expect(page.getByRole('tab', { name: /^Manifests/ })).toHaveText('Manifests', {
+      useInnerText: true,
+    })
     release()
     await expect(page.locator('main [data-state]')).toHaveText('Checking…')
     await page.context().close()

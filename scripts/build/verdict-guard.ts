@@ -1,3 +1,6 @@
+/** What is marked, the number of manifests, and the icon in the phone's bar. */
+const verdictParts = '[data-first-verdict], [data-prerendered] :is([role=tab] small, [href="#output"] svg)'
+
 /**
  * For the head of the page: hides the prerendered verdict unless it holds. The build cannot know the visitor's date, a team's
  * `standard.yaml`, which replaces ours afterwards, or an answer that is given before the scripts have loaded.
@@ -5,7 +8,7 @@
  */
 export const verdictGuard = (
   until: string,
-): string => `<style>[data-in-doubt] [data-first-verdict] { visibility: hidden }</style>
+): string => `<style>[data-in-doubt] :is(${verdictParts}) { visibility: hidden }</style>
     <script>
       (function () {
         var page = document.documentElement;

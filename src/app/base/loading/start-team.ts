@@ -18,7 +18,7 @@ async function standard(): Promise<string> {
 
 async function takeStandard(): Promise<void> {
   const text = await standard()
-  if (/^[^#\s]/m.test(text)) await (await preload()).takeTeam('standard.yaml', text)
+  if (/^[ \t]*[^#\s]/m.test(text)) await (await preload()).takeTeam('standard.yaml', text)
 }
 
 /** A cached page must work while its server does not answer, such as without a VPN. A file that comes later is still used. */
