@@ -99,7 +99,7 @@ export default defineConfig({
               tags: ['$initial'],
               test: (id) => !/(index\.html|main\.tsx)$/.test(id),
             },
-            { name: 'react-dom', priority: 5, test: /\/node_modules\/(react-dom|scheduler)\// },
+            { name: 'react-dom', priority: 3, test: /\/node_modules\/(react-dom|scheduler)\// },
             ...lateGroups,
           ],
         },

@@ -1,4 +1,5 @@
-import { type Config, defaultConfig, encodeAddress } from '../../core/index.ts'
+import { type Config, defaultConfig, keepLast } from '../../core/index.ts'
+import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { isSameConfig } from '../base/text/describe-config.ts'
 import { isLink } from '../base/routing/link-fragment.ts'
 import { onTab, shownTab } from '../base/state/output-view.ts'
@@ -14,14 +15,18 @@ const pause = 1000
 /** Views about another configuration than the page's own. */
 const isElsewhere = (address: string): boolean => /^(broken|clusters)/i.test(address)
 
+/** The dictionaries are large, and a visitor who only looks needs none. A failure is reported once. */
+const loadCodec = keepLast(() => import('../../core/exchange/share/index.ts').catch(reportLoadFailure))
+
 /**
  * The configuration without its free text; null if a plain address means the same, or if it is too large. A received link stays until the
  * first edit, because it is in the history already.
  */
-function linkTo(config: Config): string | null {
+async function linkTo(config: Config): Promise<string | null> {
   const received = untouchedLink(config)
   if (received) return received.fragment
-  return isSameConfig(config, newConfig) ? null : encodeAddress(config, defaultConfig)
+  if (isSameConfig(config, newConfig)) return null
+  return (await loadCodec())?.encodeAddress(config, defaultConfig) ?? null
 }
 
 /** Without the configuration in the address, a link to the current step would add no entry to the history either. */
@@ -39,15 +44,15 @@ export function keepAddress(signal: AbortSignal): void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let changed = -pause
   let isLeaving = false
-  let made: { readonly config: Config; readonly link: string | null } | null = null
-  const write = (): void => {
+  const linkOf = keepLast(linkTo)
+  const write = async (): Promise<void> => {
+    const { config } = current()
+    const link = await linkOf(config)
     const [view, known] = [currentAddress(), currentEntry()]
     // A link that somebody entered is about to open.
     const isForeign = !known && isLink(location.hash.slice(1))
-    if (signal.aborted || isLeaving || isForeign || isElsewhere(view)) return
-    const { config } = current()
-    if (made?.config !== config) made = { config, link: linkTo(config) }
-    const [entry, fragment] = [{ view, tab: shownTab() }, made.link ?? view]
+    if (signal.aborted || isLeaving || isForeign || isElsewhere(view) || config !== current().config) return
+    const [entry, fragment] = [{ view, tab: shownTab() }, link ?? view]
     const isSame = location.hash.slice(1) === fragment && known?.view === view && known.tab === entry.tab
     if (isSame && history.state !== null) return
     replaceAddress(fragment, entry)
@@ -57,7 +62,10 @@ export function keepAddress(signal: AbortSignal): void {
     isLeaving = false
     clearTimeout(timer)
     const wait = Math.max(debounceMs, changed + pause - performance.now())
-    timer = setTimeout(() => (window.requestIdleCallback ?? setTimeout)(write, { timeout: pause }), wait)
+    timer = setTimeout(
+      () => (window.requestIdleCallback ?? setTimeout)(() => void write(), { timeout: pause }),
+      wait,
+    )
   }
   document.addEventListener('click', stay, { signal })
   // A reload that has begun opens the earlier address, which would look like somebody else's link after another write.
