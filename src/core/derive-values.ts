@@ -10,6 +10,7 @@ import type { ValueToFill } from './checks/values-to-fill.ts'
 import type { OpenQuestion } from './checks/rules/questions.ts'
 import type { Finding } from './checks/rules/rule.ts'
 import type { AcceptedFinding } from './checks/team/team-check.ts'
+import { keepLast } from './text/keep-last.ts'
 import { coalesce, minimise } from './text/values/coalesce.ts'
 
 /** Everything that the page shows, computed from the config alone. */
@@ -42,13 +43,16 @@ export interface View {
   readonly shortage: Shortage | null
 }
 
+/** An action compares the values before and after each of its steps. */
+const mergedValues = keepLast((defaults: JsonObject, overrides: JsonObject) => {
+  const minimal = minimise(defaults, overrides)
+  return { effective: coalesce(defaults, minimal), minimal }
+}, 4)
+
 /** The part of `derive` without templates and rules, so that a form can be shown before they are loaded. */
 export function partialView(config: Config, catalog: Catalog): View {
-  const minimal = minimise(catalog.defaults, config.overrides)
-  const effective = coalesce(catalog.defaults, minimal)
   return {
-    effective,
-    minimal,
+    ...mergedValues(catalog.defaults, config.overrides),
     valuesYaml: '',
     findings: [],
     muted: [],

@@ -8,7 +8,7 @@ import { storeIn } from '../../wizard/steps/backing-store/stores.ts'
 import { failureAnswer, failureAnswers } from '../../wizard/steps/high-availability/failures.ts'
 import { runsDnsPods } from '../../wizard/steps/high-availability/step.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { dispatchAnswer, tryAction, useComingAnswer } from '../base/state/dispatch.ts'
+import { dispatchAnswer, previewAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import {
   memoSelector,
   useDeferredSelector,
@@ -64,8 +64,7 @@ const offersOf = memoSelector((state) => {
     storeIn(view.effective),
   ])
   const offerOf = (answer: string) => {
-    const next =
-      answer === chosen ? config : tryAction({ type: 'answer', control: 'failures', answer }, config, false)
+    const next = answer === chosen ? config : previewAnswer('failures', answer, config)
     const isRefused = view.changes !== null && errorsOf(viewAt(next)).some((name) => !known.includes(name))
     return { pods: podsOf(next, state), isRefused }
   }

@@ -8,7 +8,7 @@ import { markInUse } from '../base/state/field-in-use.ts'
 import { useLastChoice } from '../base/state/last-choice.ts'
 import { useDeepSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
-import { dispatchAnswer, tryAction, useComingAnswer } from '../base/state/dispatch.ts'
+import { dispatchAnswer, previewAnswer, useComingAnswer } from '../base/state/dispatch.ts'
 import { FieldFindings } from './FieldFindings.tsx'
 import { LicenceTag, tierText } from './LicenceTag.tsx'
 import styles from './StoreTable.module.css'
@@ -54,10 +54,7 @@ let last: { readonly key: string; readonly sizes: readonly Size[] } | undefined
 function sizesOf({ config, view }: WizardState): readonly Size[] {
   const key = JSON.stringify([topologyOf(view.effective, config.chart), config.start.presetId, config.aside])
   const sizeWith = ({ id }: StoreInfo): Size => {
-    const { replicas, etcdReplicas } = topologyOf(
-      tryAction({ type: 'answer', control: 'store', answer: id }, config, false).overrides,
-      config.chart,
-    )
+    const { replicas, etcdReplicas } = topologyOf(previewAnswer('store', id, config).overrides, config.chart)
     return { replicas, members: id === 'deployed-etcd' ? etcdReplicas : replicas }
   }
   if (last?.key !== key) last = { key, sizes: stores.map(sizeWith) }

@@ -1,7 +1,7 @@
 import { partialView } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { ownValuesText } from '../../wizard/steps/summaries.ts'
-import { tryAction } from '../base/state/dispatch.ts'
+import { previewAnswer } from '../base/state/dispatch.ts'
 import { chooseStart } from '../base/state/starting-point.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './Options.module.css'
@@ -15,7 +15,7 @@ interface OwnValuesProps {
 export default function OwnValues({ answer, isChosen }: OwnValuesProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const catalog = useWizard((state) => state.catalog)
-  const own = isChosen ? config : tryAction({ type: 'answer', control: 'preset', answer }, config, false)
+  const own = isChosen ? config : previewAnswer('preset', answer, config)
   return (
     <label className={styles['own']}>
       <input

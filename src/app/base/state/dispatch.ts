@@ -46,13 +46,17 @@ export const pageCharts: Charts = {
   },
 }
 
-/** The config that an action would give. Without manifests, it is faster, but the size of a quota may differ. */
-export const tryAction = (action: Action, config = current().config, withManifests = true): Config =>
-  actionCode?.perform(
-    config,
-    action,
-    withManifests ? pageCharts : { ...pageCharts, manifestsOf: () => [] },
-  ) ?? config
+/** The config that an action would give. */
+export const tryAction = (action: Action, config = current().config, charts = pageCharts): Config =>
+  actionCode?.perform(config, action, charts) ?? config
+
+/** The values that an answer would give, apart from the size of a quota. It is faster, because it neither renders nor keeps the history. */
+export const previewAnswer = (control: Answer['control'], answer: string, config: Config): Config =>
+  tryAction({ type: 'answer', control, answer }, config, {
+    ...pageCharts,
+    manifestsOf: () => [],
+    isTrial: true,
+  })
 
 interface TurnOptions {
   /** Consecutive actions with the same key, such as typing in one field, form one undo step. */

@@ -1,4 +1,5 @@
 import type { JsonObject } from '../json.ts'
+import { keepLast } from '../keep-last.ts'
 import { firstDocument } from './documents.ts'
 import { lineAt, type YamlNode, type Child } from './nodes.ts'
 import { readNodes } from './read-nodes.ts'
@@ -112,17 +113,5 @@ function hasAlias(node: YamlNode): boolean {
   return node.kind === 'alias' || node.children.some((child) => hasAlias(child.value))
 }
 
-interface Parsed {
-  readonly text: string
-  readonly document: Document | null
-}
-
-/** The last two texts: an unreadable text is used together with the last readable one. */
-let last: readonly Parsed[] = []
-
-/** `parseDocument` with a cache of the last two texts: an edited text is usually edited again, and the result is read back. */
-export function rememberedDocument(text: string): Document | null {
-  const known = last.find((one) => one.text === text) ?? { text, document: parseDocument(text) }
-  if (known !== last[0]) last = [known, ...last.slice(0, 1)]
-  return known.document
-}
+/** `parseDocument` with a cache of three texts: each edit reads the user's text, that text with updated comments, and the result. */
+export const rememberedDocument = keepLast(parseDocument, 3)

@@ -7,6 +7,7 @@ import {
   hasUsableDefault,
   isObject,
   type JsonObject,
+  keepLast,
   markValuesToFill,
   mergeAll,
   type Path,
@@ -189,6 +190,16 @@ export function writeStartingPoint(
   const { values, asks } = composed
   const head = heading(choice, ground).replace(/^.+/, (line) => revisedHeading(line, values) ?? line)
   if (Object.keys(values).length === 0) return { values, text: head && head + aboutDefaults }
-  const text = head + yamlOf(values, commentsFor(composed))
-  return { values, text: markValuesToFill(text, values, asks) }
+  return { values, text: fileOf(JSON.stringify({ head, values, comments: commentsFor(composed), asks })) }
 }
+
+interface FileParts extends Pick<Composed, 'values' | 'asks'> {
+  readonly head: string
+  readonly comments: Readonly<Record<string, string>>
+}
+
+/** Takes `FileParts` as JSON, by which the cache compares them: a click tries several answers, which lead to the same few files. */
+const fileOf = keepLast((parts: string): string => {
+  const { head, values, comments, asks } = JSON.parse(parts) as FileParts
+  return markValuesToFill(head + yamlOf(values, comments), values, asks)
+}, 8)
