@@ -192,6 +192,5 @@ export function deriveFrom(
 /** The quick part of `derive`: the values and their file. Findings, manifests and all else stay those of `view`. */
 export function deriveOptimistic(view: View, config: Config, version: LoadedChart): View {
   const { catalog, minimal, effective } = mergedOf(config, version)
-  const text = fileText(config, catalog, minimal)
-  return { ...view, minimal, effective, valuesYaml: text, openValues: findValuesToFill(effective, text) }
+  return { ...view, minimal, effective, valuesYaml: fileText(config, catalog, minimal) }
 }

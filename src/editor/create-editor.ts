@@ -51,6 +51,8 @@ export function createEditor(host: HTMLElement, label: string, canWrite: boolean
     guides: { indentation: false },
     occurrencesHighlight: 'off',
     renderLineHighlight: 'none',
+    // The default draws the spaces of a selection in a layer that reads every visible line for each key.
+    experimentalWhitespaceRendering: 'off',
     renderFinalNewline: 'off',
     overviewRulerLanes: 2,
     overviewRulerBorder: false,

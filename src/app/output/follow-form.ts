@@ -9,7 +9,7 @@ import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { useReveal } from '../base/routing/place-finding.ts'
 import { useView } from '../base/routing/route.ts'
 import { notify } from '../base/state/notices.ts'
-import { current, subscribe, useWizard, valuesText } from '../base/state/store.ts'
+import { current, subscribeAtOnce, useWizard, valuesText } from '../base/state/store.ts'
 import { changedLines } from './changed-lines.ts'
 import { messages } from './messages.ts'
 
@@ -65,7 +65,7 @@ function followFields(): () => void {
   let changed = none
   /** A clicked control is reported as in use after its edit, which must stay in view. */
   let editedIn: Element | null = null
-  const stopEdits = subscribe((state) => {
+  const stopEdits = subscribeAtOnce((state) => {
     const before = last
     last = state
     if (isWaiting(before.config, state.config)) notify({ tone: 'info', text: messages.waitsForRepair() })

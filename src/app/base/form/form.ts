@@ -2,7 +2,7 @@ import { createFormControl } from 'react-hook-form'
 import { equals, type Json } from '../../../core/index.ts'
 import { dispatch } from '../state/dispatch.ts'
 import { useInvalidInputs } from '../state/invalid-inputs.ts'
-import { current, subscribe, type WizardState } from '../state/store.ts'
+import { current, subscribeAtOnce, type WizardState } from '../state/store.ts'
 import type { FormField } from './field.ts'
 
 /** The one form of the page. It outlasts the steps, and holds only what was typed: a field with null shows the config. */
@@ -87,5 +87,5 @@ function publish(): void {
   })
 }
 
-subscribe(discardStaleInputs)
+subscribeAtOnce(discardStaleInputs)
 pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publish })

@@ -54,8 +54,12 @@ export function memoSelector<Part>(select: (state: WizardState) => Part): (state
 export const useDeferredSelector = <Part>(select: (state: WizardState) => Part): Part =>
   select(useDeferredValue(useWizard((state) => state)))
 
-/** Calls back on every change. Returns a function to unsubscribe. */
+/** Calls back after every change; after a key, once that is painted. Returns a function to unsubscribe. */
 export const subscribe = (listener: (state: WizardState) => void): (() => void) =>
+  completeStore.subscribe((state) => state && listener(state))
+
+/** Like `subscribe`, but also before a key is painted. Only for what must be in that frame. */
+export const subscribeAtOnce: typeof subscribe = (listener) =>
   wizardStore.subscribe((state) => state && listener(state))
 
 /** Resolves once the state meets a condition. */
