@@ -85,6 +85,8 @@ async function typeAndMeasure(page: Page, { input, keys, expectedText }: Field):
     const key = keys[index % keys.length] ?? 'a'
     await field.press('ControlOrMeta+a')
     const painted = await page.evaluateHandle(watchNextKey, expectedText && expectedText(key))
+    // Right after the frame of the selection, a key would wait up to 16 ms for the next one, even in an empty page.
+    await page.waitForTimeout(60)
     await field.press(key)
     times.push(await painted.evaluate(({ time }) => time))
     await page.waitForTimeout(60)
