@@ -82,7 +82,13 @@ export const nodePools: readonly Rule[] = [
     },
     examples: {
       bad: [placed(onSpot), placed({}, onSpot), placed(onCapacity('In', 'spot'))],
-      good: [placed(onPool), placed(onSpot, {}), placed(onCapacity('NotIn', 'spot'))],
+      good: [
+        placed(onPool),
+        placed(onSpot, {}),
+        placed(onCapacity('NotIn', 'spot')),
+        { ...placed(onSpot), cluster: { intent: 'staging' } },
+        { ...placed(onSpot), ...exampleWith.externalDatabase({}, { scheduling: onSpot }) },
+      ],
     },
   },
 ]
