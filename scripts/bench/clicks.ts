@@ -8,7 +8,7 @@ const rounds = 8
 
 /** Runs in the page: gives another answer, and returns the milliseconds until it is painted. Answers without a host cluster would hide steps. */
 const click = (turn: number): string => `(async () => {
-  const answers = [...document.querySelectorAll('main :is([type=radio]:not(:checked), [role=switch]):enabled')]
+  const answers = [...document.querySelectorAll('main :is([type=radio]:not(:checked, [name=start-way]), [role=switch]):enabled')]
     .filter(({ value }) => !/standalone|docker|none/.test(value))
   const start = performance.now()
   answers[${turn} * 7919 % answers.length].click()
