@@ -20,11 +20,10 @@ export const areas: Readonly<Record<string, Area>> = {
     sources: [
       ...modules('operate/runbook', 'back-up stores/backup-job stores/procedure stores/etcd-access'),
       ...modules('cluster', 'needs/backup-job topology/backup-method'),
-      ...modules('chart/facts', 'backup-job backup-scripts'),
+      ...modules('chart/generators', 'backup-job backup-scripts backup-settings'),
     ],
     tests: [
       'chart/generators/backup-job',
-      'chart/generators/backup-settings',
       'cluster/needs/backup-job',
       'operate/runbook/stores/*',
       '../wizard/steps/persistence/etcd-backups',
