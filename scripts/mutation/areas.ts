@@ -45,7 +45,7 @@ export const areas: Readonly<Record<string, Area>> = {
       'exchange/fleet',
       'argo cluster-files flux index loop pull-request-argo pull-request-workflow split steps terraform writer',
     ),
-    tests: ['exchange/fleet/*', '../wizard/actions/fleet*'],
+    tests: ['exchange/fleet/*', '../wizard/actions/fleet*', '../wizard/delivery/deliver.contract'],
   },
   redaction: {
     sources: modules(

@@ -83,6 +83,11 @@ test.each([true, false])('a job stays unedited when its platform changes; OpenSh
   expect(isUneditedManifest(moved)).toBe(true)
 })
 
+test.each(['runAsUser', 'fsGroup'])('a job with its own %s keeps it on OpenShift', (key) => {
+  const own = backupJobManifest(filled).replace(`${key}: 65532`, `${key}: 1000`)
+  expect(withBackupUser(own, true)).toBe(own)
+})
+
 test.each([
   ['', 'AWS'],
   ['http://minio', 'Other'],
@@ -97,8 +102,13 @@ test.each([
 })
 
 test('other objects are not taken for the job', () => {
-  const others = ['kind: CronJob', 'kind: NetworkPolicy\napp: vcluster-etcd-backup # kind: CronJob']
-  expect([backupJobManifest(empty), ...others].map(isBackupJob)).toEqual([true, false, false])
+  const others = [
+    'kind: CronJob',
+    'kind: CronJob\nspec: {unreadable',
+    'kind: CronJob # runs after vcluster-etcd-backup',
+    'kind: NetworkPolicy\napp: vcluster-etcd-backup # kind: CronJob',
+  ]
+  expect(others.filter(isBackupJob)).toEqual([])
 })
 
 test('the longest release name fits into the name of a CronJob', () =>

@@ -124,6 +124,19 @@ Argo CD stops its syncs for manual steps:
     finish-or-roll-back: already recreated … Revert the … The chart was
     automation-on: automatic syncs again … kubectl apply
 
+an Application without automatic syncs may get them from its set:
+  change: etcd claim grows
+  installer: {tool: argo-cd}
+  input: {hasOwnFile: true}
+  steps:
+    check:
+    automation-check: is paused … kubectl get
+    back-up:
+    expand-claims:
+    orphan-statefulset:
+    upgrade: to chart … Use the new values
+    finish-or-roll-back: already recreated … Revert the … The chart was
+
 Argo CD keeps its syncs otherwise:
   change: rolling deployed
   installer: {tool: argo-cd, wrapper: vcluster}
@@ -158,6 +171,11 @@ copies are listed before they are deleted, and only those of this virtual cluste
     delete-copies: >-
       get ingresses … delete ingresses --selector=vcluster.loft.sh/managed-by=shop --namespace=team
       && kubectl delete priorityclasses --selector=vcluster.loft.sh/managed-by=team-x-shop
+
+copies of routes are named with their group, which others do not share:
+  from: ['0.36', {sync.toHost.gatewayApi.httpRoutes.enabled: true}]
+  to: ['0.36', {}]
+  steps: {<<: *simple, delete-copies: delete httproutes.gateway.networking.k8s.io --selector}
 
 copies in synced namespaces are deleted in one at a time:
   from: ['0.36', {sync.toHost.ingresses.enabled: true, <<: &spread {sync.toHost.namespaces: {enabled: true, mappings: {byName: {a: b}}}}}]
