@@ -4,7 +4,7 @@ ${n}`)},l=/^( *)[!-~][\n -~]*$/;function u(e){let t=Object.entries(e),n=t.length
 `);return n.every(e=>e.startsWith(t)||e.trim()===``)?n.map(e=>e.slice(t.length)).join(`
 `).replace(/\n+$/,``):null}(r===n?t.trimEnd():t)]);if(r.every(([,e])=>e!==null))return Object.fromEntries(r);let a=t.map(([e,t])=>`  ${e}: |-
 ${c(2,t)}
-`);return i.f(`data:
+`);return i.d(`data:
 ${a.join(``).trimEnd()}
 `).data}function d(e,n,i){if(!t.Qt(e))return``;let a=`
 ${c(n,r.d(e))}`;return i===void 0?a:`
