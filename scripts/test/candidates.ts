@@ -36,9 +36,12 @@ export function candidatesIn(sources: Sources, map: TestMap): (file: string) => 
   return (file) => {
     const recorded = covering(file)
     const newer = withUsers(file, () => true).filter((user) => isTest(user) && !map.seconds.has(user))
+    const names = new Set([file, ...(importers.get(file) ?? [])].map(nameOf))
     const near = new Set([
       ...tests.filter((test) => stemOf(test) === stemOf(file)),
       ...withUsers(file, isTestCode).filter(isTest),
+      // Coverage cannot tell a test that runs a shell script from one that prints it. Its name often can.
+      ...recorded.filter((test) => names.has(nameOf(test))),
       ...[...recorded, ...tests].filter((test) => isAround(test, file) || opens(test, file, sources)),
     ])
     // Code that runs once is recorded for the first test of each worker, so a short list may be chance.
@@ -71,6 +74,7 @@ function readersOf(file: string, sources: Sources): readonly string[] {
 }
 
 const stemOf = (path: string): string => path.replace(/\.[^/]*$/, '')
+const nameOf = (path: string): string => posix.basename(stemOf(path))
 
 /** In the file's folder, or above it with the contracts of a family of modules. This finds the process tests, whose code is not recorded. */
 const isAround = (test: string, file: string): boolean =>
