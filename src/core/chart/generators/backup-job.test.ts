@@ -108,6 +108,7 @@ test('other objects are not taken for the job', () => {
     'kind: CronJob # runs after vcluster-etcd-backup',
     'kind: NetworkPolicy\napp: vcluster-etcd-backup # kind: CronJob',
   ]
+  expect(isBackupJob(backupJobManifest(empty))).toBe(true)
   expect(others.filter(isBackupJob)).toEqual([])
 })
 
