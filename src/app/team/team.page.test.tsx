@@ -62,6 +62,13 @@ test('the starting points of a team replace what nobody has edited', async () =>
   )
 })
 
+test('a file whose lines are all indented is used', async () => {
+  serve('  cluster: { nodes: 1 }\n')
+  const { config } = await openPage()
+  await startTeam()
+  expect(config().cluster.nodes).toBe(1)
+})
+
 test.each([
   ['is missing', '', 404, 'text/html'],
   ['has only a comment', '# nothing\n', 200, 'text/yaml'],

@@ -10,6 +10,9 @@ export interface FirstVerdict {
   readonly manifests: number
 }
 
+/** A line that is no comment. A `standard.yaml` with one is a team's own, which the build did not know. */
+export const teamContent = /^[ \t]*[^#\s]/m
+
 let verdict: FirstVerdict | undefined
 const useEnded = create<boolean>()(() => false)
 

@@ -1,3 +1,4 @@
+import { teamContent } from './first-verdict.ts'
 import { reportLoadFailure } from './load-failure.ts'
 import { current, subscribe } from '../state/store.ts'
 
@@ -18,7 +19,7 @@ async function standard(): Promise<string> {
 
 async function takeStandard(): Promise<void> {
   const text = await standard()
-  if (/^[ \t]*[^#\s]/m.test(text)) await (await preload()).takeTeam('standard.yaml', text)
+  if (teamContent.test(text)) await (await preload()).takeTeam('standard.yaml', text)
 }
 
 /** A cached page must work while its server does not answer, such as without a VPN. A file that comes later is still used. */
