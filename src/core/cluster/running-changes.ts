@@ -1,7 +1,8 @@
 import { t } from '../../i18n/index.ts'
 import { type Changes, effectsOf } from './changes/effects.ts'
 import type { ChangeEffect, Headline } from './changes/effect.ts'
-import { countUpgrades, headline, rowsOf } from './changes/rows.ts'
+import { countUpgrades, headline } from './changes/headline.ts'
+import { rowsOf } from './changes/rows.ts'
 import type { State } from './changes/state.ts'
 import {
   effectsAlong,

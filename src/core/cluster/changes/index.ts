@@ -10,16 +10,8 @@ export {
 export { type Changes, effectsOf } from './effects.ts'
 export { type ChangeEffect, replacedEffect, effectSummary } from './effect.ts'
 export { type EffectGroup, groups } from './effect-kinds.ts'
-export {
-  changedDefaults,
-  countUpgrades,
-  groupTitle,
-  headline,
-  moveText,
-  noteOf,
-  type ChangedValueRow,
-  rowsOf,
-} from './rows.ts'
+export { countUpgrades, groupTitle, headline, noteOf } from './headline.ts'
+export { changedDefaults, moveText, type ChangedValueRow, rowsOf } from './rows.ts'
 export { type WayForward, wayForward } from './corrections.ts'
 export { previousOf } from './previous.ts'
 export { carry, effectsAlong } from './intermediate.ts'

@@ -8,10 +8,10 @@ import { type Json, type Path, isObject } from '../../text/json.ts'
 import { redact } from '../secrets/redact.ts'
 import { diff, equals, formatPath, get, isPrefix, set, pathOf } from '../../text/values/tree.ts'
 import { type Loss, permanentLosses } from './aftermath.ts'
-import { type ChangeEffect, effectGroupOf, type Headline, rankOf, effectSummary } from './effect.ts'
+import { type ChangeEffect, effectGroupOf, rankOf, effectSummary } from './effect.ts'
 import { type EffectName, type EffectGroup, groups } from './effect-kinds.ts'
 import { isCorrected, type Correction, correctionOf, type WayForward, wayForward } from './corrections.ts'
-import { minorNumberOf, type State } from './state.ts'
+import type { State } from './state.ts'
 import { storeOf } from './stores.ts'
 import { dependsOnHost, kubernetesTagOf } from './versions.ts'
 
@@ -37,7 +37,7 @@ export interface ChangedValueRow {
 }
 
 /** Effects of the whole change, shown once above the settings of their group. */
-const general: ReadonlySet<EffectName> = new Set([
+export const generalEffects: ReadonlySet<EffectName> = new Set([
   'half-applied',
   'two-control-planes',
   'api-down',
@@ -153,7 +153,7 @@ export function rowsOf(
     overrides: moves.reduce(applyMove, running.overrides),
     effective: moves.reduce(applyMove, running.effective),
   }
-  const own = effects.filter(({ effect }) => !general.has(effect))
+  const own = effects.filter(({ effect }) => !generalEffects.has(effect))
   const changed = changedBy(from, to)
   const places = new Map<string, { path: Path | null; effects: ChangeEffect[] }>()
   const add = (path: Path | null, found: readonly ChangeEffect[]): void => {
@@ -295,116 +295,4 @@ function textsOf(from: State, to: State, path: Path | null): readonly [string, s
   // Only quotes tell the number 20 from the text "20".
   if (before !== after || wasText === isText || before === t`not set`) return [before, after]
   return wasText ? [`"${before}"`, after] : [before, `"${after}"`]
-}
-
-/** Whether the steps of the plan make everything possible that Kubernetes would reject in a plain upgrade. */
-const isManual = (effects: readonly ChangeEffect[]): boolean =>
-  effects.every(
-    (one) =>
-      effectGroupOf(one.effect) !== 'refused' || general.has(one.effect) || one.steps.includes('upgrade'),
-  )
-
-export const groupTitle = (group: EffectGroup, effects: readonly ChangeEffect[]): string =>
-  ({
-    'take-back': t`Revert`,
-    refused: isManual(effects) ? t`Manual steps` : t`Rejected`,
-    restarts: t`Restarts`,
-    'at-once': t`Immediately`,
-  })[group]
-
-/** The note shown once for a group. */
-export function noteOf(group: EffectGroup, effects: readonly ChangeEffect[]): string {
-  if (group === 'refused' && isManual(effects))
-    return t`Without the steps of the plan, the upgrade is rejected halfway.`
-  const found = effects.find(({ effect }) => general.has(effect) && effectGroupOf(effect) === group)
-  if (found) return effectSummary(found.effect)
-  if (group === 'take-back') return t`This change is not rejected, but it causes damage.`
-  return group === 'refused' ? t`This change does not take effect.` : ''
-}
-
-/** Titles for the case that only one change causes damage, the worst first. */
-const breaks: readonly (readonly [effects: readonly EffectName[], title: () => string])[] = [
-  [['tenant-emptied', 'service-removed'], () => t`One change would delete all workloads`],
-  [
-    [
-      'etcd-second-cluster',
-      'etcd-members-never-join',
-      'etcd-quorum-lost',
-      'etcd-dead-voters',
-      'etcd-back',
-      'etcd-skips',
-    ],
-    () => t`One change would break etcd`,
-  ],
-  [['kubernetes-back'], () => t`One change would break Kubernetes`],
-  [['workers-deleted'], () => t`Workers are deleted, with their volumes`],
-  [['nodes-deleted'], () => t`Pods on nodes without these labels are deleted`],
-  [['charts-uninstalled'], () => t`Charts are uninstalled from the virtual cluster`],
-  [['manifests-deleted'], () => t`Objects are deleted from the virtual cluster`],
-]
-
-/** The number of upgrades, because only those by one minor version are tested. */
-export const countUpgrades = (from: State, to: State, effects: readonly ChangeEffect[]): number =>
-  Math.max(1, minorNumberOf(to) - minorNumberOf(from)) +
-  Number(effects.some(({ effect }) => effect === 'patch-first'))
-
-/** @param upgrades of how many upgrades the change consists */
-export function headline(
-  rows: readonly ChangedValueRow[],
-  effects: readonly ChangeEffect[],
-  upgrades = 1,
-): Headline {
-  const damage = rows.filter(({ group }) => group === 'take-back').length
-  const rejected = rows.filter(({ group }) => group === 'refused').length
-  const detail = rows[0]?.explanation ?? ''
-  if (damage > 0) {
-    const [, summary = () => t`One change causes damage`] =
-      breaks.find(([names]) => effects.some(({ effect }) => names.includes(effect))) ?? []
-    return {
-      title: damage === 1 ? summary() : t`${damage} changes cause damage`,
-      short: damage === 1 ? t`1 change to revert` : t`${damage} changes to revert`,
-      detail,
-    }
-  }
-  if (rejected > 0) {
-    const [one, several] = isManual(effects)
-      ? [t`One change needs manual steps`, t`${rejected} changes need manual steps`]
-      : [t`One change is rejected`, t`${rejected} changes are rejected`]
-    const title = rejected === 1 ? one : several
-    return { title, short: title, detail }
-  }
-  const title = lossTitle(rows, effects) ?? restartText(effects, upgrades)
-  return { title, short: title, detail }
-}
-
-/** Titles for changes after which something is gone for good, the worst first. They matter more than the restart. */
-const lossTitles: readonly (readonly [effects: readonly EffectName[], title: () => string])[] = [
-  [['data-left-on-node'], () => t`The data is lost if the pod changes its node`],
-  [['etcd-too-old-for-36'], () => t`etcd needs an intermediate upgrade`],
-  [['paused'], () => t`The control plane stops`],
-  [['tenant-pods-recreated'], () => t`All workload pods are recreated`],
-  [['distro-converted', 'distro-converted-late'], () => t`k3s is converted to k8s, which cannot be undone`],
-  [['address-lost'], () => t`The load balancer and its address are deleted`],
-  [['services-deleted'], () => t`Replicated Services are deleted`],
-  [['classes-deleted'], () => t`Classes that exist only in the virtual cluster are deleted`],
-]
-
-function lossTitle(rows: readonly ChangedValueRow[], effects: readonly ChangeEffect[]): string | null {
-  const [, summary] = lossTitles.find(([names]) => effects.some(({ effect }) => names.includes(effect))) ?? []
-  return summary?.() ?? rows.find(({ loss }) => loss !== undefined)?.loss ?? null
-}
-
-function restartText(effects: readonly ChangeEffect[], upgrades: number): string {
-  if (effects.some(({ effect }) => effect === 'resumed')) return t`The control plane starts again`
-  const restart = effects.find(({ effect }) => general.has(effect) && effect !== 'two-syncers')
-  if (!restart || restart.effect === 'no-restart') return t`Nothing restarts`
-  if (restart.effect === 'services-restart') return t`The machines restart one at a time`
-  const isRolling = restart.effect === 'rolling' || restart.effect === 'etcd-rolling'
-  if (upgrades > 1)
-    return isRolling
-      ? t`${upgrades} upgrades, the API stays available`
-      : t`${upgrades} upgrades, the API is unavailable during each`
-  return isRolling
-    ? t`One restart, the API stays available`
-    : t`One restart, the API is unavailable meanwhile`
 }

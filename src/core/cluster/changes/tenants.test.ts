@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
 import { effectsOf } from './effects.ts'
-import { headline, rowsOf } from './rows.ts'
+import { headline } from './headline.ts'
+import { rowsOf } from './rows.ts'
 import { nestedValues, renderedState } from './state.fixture.ts'
 
 async function change(before: JsonObject, after: JsonObject, chart = '0.36') {
