@@ -1,3 +1,4 @@
+import { guardBlocks } from '../core/operate/runbook/host-guard.ts'
 import { t, translate } from '../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import { withPause } from '../core/operate/runbook/installers.ts'
@@ -84,7 +85,7 @@ function wordStep(
       ...others,
     ]
   const blocks = commandContext.mayChange ? procedureOf(step, commandContext) : []
-  if (blocks.length > 0) return wordedBlocks(own, blocks)
+  if (blocks.length > 0) return wordedBlocks(own, guardBlocks(diagnosedEtcd(commandContext), blocks))
   return [
     {
       text: own,

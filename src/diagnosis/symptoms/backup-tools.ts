@@ -85,6 +85,27 @@ export const backupToolSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source: `vcluster restore` of a truncated file with 0.35.3 and 0.36.1.
+  {
+    id: 'restore-snapshot-truncated',
+    stage: 'backup',
+    seen: [/read etcd key\/value: unexpected EOF/],
+    means: 'The restore stopped, because the snapshot ends too early.',
+    causes: [
+      {
+        title: 'The snapshot is truncated',
+        check: 'kubectl get statefulset,pvc --namespace=$NS',
+        never:
+          'Do not start the control plane on an empty volume: it deletes the volume claims of all workloads.',
+        steps: [
+          { text: 'Restore another snapshot, as described in the runbook.' },
+          {
+            text: 'Or keep the previous data, which vCluster has put back: scale the control plane up again, but only if it worked before, and no restore was interrupted.',
+          },
+        ],
+      },
+    ],
+  },
   // Source: etcdctl 3.6.
   {
     id: 'etcdctl-without-restore',

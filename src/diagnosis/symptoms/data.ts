@@ -126,7 +126,11 @@ export const dataSymptoms: readonly Symptom[] = [
   {
     id: 'sqlite-damaged',
     stage: 'startup',
-    seen: [/database disk image is malformed/, /file is not a database/],
+    seen: [
+      /database disk image is malformed/,
+      /file is not a database/,
+      /failed to get latest revision from database/,
+    ],
     means: 'The SQLite database is damaged.',
     causes: [
       {
@@ -142,10 +146,10 @@ export const dataSymptoms: readonly Symptom[] = [
             ],
           },
           {
-            text: 'From a temporary pod with this volume, copy /data/state.db together with its -wal and -shm files.',
+            text: 'From a temporary pod with this volume, move /data/state.db and its -wal and -shm files into another folder. A restore fails while they are in place.',
           },
           {
-            text: 'Restore the latest snapshot. Without one, run the .recover command of sqlite3 on the copy.',
+            text: 'Restore a snapshot from before the damage, as described in the runbook. Without one, run the .recover command of sqlite3 on a copy. Do not start the control plane before: with an empty store, it deletes all workloads.',
           },
         ],
       },

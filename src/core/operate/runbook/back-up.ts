@@ -8,7 +8,7 @@ import { checkScheduledBackups, fetchScheduledBackup } from './stores/backup-job
 import { databaseProcedures } from './stores/database.ts'
 import { etcdProcedures } from './stores/etcd.ts'
 import { type BackupProcedures, saveBeside } from './stores/procedure.ts'
-import { snapshotProcedures } from './stores/snapshots.ts'
+import { moveDatabaseAside, snapshotProcedures } from './stores/snapshots.ts'
 import { volumeProcedures } from './stores/volumes.ts'
 import { reuseOrReleaseVolumes } from './stores/workload-volumes.ts'
 import { callsIn, helmForRelease, type RunbookBlock, type SectionWriter, write } from './write.ts'
@@ -108,6 +108,25 @@ export const backUp: SectionWriter = (facts) => ({
   title: t`Back up`,
   blocks: [...checkScheduledBackups(facts), ...backUpData(facts)],
 })
+
+/** `vcluster restore` reads the latest revision from the old database, and fails if it cannot. Measured with 0.35.3 and 0.36.1. */
+export const damagedDatabase: SectionWriter = (facts) => {
+  const moveAside = proceduresOf(facts) === snapshotProcedures && moveDatabaseAside(facts)
+  if (!moveAside) return null
+  return {
+    id: 'damaged-database',
+    title: t`If a damaged database blocks the restore`,
+    blocks: [
+      write.lead(
+        t`Only if the restore has failed with "failed to get latest revision from database", move the database into another folder of its volume:`,
+      ),
+      write.command(
+        moveAside,
+        t`Then repeat the restore. Do not start the control plane before: with an empty store, it deletes all workloads.`,
+      ),
+    ],
+  }
+}
 
 /** Null if there is no persistent storage. */
 export const restore: SectionWriter = (facts) => {

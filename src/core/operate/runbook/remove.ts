@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { ownsClaims } from '../../exchange/targets/argo-prune.ts'
 import { command, type Command } from '../../text/shell/command.ts'
 import { installerTools, toolOf } from '../../exchange/targets/tools.ts'
+import { onlyIfFound } from './host-guard.ts'
 import { ownedInstallerOf } from './installers.ts'
 import {
   flagAt,
@@ -46,7 +47,8 @@ function leftNamespaces(facts: RunbookFacts): readonly RunbookBlock[] {
         list,
         t`The namespaces of the workloads. The next command deletes them with everything in them.`,
       ),
-      write.command(command('kubectl delete', 'namespaces', own)),
+      // Nothing else may be left of the release.
+      write.command(onlyIfFound(list, command('kubectl delete', 'namespaces', own))),
     ]
   const { tool, isRendered } = ownedInstallerOf(facts.config)
   return syncsNamespaces(facts) && (isRendered || (tool !== 'helm' && tool !== 'vcluster'))

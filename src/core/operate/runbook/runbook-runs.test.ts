@@ -53,7 +53,8 @@ describe.each(tools)('with %s', (tool) => {
       const files = filesFor(input, tool)
       const cluster = clusterModel(tool, null)
       cluster.wanted = input.view.manifests
-      const { sections } = runbook(input)
+      // That section refuses to run unless a restore has failed.
+      const sections = runbook(input).sections.filter(({ id }) => id !== 'damaged-database')
       const calls = runGroups(sections.map(commandsOf), files)
       const found = sections.map(({ id }, index) => {
         if (id === 'remove') cluster.wanted = null

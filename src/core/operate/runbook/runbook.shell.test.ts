@@ -67,12 +67,15 @@ function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>
   }
   const container = option(words, '--container')
   const namespace = option(words, '--namespace')
-  const selector = option(words, '--selector')?.split(',') ?? []
+  const selector =
+    option(words, '--selector')?.replace('app in (vcluster,vcluster-etcd)', 'app=vcluster').split(',') ?? []
   const files = ['--cacert', '--cert', '--key'].flatMap((name) => (end < 0 ? [] : (option(args, name) ?? [])))
   return [
     ...refs.filter((ref) => !isKnown(ref)),
     ...(container === undefined || known.containers.has(container) ? [] : [container]),
-    ...(namespace === undefined || [input.config.release.namespace, 'kube-system'].includes(namespace)
+    ...(namespace === undefined ||
+    [input.config.release.namespace, 'kube-system'].includes(namespace) ||
+    namespace.startsWith(leader)
       ? []
       : [namespace]),
     ...selector.filter((label) => !known.labels.has(label) && !runtimeLabel.test(label)),

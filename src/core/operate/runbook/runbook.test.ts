@@ -71,6 +71,7 @@ describe('sections', () => {
     'first-pod',
     'back-up',
     'restore',
+    'damaged-database',
     'upgrade',
     'certificates',
     'failures',
@@ -112,7 +113,7 @@ test('the first member of embedded etcd starts alone', async () => {
 
 describe.each([
   ['flux', 'flux suspend helmrelease', 'flux resume helmrelease'],
-  ['argo-cd', 'kubectl patch application.argoproj.io', 'argocd app sync'],
+  ['argo-cd', 'kubectl patch application.argoproj.io', 'kubectl apply'],
 ] as const)('with %s', (tool, pause, resume) => {
   const by: Patch = { cluster: { tool } }
 

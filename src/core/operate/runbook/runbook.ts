@@ -1,14 +1,15 @@
 import { t } from '../../../i18n/index.ts'
 import { machinesOf } from '../../cluster/assumptions/machines.ts'
 import { alertSections } from './alerts.ts'
-import { backUp, restore } from './back-up.ts'
+import { backUp, damagedDatabase, restore } from './back-up.ts'
+import { guardBlocks } from './host-guard.ts'
 import { connect, dnsSection, installSection, joinNodes } from './install.ts'
 import { failOver } from './fail-over.ts'
 import { certificates, failures, immutableSettings } from './operate.ts'
 import { prerequisites } from './prerequisites.ts'
 import { remove } from './remove.ts'
 import { scale } from './scale.ts'
-import { type RunbookInput, runbookFactsOf } from './runbook-context.ts'
+import { type RunbookFacts, runbookFactsOf, type RunbookInput } from './runbook-context.ts'
 import { firstPod, upgradeSection } from './use.ts'
 import { verify } from './verify.ts'
 import { sectionsWithoutHost } from './without-host.ts'
@@ -27,6 +28,7 @@ const writers: readonly (SectionWriter | typeof alertSections)[] = [
   firstPod,
   backUp,
   restore,
+  damagedDatabase,
   upgradeSection,
   certificates,
   failures,
@@ -68,8 +70,11 @@ export function runbook(input: RunbookInput): Runbook {
     }
   return {
     title: t`Runbook: ${release.name} in ${release.namespace}, vCluster ${input.catalog.chartVersion}`,
-    sections: facts ? writers.flatMap((writer) => writer(facts) ?? []) : [missing(input)],
+    sections: facts ? sectionsOnHost(facts) : [missing(input)],
   }
 }
 
-/** Public API of the runbook, loaded on demand. */
+const sectionsOnHost = (facts: RunbookFacts): readonly RunbookSection[] =>
+  writers
+    .flatMap((writer) => writer(facts) ?? [])
+    .map((section) => ({ ...section, blocks: guardBlocks(facts, section.blocks) }))

@@ -17,7 +17,7 @@ import { hostlessInstallSteps } from '../../exchange/targets/hostless-install.ts
 import { procedure, verbatim } from '../../text/shell/compose.ts'
 import type { RunbookInput } from './runbook-context.ts'
 import { chooseBackup, chosenBackup, nameBackup, newBackup, printBackup } from './stores/procedure.ts'
-import { isSnapshotCompleted, type Snapshots, takeSnapshot } from './stores/snapshots.ts'
+import { requireSnapshot, type Snapshots, takeSnapshot } from './stores/snapshots.ts'
 import { type RunbookBlock, type RunbookSection, toolBlocks, write } from './write.ts'
 
 /** A cluster without a host cluster, and its version. */
@@ -49,7 +49,7 @@ const standaloneSnapshots = (name: string): Snapshots => ({
   name,
   hasStatus: true,
   showFailure: verbatim(logCommand('standalone', name), 'nothing'),
-  run: (verb, url) => command(`vcluster ${verb}`, ['--standalone'], url),
+  run: (verb, url, ...options) => command(`vcluster ${verb}`, ['--standalone'], url, ...options),
 })
 
 /** Both modes have snapshots since 0.34. */
@@ -102,7 +102,7 @@ export function restoreBlocks(cluster: OnMachines): readonly RunbookBlock[] {
     ),
     chooseBackup(),
     write.command(
-      procedure(isSnapshotCompleted(snapshots, chosenBackup), snapshots.run('restore', chosenBackup)),
+      procedure(requireSnapshot(snapshots), snapshots.run('restore', chosenBackup)),
       t`It stops the service, restores and starts it. If DNS fails afterwards, restart the service once more.`,
     ),
   ]

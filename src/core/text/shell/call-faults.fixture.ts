@@ -73,7 +73,7 @@ function kubectlFaults(
 
 /** Programs whose arguments are not in the table. */
 export const unchecked =
-  'openssl cat rm sh ls df base64 bash uname scp sysctl tee mv chmod gzip rclone'.split(' ')
+  'openssl cat rm sh ls df base64 bash uname scp sysctl tee mv chmod gzip tar rclone'.split(' ')
 
 /** Why the tool would reject a call, or do something else than it says; empty if it is right. */
 export function callFaults({ program, args }: Pick<Call, 'program' | 'args'>): readonly string[] {

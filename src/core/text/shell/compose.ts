@@ -65,12 +65,25 @@ export const forEach = (name: string, words: readonly string[], ...commands: rea
 export const forEachWord = (name: string, list: string, ...commands: readonly Command[]): Command =>
   shellCode`for ${name} in $(echo "$${list}"); do${indented(commands)}done`
 
+/** Says why a block ends here, for a check that fails without any output, such as `test` or `grep -q`. `details` print more about it. */
+export const orStop = (check: Command, reason: string, ...details: readonly Command[]): Command =>
+  shellCode`{ ${check} || {${indented([...details, shellCode`echo ${`Stopped: ${reason}`} >&2; false`])}}; }`
+
+/** Runs a block only after a check has passed. The variables that the reader fills in stay at the top. */
+export function onlyAfter(check: Command, { text, calls }: Command): Command {
+  const [top = '', subshell] = /^(?:\w+='[^']*'\n)*(\(\n {2}set -eu)?/.exec(text) ?? []
+  const first = subshell ? indented([check]).text.trimEnd() : `${check.text} &&\n`
+  return { text: top + first + text.slice(top.length), calls: [...check.calls, ...calls] }
+}
+
 /** Repeats a command within a procedure until it succeeds, and fails after 10 minutes. */
-export const waitUntil = (condition: Command): Command =>
-  commandLines(
+export function waitUntil(condition: Command): Command {
+  const isInTime = orStop(shellCode`test $((tries += 1)) -lt 60`, 'no result after 10 minutes.')
+  return commandLines(
     shellCode`tries=0`,
-    shellCode`until ${condition}; do${indented([shellCode`test $((tries += 1)) -lt 60`, shellCode`sleep 10`])}done`,
+    shellCode`until ${condition}; do${indented([isInTime, shellCode`sleep 10`])}done`,
   )
+}
 
 /** Runs when a procedure ends, also after an error. */
 export function onExit(...commands: readonly Command[]): Command {

@@ -16,6 +16,7 @@ const outputs: Readonly<Record<string, string>> = {
   vcluster: 'Completed',
   base64: 'e30K',
   gzip: '-- Dump completed',
+  tar: '/vcluster/mappings/pod',
 }
 
 /** A stand-in that records its arguments. Calls that begin with `$failing` fail. Argo CD is always idle. */
@@ -27,7 +28,7 @@ const stub = (program: string): string => `${program}() {
   esac
   printf '%s\\0' "$#" ${program} "$@" "$input" >&3
   case "${program} $*" in "$failing"*) return 1 ;; esac
-  case "$*" in *'{.operation}'* | *'{.spec.strategy.type}'* | *'application-set-refresh}'*) return ;; esac
+  case "$*" in *'{.operation}'* | *'deletionTimestamp}'* | *'{.spec.strategy.type}'* | *'application-set-refresh}'*) return ;; esac
   printf '%s' '${outputs[program] ?? ''}'
 }`
 

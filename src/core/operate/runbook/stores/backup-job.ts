@@ -12,7 +12,7 @@ import {
   joined,
   outputFile,
 } from '../../../text/shell/command.ts'
-import { procedure, shellCode } from '../../../text/shell/compose.ts'
+import { orStop, procedure, shellCode } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { RunbookFacts } from '../runbook-context.ts'
 import { kubectl, type RunbookBlock, write } from '../write.ts'
@@ -83,7 +83,7 @@ export function fetchScheduledBackup(facts: RunbookFacts): readonly RunbookBlock
     write.command(
       withWorkFolder(
         ...withReader(facts, job, name, kubectl(facts, 'exec', `pod/${name}`, print, into(download))),
-        shellCode`test -s ${download}`,
+        orStop(shellCode`test -s ${download}`, 'the download is empty. Check the name of the backup.'),
         command('chmod', '600', download),
         command('mv', inputFile(download), outputFile(chosenBackup)),
       ),

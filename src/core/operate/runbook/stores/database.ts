@@ -11,7 +11,7 @@ import {
   type Word,
   type Option,
 } from '../../../text/shell/command.ts'
-import { fillIn, piped } from '../../../text/shell/compose.ts'
+import { fillIn, orStop, piped } from '../../../text/shell/compose.ts'
 import { get } from '../../../text/values/tree.ts'
 import type { RunbookFacts } from '../runbook-context.ts'
 import { type RunbookBlock, write } from '../write.ts'
@@ -96,7 +96,10 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
     // With -f, gzip passes on a dump that is not compressed.
     verify: (file) => [
       command('gzip -dcf', outOf(file), into(script)),
-      piped(command('tail -n 1', inputFile(script)), command('grep', 'Dump completed')),
+      orStop(
+        piped(command('tail -n 1', inputFile(script)), command('grep', 'Dump completed')),
+        'the dump is incomplete.',
+      ),
     ],
     load: (database) => command('mysql', ...mysqlLogin(database), database.name, outOf(script)),
   },

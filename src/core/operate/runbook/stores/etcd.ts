@@ -1,6 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { imageOf, volumeOf } from '../../../cluster/topology/workloads.ts'
-import type { JsonObject } from '../../../text/json.ts'
+import { volumeOf } from '../../../cluster/topology/workloads.ts'
 import {
   type Command,
   command,
@@ -12,10 +11,9 @@ import {
   type Option,
 } from '../../../text/shell/command.ts'
 import { forEach } from '../../../text/shell/compose.ts'
-import { get, read } from '../../../text/values/tree.ts'
+import { read } from '../../../text/values/tree.ts'
 import { argumentOf, type NamedWorkload, type RunbookFacts } from '../runbook-context.ts'
 import { kubectl, type RunbookBlock, write } from '../write.ts'
-import { backupJobIn } from './backup-job.ts'
 import {
   connected,
   deployedAccess,
@@ -25,12 +23,11 @@ import {
   localEtcdctl,
   provideCertificates,
 } from './etcd-access.ts'
+import { helperPod } from './helper-pod.ts'
 import {
   type BackupProcedures,
   chooseBackup,
   chosenBackup,
-  gap,
-  jsonWord,
   keepBackup,
   keepItSafe,
   restoreByHand,
@@ -71,47 +68,7 @@ export const backUpEtcd = (
   ),
 ]
 
-/** `kubectl cp` needs a shell and tar, which the etcd images do not have. A private registry has the BusyBox of the backup job. */
-const helperImage = (facts: RunbookFacts): string =>
-  imageOf(backupJobIn(facts) ?? null, ['shell']) || 'busybox:stable'
 const member = expanded('$member')
-
-/** Settings that the helper pod copies from the etcd pod or container, if they are not empty. */
-const same = (node: JsonObject, ...keys: readonly string[]): JsonObject =>
-  Object.fromEntries(
-    keys.flatMap((key) => {
-      const value = get(node, [key]) ?? ''
-      return Object.keys(value).length === 0 ? [] : [[key, value]]
-    }),
-  )
-
-/** A pod that mounts the claim of a member while etcd is stopped. */
-const helperPod = (
-  { pod, container }: NamedWorkload,
-  image: string,
-  template: string,
-  mountPath: string,
-): Word =>
-  jsonWord(
-    {
-      spec: {
-        automountServiceAccountToken: false,
-        terminationGracePeriodSeconds: 1,
-        ...same(pod, 'serviceAccountName', 'nodeSelector', 'tolerations', 'securityContext'),
-        containers: [
-          {
-            name: 'restore',
-            image,
-            command: ['sleep', '3600'],
-            ...same(container, 'securityContext', 'resources'),
-            volumeMounts: [{ name: 'data', mountPath }],
-          },
-        ],
-        volumes: [{ name: 'data', persistentVolumeClaim: { claimName: `${template}-${gap}` } }],
-      },
-    },
-    member,
-  )
 
 /**
  * A restore resets revisions, which would confuse API servers and controllers that have seen later ones. etcdutl can prevent this since 3.5.10
@@ -146,22 +103,12 @@ const swap = 'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"
 
 /** Copies the data of a member into its volume, and puts it in place only when it is complete. */
 function install(facts: RunbookFacts, etcd: NamedWorkload, template: string, folder: string) {
-  const helper = `${etcd.name}-restore`
-  const ref = `pod/${helper}`
-  const remove = kubectl(facts, 'delete', ref, ['--ignore-not-found'])
+  const { name: helper, ref, start, remove } = helperPod(facts, etcd, joined(`${template}-`, member), folder)
   return [
     forEach(
       'member',
       etcd.pods,
-      remove,
-      kubectl(
-        facts,
-        'run',
-        helper,
-        ['--image', helperImage(facts)],
-        ['--overrides', helperPod(etcd, helperImage(facts), template, folder)],
-      ),
-      kubectl(facts, 'wait', ref, ['--for', 'condition=Ready'], ['--timeout', '5m']),
+      ...start,
       kubectl(facts, 'exec', ref, inImage('busybox', 'rm', '-rf', `${folder}/restored`)),
       kubectl(facts, 'cp', inputFile(workFile('$member/member')), `${helper}:${folder}/restored`),
       kubectl(facts, 'exec', ref, inImage('busybox', 'sh', '-ec', swap, folder)),

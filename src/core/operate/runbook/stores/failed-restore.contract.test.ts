@@ -11,6 +11,7 @@ const programs = {
   kubectl: `
     case "$*" in
       'get pvc --selector=vcluster.loft.sh/managed-by=shop --namespace=team '*) echo orders ;;
+      'get sts,'*) echo statefulset/shop ;;
       'get pv orders '*) cat policy ;;
       'patch pv orders '*'"Retain"'*) printf Retain > policy ;;
       'get pvc/data-shop-0 '*) cat claim ;;
@@ -56,7 +57,7 @@ const withTwoVolumes = () =>
     { NAME: 'data' },
     {
       ...storePrograms,
-      kubectl: `case "$*" in 'get namespaces '*) echo synced ;; 'get pvc '*) echo kept orders ;; 'get pv kept '*) echo Retain ;; esac`,
+      kubectl: `case "$*" in 'get sts,'* | 'get namespaces '*) echo synced ;; 'get pvc '*) echo kept orders ;; 'get pv kept '*) echo Retain ;; esac`,
     },
   )
 
@@ -85,4 +86,46 @@ test('a restore also retains the volumes in synced namespaces', async () => {
   expect(withTwoVolumes().run(script).calls.join()).toMatch(
     /managed-by=team-x-shop .*get pvc --namespace=synced .*patch pv orders .*vcluster restore/,
   )
+})
+
+test('a restore says why it cannot find its snapshot', async () => {
+  const { script } = (await chaptersOf({})).restore
+  const { ok, err, calls } = scratchMachine({}, storePrograms).run(script, { DATA: 'none' })
+  expect([ok, err]).toEqual([false, expect.stringContaining('no completed snapshot')])
+  expect(calls.at(-1)).toMatch(/^vcluster snapshot get .*--debug/)
+})
+
+test.each([
+  ['/vcluster/mappings/pod', true],
+  ['/registry/pods/a', false],
+])('a snapshot that ends with %s passes the check: %s', async (last, isComplete) => {
+  const { all, words } = (await chaptersOf({})).backUp
+  const machine = scratchMachine({}, { gzip: ':', tar: `echo ${last}` })
+  expect(machine.run(all.at(-1) ?? '').ok).toBe(isComplete)
+  expect(words).toContain('its content was not checked')
+})
+
+test('a damaged database is moved aside only while the control plane is stopped', async () => {
+  const { script } = (await chaptersOf({})).chapter('damaged-database')
+  const files = { 'data-shop-0/data/state.db': 'noise', 'data-shop-0/data/state.db-wal': 'log' }
+  const kubectl = `[ "$2" != statefulset/shop ] || [ "$3" = "--for=jsonpath={.spec.replicas}=$REPLICAS" ] || return 1${storePrograms.kubectl}`
+  const machine = scratchMachine(files, { kubectl })
+  expect([machine.run(script, { REPLICAS: '1' }).ok, machine.files()]).toEqual([false, files])
+  for (const NOW of ['1', '2']) expect(machine.run(script, { REPLICAS: '0', NOW }).ok).toBe(true)
+  expect(machine.files('data-shop-0/data')).toEqual({
+    'damaged-1/state.db': 'noise',
+    'damaged-1/state.db-wal': 'log',
+  })
+})
+
+test('a volume keeps Retain while its claim is being deleted', async () => {
+  const { all, words } = (await chaptersOf({})).restore
+  const machine = scratchMachine({}, { kubectl: 'case $2 in pvc) echo "$DELETED" ;; *) echo orders ;; esac' })
+  const setsDelete = (DELETED: string) =>
+    machine
+      .run(all.at(-1) ?? '', { DELETED })
+      .calls.join()
+      .includes('"Delete"')
+  expect([setsDelete('2027-01-10T03:00:00Z'), setsDelete('')]).toEqual([false, true])
+  expect(words).toMatch(/Delete any other.*replace VOLUME:\n.*recreate it/)
 })

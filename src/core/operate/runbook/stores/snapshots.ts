@@ -1,17 +1,28 @@
 import { t } from '../../../../i18n/index.ts'
+import { inImage } from '../../../chart/facts/image-programs.ts'
 import { helmDriver } from '../../../exchange/targets/commands.ts'
-import { type Command, command, expanded, joined, type Word } from '../../../text/shell/command.ts'
+import {
+  type Command,
+  command,
+  expanded,
+  inputFile,
+  joined,
+  type Option,
+  type Word,
+} from '../../../text/shell/command.ts'
 import {
   assign,
   fillIn,
   onExit,
+  orStop,
   piped,
   procedure,
   shellCode,
   waitUntil,
 } from '../../../text/shell/compose.ts'
-import type { RunbookFacts } from '../runbook-context.ts'
+import { flagAt, type RunbookFacts } from '../runbook-context.ts'
 import { kubectl, type RunbookBlock, write } from '../write.ts'
+import { helperPod } from './helper-pod.ts'
 import {
   type BackupProcedures,
   chooseBackup,
@@ -21,13 +32,16 @@ import {
   printBackup,
   scaleTo,
   startWorkload,
+  waitForNoPods,
 } from './procedure.ts'
+import { storeClaims } from './volumes.ts'
 import { retainWorkloadVolumes } from './workload-volumes.ts'
 
 /** A command of the vCluster CLI for a snapshot. */
 type SnapshotCommand = (
   verb: 'snapshot' | 'snapshot create' | 'snapshot get' | 'restore',
   url: Word,
+  ...options: readonly Option[]
 ) => Command
 
 /** The snapshots of one cluster. */
@@ -41,15 +55,23 @@ export interface Snapshots {
 }
 
 /** `snapshot get` does not wait, and succeeds even if there is no snapshot (loft-sh/vcluster pkg/snapshot/request.go@v0.36.1). */
-export const isSnapshotCompleted = ({ run }: Snapshots, url: Word): Command =>
+const isCompleted = ({ run }: Snapshots, url: Word): Command =>
   piped(run('snapshot get', url), command('grep', 'Completed'))
+
+/** Ends a restore whose snapshot cannot be found. Only `--debug` shows the reason, such as a denied access. */
+export const requireSnapshot = (snapshots: Snapshots): Command =>
+  orStop(
+    isCompleted(snapshots, chosenBackup),
+    'no completed snapshot was found. Check its address and your login.',
+    snapshots.run('snapshot get', chosenBackup, ['--debug']),
+  )
 
 /** The CLI does not list a failed snapshot. */
 function waitForSnapshot(snapshots: Snapshots): readonly Command[] {
   const hasEnded = command('grep -E', 'Completed|No snapshot found')
   return [
     waitUntil(piped(snapshots.run('snapshot get', newBackup), hasEnded)),
-    shellCode`${isSnapshotCompleted(snapshots, newBackup)} || { ${snapshots.showFailure}; exit 1; }`,
+    orStop(isCompleted(snapshots, newBackup), 'the snapshot has failed.', snapshots.showFailure),
   ]
 }
 
@@ -71,7 +93,31 @@ export function takeSnapshot(snapshots: Snapshots, extra: readonly Command[] = [
     ),
     write.command(
       procedure(...nameSnapshot(name), ...take, printBackup, ...extra),
-      t`The backup is complete if "Backup:" and its address appear. Otherwise, check the log of the control plane.`,
+      t`If "Backup:" and its address appear, vCluster has uploaded a snapshot; its content was not checked. Otherwise, check the log of the control plane.`,
+    ),
+  ]
+}
+
+/**
+ * With a damaged block in SQLite, vCluster uploads a valid archive that ends early. The syncer's mappings are its last keys, and private
+ * nodes have no syncer. Measured with 0.36.1.
+ */
+function verifyArchive(facts: RunbookFacts): readonly RunbookBlock[] {
+  const archive = inputFile(expanded('$ARCHIVE'))
+  const checksum = [fillIn('ARCHIVE', 'FILE'), command('gzip -t', archive)]
+  const lead = write.lead(
+    t`To check the snapshot, download it from the bucket or registry, and replace FILE:`,
+  )
+  if (facts.topology.store !== 'sqlite' || flagAt(facts, ['privateNodes', 'enabled']))
+    return [
+      lead,
+      write.command(checksum, t`Without an error, the file is intact. It may still lack objects.`),
+    ]
+  return [
+    lead,
+    write.command(
+      [...checksum, piped(command('tar -tzf', archive), command('grep -c', 'vcluster/mappings/'))],
+      t`A number above 0. Otherwise, the snapshot is incomplete, and restoring it would delete workloads.`,
     ),
   ]
 }
@@ -84,11 +130,12 @@ function snapshotsOf(facts: RunbookFacts): Snapshots {
     name,
     hasStatus: minor >= 30,
     showFailure: kubectl(facts, 'get', 'events', ['--field-selector', 'reason=SnapshotRequestFailed']),
-    run: (verb, url) =>
+    run: (verb, url, ...options) =>
       command(
         `vcluster ${verb}`,
         name,
         url,
+        ...options,
         ['--namespace', namespace],
         ...(minor < 34 || verb === 'snapshot get' ? [] : [helmDriver]),
         ...(context === undefined ? [] : [['--context', context] as const]),
@@ -130,7 +177,7 @@ function restoreSnapshot(facts: RunbookFacts): Command {
   const mark = pausedMark(facts)
   return procedure(
     ...mark.add,
-    ...(snapshots.hasStatus ? [isSnapshotCompleted(snapshots, chosenBackup)] : []),
+    ...(snapshots.hasStatus ? [requireSnapshot(snapshots)] : []),
     ...retainWorkloadVolumes(facts),
     ...labelFirstClaim(facts),
     onExit(scaleTo(facts, facts.controlPlane, 0), ...mark.remove),
@@ -141,11 +188,46 @@ function restoreSnapshot(facts: RunbookFacts): Command {
   )
 }
 
+/** The database goes last: until its log files are gone too, a restore keeps failing instead of reading them. */
+const moveFiles =
+  'cd "$0"; to=damaged-$(date +%s); mkdir -p "$to"; for file in state.db-wal state.db-shm state.db; do test ! -e "$file" || mv "$file" "$to"; done'
+
+/** Keeps the files of SQLite in another folder of their volume. It only runs while the control plane is stopped; null for other stores. */
+export function moveDatabaseAside(facts: RunbookFacts): Command | null {
+  const { controlPlane, topology, distro } = facts
+  const [claim] = storeClaims(facts)
+  if (topology.store !== 'sqlite' || distro !== 'k8s' || claim === undefined) return null
+  const { ref, start, remove } = helperPod(facts, controlPlane, claim, '/data')
+  return procedure(
+    orStop(
+      kubectl(facts, 'wait', controlPlane.ref, ['--for', 'jsonpath={.spec.replicas}=0'], ['--timeout', '5s']),
+      'the control plane is running. Try the restore first.',
+    ),
+    ...retainWorkloadVolumes(facts),
+    waitForNoPods(facts, controlPlane),
+    ...start,
+    kubectl(facts, 'exec', ref, inImage('busybox', 'sh', '-ec', moveFiles, '/data')),
+    remove,
+  )
+}
+
+/** Source: loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.31.0,v0.36.1. */
+function blockedPorts(facts: RunbookFacts): readonly RunbookBlock[] {
+  if (!flagAt(facts, ['policies', 'networkPolicy', 'enabled'])) return []
+  const policy = `vc-snapshot-${facts.config.release.name}`
+  return [
+    write.warning(
+      t`From 0.31, the NetworkPolicy ${policy} allows the restore only the ports 443, 6443 and 8443. For another port, such as 9000 of MinIO, first add an egress policy for pods with the label app=vcluster-snapshot.`,
+    ),
+  ]
+}
+
 /** vCluster's own snapshots, for stores in the pods of the control plane. */
 export const snapshotProcedures: BackupProcedures = {
   backUp: (facts, extra) => [
     write.text(t`Use a vCluster CLI of the same minor version as the chart.`),
     ...takeSnapshot(snapshotsOf(facts), extra),
+    ...verifyArchive(facts),
   ],
   restore: (facts) => [
     write.text(
@@ -158,10 +240,19 @@ export const snapshotProcedures: BackupProcedures = {
         ? t`The CLI can check that the snapshot exists, but not that it is intact.`
         : t`This version cannot verify a snapshot. Check in the registry or bucket that it exists.`,
     ),
+    ...blockedPorts(facts),
     chooseBackup(),
     write.command(
       restoreSnapshot(facts),
       t`The output contains "Successfully restored snapshot". If the restore fails, the block stops the control plane. Do not start it, because an empty store deletes all workloads: remove the cause, and run the block again.`,
     ),
+    ...write.list([
+      t`"unexpected EOF": the snapshot is truncated, so choose another one. vCluster has put the previous data back. Scale the control plane up again only if it worked before, and no restore was interrupted.`,
+      ...(facts.topology.store === 'sqlite'
+        ? [
+            t`"failed to get latest revision": the database is damaged. Move state.db, state.db-wal and state.db-shm into another folder of the volume, and run the block again.`,
+          ]
+        : []),
+    ]),
   ],
 }

@@ -32,6 +32,7 @@ export const storePrograms = {
     esac`,
   kubectl: `
     case $1 in
+      get) [ "$2" != sts,deploy,pod,pvc ] || echo pod/shop-0 ;;
       run) pod_=$*; case $pod_ in *'"claimName":"data-'*) pod_=\${pod_#*'"claimName":"'}; pod_=/\${pod_%%'"'*} ;; *) pod_= ;; esac ;;
       cp) rooted cp -R "$2" "$pod_\${3#*:}" ;;
       exec) while [ "$1" != -- ]; do shift; done; shift; (ROOT=$ROOT\${pod_:-}; "$@") ;;
@@ -58,9 +59,15 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
     const words = blocks.map((block) =>
       block.kind === 'command' ? block.note : 'text' in block && block.text,
     )
-    // The reader decides about the retained volumes later.
-    const commands = commandsIn(blocks).filter((text) => !/^(?:kubectl get pv |VOLUME=)/.test(text))
-    return { commands, script: commands.join('\n'), words: words.join('\n') }
+    // The reader decides about the retained volumes later, and must download a snapshot to check it.
+    const commands = commandsIn(blocks)
+      .map(withoutGuard)
+      .filter((text) => !/^(?:kubectl get pv |VOLUME=|ARCHIVE=)/.test(text))
+    return { all: commandsIn(blocks), commands, script: commands.join('\n'), words: words.join('\n') }
   }
-  return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore') }
+  return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore'), chapter }
 }
+
+/** A block without its proof of the host cluster, which wrong-cluster.contract.test.ts covers. */
+export const withoutGuard = (text: string): string =>
+  text.replace(/\{ kubectl get sts,[^]*?\}; \}(?: &&)?\n/, '')

@@ -23,7 +23,7 @@ const apiGroup = 'snapshot.storage.k8s.io'
 const claim = expanded('$claim')
 
 /** Claims with the files of the store. */
-function dataClaims({ controlPlane, data }: RunbookFacts): readonly string[] {
+export function storeClaims({ controlPlane, data }: RunbookFacts): readonly string[] {
   if (data?.kind === 'claim') return [data.name]
   return data?.kind === 'claims' ? controlPlane.pods.map((pod) => `${data.template}-${pod}`) : []
 }
@@ -70,7 +70,7 @@ function restoredClaim({ controlPlane }: RunbookFacts, template: string): Word {
 /** Snapshots of the storage driver; none if the data is not on volume claims. Source: Kubernetes documentation, "Volume Snapshots". */
 export const volumeProcedures: BackupProcedures = {
   backUp(facts, extra) {
-    const claims = dataClaims(facts)
+    const claims = storeClaims(facts)
     if (claims.length === 0) return []
     const { controlPlane } = facts
     return [
@@ -88,13 +88,13 @@ export const volumeProcedures: BackupProcedures = {
           ...startWorkload(facts, controlPlane),
           ...extra,
         ),
-        t`The backup is complete if "Backup:" and its name appear. If the cluster has no VolumeSnapshots, copy the volume with the tools of your storage.`,
+        t`If "Backup:" and its name appear, the storage driver reports the snapshot as ready; its data was not read. If the cluster has no VolumeSnapshots, copy the volume with the tools of your storage.`,
       ),
     ]
   },
   restore(facts) {
     const { controlPlane, data } = facts
-    const claims = dataClaims(facts)
+    const claims = storeClaims(facts)
     // The user created this claim, so its size and class are not known here.
     if (data?.kind === 'claim')
       return restoreByHand(

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Json } from '../../../text/json.ts'
 import { type Command, expanded, type Option, type Word } from '../../../text/shell/command.ts'
-import { assign, fillIn, forEachWord, shellCode } from '../../../text/shell/compose.ts'
+import { assign, fillIn, forEachWord, orStop, procedure, shellCode } from '../../../text/shell/compose.ts'
 import { flagAt, type RunbookFacts, runtimeNames, safeName, syncsNamespaces } from '../runbook-context.ts'
 import { clusterKubectl, type RunbookBlock, write } from '../write.ts'
 
@@ -71,25 +71,53 @@ const forNewClaim: Json = [
   { op: 'remove', path: '/spec/claimRef/uid' },
 ]
 
+const chosenVolume = expanded('$VOLUME')
+
+/** A deleted claim stays Bound while a pod uses it. With the policy Delete, the next restart of that pod would erase the volume. */
+function requireNoDeletedClaim(facts: RunbookFacts): readonly Command[] {
+  const claimField = (field: string): Command =>
+    assign(
+      `claim_${field}`,
+      clusterKubectl(facts, 'get', 'pv', chosenVolume, jsonPath(`.spec.claimRef.${field}`)),
+    )
+  const claim = [
+    'pvc',
+    expanded('$claim_name'),
+    ['--namespace', expanded('$claim_namespace')],
+    ['--ignore-not-found'],
+  ] as const
+  return [
+    claimField('name'),
+    claimField('namespace'),
+    assign('deleted', clusterKubectl(facts, 'get', ...claim, jsonPath('.metadata.deletionTimestamp'))),
+    orStop(shellCode`test -z "$deleted"`, 'the claim of this volume is being deleted. Keep Retain.'),
+  ]
+}
+
 /** What to do with the retained volumes after a restore. The reader names each one, because only they know which data is needed. */
 export function reuseOrReleaseVolumes(facts: RunbookFacts): readonly RunbookBlock[] {
-  const change = (patch: Json, ...options: readonly Option[]) => [
-    fillIn('VOLUME', 'VOLUME'),
-    patchVolume(facts, expanded('$VOLUME'), patch, ...options),
-  ]
+  const choose = fillIn('VOLUME', 'VOLUME')
   return [
     write.lead(t`Two minutes after a successful restore, list the volumes that were set to Retain:`),
     write.command(
       clusterKubectl(facts, 'get', 'pv', ['--selector', `${keptLabel}=${ownerName(facts)}`]),
       t`Bound: still in use. Released: the claim is gone, but the data is there.`,
     ),
-    write.lead(t`To reuse a Released volume, replace VOLUME with its name:`),
+    write.lead(
+      t`To reuse a Released volume, look at its claim in the virtual cluster. Keep a claim that names this volume. Delete any other, and wait until it is gone, but do not restart its pod. Then replace VOLUME:`,
+    ),
     write.command(
-      change(forNewClaim, ['--type', 'json']),
-      t`Then delete any leftover of its claim in the virtual cluster, and recreate it with the same name, class and size.`,
+      [choose, patchVolume(facts, chosenVolume, forNewClaim, ['--type', 'json'])],
+      t`If the claim is gone, recreate it now with the same name, class and size.`,
     ),
     write.lead(t`Finally, set each volume back to Delete. For a Released one, this deletes its data:`),
-    write.command(change(withPolicy('Delete', null))),
+    write.command([
+      choose,
+      procedure(
+        ...requireNoDeletedClaim(facts),
+        patchVolume(facts, chosenVolume, withPolicy('Delete', null)),
+      ),
+    ]),
     write.text(
       t`Claims that were deleted after the backup return as Pending, or not at all: delete and recreate them. Also recreate missing pods without a controller.`,
     ),

@@ -1,0 +1,63 @@
+import { imageOf } from '../../../cluster/topology/workloads.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import type { Command, Word } from '../../../text/shell/command.ts'
+import { get } from '../../../text/values/tree.ts'
+import type { NamedWorkload, RunbookFacts } from '../runbook-context.ts'
+import { kubectl } from '../write.ts'
+import { backupJobIn } from './backup-job.ts'
+import { gap, jsonWord } from './procedure.ts'
+
+/** `kubectl cp` needs a shell and tar, which the etcd images do not have. A private registry has the BusyBox of the backup job. */
+const helperImage = (facts: RunbookFacts): string =>
+  imageOf(backupJobIn(facts) ?? null, ['shell']) || 'busybox:stable'
+
+/** Settings that the helper pod copies from the pod or container of the store, if they are not empty. */
+const same = (node: JsonObject, ...keys: readonly string[]): JsonObject =>
+  Object.fromEntries(
+    keys.flatMap((key) => {
+      const value = get(node, [key]) ?? ''
+      return Object.keys(value).length === 0 ? [] : [[key, value]]
+    }),
+  )
+
+interface HelperPod {
+  readonly name: string
+  readonly ref: string
+  /** Also replaces a pod that a failed run has left behind. */
+  readonly start: readonly Command[]
+  readonly remove: Command
+}
+
+/** A pod with a shell, which mounts a volume claim of a stopped workload at `mountPath`. */
+export function helperPod(
+  facts: RunbookFacts,
+  workload: NamedWorkload,
+  claim: Word,
+  mountPath: string,
+): HelperPod {
+  const image = helperImage(facts)
+  const spec = {
+    automountServiceAccountToken: false,
+    terminationGracePeriodSeconds: 1,
+    ...same(workload.pod, 'serviceAccountName', 'nodeSelector', 'tolerations', 'securityContext'),
+    containers: [
+      {
+        name: 'restore',
+        image,
+        command: ['sleep', '3600'],
+        ...same(workload.container, 'securityContext', 'resources'),
+        volumeMounts: [{ name: 'data', mountPath }],
+      },
+    ],
+    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: gap } }],
+  }
+  const name = `${workload.name}-restore`
+  const ref = `pod/${name}`
+  const remove = kubectl(facts, 'delete', ref, ['--ignore-not-found'])
+  const start = [
+    remove,
+    kubectl(facts, 'run', name, ['--image', image], ['--overrides', jsonWord({ spec }, claim)]),
+    kubectl(facts, 'wait', ref, ['--for', 'condition=Ready'], ['--timeout', '5m']),
+  ]
+  return { name, ref, start, remove }
+}
