@@ -42,3 +42,5 @@ export {
 } from './upgrades/cluster-change.ts'
 export { groupNote, incomplete, type PlannedChange, changeTitle } from './upgrades/describe-change.ts'
 export * from './evaluate/index.ts'
+
+export { writtenNamespaces } from './upgrades/pruning.ts'

@@ -17,6 +17,7 @@ import {
   type Config,
   confirm,
   type Finding,
+  isLaterPatch,
   isPackageId,
   isPrefix,
   minors,
@@ -240,7 +241,11 @@ function versionsFor(
   config: Config,
 ): readonly { readonly value: string; readonly label: string }[] {
   const { chartVersion } = atPatch(catalog, undefined)
-  const hasPatch = catalog.minor === chart && version !== undefined && version !== chartVersion
+  const hasPatch =
+    catalog.minor === chart &&
+    version !== undefined &&
+    version !== chartVersion &&
+    !isLaterPatch(version, chartVersion)
   return minors.flatMap((minor) => {
     const label = (text: string): string => [text, chartSupportText(minor, config)].filter(Boolean).join(', ')
     if (!hasPatch || minor !== chart) return [{ value: minor, label: label(minor) }]

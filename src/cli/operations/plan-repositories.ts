@@ -1,4 +1,11 @@
-import { effectsOf, headline, replacedEffect, rowsOf, type State } from '../../core/cluster/changes/index.ts'
+import {
+  effectsOf,
+  headline,
+  namespacePruned,
+  replacedEffect,
+  rowsOf,
+  type State,
+} from '../../core/cluster/changes/index.ts'
 import { defaultConfig } from '../../core/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
@@ -107,7 +114,10 @@ async function checkValues(
       isUnknown: true,
       title: 'Unknown: its chart version is not known here',
     }
-  const effects = effectsOf(sides.from, sides.to, sides.errors)
+  const effects = [
+    ...(difference.losesNamespace ? [namespacePruned] : []),
+    ...effectsOf(sides.from, sides.to, sides.errors),
+  ]
   const rows = rowsOf(sides.from, sides.to, effects)
   // Without all facts, only bad news is certain.
   const isHarmful = effects.some(({ severity }) => severity === 'error')

@@ -4,16 +4,18 @@ import { loadBetween } from '../../core/chart/load-version.ts'
 import {
   carry,
   type ChangedValueRow,
+  type ChangeEffect,
   compareValues,
   effectsAlong,
+  namespacePruned,
   rowsOf,
-  type State,
   skipEffects,
+  type State,
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
 import { type Installer, equals } from '../../core/index.ts'
 import { type InputFiles, type NewWarning, type Plan, planOf } from '../../core/operate/plan/plan.ts'
-import type { ChangedFile, PlannedChange } from '../../repositories/index.ts'
+import { type ChangedFile, type PlannedChange, writtenNamespaces } from '../../repositories/index.ts'
 import { type Input, inputName, nativeCodec, nodeEnvironment } from '../command.ts'
 import { teamOf } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
@@ -56,6 +58,15 @@ function chartFolderOf({ running, written }: LoadedChange): string | undefined {
   return file && dirname(file)
 }
 
+/** Whether the new file of Flux drops the Namespace that the running one has. */
+function effectsOfFiles({ running, written, config }: LoadedChange): readonly ChangeEffect[] {
+  if (running.kind !== 'flux' || written.kind !== 'flux') return []
+  const [before, after] = [running, written].map(({ sources }) =>
+    writtenNamespaces(sources.map(({ text }) => text)).get(config.release.namespace),
+  )
+  return before === true && after === undefined ? [namespacePruned] : []
+}
+
 /** The steps from the running side to the new one, through all versions between them. */
 export async function planUpgrade(change: LoadedChange): Promise<PlannedState> {
   const { running, written, wanted, config, installer, from, team } = change
@@ -87,6 +98,7 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedState> {
     hasOwnFile: running.installer !== null && running.file !== null,
     migrated: moved.map(({ words }) => words),
     saveFiles,
+    effectsOfFiles: effectsOfFiles(change),
   })
   return { plan, to, moved }
 }
@@ -107,7 +119,11 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
   const { plan, to, moved } = await planUpgrade(change)
   const { errors, warnings } = plan.findings
   const invalid = errors.flatMap(({ paths }) => paths.slice(0, 1))
-  const effects = [...effectsAlong(from, plan.intermediate, to, invalid), ...skipEffects(from, to)]
+  const effects = [
+    ...effectsOfFiles(change),
+    ...effectsAlong(from, plan.intermediate, to, invalid),
+    ...skipEffects(from, to),
+  ]
   return {
     kind: 'change',
     name: config.release.name,

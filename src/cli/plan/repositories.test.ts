@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
 
 const overlay = (name: string, extra = ''): string =>
@@ -122,4 +122,46 @@ test.each([
 ])('a release that leaves %s is only uninstalled if its tool does that', async (file, text, title) => {
   const files = { [`old/${file}`]: text('blue') + text('green'), [`new/${file}`]: text('blue') }
   expect((await tryRun(['plan', '--from', 'old', '--to', 'new'], files)).out).toContain(title)
+})
+
+describe('a Namespace that leaves Git', () => {
+  const file =
+    folder('a', '5Gi')['a/base/file.yaml']?.replace('name: vcluster', 'name: a, namespace: shop') ?? ''
+  const namespace = (more = '') => `apiVersion: v1\nkind: Namespace\nmetadata: {name: shop${more}}\n---\n`
+  const sync = (prune: boolean) =>
+    `apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\nspec: {path: ./apps, prune: ${prune}, sourceRef: {kind: GitRepository, name: flux-system}}\n`
+  const guard = ', annotations: {kustomize.toolkit.fluxcd.io/prune: disabled}'
+
+  test.each([
+    ['is reported', sync(true), '', '', 1],
+    ['is reported if no file shows what applies it', '', '', '', 1],
+    ['is harmless without pruning', sync(false), '', '', 0],
+    ['is harmless if it is protected', sync(true), guard, '', 0],
+    ['may move to another file', sync(true), '', namespace(), 0],
+  ])('%s', async (_, owner, annotation, moved, code) => {
+    const files = {
+      'old/sync.yaml': owner,
+      'old/apps/a.yaml': namespace(annotation) + file,
+      'new/sync.yaml': owner,
+      'new/apps/a.yaml': file,
+      'new/apps/b.yaml': moved,
+    }
+    expect(await tryRun(['plan', '--from=old', '--to=new'], files)).toMatchObject({ code })
+  })
+
+  test('stops the plan for two files', async () => {
+    const { code, out } = await tryRun(['plan', '--from=a.yaml', '--to=b.yaml'], {
+      'a.yaml': namespace() + file,
+      'b.yaml': file,
+    })
+    expect([code, out]).toEqual([1, expect.stringContaining('The namespace would be deleted')])
+  })
+})
+
+test('a patch release that is newer than our templates is kept', async () => {
+  const { out } = await tryRun(
+    ['plan', '--from=a', '--to=a', '--from-chart=0.36.4', '--chart=0.36', '-o', 'json'],
+    { a: 'sync: {}' },
+  )
+  expect(JSON.parse(out).to).toBe('0.36.4')
 })

@@ -1,4 +1,11 @@
-import { defaultConfig, compareMinors, type Release, type LoadedChart } from '../../core/index.ts'
+import {
+  compareMinors,
+  defaultConfig,
+  isLaterPatch,
+  type LoadedChart,
+  patchOf,
+  type Release,
+} from '../../core/index.ts'
 import { type ImportedRelease, readFiles } from '../../core/exchange/import/index.ts'
 import { type CommandInput, type Input, type InputIo, readSource, requireVersion } from '../command.ts'
 import { withChartsBeside } from '../read-files.ts'
@@ -62,7 +69,11 @@ export async function chartsOfSides(
   const [from = own[1], to = own[0]] = own
   const newest = wanted.target
   const current = compareMinors(running.target, newest) < 0 ? running.target : newest
-  return [await requireVersion(from ?? current), await requireVersion(to ?? newest)]
+  const [now, next] = [await requireVersion(from ?? current), await requireVersion(to ?? newest)]
+  // "0.36" stands for the patch release of our templates, unless a later one runs.
+  const isAhead =
+    patchOf(to ?? newest) === null && isLaterPatch(now.catalog.chartVersion, next.catalog.chartVersion)
+  return [now, isAhead ? now : next]
 }
 
 /** The version in a file, if it is available here. */

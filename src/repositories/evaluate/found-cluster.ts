@@ -43,6 +43,8 @@ export interface FoundCluster {
   readonly installer?: Omit<InstalledBy, 'tool'> | undefined
   /** The objects of Flux and Argo CD that lead to it, the nearest first. */
   readonly chain?: readonly OwnerLink[]
+  /** Its Namespace, if one of the objects in the repository applies it. */
+  readonly namespaceObject?: { readonly fields: ObjectFields; readonly owner: OwnerLink } | undefined
   /** The `postRenderers` of a HelmRelease, if it has any. They change the rendered objects, and are not evaluated. */
   readonly postRenderers?: Traced | undefined
   /** The host cluster of an Application, by address or name. */

@@ -116,3 +116,4 @@ function reportTemplates(repository: Repository): void {
         mayBeCorrect: true,
       })
 }
+export { memoize } from './memoize.ts'

@@ -9,8 +9,9 @@ import { isFluxKustomization } from './flux/sources.ts'
 import type { FoundCluster, InstalledContent } from './found-cluster.ts'
 import { installRenderedChart, isRenderedChart } from './kustomize/chart-cluster.ts'
 import { memoize } from './memoize.ts'
-import { withOwners } from './ownership.ts'
-import { namespacePath, type Repository, objectTitle } from './read-folder.ts'
+import { ownerLinks, withOwners } from './ownership.ts'
+import { namePath, namespacePath, objectTitle, type Repository } from './read-folder.ts'
+import { tracedFields } from './traced-fields.ts'
 import { placeText, setInMap, stringIn, textIn, type TracedMap, type TracedText } from './traced.ts'
 
 /** All that follows from some objects. */
@@ -60,7 +61,12 @@ export function applyObjects(
   const installer = new Installer(repository, fallback)
   installer.add(objects, '', null)
   while (installer.step());
-  return installer
+  const { clusters, paths, children, namespaces } = installer
+  const withNamespace = ({ cluster, ...rest }: InstalledCluster): InstalledCluster => ({
+    ...rest,
+    cluster: { ...cluster, namespaceObject: namespaces.get(`${rest.host}/${cluster.namespace?.value}`) },
+  })
+  return { clusters: clusters.map(withNamespace), paths, children }
 }
 
 /** A chart of Applications may be used on several levels, but one that installs itself under new names would never end. */
@@ -70,6 +76,8 @@ class Installer implements AppliedObjects {
   readonly clusters: InstalledCluster[] = []
   readonly paths = new Set<string>()
   readonly children: TracedMap[] = []
+  /** By `HOST/NAME`. */
+  readonly namespaces = new Map<string, FoundCluster['namespaceObject']>()
   private readonly repository: Repository
   private readonly storeOf: (host: string) => ObjectStore
   private readonly done = new Set<string>()
@@ -92,6 +100,13 @@ class Installer implements AppliedObjects {
     for (const object of objects) {
       if (!isInstaller(object)) {
         this.storeOf(host).add(object)
+        const [owner] =
+          parent && stringIn(object, ['kind']) === 'Namespace' ? ownerLinks(ownersOf(parent)) : []
+        if (owner)
+          this.namespaces.set(`${host}/${stringIn(object, namePath)}`, {
+            fields: tracedFields(object),
+            owner,
+          })
         continue
       }
       const task = { object, host, parent }

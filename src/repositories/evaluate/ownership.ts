@@ -4,9 +4,9 @@ import type { FoundCluster, OwnerLink } from './found-cluster.ts'
 import { tracedFields } from './traced-fields.ts'
 import type { TracedMap } from './traced.ts'
 
-/** Adds the objects that lead to a virtual cluster, the nearest first. A chart that Kustomize renders belongs to the Application above it. */
-export function withOwners(cluster: FoundCluster, lineage: readonly TracedMap[]): FoundCluster {
-  const chain = lineage.flatMap((object, index): OwnerLink[] => {
+/** The objects of Flux and Argo CD among those that install each other, the nearest first. */
+export const ownerLinks = (lineage: readonly TracedMap[]): readonly OwnerLink[] =>
+  lineage.flatMap((object, index): OwnerLink[] => {
     const fields = tracedFields(object)
     const kind = ownerKinds.find((one) => one === fields.text('kind')?.value)
     if (!kind) return []
@@ -25,6 +25,10 @@ export function withOwners(cluster: FoundCluster, lineage: readonly TracedMap[])
       },
     ]
   })
+
+/** Adds the objects that lead to a virtual cluster, the nearest first. A chart that Kustomize renders belongs to the Application above it. */
+export function withOwners(cluster: FoundCluster, lineage: readonly TracedMap[]): FoundCluster {
+  const chain = ownerLinks(lineage)
   const [own, ...owners] = chain.map(({ kind, name, namespace }) => ({ kind, name, namespace }))
   if (own?.kind !== 'Application') return { ...cluster, chain }
   const installer = {

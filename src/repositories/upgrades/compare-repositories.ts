@@ -4,7 +4,8 @@ import { type ChangedGap, changedGaps } from './changed-gaps.ts'
 import { type IdentityChange, identityChanges } from './identity.ts'
 import { uniqueLabels } from './labels.ts'
 import type { Fault } from './open-clusters.ts'
-import { type RemovalOutcome, removalOutcome } from './removal.ts'
+import type { RemovalOutcome } from './pruning.ts'
+import { removalOutcome } from './removal.ts'
 import { type ClusterState, repositoryState, type RepositoryVersion } from './repository-state.ts'
 
 /** Why the effect on a virtual cluster is unknown. `old-state`, `new-state`: that version is not evaluated completely. */
@@ -29,6 +30,8 @@ export interface ClusterDifference {
   /** Of a removed one: how the virtual cluster that replaces it differs. */
   readonly identity: readonly IdentityChange[]
   readonly unknown: readonly UnknownReason[]
+  /** Its Namespace leaves Git, and nothing keeps its owner from deleting it. */
+  readonly losesNamespace?: boolean
   /** Of a removed one: what Flux or Argo CD does with it. */
   readonly removal?: RemovalOutcome | null
 }
@@ -187,7 +190,11 @@ function differencesOf(
     ...(equals(before.postRenderers, after.postRenderers) ? [] : (['post-renderers'] as const)),
     ...((isSame && hidden.inputs) || !haveSameInputs(before, after) ? (['inputs'] as const) : []),
   ]
-  if (unknown.length === 0 && isSame) return []
+  const losesNamespace =
+    before.isInstalled !== false &&
+    before.isNamespacePrunable === true &&
+    after.isNamespacePrunable === undefined
+  if (unknown.length === 0 && isSame && !losesNamespace) return []
   const isPartial = after.isInstalled === null
   return [
     {
@@ -196,6 +203,7 @@ function differencesOf(
       after,
       missing,
       identity,
+      losesNamespace,
       unknown: isPartial ? [...unknown, 'new-state'] : unknown,
     },
   ]

@@ -1,3 +1,4 @@
+import { latestPatchOf } from '../../core/chart/facts/later-patches.ts'
 import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { atPatch, minors } from '../../core/chart/catalog/catalog.ts'
@@ -106,7 +107,8 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
     isEtcdTooOld(from, render(following, adapt(input.values, following).values))
   const isK3s = get(from.effective, k3s) === true
   const kind = isLeaving32 && isK3s ? 'convert' : target === undefined || needsPatch ? 'patch' : 'minor'
-  const to = { convert: current, patch: now, minor: following }[kind]
+  const patched = { ...now, catalog: atPatch(now.catalog, latestPatchOf(now.catalog)) }
+  const to = { convert: current, patch: patched, minor: following }[kind]
   const ahead = [
     ...(isK3s && kind !== 'convert' && newer.some((one) => isAtLeast(one, '0.33'))
       ? [laterConversion()]

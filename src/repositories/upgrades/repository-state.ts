@@ -4,6 +4,7 @@ import type { NamedFile } from './identify.ts'
 import { type Identity, releaseIdentityOf } from './identity.ts'
 import { type Fault, openClusters, type OpenedCluster } from './open-clusters.ts'
 import { type OpenInputs, openInputsIn } from './open-inputs.ts'
+import { isPrunable, writtenNamespaces } from './pruning.ts'
 
 /** One version of a repository. The names of its files begin with the folder. */
 export interface RepositoryVersion {
@@ -16,6 +17,8 @@ export interface ClusterState extends Pick<OpenedCluster, 'file' | 'input' | 'is
   readonly name: string
   readonly namespace: string | null
   readonly identity: Identity
+  /** Whether its Namespace would be deleted if it left Git; undefined if it is not in Git. */
+  readonly isNamespacePrunable: boolean | undefined
   /** Its owners, with their files below the folder. */
   readonly chain: NonNullable<FoundCluster['chain']>
   /** The path of its file below the folder. */
@@ -55,6 +58,7 @@ export async function repositoryState({ folder, files }: RepositoryVersion): Pro
   const parts = []
   for await (const part of openClusters(files)) parts.push(part)
   const open = openInputsIn(new Map(files.map((file) => [pathOf(file), file.text])))
+  const namespaces = writtenNamespaces(files.map(({ text }) => text))
   const stateOf = (one: OpenedCluster): ClusterState => {
     const { found, file, input } = one
     const installer = pathOf(found?.fileAt(found.origin ?? found.file) ?? file)
@@ -62,6 +66,7 @@ export async function repositoryState({ folder, files }: RepositoryVersion): Pro
     const named = inFile.filter(({ name }) => name === input.release.name)
     return {
       ...clusterState(one, pathOf),
+      isNamespacePrunable: namespaceOf(one, namespaces),
       open: named.length > 0 ? named : inFile,
       evaluated: found ? [...new Set(clusterFiles(found))].map((path) => pathOf(found.fileAt(path))) : [],
     }
@@ -74,10 +79,20 @@ export async function repositoryState({ folder, files }: RepositoryVersion): Pro
   }
 }
 
+/** A Namespace that a Kustomization no longer lists has left Git, even if its file is still there. */
+function namespaceOf(
+  { found, input }: OpenedCluster,
+  written: ReadonlyMap<string, boolean>,
+): boolean | undefined {
+  if (found?.namespaceObject) return isPrunable(found.namespaceObject)
+  const isUnowned = input.installer?.tool === 'flux' && (found?.chain ?? []).length <= 1
+  return isUnowned ? written.get(input.release.namespace ?? '') : undefined
+}
+
 function clusterState(
   { file, input, release, found, isInstalled }: OpenedCluster,
   pathOf: RepositoryState['pathOf'],
-): Omit<ClusterState, 'open' | 'evaluated'> {
+): Omit<ClusterState, 'open' | 'evaluated' | 'isNamespacePrunable'> {
   const path = pathOf(file)
   const chain = found?.chain?.map((link) => ({ ...link, file: pathOf(found.fileAt(link.file)) })) ?? []
   const common = { chain, file, path, input, isInstalled }

@@ -25,6 +25,10 @@ const [error, warning, info] = [kind('error'), kind('warning'), kind('info')]
 const kindsByGroup = {
   'take-back': {
     'release-replaced': error(() => t`A release with another identity is a new installation.`, 'keep-value'),
+    'namespace-pruned': error(
+      () =>
+        t`The Namespace leaves Git, so pruning deletes it with all volume claims. Keep it, or first commit the annotation kustomize.toolkit.fluxcd.io/prune: disabled on it (for Argo CD, the sync option Prune=false).`,
+    ),
     'tenant-emptied': error(() => t`The store starts empty, and all workloads are deleted.`, 'keep-value'),
     'tenant-scrambled': error(() => t`The store starts empty, and old objects come back.`, 'keep-value'),
     'store-unchecked': error(
@@ -128,7 +132,11 @@ const kindsByGroup = {
       'upgrade',
     ),
     'claims-never-shrink': error(() => t`Volumes cannot shrink.`, 'keep-value'),
-    'claim-class-fixed': error(() => t`The storage class of a volume cannot be changed.`, 'keep-value'),
+    'claim-class-fixed': error(
+      () =>
+        t`The storage class of a volume cannot be changed. To move the data, restore a backup in a second virtual cluster with the new class, and move the volumes of workloads there.`,
+      'keep-value',
+    ),
     'claims-renamed': error(() => t`The data is on a volume that would no longer be used.`, 'keep-value'),
     'field-fixed': error(() => t`Cannot be changed on a running cluster.`, 'keep-value'),
     'two-control-planes': error(
@@ -149,6 +157,10 @@ const kindsByGroup = {
     'rollout-stuck': warning(
       () => t`The new pods exit at startup. An old pod still serves the API.`,
       'roll-back',
+    ),
+    'quota-blocks-rollout': warning(
+      () =>
+        t`The new control-plane pod does not fit into the quota beside the old one, so it is never created, although Helm reports success. Raise this quota.`,
     ),
     'data-left-on-node': warning(
       () =>
@@ -218,7 +230,10 @@ const kindsByGroup = {
     'kubernetes-minor': info(() => t`Kubernetes is upgraded by one minor version.`),
     downgrade: warning(() => t`vCluster does not support downgrades. Take a snapshot first.`, 'snapshot'),
     // Only the headline says that the API stays available, because that takes both.
-    rolling: info(() => t`The control-plane pods restart one at a time.`),
+    rolling: info(
+      () =>
+        t`The control-plane pods restart one at a time. New workload pods wait until there is a new leader.`,
+    ),
     'etcd-rolling': info(() => t`The etcd members restart one at a time, and keep their quorum.`),
     'two-syncers': info(() => t`Two pods run the syncer for a moment.`),
     'dns-moves': warning(() => t`DNS is unavailable until the control plane responds.`),

@@ -46,3 +46,6 @@ export const effectGroupOf = (name: EffectName): EffectGroup => effectKinds[name
 
 /** What happens, in one short sentence. */
 export const effectSummary = (name: EffectName): string => effectKinds[name].summary()
+
+/** No setting causes this effect: only the files around the release show it. */
+export const namespacePruned = effect('namespace-pruned')

@@ -11,6 +11,7 @@ import { deployedEffects } from './deployed.ts'
 import { type ChangeEffect, effect, type Headline } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import { rejectedEffects } from './fixed-fields.ts'
+import { quotaEffects } from './rollout-quota.ts'
 import { serviceEffects } from './service.ts'
 import {
   isRestarted,
@@ -45,6 +46,7 @@ function restartEffects(from: State, to: State, others: readonly ChangeEffect[])
   return [
     ...controlPlaneEffects(before.controlPlane, after.controlPlane, storeOf(to), fatal),
     ...fileEffects(before.controlPlane, after.controlPlane),
+    ...quotaEffects(before.controlPlane, to),
     ...(storeOf(to) === 'deployed-etcd' && before.etcd && isRestarted(before.etcd, after.etcd)
       ? [
           effect(staysAvailable('etcd', before.etcd, storeOf(to)) ? 'etcd-rolling' : 'etcd-away', [], {

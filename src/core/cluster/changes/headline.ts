@@ -33,6 +33,7 @@ export function noteOf(group: EffectGroup, effects: readonly ChangeEffect[]): st
 
 /** Titles for the case that only one change causes damage, the worst first. */
 const breaks: readonly (readonly [effects: readonly EffectName[], title: () => string])[] = [
+  [['namespace-pruned'], () => t`The namespace would be deleted, with all data`],
   [['tenant-emptied', 'service-removed'], () => t`One change would delete all workloads`],
   [
     [
@@ -90,6 +91,7 @@ export function headline(
 const lossTitles: readonly (readonly [effects: readonly EffectName[], title: () => string])[] = [
   [['data-left-on-node'], () => t`The data is lost if the pod changes its node`],
   [['etcd-too-old-for-36'], () => t`etcd needs an intermediate upgrade`],
+  [['quota-blocks-rollout'], () => t`The quota blocks the rollout`],
   [['paused'], () => t`The control plane stops`],
   [['tenant-pods-recreated'], () => t`All workload pods are recreated`],
   [['distro-converted', 'distro-converted-late'], () => t`k3s is converted to k8s, which cannot be undone`],

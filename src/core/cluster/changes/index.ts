@@ -8,7 +8,7 @@ export {
   type ValueChange,
 } from './compare-manifests.ts'
 export { type Changes, effectsOf } from './effects.ts'
-export { type ChangeEffect, replacedEffect, effectSummary } from './effect.ts'
+export { type ChangeEffect, namespacePruned, replacedEffect, effectSummary } from './effect.ts'
 export { type EffectGroup, groups } from './effect-kinds.ts'
 export { countUpgrades, groupTitle, headline, noteOf } from './headline.ts'
 export { changedDefaults, moveText, type ChangedValueRow, rowsOf } from './rows.ts'

@@ -4,9 +4,9 @@ import { atPatch, type Catalog } from '../../chart/catalog/catalog.ts'
 import { type Migration, migrateValues } from '../../chart/catalog/migrate.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import type { Edit } from '../../config.ts'
-import { isAtLeast } from '../../text/formats/minor.ts'
+import { isAtLeast, minorOf } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { pathOf, unset } from '../../text/values/tree.ts'
+import { pathOf, read, unset } from '../../text/values/tree.ts'
 import { type ChangeEffect, effect } from './effect.ts'
 import { type Upgrade, upgradeOf, sumEffects } from './upgrade.ts'
 import { type Correction, keepRunningValues } from './corrections.ts'
@@ -69,6 +69,7 @@ export function intermediateUpgrades(
         t`Upgrade Kubernetes by one minor version at most`,
         kubernetesInBetween(before, given, to),
       ),
+      ...imageForChart(from, given),
       ...etcdInBetween(before, given, states[index + 1]?.[1] ?? to, to),
     ]
     const paced = corrected(given, versions)
@@ -107,6 +108,20 @@ export function effectsAlong(
 
 const correctionFor = (title: string, edit: Edit | null): readonly Correction[] =>
   edit ? [{ title, edits: [edit] }] : []
+
+const imageTag = pathOf('controlPlane.statefulSet.image.tag')
+
+/**
+ * The image is the vCluster program, so a tag that was pinned to the running chart must follow each later chart: `0.33.4-fips` becomes
+ * `0.34.7-fips`. A digest belongs to the old image, and is dropped.
+ */
+export function imageForChart(running: State, { overrides, catalog }: State): readonly Correction[] {
+  const tag = read.text(overrides, imageTag)
+  const [, prefix, minor, suffix] = /^(v?)(\d+\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?([^@]*)/.exec(tag) ?? []
+  if (minor !== running.catalog.minor || minorOf(minor) === minorOf(catalog.minor)) return []
+  const value = `${prefix}${catalog.chartVersion}${suffix}`
+  return correctionFor(t`Use the image of this chart`, { op: 'set', path: imageTag, value })
+}
 
 const tagged = (title: string, value: string): readonly Correction[] =>
   correctionFor(title, { op: 'set', path: etcdTag, value })

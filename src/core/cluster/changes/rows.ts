@@ -8,7 +8,7 @@ import { type Json, type Path, isObject } from '../../text/json.ts'
 import { redact } from '../secrets/redact.ts'
 import { diff, equals, formatPath, get, isPrefix, set, pathOf } from '../../text/values/tree.ts'
 import { type Loss, permanentLosses } from './aftermath.ts'
-import { type ChangeEffect, effectGroupOf, rankOf, effectSummary } from './effect.ts'
+import { type ChangeEffect, effectGroupOf, effectSummary, namespacePruned, rankOf } from './effect.ts'
 import { type EffectName, type EffectGroup, groups } from './effect-kinds.ts'
 import { isCorrected, type Correction, correctionOf, type WayForward, wayForward } from './corrections.ts'
 import type { State } from './state.ts'
@@ -165,7 +165,8 @@ export function rowsOf(
   const isNewChart = from.catalog.chartVersion !== to.catalog.chartVersion
   // With the same chart, an effect without a setting follows from the Kubernetes version.
   const cause = isNewChart ? null : (changed.find((path) => isPrefix(distro, path)) ?? changed[0] ?? null)
-  for (const effect of own) add(placeOf(effect, from, to, changed) ?? cause, [effect])
+  for (const effect of own)
+    add(effect === namespacePruned ? null : (placeOf(effect, from, to, changed) ?? cause), [effect])
   const taken = own.flatMap(({ paths }) => paths)
   for (const path of changed) if (!taken.some((one) => isPrefix(one, path))) add(path, [])
   if (isNewChart) add(null, [])

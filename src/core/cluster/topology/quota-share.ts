@@ -74,3 +74,11 @@ export function quotaShare(
   for (const claim of [...claims, ...backupClaims(values, '')]) addClaims(claim, 1)
   return share
 }
+
+/** Quota keys of Kubernetes without the prefix `count/`. */
+const countedByName =
+  /^(?:configmaps|persistentvolumeclaims|pods|replicationcontrollers|resourcequotas|secrets|services)$/
+
+/** The usual spelling of a key that has two: `count/pods` for `pods`, `requests.cpu` for `cpu`. */
+export const usualQuotaKey = (key: string): string =>
+  key.replace(countedByName, 'count/$&').replace(/^(?:cpu|memory|ephemeral-storage)$/, 'requests.$&')

@@ -129,7 +129,8 @@ function pause(installer: Installer, text: string): ToolStep {
   if (owner.kind !== 'ApplicationSet')
     return {
       text: t`Pause Argo CD in Git, or the ${owner.kind} ${owner.name} undoes the pause. Remove spec.syncPolicy.automated from the Application, commit only that, then run`,
-      commands: [sequence(stop, ...fromGit(installer), ...provePause(installer))],
+      // The patch wakes a self-healing owner, whose own sync would then block ours.
+      commands: [sequence(...fromGit(installer), stop, ...provePause(installer))],
       note,
     }
   const entry = `{name: ${name}, jsonPointers: [/spec/syncPolicy]}`
@@ -158,8 +159,7 @@ export const argoTool: InstallerTool = {
         installer,
         t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
       )
-      if (!installer.owners) return step
-      const keep = t`Keep the pause in each file that a later step applies.`
+      const keep = t`Keep the pause in each file that a later step applies, also on the way back.`
       return { ...step, text: step.text.replace(/:?$/, ':'), note: `${step.note} ${keep}` }
     },
     on: resumeOwner,
@@ -198,15 +198,15 @@ export const argoTool: InstallerTool = {
   prune: pruneSteps,
   gitOps: {
     pause: (installer) => pause(installer, t`Pause Argo CD, or it undoes the next steps`),
-    resume: (installer) => ({
-      commands: [argoCommand(installer, 'sync'), sequence(...update(installer))],
-      ...(installer.owners
-        ? { text: undoPause(installer) }
+    // No sync: it would also deploy a commit that has been waiting for one, such as an upgrade.
+    resume: (installer) =>
+      installer.owners
+        ? resumeOwner(installer)
         : {
-            text: t`Sync the Application, and restore its sync policy.`,
+            text: t`Restore the sync policy from your file, which must have the running version and values.`,
+            commands: update(installer),
             note: t`If another Application creates this one, resume that one instead of applying the file.`,
-          }),
-    }),
+          },
   },
   // The CLI adds the finalizer that deletes the objects as well. Without it, a file that is removed from Git leaves them running
   // (argoproj/argo-cd docs/user-guide/app_deletion.md).

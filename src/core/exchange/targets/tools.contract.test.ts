@@ -97,7 +97,7 @@ describe('runbook and diagnosis use the same commands', () => {
       'flux suspend helmrelease team-a --namespace=gitops',
       'flux resume helmrelease team-a --namespace=gitops',
     ],
-    ['argo-cd', patch, 'argocd app sync team-a --app-namespace=gitops'],
+    ['argo-cd', patch, 'kubectl apply --filename=team-a.yaml'],
     ['terraform', null, null],
     ['cluster-api', null, null],
     ['platform', null, null],
@@ -111,7 +111,10 @@ describe('runbook and diagnosis use the same commands', () => {
         /^(?:vcluster restore|kubectl delete "pvc\/\$claim") /.test(text),
       )
       expect(index).toBeGreaterThanOrEqual(0)
-      return [commands.slice(0, index).findLast(isOfTool), commands.slice(index).find(isOfTool)]
+      return [
+        commands.slice(0, index).findLast(isOfTool),
+        commands.slice(index).find((text) => isOfTool(text) || text.startsWith('kubectl apply')),
+      ]
     })
     const wanted = [pause ?? undefined, resume ?? undefined]
     expect(around).toEqual([wanted, wanted])

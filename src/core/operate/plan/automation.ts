@@ -1,6 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { isUndone, toolOf } from '../../exchange/targets/tools.ts'
-import { callsIn, toolBlocks, write } from '../runbook/write.ts'
+import { isCallOf } from '../../text/shell/command.ts'
+import { callsIn, type RunbookBlock, toolBlocks, write } from '../runbook/write.ts'
+import { runningFile, wantedFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, type PlanStep, shownInstaller } from './input.ts'
 
 /** The steps around those that must not be rolled back or synced by the tool itself; none if it would not do that. */
@@ -15,7 +17,7 @@ export function automationSteps(
   const { setting, off, on, check, isPause } = automation
   const isFinal = upgrades.some(({ back }) => back.kind !== 'roll-back')
   if (!isFinal && !(isPause && steps.some(({ blocks }) => isUndone({ calls: callsIn(blocks) })))) return []
-  if (input.hasOwnFile && !installer.isAutomatic) {
+  if (isManual(input)) {
     if (!check) return []
     const blocks = toolBlocks([check(installer)])
     return [{ id: 'automation-check', title: t`Check that Argo CD is paused`, blocks }]
@@ -37,8 +39,44 @@ export function automationSteps(
             ? `${t`Wait until the virtual cluster works.`} ${resume.text}`
             : t`When the virtual cluster works, put ${setting} back, and commit that.`,
         ),
-        ...(resume ? [write.command(resume.commands)] : []),
+        ...(resume ? [write.command(resume.commands, afterWayBack(input))] : []),
       ],
     },
   ]
+}
+
+/** The user's file shows that the tool does nothing by itself. */
+const isManual = ({ hasOwnFile, installer }: PlanInput): boolean =>
+  hasOwnFile === true && !installer.isAutomatic
+
+const afterWayBack = (input: PlanInput): string | undefined =>
+  runningFile(input) === wantedFile(input)
+    ? undefined
+    : t`If you went back, use ${runningFile(input)} instead: ${wantedFile(input)} would upgrade again.`
+
+/**
+ * Repeats the pause wherever an applied file may have ended it. For example, the way back applies the old Application, which may still
+ * have selfHeal. Argo CD would then restart the control plane in the middle of the restore, on an empty volume.
+ */
+export function holdPause<Step extends PlanStep>(input: PlanInput, steps: readonly Step[]): readonly Step[] {
+  const installer = shownInstaller(input)
+  const { automation, gitOps } = toolOf(installer)
+  if (!automation?.isPause || !gitOps) return steps
+  const text = t`The applied file may have turned automatic syncs on. Pause again:`
+  const again = toolBlocks([
+    (isManual(input) && automation.check?.(installer)) || { ...gitOps.pause(installer), text },
+  ])
+  let isProven = true
+  const withProof = (block: RunbookBlock): readonly RunbookBlock[] => {
+    if (block.kind !== 'command') return [block]
+    const isRepeated = !isProven && isUndone(block)
+    isProven = (isProven || isRepeated) && !block.calls.some((call) => isCallOf(call, 'argocd app sync'))
+    return isRepeated ? [...again, block] : [block]
+  }
+  return steps.map((step) => {
+    const blocks = step.blocks.flatMap(withProof)
+    // The reader may skip this step, and its proof with it.
+    if (step.id === 'restore') isProven = false
+    return { ...step, blocks }
+  })
 }

@@ -1,4 +1,5 @@
 import type { LoadedChart } from '../../chart/render-config.ts'
+import type { ChangeEffect } from '../../cluster/changes/effect.ts'
 import type { Upgrade, WayBack } from '../../cluster/changes/upgrade.ts'
 import { isCorrected } from '../../cluster/changes/corrections.ts'
 import type { State } from '../../cluster/changes/state.ts'
@@ -56,6 +57,8 @@ export interface PlanInput {
   readonly files?: InputFiles
   /** What was changed in `to`, because its chart rejects the user's file. */
   readonly migrated?: readonly string[]
+  /** Damage that the new files cause beside the release. With any, the plan has no commands. */
+  readonly effectsOfFiles?: readonly ChangeEffect[]
   /** How the reader gets the files that the plan adds. */
   readonly saveFiles?: (files: readonly PlanFile[]) => readonly RunbookBlock[]
 }

@@ -7,6 +7,8 @@ import type { State } from '../../cluster/changes/state.ts'
 import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { get, pathOf } from '../../text/values/tree.ts'
+import { commandsIn, withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
 import { newFindings } from './findings.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
@@ -101,7 +103,7 @@ test('a StatefulSet and a Service are deleted without what they own', async () =
   )
   const deletions = plan.steps.flatMap(({ blocks }) =>
     blocks.flatMap((block) =>
-      block.kind === 'command' && block.text.includes(' delete ') ? [block.text] : [],
+      block.kind === 'command' && block.text.includes(' delete ') ? [withoutGuard(block.text)] : [],
     ),
   )
   // kubectl reads "--cascade orphan" as an option without a value and the name of another object.
@@ -154,7 +156,9 @@ test.each([
     ['0.36', resources(name, { enabled: true, ...more })],
     ['0.36', resources(name, { enabled: false, ...more })],
   )
-  const text = JSON.stringify(steps.find(({ id }) => id === 'delete-copies'))
+  const text = commandsIn(steps.find(({ id }) => id === 'delete-copies')?.blocks ?? [])
+    .map(withoutGuard)
+    .join()
   expect(text).toContain('kubectl delete certificates.cert-manager.io ')
   expect(text).toContain(label)
   expect(text.includes('--namespace=')).toBe(isNamespaced)
@@ -233,8 +237,10 @@ test.each([
   })
   const text = steps.map(commandsOf).join('\n')
   expect(text).toContain('pvc/data-NAME-etcd-2')
-  // The namespace of a Flux Kustomization is read from the cluster.
-  expect(new Set(text.match(/(?<=--namespace=)(?!"\$place")\S+/g))).toEqual(new Set([namespace]))
+  // The namespaces of a Flux Kustomization and of a workload's claim are read from the cluster.
+  expect(new Set(text.match(/(?<=--namespace=)(?!"\$(?:place|claim_namespace)")\S+/g))).toEqual(
+    new Set([namespace]),
+  )
   expect(text.replaceAll(namespace, '')).not.toContain('my-vcluster')
 })
 test('optional Kubernetes upgrades change the setting that pins the version', async () => {
@@ -273,4 +279,35 @@ test('each state is linted once', async () => {
   await planBetween(['0.33', {}], ['0.36', {}], 'helm', undefined, undefined, { environment })
   expect(linted).toHaveLength(4)
   expect(new Set(linted).size).toBe(4)
+})
+
+test.each(['0.33.4', '0.36.1'])(
+  'a pinned image follows each chart if the new values have %s',
+  async (last) => {
+    const path = 'controlPlane.statefulSet.image.tag'
+    const plan = await planBetween(
+      ['0.33', nestedValues({ [path]: '0.33.4' })],
+      ['0.36', nestedValues({ [path]: last })],
+    )
+    expect(plan.upgrades.map(({ to }) => get(to.overrides, pathOf(path)))).toEqual([
+      '0.34.7',
+      '0.35.3',
+      '0.36.1',
+    ])
+  },
+)
+
+test.each([
+  ['8Gi', true],
+  ['12Gi', false],
+])('a quota of %s blocks the second control-plane pod: %s', async (memory, isBlocked) => {
+  const values = nestedValues({
+    'controlPlane.backingStore.etcd.deploy.enabled': true,
+    'policies.resourceQuota': { enabled: true, quota: { 'limits.memory': memory } },
+  })
+  const { effects } = await planBetween(
+    ['0.36', values],
+    ['0.36', { ...values, logging: { encoding: 'json' } }],
+  )
+  expect(effects.some(({ effect }) => effect === 'quota-blocks-rollout')).toBe(isBlocked)
 })

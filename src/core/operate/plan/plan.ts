@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEdit } from '../../apply.ts'
-import { type HostCheck } from '../../checks/host-checks.ts'
+import type { HostCheck } from '../../checks/host-checks.ts'
 import type { Finding } from '../../checks/rules/rule.ts'
 import { isTestedWith } from '../../chart/facts/support.ts'
 import { type ChangeEffect, effect as effectOf, effectSummary } from '../../cluster/changes/effect.ts'
@@ -13,10 +13,16 @@ import {
   untestedKubernetes,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import type { State } from '../../cluster/changes/state.ts'
-import { carry, type IntermediateUpgrade, intermediateUpgrades } from '../../cluster/changes/intermediate.ts'
+import {
+  carry,
+  imageForChart,
+  type IntermediateUpgrade,
+  intermediateUpgrades,
+} from '../../cluster/changes/intermediate.ts'
 import { dependsOnHost } from '../../cluster/changes/versions.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isPrefix } from '../../text/values/tree.ts'
+import { guardBlocks } from '../runbook/host-guard.ts'
 import { waysBack } from './way-back.ts'
 import { type AddedFindings, findingsAdded, newFindings, type Repair, repairsOf } from './findings.ts'
 import { chartUpgrades, editText, kubernetesUpgrades } from './upgrades.ts'
@@ -26,10 +32,11 @@ import {
   type PlannedUpgrade,
   type PlanStep,
   renderState,
+  shownRelease,
   withValues,
 } from './input.ts'
 import { type RunbookBlock, write } from '../runbook/write.ts'
-import { automationSteps } from './automation.ts'
+import { automationSteps, holdPause } from './automation.ts'
 import { filesOf, takesValues, wantedFile } from './files.ts'
 import { conditionsOf, preparations } from './preparations.ts'
 import { withTables } from './table.ts'
@@ -86,6 +93,7 @@ export function planOf(input: PlanInput): Plan {
     hangsOnHost,
   }
   if (to.rejections.length > 0) return { ...none, ...only([fixValues(to)]) }
+  if (input.effectsOfFiles?.length) return { ...none, ...only(input.effectsOfFiles.map(fixFiles)) }
   const dead = intermediate.find((one) => one.open.length > 0 || errorsOf(input, one.to).length > 0)
   if (dead)
     return { ...none, effects: dead.open, ...only(deadEnd(dead.to, dead.open, errorsOf(input, dead.to))) }
@@ -128,8 +136,16 @@ export function planOf(input: PlanInput): Plan {
     ...(isUnchanged ? [] : corrections),
   ]
   const all = [...first, ...preparations(input, upgrades, conditions), ...clusterSteps(input, upgrades)]
-  const [steps, shownSteps] = [withoutRepeats(all), withoutRepeats(withTables(input, all))]
+  const [steps = [], shownSteps = []] = [all, withTables(input, all)].map((some) =>
+    withoutRepeats(withGuards(input, some)),
+  )
   return { ...found, upgrades, files: files.added, conditions, steps, shownSteps }
+}
+
+function withGuards(input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] {
+  if (input.from.deploymentMode) return steps
+  const place = { config: { release: shownRelease(input) } }
+  return steps.map((step) => ({ ...step, blocks: guardBlocks(place, step.blocks) }))
 }
 
 const only = (steps: readonly PlanStep[]): Pick<Plan, 'steps' | 'shownSteps'> => ({
@@ -188,7 +204,11 @@ function correct(input: PlanInput, start: State) {
       : errorsOf(input, render(carry(from.overrides, to.catalog).values))
   const isOfVersion = (finding: Finding): boolean =>
     isError(finding) && ofVersion.some(({ rule }) => rule === finding.rule)
-  const repairs = ofVersion.length > 0 ? repairsOf(input, to, isOfVersion) : []
+  const reason = t`The image tag is pinned to the running version, so vCluster itself would not be upgraded.`
+  const repairs = [
+    ...imageForChart(from, to).map((correction) => ({ ...correction, reason })),
+    ...(ofVersion.length > 0 ? repairsOf(input, to, isOfVersion) : []),
+  ]
   const edits = repairs.flatMap((repair) => repair.edits)
   const settled = keepRunningValues(
     start,
@@ -219,7 +239,7 @@ function clusterSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): re
       own,
     )
     const named = around.map((step) => (isOptional ? asOptional({ ...step, id: `${step.id}-again` }) : step))
-    return [...named.slice(0, 1), ...own, ...named.slice(1)]
+    return [...named.slice(0, 1), ...(around.length > 0 ? holdPause(input, own) : own), ...named.slice(1)]
   })
 }
 
@@ -271,6 +291,12 @@ const fixValues = ({ rejections }: State): PlanStep => ({
   id: 'fix-values',
   title: t`Fix the values that Helm rejects`,
   blocks: write.list(rejections.map(({ message }) => message)),
+})
+
+const fixFiles = ({ effect }: ChangeEffect): PlanStep => ({
+  id: effect,
+  title: t`Do not make this change`,
+  blocks: [write.text(effectSummary(effect))],
 })
 
 const correctionStep = (input: PlanInput, { title, edits, reason }: Repair, index: number): PlanStep => ({

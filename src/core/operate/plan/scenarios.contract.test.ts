@@ -7,6 +7,7 @@ import type { Installer } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
+import { withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'
@@ -29,7 +30,7 @@ const { conditional, ...scenarios } = parse(
 )
 
 function textOf(block: RunbookBlock): string {
-  if (block.kind === 'command') return `${block.text} ${block.note ?? ''}`
+  if (block.kind === 'command') return `${withoutGuard(block.text)} ${block.note ?? ''}`
   return 'text' in block ? block.text : ('items' in block ? block.items : block.rows.flat()).join(' ')
 }
 

@@ -8,6 +8,7 @@ import { expanded, variable, type Word } from '../../text/shell/command.ts'
 import { fillIn } from '../../text/shell/compose.ts'
 import { groupBy } from '../../text/values/group-by.ts'
 import { restoreData } from '../runbook/back-up.ts'
+import { guardBlocks } from '../runbook/host-guard.ts'
 import { toolCommands, rollout } from '../runbook/installers.ts'
 import { recreated } from './effect-steps.ts'
 import {
@@ -208,7 +209,7 @@ function reinstallBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly Ru
   )
   const isOwnStore =
     facts?.topology.store !== 'external-database' && facts?.topology.store !== 'external-etcd'
-  const restore = facts && isOwnStore ? restoreData(facts) : []
+  const restore = facts && isOwnStore ? guardBlocks(facts, restoreData(facts)) : []
   if (!facts || restore.length === 0) return [warning]
   return [
     warning,

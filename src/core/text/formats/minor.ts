@@ -27,3 +27,7 @@ export const isAtLeast = (minor: string, first: string): boolean => compareMinor
 
 /** The next chart minor version: `0.33` for `0.32`. */
 export const minorAfter = (minor: string): string => `0.${(minorOf(minor) ?? 0) + 1}`
+
+/** Whether `version` is a later patch release of the minor version of `other`: `0.36.4` after `0.36.1`. */
+export const isLaterPatch = (version: string, other: string): boolean =>
+  minorOf(version) === minorOf(other) && (patchOf(version) ?? 0) > (patchOf(other) ?? 0)

@@ -1,0 +1,15 @@
+import type { Catalog } from '../catalog/catalog.ts'
+
+/**
+ * Patch releases that are newer than our templates of their minor version. Source: a user's notes, with the digests of these charts.
+ * @checked 2026-12-29
+ */
+const laterPatches: Readonly<Record<string, string>> = {
+  '0.34': '0.34.9',
+  '0.35': '0.35.5',
+  '0.36': '0.36.4',
+}
+
+/** The newest patch release of a chart's minor version that is known to exist. */
+export const latestPatchOf = ({ minor, chartVersion }: Pick<Catalog, 'minor' | 'chartVersion'>): string =>
+  laterPatches[minor] ?? chartVersion
