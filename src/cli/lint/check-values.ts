@@ -2,7 +2,6 @@ import {
   allUnsure,
   type AnsweredCheck,
   atPatch,
-  type HostCheck,
   type Cluster,
   type Config,
   type ContextField,
@@ -10,22 +9,25 @@ import {
   type Finding,
   type Fix,
   get,
+  type HostCheck,
   type Intent,
+  isPrefix,
+  type LoadedChart,
   parseKubeVersion,
   type Path,
   severities,
   type Severity,
-  type LoadedChart,
 } from '../../core/index.ts'
 import { type HostFacts, hostClusterOf } from '../../core/cluster/host/index.ts'
-import { type ImportedRelease, type ImportResult } from '../../core/exchange/import/index.ts'
+import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
 import { type Team, teamCheck } from '../../core/checks/team/index.ts'
-import { type CommandInput, nodeEnvironment } from '../command.ts'
+import { nodeEnvironment } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { type FileRemark, remarksOn } from '../remarks.ts'
 import { fileRules, ruleFields } from '../documented-rules.ts'
 import { withTeamRules } from '../team-file.ts'
 import { type FixContext, type FixJson, fixJson } from './fix-json.ts'
+import { type FilesAround, surroundingsOf } from './surroundings.ts'
 import { deriveKnown, type UnknownRelease } from './unknown-namespace.ts'
 import type { LoadedRelease } from '../inputs.ts'
 import type { HostOptions } from '../options/common.ts'
@@ -69,11 +71,8 @@ export interface LintVerdict {
 }
 
 /** The files with the values, whose comments accept findings, and the rules of a team. */
-export interface AcceptanceSources {
-  readonly files: readonly Pick<CommandInput, 'name' | 'text'>[]
+export interface AcceptanceSources extends FilesAround {
   readonly team: Team | null
-  /** Files that are not evaluated may add values. */
-  readonly isPartial?: boolean | undefined
 }
 
 /** The rules of a team for the values of these files. */
@@ -102,11 +101,13 @@ export function checkValues(
       overrides: read.values,
       confirmedChecks: allUnsure,
     }
+    const surroundings = surroundingsOf(read, context)
     const { findings, checks, answers } = deriveKnown(
       config,
       withPatch(version, read.version),
       {
         ...nodeEnvironment(),
+        ...surroundings,
         written: read.written,
         file: read.text,
         hasPlatform: read.kind === 'platform',
@@ -115,8 +116,7 @@ export function checkValues(
       },
       unknown,
     )
-    const isPartial = context.isPartial === true || read.notes.some(({ isOpen }) => isOpen)
-    const judged = isPartial ? findings.map((finding) => withUnknownValues(finding, read)) : findings
+    const judged = findings.map((finding) => withUnknownValues(finding, read, surroundings.unseen))
     return { config, findings: withRemarks(read, judged, context.team), checks, answers }
   }
   return {
@@ -128,7 +128,7 @@ export function checkValues(
 }
 
 /** A setting that is not written may be among the values that are encrypted or elsewhere. */
-function withUnknownValues(finding: Finding, { values }: ImportedRelease): Finding {
+function withUnknownValues(finding: Finding, { values }: ImportedRelease, unseen: readonly Path[]): Finding {
   const {
     severity,
     paths: [path],
@@ -136,6 +136,7 @@ function withUnknownValues(finding: Finding, { values }: ImportedRelease): Findi
     message,
   } = finding
   if (severity !== 'error' || team !== undefined || !path || get(values, path) !== undefined) return finding
+  if (!unseen.some((place) => isPrefix(place, path) || isPrefix(path, place))) return finding
   return { ...finding, severity: 'warning', message: `${message} Values that are not checked may set it.` }
 }
 

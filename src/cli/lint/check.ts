@@ -21,6 +21,7 @@ import type { LintInput } from './options.ts'
 export interface LintRequest
   extends LintInput, Pick<ReleaseInput, 'release' | 'holders' | 'evaluated' | 'inFolder' | 'source'> {
   readonly sources?: LintTarget['sources']
+  readonly folder?: LintTarget['folder']
   readonly isPartial?: boolean
   readonly openFacts: NonNullable<LintInput['openFacts']>
 }
@@ -41,7 +42,7 @@ export async function checkConfiguration(request: LintRequest, io: InputIo): Pro
     )
   const { name } = sources[0] ?? noFile
   const files = [...sources, ...opened.parts, ...(options.sources ?? []).filter((file) => file.name !== name)]
-  const context = { files, team: team?.team ?? null, isPartial: request.isPartial }
+  const context = { files, team: team?.team ?? null, isPartial: request.isPartial, folder: request.folder }
   const facts = await options.openFacts(options.cluster, options.file)
   // Facts are looked up in the namespace that the findings name.
   const unknown = facts ? null : unknownOf(opened)
@@ -102,11 +103,11 @@ export async function checkTarget(
   request: LintRequest,
   io: InputIo,
 ): Promise<CheckedFile> {
-  const { file, release, evaluated, inFolder, source, sources, cluster } = target
+  const { file, release, evaluated, inFolder, source, sources, folder, cluster } = target
   // A values file in a part that is not evaluated may be one of several.
   const isPartial = cluster?.isInstalled === null && inFolder?.installer === null
   const result = await checkConfiguration(
-    { ...request, file: [file], release, evaluated, inFolder, source, sources, isPartial },
+    { ...request, file: [file], release, evaluated, inFolder, source, sources, folder, isPartial },
     io,
   )
   return { ...result, cluster }

@@ -33,8 +33,8 @@ export async function fixFiles(input: LintInput, given: FixOptions, io: Io): Pro
   if (targets.length > 1 || coverage?.gaps.length || first?.sources?.some(({ name }) => name !== first.file))
     throw new UsageError('--fix takes one file; --fix --write takes several')
   if (!first) return 0
-  const { file, release, inFolder } = first
-  return fixOne({ ...request, file: [file], release, inFolder, holders }, options, io)
+  const { file, release, inFolder, folder } = first
+  return fixOne({ ...request, file: [file], release, inFolder, folder, holders }, options, io)
 }
 
 /** Saves the safe fixes of all targets, without a report. Returns 2 if one cannot be written. */
@@ -63,8 +63,8 @@ async function fixEach(
   for (const [files, clusters] of repositories)
     codes.push(await (await import('./repair-repository.ts')).repairRepository(files, clusters, io))
   const quiet = { ...io, out: () => Promise.resolve() }
-  for (const { file, release, inFolder } of alone)
-    codes.push(await fixOne({ ...request, file: [file], release, inFolder, holders }, options, quiet))
+  for (const { file, release, inFolder, folder } of alone)
+    codes.push(await fixOne({ ...request, file: [file], release, inFolder, folder, holders }, options, quiet))
   return codes.includes(2) ? 2 : 0
 }
 

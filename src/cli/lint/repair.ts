@@ -17,6 +17,7 @@ import { perform } from '../../wizard/actions/perform.ts'
 import { type AcceptanceSources, teamOf, type LintVerdict, withRemarks } from './check-values.ts'
 import { oneLine } from '../print.ts'
 import { lintReport, listedBy, type ListOptions } from './report.ts'
+import { surroundingsOf } from './surroundings.ts'
 import { deriveKnown, type UnknownRelease } from './unknown-namespace.ts'
 import type { LoadedRelease } from '../inputs.ts'
 import { minorFor } from '../charts.ts'
@@ -37,12 +38,13 @@ interface Repair extends Fixable, Pick<LoadedRelease, 'whole' | 'rewrite'> {
   readonly file: string | null
 }
 
-const environmentOf = ({ imported, files, team }: Fixable): DeriveEnvironment => ({
+const environmentOf = ({ imported, ...sources }: Fixable): DeriveEnvironment => ({
   ...nodeEnvironment(),
+  ...surroundingsOf(imported, sources),
   written: imported.written,
   hasPlatform: imported.kind === 'platform',
   convertedFrom: imported.converted,
-  team: teamOf(imported, { files, team }),
+  team: teamOf(imported, sources),
 })
 
 /** Items of a list move when an earlier one is removed. */

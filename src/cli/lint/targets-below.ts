@@ -18,6 +18,8 @@ export interface LintTarget {
   readonly file: string
   /** Its content, so that a file with many virtual clusters is read once. */
   readonly source?: CommandInput | undefined
+  /** All files of the folder in which it was found. */
+  readonly folder?: readonly NamedFile[] | undefined
   /** Which one, if the file installs several. */
   readonly release?: string
   /** The release that evaluating the whole repository produces, if it was evaluated. */
@@ -77,6 +79,7 @@ function targetOf(
     source: file.encoding ? { name: file.name, text: file.text, encoding: file.encoding } : undefined,
     ...(release !== null && { release }),
     cluster: { label, isInstalled },
+    folder: files,
   }
   if (!found) return { ...target, inFolder: input }
   const sources = valueSourcesOf(found)

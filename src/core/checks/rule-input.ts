@@ -1,5 +1,6 @@
 import type { State } from '../cluster/changes/state.ts'
 import type { Manifest, RenderResult } from '../chart/render/chart.ts'
+import { settingsApart } from '../text/values/split-secrets.ts'
 import { listHostChecks } from './host-checks.ts'
 import { topologyOf } from '../cluster/topology/topology.ts'
 import type { Config } from '../config.ts'
@@ -15,7 +16,7 @@ import { type WrittenScalar, writtenIn } from '../text/values/written.ts'
 import { onceFor } from '../text/once-for.ts'
 
 /** Facts about the environment that the rules use, provided by the caller. */
-export interface RuleEnvironment {
+export interface RuleEnvironment extends Pick<RuleInput, 'unseen' | 'objectsBeside'> {
   /** The current date, `2026-12-17`, for support dates; default: the date of that list. */
   readonly today?: string
   /** Faster encodings than the built-in ones. */
@@ -53,6 +54,8 @@ export function buildRuleInput(
     convertedFrom,
     written,
     file,
+    unseen = [],
+    objectsBeside,
   }: RuleEnvironment = {},
   rendered: Rendered = renderConfig(config, version, codec),
 ): RuleInput {
@@ -78,6 +81,8 @@ export function buildRuleInput(
     rejections,
     written: written ?? writtenIn(text),
     marked: findMarkedValues(effective, file ?? text),
+    unseen: [...unseen, ...settingsApart(file ?? text, overrides)],
+    objectsBeside,
     ...(deploymentMode && { deploymentMode }),
     ...(today === undefined ? {} : { today }),
     ...(kubernetes && { kubernetes }),

@@ -205,3 +205,20 @@ test('the file that the user opened keeps its secrets by default, but gets no ne
       .choice
   expect([choiceFor(form.overrides), choiceFor({})]).toEqual(['included', 'hidden'])
 })
+
+test('closing a pull request removes its cluster without pull_request_target', () => {
+  const { files } = delivered(defaultConfig, 'helm', {
+    fleet: { kind: 'pull-requests', names: [], repository: '' },
+  })
+  expect(files[0]?.text).toMatch(/pull_request:\n +types: .*closed/)
+})
+
+test.each(['one', 'several'] as const)('Terraform users learn that plans print passwords: %s', (kind) => {
+  const overrides = {
+    controlPlane: { statefulSet: { env: [{ name: 'DB_PASSWORD', value: 'Zq7hunter2x' }] } },
+  }
+  const { notes } = delivered({ ...defaultConfig, overrides }, 'terraform', {
+    fleet: { kind, names: ['a'], repository: '' },
+  })
+  expect(notes.join()).toContain('Since provider 2.10')
+})

@@ -33,7 +33,7 @@ export function moveOf(
   }
   // A setting of another version is not misplaced.
   const place = otherVersionsOf(releasedMinor(catalog), path) ? null : deeperPlace(catalog, path)
-  if (!place) return null
+  if (!place || changesComponent(path, place)) return null
   const isFree = get(overrides, place) === undefined
   return { from: path, to: [place], edits: isFree ? [remove, { op: 'set', path: place, value }] : [remove] }
 }
@@ -55,6 +55,15 @@ export function successorsOf(catalog: Catalog, removed: Path): readonly Path[] {
   return []
 }
 
+function componentAt(path: Path): 'store' | 'dns' | 'other' {
+  if (path.some((key) => /etcd|backingstore|database/i.test(key))) return 'store'
+  return path.some((key) => /coredns/i.test(key)) ? 'dns' : 'other'
+}
+
+/** Whether a setting that moves would configure another component, such as etcd instead of the control plane. A respelt key stays in its section. */
+export const changesComponent = (from: Path, to: Path): boolean =>
+  componentAt(from) !== componentAt(to) && !equals(from.slice(0, -1), to.slice(0, -1))
+
 /** A misplaced setting is at most this much deeper than where people look for it. */
 const maxLevels = 3
 
@@ -65,6 +74,8 @@ const maxLevels = 3
 function deeperPlace(catalog: Catalog, unknown: Path): Path | null {
   const above = unknown.slice(0, -1)
   const name = unknown.at(-1)?.toLowerCase()
+  // `statefulset` is a typo of its sibling `statefulSet`.
+  if (keysAt(catalog, above).some((key) => key.toLowerCase() === name)) return null
   let sections: readonly Path[] = above.length === 0 ? [] : [above]
   for (let level = 0; level < maxLevels && sections.length > 0; level++) {
     sections =

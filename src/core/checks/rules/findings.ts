@@ -11,6 +11,7 @@ import { PathSet } from '../../text/values/path-set.ts'
 import { placeholdersIn, withoutPlaceholders } from '../../text/values/placeholders.ts'
 import { isPrefix } from '../../text/values/tree.ts'
 import { onceFor } from '../../text/once-for.ts'
+import { checkSafeFixes } from './fix-results.ts'
 import { rules } from './index.ts'
 import { withoutRedundant } from './redundant.ts'
 import type { Finding, Fix, Deployed, Problem, Rule, RuleContext, RuleInput } from './rule.ts'
@@ -50,7 +51,9 @@ export function runRules(input: RuleInput, asked: readonly Rule[] = rules): read
   )
   const isOutdated = Boolean(input.convertedFrom) || kept.some(({ rule }) => rule === legacyValuesFormat.id)
   const sound = kept.map((finding) => withSoundFixes(finding, context, later))
-  return (isOutdated ? sound.map(withoutSafeFixes) : fixesForRunning(sound, context)).toSorted(bySeverity)
+  return (
+    isOutdated ? sound.map(withoutSafeFixes) : checkSafeFixes(fixesForRunning(sound, context), context)
+  ).toSorted(bySeverity)
 }
 
 /** A file in the format before 0.20 is converted as a whole or not at all: with some current settings, no chart could read it. */

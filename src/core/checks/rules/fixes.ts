@@ -9,7 +9,7 @@ import { quantityOf } from '../../text/formats/quantity.ts'
 import { type Json, type Path, type JsonArray, type JsonObject, isObject } from '../../text/json.ts'
 import { coalesce } from '../../text/values/coalesce.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { read, get, equals, formatPath, isPrefix, put } from '../../text/values/tree.ts'
+import { equals, formatPath, get, isPrefix, put, read, unset } from '../../text/values/tree.ts'
 import type { RuleContext, Fix, Finding } from './rule.ts'
 import { withChangedManifests } from '../../text/values/manifest-text.ts'
 
@@ -295,3 +295,9 @@ function partBelow(values: JsonObject, places: readonly Path[]): JsonObject {
   }
   return part
 }
+
+/** Nothing is rendered from values that the schema rejects, so the results of fixes are compared without these settings. */
+export const withoutRejected = ({ rejections }: RuleContext, values: JsonObject): JsonObject =>
+  rejections
+    .toReversed()
+    .reduce((left, { path = [] }) => (path.length > 0 ? unset(left, path) : left), values)

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { latestPatchOf } from '../../chart/facts/later-patches.ts'
 import { imagePaths, registryPath, rewriteHostsPath } from '../../cluster/topology/images.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
@@ -215,7 +216,8 @@ export const imageRules: readonly Rule[] = [
       if (!isKubernetes && !/^v\d/.test(configured)) return []
       const bare = configured.slice(1)
       const patchOf = (version: string): number => Number(version.slice(minor.length + 1))
-      const exists = bare.startsWith(`${minor}.`) && patchOf(bare) <= patchOf(chartVersion)
+      const exists =
+        bare.startsWith(`${minor}.`) && patchOf(bare) <= patchOf(latestPatchOf({ minor, chartVersion }))
       const use = fix[exists ? 'safe' : 'confirm'](t`Use ${bare}`, editFix.set(tagPath, bare))
       return [
         {

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { containerShare, isCreatedIn, quotaShare } from '../../cluster/topology/quota-share.ts'
+import { containerShare, isCreatedIn, quotaShare, usualQuotaKey } from '../../cluster/topology/quota-share.ts'
 import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
 import { dnsIn } from '../../cluster/topology/workloads.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
@@ -74,21 +74,13 @@ function objectsOf(context: RuleContext): ReadonlyMap<string, number> {
   return counts
 }
 
-/** Quota keys of Kubernetes without the prefix `count/`. */
-const countedByName =
-  /^(?:configmaps|persistentvolumeclaims|pods|replicationcontrollers|resourcequotas|secrets|services)$/
-
-/** The usual spelling of a key that has two: `count/pods` for `pods`, `requests.cpu` for `cpu`. */
-const usualKey = (key: string): string =>
-  key.replace(countedByName, 'count/$&').replace(/^(?:cpu|memory|ephemeral-storage)$/, 'requests.$&')
-
 /** Quota keys that follow from pods and volume claims. */
 const ofWorkloads =
   /^(?:(?:requests|limits)\.(?:cpu|memory|ephemeral-storage)|(?:.+\.storageclass\.storage\.k8s\.io\/)?requests\.storage|(?:count|.+\.storageclass\.storage\.k8s\.io)\/persistentvolumeclaims|count\/pods)$/
 
 /** What the virtual cluster itself needs of a quota; null if that is not known. */
 export function quotaNeedOf(context: RuleContext, written: string): number | null {
-  const key = usualKey(written)
+  const key = usualQuotaKey(written)
   const objects = renderedObjects(context)
   if (objects.length === 0) return null
   if (ofWorkloads.test(key))
@@ -99,8 +91,8 @@ export function quotaNeedOf(context: RuleContext, written: string): number | nul
 /** What a quota leaves for tenants after the virtual cluster itself, in pods of one container with the defaults of the LimitRange. */
 export function tenantPods(context: RuleContext, key: string): number | null {
   const [, bound, resource = ''] =
-    /^(requests|limits)\.(cpu|memory|ephemeral-storage)$/.exec(usualKey(key)) ?? []
-  const isCount = ['count/pods', 'count/services'].includes(usualKey(key))
+    /^(requests|limits)\.(cpu|memory|ephemeral-storage)$/.exec(usualQuotaKey(key)) ?? []
+  const isCount = ['count/pods', 'count/services'].includes(usualQuotaKey(key))
   const share =
     bound === 'requests' || bound === 'limits'
       ? containerShare(context.values, {}, bound, resource)
@@ -208,7 +200,7 @@ export const quotaWithoutRoom: Rule = {
     )
       return []
     return Object.entries(read.map(context.values, quota)).flatMap(([key, given]) => {
-      if (usualKey(key) === 'count/services' || tenantPods(context, key) !== 0) return []
+      if (usualQuotaKey(key) === 'count/services' || tenantPods(context, key) !== 0) return []
       const needed = quotaNeedOf(context, key) ?? 0
       const larger = quotaAmountText(key, needed + (quantityOf(given ?? undefined) ?? 0))
       return {

@@ -63,6 +63,10 @@ export interface RuleInput {
   readonly written?: WrittenScalar
   /** Missing values for which the file has a comment, and which no other setting needs. */
   readonly marked?: readonly ValueToFill[]
+  /** Settings that may be in a source that we cannot read, such as a Secret. The empty path stands for all settings. */
+  readonly unseen?: readonly Path[]
+  /** The objects of a kind in the other files of the user's folder. */
+  readonly objectsBeside?: ((kind: string) => readonly JsonObject[]) | undefined
   /** Today as `2026-12-17`. The default is the day on which the support dates were collected. */
   readonly today?: string
   /** Finds values that Kubernetes rejects. Missing if its schemas are not loaded. */

@@ -8,7 +8,8 @@ import { isCorrected } from '../../cluster/changes/corrections.ts'
 import type { State } from '../../cluster/changes/state.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { equals, unset } from '../../text/values/tree.ts'
+import { equals } from '../../text/values/tree.ts'
+import { withoutRejected } from './fixes.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
 import { runningIds } from './running-cluster.ts'
 
@@ -83,14 +84,10 @@ function withCaution(message: string, outcome: Outcome | undefined): string {
 
 /** Judges edits by what an upgrade would do; null for a new installation. */
 function outcomes(context: RuleContext): ((edits: readonly Edit[]) => Outcome) | null {
-  const { changes, overrides, rejections } = context
+  const { changes, overrides } = context
   const render = changes?.render ?? context.render
   if (!render) return null
-  // Nothing is rendered from rejected values, so everything else is compared without them.
-  const known = (values: JsonObject): JsonObject =>
-    rejections
-      .toReversed()
-      .reduce((left, { path = [] }) => (path.length > 0 ? unset(left, path) : left), values)
+  const known = (values: JsonObject): JsonObject => withoutRejected(context, values)
   const now = render(known(overrides))
   const from = changes?.from ?? now
   const before = troubleOf(from, now)

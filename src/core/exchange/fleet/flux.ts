@@ -6,7 +6,7 @@ import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { chartSource } from '../targets/commands.ts'
 import { ownChartFolder } from '../targets/own-registry.ts'
 import { privateFile, secretObjectsFile } from '../targets/private-files.ts'
-import { type TargetFile, yamlDocuments } from '../targets/target.ts'
+import { namespaceObject, type TargetFile, yamlDocuments } from '../targets/target.ts'
 import { withFirstMemberNote } from './cluster-files.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from './writer.ts'
 
@@ -29,7 +29,7 @@ const watched = { 'reconcile.fluxcd.io/watch': 'Enabled' }
 function secretFiles({ fleet, secretFor }: FleetInput): readonly TargetFile[] {
   if (!secretFor) return []
   const objects = fleet.names.flatMap((name): readonly JsonObject[] => [
-    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: fleetNamespace(name) } },
+    namespaceObject({ namespace: fleetNamespace(name) }),
     {
       apiVersion: 'v1',
       kind: 'Secret',

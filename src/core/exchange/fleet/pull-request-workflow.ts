@@ -93,8 +93,9 @@ function workflow(tool: 'helm' | 'vcluster', input: FleetInput): string {
   return `name: Virtual cluster
 on:
   pull_request:
-    types: [opened, reopened, synchronize]
-  # Unlike pull_request, this also runs if there is a merge conflict.
+    types: [opened, reopened, synchronize, closed]
+  # Unlike pull_request, this also runs if there is a merge conflict, but GitHub
+  # may block it in a public repository. Removing twice is harmless.
   # Do not check out the pull request in the job "remove".
   pull_request_target:
     types: [closed]

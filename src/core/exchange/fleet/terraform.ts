@@ -5,7 +5,7 @@ import { commandText, inlineCommand } from '../../text/shell/command.ts'
 import { chartSource } from '../targets/commands.ts'
 import { hclQuote, valuesArgument } from '../targets/hcl-quote.ts'
 import { ownChartFolder } from '../targets/own-registry.ts'
-import { failedInstallNote, terraformRequirements } from '../targets/terraform.ts'
+import { failedInstallNote, terraformRequirements, visibleSecretsNote } from '../targets/terraform.ts'
 import {
   addLaterNote,
   fleetValuesFiles,
@@ -72,6 +72,7 @@ export const severalForTerraform: FleetWriter = (input) => {
     ],
     notes: [
       t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
+      ...(input.secretFor ? [visibleSecretsNote()] : []),
       t`To upgrade one virtual cluster, change the version in the first line of its file.`,
       t`After you delete a file, Terraform rejects the plan until you remove the release from its state: ${forget}`,
       t`That virtual cluster keeps running until you uninstall it: ${uninstall}`,

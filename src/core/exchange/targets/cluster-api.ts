@@ -57,7 +57,7 @@ export const clusterApi: Target = {
         },
       },
     }
-    const objects = [...namespaceObject(config.release), cluster(name, namespace), vcluster]
+    const objects = [namespaceObject(config.release), cluster(name, namespace), vcluster]
     const privateNodes = get(view.minimal, ['privateNodes', 'enabled']) === true
     return {
       ok: true,

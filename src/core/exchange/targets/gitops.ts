@@ -144,7 +144,12 @@ function fluxValues({ name, namespace }: OwningObject, { plain, secret }: Target
 function helmRelease({ config }: TargetInput, chart: JsonObject, values: JsonObject): JsonObject {
   const { name, namespace } = config.release
   const owner = owningObject(config, 'flux', config.release)
-  const elsewhere = owner.namespace === namespace ? {} : { targetNamespace: namespace }
+  // With another storageNamespace, Flux would uninstall the release.
+  const storageNamespace = config.cluster.previous?.installer?.storageNamespace
+  const elsewhere = {
+    ...(owner.namespace !== namespace && { targetNamespace: namespace }),
+    ...(storageNamespace !== undefined && { storageNamespace }),
+  }
   return {
     apiVersion: 'helm.toolkit.fluxcd.io/v2',
     kind: 'HelmRelease',
@@ -181,7 +186,7 @@ export const fluxTarget: Target = {
       }
     const values = fluxValues(owner, targetValues(input))
     const objects = [
-      ...namespaceObject(config.release),
+      namespaceObject(config.release),
       source.object,
       ...(values.configMap ? [values.configMap] : []),
       helmRelease(input, source.reference, values.fields),
@@ -190,7 +195,7 @@ export const fluxTarget: Target = {
       ? [
           privateFile(
             secretObjectsFile,
-            yamlDocuments([...namespaceObject(config.release), asWritten(values.secret)]),
+            yamlDocuments([namespaceObject(config.release), asWritten(values.secret)]),
           ),
         ]
       : []
@@ -211,10 +216,11 @@ export const fluxTarget: Target = {
             ]
           : []),
         ...(config.release.isUpgrade
-          ? [t`Flux adopts the release with this name and namespace at its next upgrade.`]
-          : [
-              t`The file creates the namespace. If Flux prunes, removing the file deletes the namespace and everything in it.`,
-            ]),
+          ? [
+              t`Flux adopts the release with this name and namespace at its next upgrade.`,
+              t`Keep the Namespace in this file, unless another file in Git has it.`,
+            ]
+          : [t`The file creates the namespace. Flux keeps it, even if the file is removed.`]),
       ],
     }
   },

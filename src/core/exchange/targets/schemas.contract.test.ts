@@ -73,8 +73,8 @@ describe.each(endsOf(minors))('chart %s', (chart) => {
 describe('Flux', () => {
   test.each([
     [overrides, false, ['Namespace', 'HelmRepository', 'HelmRelease']],
-    [overrides, true, ['HelmRepository', 'HelmRelease']],
-    [withNull, true, ['HelmRepository', 'ConfigMap', 'HelmRelease']],
+    [overrides, true, ['Namespace', 'HelmRepository', 'HelmRelease']],
+    [withNull, true, ['Namespace', 'HelmRepository', 'ConfigMap', 'HelmRelease']],
   ])('%j, upgrade %s', async (values, isUpgrade, kinds) => {
     const files = madeFiles(fluxTarget, await targetInput({ overrides: values, release: { isUpgrade } }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual(kinds.map((kind) => [kind, []]))

@@ -70,6 +70,9 @@ function handOver({ target, kind, files }: Installation): Instruction {
       commands: commandText('gh secret set', actionsSecret, outOf(secretValuesFile)),
     }
   if (target === 'terraform')
-    return { title, note: `${keep} ${t`The Terraform state contains them too: never commit it.`}` }
+    return {
+      title,
+      note: `${keep} ${t`The Terraform state contains them too, and plans may print them: never commit or publish either.`}`,
+    }
   return { title, note: keep, commands }
 }

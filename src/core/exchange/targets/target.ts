@@ -5,11 +5,11 @@ import type { Json, JsonObject, Path } from '../../text/json.ts'
 import type { View } from '../../derive-values.ts'
 import type { Redacted } from '../../cluster/secrets/redact.ts'
 import { reviseText } from '../../revise-text.ts'
+import { noteSettingsApart, splitSecrets } from '../../text/values/split-secrets.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { newMembers } from './first-member.ts'
 import { privateFile, secretValuesFile } from './private-files.ts'
-import { noteSettingsApart, splitSecrets } from './split-secrets.ts'
 import type { TargetFile } from './target-file.ts'
 
 export type { TargetFile }
@@ -20,9 +20,15 @@ export function hasNull(value: Json): boolean {
   return typeof value === 'object' && Object.values(value).some(hasNull)
 }
 
-/** The release's namespace as an object, for a first install; none for an upgrade, where the namespace exists and may belong to others. */
-export const namespaceObject = ({ namespace, isUpgrade }: Release): readonly JsonObject[] =>
-  isUpgrade ? [] : [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }]
+/**
+ * The namespace of a release. Flux deletes a Namespace that leaves Git, with all volume claims in it, unless it has this annotation. The
+ * file for an upgrade has it too, because it replaces a file whose Namespace may lack the annotation.
+ */
+export const namespaceObject = ({ namespace }: Pick<Release, 'namespace'>): JsonObject => ({
+  apiVersion: 'v1',
+  kind: 'Namespace',
+  metadata: { name: namespace, annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' } },
+})
 
 /** RFC 1123 names as in Kubernetes: labels, or several separated by dots. */
 const label = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Release } from '../../config.ts'
+import { apply } from '../../apply.ts'
+import { defaultConfig, type Release } from '../../config.ts'
 import { targetInput } from './target-input.fixture.ts'
-import { bundle, isDeploymentMode, targets } from './targets.ts'
+import { bundle, isDeploymentMode, targetFiles, targets } from './targets.ts'
 
 const secret = { platform: { token: 's3cret' } }
 
@@ -63,3 +64,14 @@ test.each(targets.filter(({ id }) => !isDeploymentMode(id)))(
     expect(await notes({ name: 'No Name!', namespace: 'a.b' })).toBe((await notes({})) + 2)
   },
 )
+
+test('the Flux file for an upgrade keeps the Namespace and the storage of Helm', async () => {
+  const installer = { tool: 'flux', name: 'a', namespace: 'flux-system', storageNamespace: 'team' } as const
+  const input = await targetInput({ release: { isUpgrade: true } })
+  const config = apply(input.config, {
+    cluster: { previous: { chart: defaultConfig.chart, values: {}, installer } },
+  })
+  expect(JSON.stringify(targetFiles('flux', { ...input, config }))).toMatch(
+    /kind: Namespace.*prune: disabled.*storageNamespace: team/,
+  )
+})

@@ -24,6 +24,10 @@ export const terraformRequirements = `terraform {
 export const failedInstallNote = (importCommand: string): string =>
   t`After a failed installation, Terraform may report “cannot re-use a name”. Import the release, then apply again: ${importCommand}`
 
+/** Source: hashicorp/terraform-provider-helm issue 1287. */
+export const visibleSecretsNote = (): string =>
+  t`The Terraform state contains the secret values in plain text. Since provider 2.10, plans may also print them, under metadata: keep both private.`
+
 function mainText({ config, catalog }: TargetInput, files: readonly TargetFile[]): string {
   const { name, namespace, isUpgrade } = config.release
   return `${terraformRequirements}
@@ -70,11 +74,7 @@ export const terraform: Target = {
         isUpgrade
           ? t`If Terraform does not manage the release yet, import it first: ${adopt}`
           : failedInstallNote(adopt),
-        ...(values.secret
-          ? [
-              t`The Terraform state contains the secret values in plain text. With provider 3, plans may also show them, under metadata.`,
-            ]
-          : []),
+        ...(values.secret ? [visibleSecretsNote()] : []),
       ],
     }
   },

@@ -1,6 +1,6 @@
-import type { JsonObject, Path } from '../../text/json.ts'
-import { get, set, unset } from '../../text/values/tree.ts'
-import { addTodoComment } from '../../text/values/todo-comments.ts'
+import type { JsonObject, Path } from '../json.ts'
+import { get, set, unset } from './tree.ts'
+import { addTodoComment } from './todo-comments.ts'
 
 /** Two values trees that Helm merges into the original. */
 interface SplitValues {

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isObject, type Json, type Path } from '../../text/json.ts'
-import { coalesce } from '../../text/values/coalesce.ts'
-import { anyTree } from '../../text/values/tree.arbitrary.ts'
-import { get } from '../../text/values/tree.ts'
+import { isObject, type Json, type Path } from '../json.ts'
+import { coalesce } from './coalesce.ts'
+import { anyTree } from './tree.arbitrary.ts'
+import { get } from './tree.ts'
 import { splitSecrets } from './split-secrets.ts'
 
 /** Paths of all strings in a tree. */
