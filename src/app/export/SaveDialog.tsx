@@ -1,12 +1,13 @@
 import { useId } from 'react'
-import { formatPath } from '../../core/index.ts'
+import { equals, formatPath } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import type { Delivery } from '../../wizard/delivery/deliver.ts'
 import type { Parcel } from '../../wizard/delivery/request.ts'
-import { NotASecret } from '../base/components/NotASecret.tsx'
+import { NotASecret, secretsAt } from '../base/components/NotASecret.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
+import { useWizard } from '../base/state/store.ts'
 import { describeReason } from '../base/text/secret-reason.ts'
 import { chooseExport, useChoices } from './choices.ts'
 import { chooseSecrets, useDelivery } from './delivery.ts'
@@ -46,10 +47,12 @@ const listed = 4
 export function SecretsChoice({ delivery, isBrief = false }: SecretsChoiceProps): React.JSX.Element | null {
   const { found, choices, choice } = delivery
   const id = useId()
+  const config = useWizard((state) => state.config)
   if (choices.length === 0) return found.redacted.notSecret ? <Places {...found} /> : null
+  const count = found.inValues.reduce((sum, { path }) => sum + (secretsAt(config)(path).length || 1), 0)
   return (
     <fieldset className={styles['group']}>
-      <legend>{messages.secretsFound(found.inValues.length + Number(found.isInText))}</legend>
+      <legend>{messages.secretsFound(count + Number(found.isInText))}</legend>
       <Places {...found} />
       <div className={isBrief ? styles['row'] : undefined}>
         {choices.map((option) => (
@@ -81,11 +84,13 @@ const Places = ({ inValues, isInText, redacted }: Delivery['found']): React.JSX.
       </li>
     ))}
     {inValues.length > listed && <li>{messages.morePlaces(inValues.length - listed)}</li>}
-    {redacted.notSecret?.map(({ path }) => (
-      <li key={formatPath(path)}>
-        <code>{formatPath(path)}</code> <NotASecret path={path} />
-      </li>
-    ))}
+    {redacted.notSecret
+      ?.filter(({ path }) => !inValues.some((secret) => equals(secret.path, path)))
+      .map(({ path }) => (
+        <li key={formatPath(path)}>
+          <code>{formatPath(path)}</code> <NotASecret path={path} />
+        </li>
+      ))}
     {isInText && <li>{messages.inText()}</li>}
   </ul>
 )

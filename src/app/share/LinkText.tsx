@@ -37,7 +37,7 @@ export function LinkText({
   const places = new Set(freeText.map(({ path }) => formatPath(path)))
   const rows = [
     ...freeText,
-    ...[...omitted, ...marks]
+    ...[...new Map([...omitted, ...marks].map((place) => [formatPath(place.path), place])).values()]
       .filter(({ path }) => !places.has(formatPath(path)))
       .map(({ path }) => ({ path, text: '' })),
   ]
@@ -53,11 +53,7 @@ export function LinkText({
               <PathCode path={formatPath(path)} />
               <MarkedText text={text} />
               {reason && <small>{messages.replaced(describeReason(reason))}</small>}
-              {(reason || marked.has(formatPath(path))) && (
-                <div>
-                  <NotASecret path={path} />
-                </div>
-              )}
+              {(reason || marked.has(formatPath(path))) && <NotASecret path={path} />}
             </li>
           )
         })}

@@ -126,7 +126,7 @@ test.each([
 
 describe('a Namespace that leaves Git', () => {
   const file =
-    folder('a', '5Gi')['a/base/file.yaml']?.replace('name: vcluster', 'name: a, namespace: shop') ?? ''
+    folder('a', '5Gi')['a/base/release.yaml']?.replace('name: vcluster', 'name: a, namespace: shop') ?? ''
   const namespace = (more = '') => `apiVersion: v1\nkind: Namespace\nmetadata: {name: shop${more}}\n---\n`
   const sync = (prune: boolean) =>
     `apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\nspec: {path: ./apps, prune: ${prune}, sourceRef: {kind: GitRepository, name: flux-system}}\n`

@@ -1,27 +1,47 @@
+import { secretParts } from '../../../core/cluster/secrets/index.ts'
 import { currentMarks, markAt } from '../../../core/exchange/share/index.ts'
-import { formatPath, type Path } from '../../../core/index.ts'
+import { type Config, equals, formatPath, onceFor, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { dispatchEdit } from '../state/dispatch.ts'
 import { useWizard } from '../state/store.ts'
 
-/** Marks the value at a path of the overrides as no secret, or takes that back. Renders nothing for other paths, such as a comment's. */
+import styles from './NotASecret.module.css'
+
+/** Lists the secrets in the value at a path of the overrides. */
+export const secretsAt = onceFor(({ overrides, notSecret }: Config) => secretParts(overrides, notSecret))
+
+/** Shows each secret in the value at a path, with a button that releases only that one, or takes that back. A comment's path has none. */
 export function NotASecret({ path }: { readonly path: Path }): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
-  const mark = markAt(config.overrides, path)
-  if (!mark) return null
+  const whole = markAt(config.overrides, path)
+  if (!whole) return null
   const marks = currentMarks(config)
-  const others = marks.filter((other) => formatPath(other.path) !== formatPath(path))
-  const isMarked = others.length < marks.length
-  const label = isMarked ? t`Treat as a secret` : t`Not a secret`
+  const text = String(whole.value)
+  const offered = [
+    ...marks.filter((mark) => equals(mark.path, path)),
+    ...secretsAt(config)(path).map((part) => ({ ...whole, part })),
+  ].toSorted((a, b) => text.indexOf(a.part ?? '') - text.indexOf(b.part ?? ''))
   return (
-    <Button
-      variant="link"
-      size="small"
-      aria-label={`${label}: ${formatPath(path)}`}
-      onClick={() => dispatchEdit({ notSecret: isMarked ? others : [...others, mark] })}
-    >
-      {label}
-    </Button>
+    <>
+      {offered.map((mark) => {
+        const isMarked = marks.includes(mark)
+        const label = isMarked ? t`Treat as a secret` : t`Not a secret`
+        const notSecret = isMarked ? marks.filter((other) => other !== mark) : [...marks, mark]
+        return (
+          <div key={mark.part ?? text} className={styles['value']}>
+            <samp>{mark.part ?? text}</samp>
+            <Button
+              variant="link"
+              size="small"
+              aria-label={`${label}: ${offered.length > 1 ? mark.part : formatPath(path)}`}
+              onClick={() => dispatchEdit({ notSecret })}
+            >
+              {label}
+            </Button>
+          </div>
+        )
+      })}
+    </>
   )
 }

@@ -1,3 +1,3 @@
-export { listSecrets, redact } from './redact.ts'
+export { listSecrets, redact, secretParts } from './redact.ts'
 export { secretPlaceholder } from '../../text/values/placeholders.ts'
 export { isObjectReference } from './names.ts'

@@ -1,6 +1,6 @@
 import type { Config, NotSecret } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { formatPath, get } from '../../text/values/tree.ts'
 
 /** The mark "Not a secret" for the text or number at a path; null if there is none. */
 export function markAt(values: JsonObject, path: Path): NotSecret | null {
@@ -14,3 +14,9 @@ export const currentMarks = ({
   notSecret = [],
 }: Pick<Config, 'overrides' | 'notSecret'>): readonly NotSecret[] =>
   notSecret.filter(({ path, value }) => markAt(overrides, path)?.value === value)
+
+/** The marks for redacted values. The original ones contain the whole text, with the secrets beside the released parts. */
+export const redactedMarks = (marks: readonly NotSecret[], redacted: JsonObject): readonly NotSecret[] =>
+  [...new Map(marks.map(({ path }) => [formatPath(path), path])).values()].flatMap(
+    (path) => markAt(redacted, path) ?? [],
+  )

@@ -3,9 +3,10 @@ import { describe, expect, it, test } from 'vitest'
 import { type Config, defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { secretPlaceholderLeft } from '../../checks/rules/unfilled-values.ts'
+import { set } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { redact, secretPlaceholder } from '../../exchange/share/index.ts'
-import { redactConfig, redactText } from './redact.ts'
+import { decodeLink, encodeLink, redact, secretPlaceholder } from '../../exchange/share/index.ts'
+import { redactConfig, redactText, secretParts } from './redact.ts'
 import { anySecretTree } from './secret-tree.arbitrary.ts'
 import { isExhaustive, runsOf } from '../../../test-depth.setup.ts'
 
@@ -253,4 +254,22 @@ describe('a to-do comment for a connection string', () => {
   ])('loses a secret that the user added: %j', (words) => {
     expect(redactText(fileWith(words))).not.toContain('swordfish')
   })
+})
+
+test('a mark releases one value of a text, and the others reach neither a draft nor a link', () => {
+  const value =
+    'kind: ConfigMap\ndata:\n  MAX_TOKENS: "4096"\n---\nkind: Secret\nstringData:\n  login: Zq7hunter2x\n'
+  const path = ['experimental', 'deploy', 'host', 'manifests']
+  const values = set({}, path, value)
+  expect(secretParts(values)(path)).toEqual(['4096', 'Zq7hunter2x'])
+  const config = { ...defaultConfig, overrides: values, notSecret: [{ path, value, part: '4096' }] }
+  const draft = redactConfig(config).config
+  for (const kept of [
+    draft,
+    redactConfig(draft).config,
+    decodeLink(encodeLink(config, defaultConfig).fragment, defaultConfig, [config.chart]),
+  ]) {
+    expect(JSON.stringify(kept)).toContain('4096')
+    expect(JSON.stringify(kept)).not.toContain('hunter2')
+  }
 })

@@ -1,8 +1,9 @@
 import type { Config, Mutes, NotSecret } from '../../config.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { reviseText } from '../../revise-text.ts'
+import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import { secretsOfReport, secretsOfScalar } from './in-text.ts'
-import { currentMarks } from './marks.ts'
+import { currentMarks, redactedMarks } from './marks.ts'
 import { isName, isPasswordName, looksRandom } from './names.ts'
 import { copySearch, type Hidden, hideSpans, type SecretReason, type SecretSpan } from './spans.ts'
 import { type KeyedNode, type ClassifiedScalar, classifyScalars } from './walk.ts'
@@ -41,16 +42,30 @@ const canBeSecret = ({ node, name, reason }: ClassifiedScalar<ValueBranch>): boo
 interface Found {
   readonly scalar: ClassifiedScalar<ValueBranch>
   readonly spans: readonly SecretSpan[]
+  /** Its parts that are marked as no secrets. */
+  readonly released: readonly NotSecret['part'][]
 }
+
+const withoutReleased = (
+  text: string,
+  spans: readonly SecretSpan[],
+  released: Found['released'],
+): readonly SecretSpan[] => spans.filter(({ start, end }) => !released.includes(text.slice(start, end)))
 
 const childOf = (node: ValueBranch | undefined, key: string): ValueBranch | undefined =>
   Array.isArray(node?.value) ? node.children[Number(key)] : node?.children.find((child) => child.key === key)
 
 function searchValues(root: ValueBranch, marks: readonly NotSecret[] = []): readonly Found[] {
-  const marked = new Map(marks.map(({ path, value }) => [path.reduce(childOf, root), value]))
-  return classifyScalars(root)
-    .filter((scalar) => canBeSecret(scalar) && marked.get(scalar.node) !== scalar.node.value)
-    .map((scalar) => ({ scalar, spans: secretsOfScalar(scalar) }))
+  const parts = new Map<ValueBranch, Found['released']>()
+  for (const { path, value, part } of marks) {
+    const node = path.reduce(childOf, root)
+    if (node?.value === value) parts.set(node, [...(parts.get(node) ?? []), part])
+  }
+  return classifyScalars(root).flatMap((scalar) => {
+    const released = parts.get(scalar.node) ?? []
+    if (!canBeSecret(scalar) || released.includes(undefined)) return []
+    return [{ scalar, released, spans: withoutReleased(scalar.text, secretsOfScalar(scalar), released) }]
+  })
 }
 
 const textsIn = (text: string, spans: readonly SecretSpan[]): string[] =>
@@ -84,6 +99,32 @@ function hideAll(text: string, first: readonly SecretSpan[], search: Search): Hi
 const isUnique = (secret: string): boolean =>
   secret.length >= 8 && looksRandom(secret) && !/^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/.test(secret)
 
+/** Also finds the secrets that an anchor has put under a harmless key. */
+function searchWithCopies(root: ValueBranch, marks?: readonly NotSecret[]): readonly Found[] {
+  const found = searchValues(root, marks)
+  const copies = copySearch(certainSecrets(found).filter(isUnique))
+  return found.map(({ scalar, spans, released }) => {
+    const copied = isName(scalar.name, scalar.text)
+      ? []
+      : withoutReleased(scalar.text, copies(scalar.text), released)
+    return { scalar, released, spans: [...spans, ...copied] }
+  })
+}
+
+/** Returns a function that lists the secrets in the value at a path, for the user to release one by one. */
+export function secretParts(
+  values: JsonObject,
+  marks?: readonly NotSecret[],
+): (path: Path) => readonly string[] {
+  const root = branchOf(values)
+  const found = new Map(searchWithCopies(root, marks).map((hit) => [hit.scalar.node, hit]))
+  return (path) => {
+    const hit = found.get(path.reduce(childOf, root) ?? root)
+    const parts = new Set(hit?.spans.map(({ start, end }) => hit.scalar.text.slice(start, end)))
+    return [...parts].filter((part) => part !== '' && part !== secretPlaceholder)
+  }
+}
+
 /**
  * The values with every secret replaced by the placeholder, and the paths of the secrets. Secrets are detected by key, content, variable or
  * flag name, and within strings of YAML, JSON or commands, whose other parts are kept. Redacting again changes nothing.
@@ -91,16 +132,11 @@ const isUnique = (secret: string): boolean =>
  */
 export function redact(values: JsonObject, notSecret?: readonly NotSecret[]): Redacted {
   const root = branchOf(values)
-  const found = searchValues(root, notSecret)
-  // An anchor puts the same secret under a harmless key.
-  const copies = copySearch(certainSecrets(found).filter(isUnique))
   const hidden = new Map(
-    found.map(({ scalar, spans }) => [
+    searchWithCopies(root, notSecret).map(({ scalar, spans, released }) => [
       scalar.node,
-      hideAll(
-        scalar.text,
-        isName(scalar.name, scalar.text) ? spans : [...spans, ...copies(scalar.text)],
-        (text) => secretsOfScalar({ ...scalar, text }),
+      hideAll(scalar.text, spans, (text) =>
+        withoutReleased(text, secretsOfScalar({ ...scalar, text }), released),
       ),
     ]),
   )
@@ -141,7 +177,7 @@ export function redactConfig(config: Config): RedactedConfig {
   return {
     config: {
       ...unmarked,
-      ...(marks.length > 0 && { notSecret: marks }),
+      ...(marks.length > 0 && { notSecret: redactedMarks(marks, values) }),
       cluster: withoutDeployedSecrets(config.cluster, marks),
       overrides: values,
       // The search of a text knows no marks, so their values are written again.

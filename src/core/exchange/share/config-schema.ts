@@ -113,7 +113,7 @@ const aside = z.strictObject({
 })
 
 const path = z.array(z.string().check(z.maxLength(linkLimits.key))).check(z.maxLength(linkLimits.depth))
-const mark = z.strictObject({ path, value: z.union([text, z.number()]) })
+const mark = z.strictObject({ path, value: z.union([text, z.number()]), part: z.optional(text) })
 
 /** Drafts include the user's own installation file; links never do, because their recipients do not own it. */
 const clusterWithFile = z.extend(cluster, {

@@ -25,7 +25,7 @@ import {
 } from './address.ts'
 import { areValues, noteLimits, sparseSchema } from './config-schema.ts'
 import { hideSecrets, redact, redactConfig, type Omission } from '../../cluster/secrets/redact.ts'
-import { currentMarks, markAt } from '../../cluster/secrets/marks.ts'
+import { currentMarks, markAt, redactedMarks } from '../../cluster/secrets/marks.ts'
 export { noteLimits } from './config-schema.ts'
 export {
   hideSecrets,
@@ -226,9 +226,9 @@ function withoutSecrets(config: Config): { readonly config: Config; readonly omi
   const { previous } = config.cluster
   // As a key, the ID `db-plaintext-password` would make its reason a secret.
   const reasons = Object.entries(config.mutes).map(([rule, why]) => [rule, { why }])
-  const runningMarks = currentMarks(config).map(({ path, value }) => ({
-    path: ['cluster', 'previous', 'values', ...path],
-    value,
+  const runningMarks = currentMarks(config).map((mark) => ({
+    ...mark,
+    path: ['cluster', 'previous', 'values', ...mark.path],
   }))
   const others = redact(
     {
@@ -242,6 +242,7 @@ function withoutSecrets(config: Config): { readonly config: Config; readonly omi
     config: {
       ...config,
       overrides: own.values,
+      notSecret: redactedMarks(currentMarks(config), own.values),
       cluster: { ...config.cluster, previous: previous && values && withoutFile({ ...previous, values }) },
       mutes: Object.fromEntries(
         Object.keys(config.mutes).map((rule) => [rule, get(others.values, ['mutes', rule, 'why']) as string]),
