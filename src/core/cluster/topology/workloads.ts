@@ -145,3 +145,7 @@ export function volumeOf({ claimTemplates, pod }: Workload, name: string): Volum
   const claim = read.scalar(volume, ['persistentVolumeClaim', 'claimName'])
   return claim === '' ? { kind: 'other', volume } : { kind: 'claim', name: claim }
 }
+
+/** Kubernetes would delete the claims together with such a StatefulSet. */
+export const ownsClaims = (object: JsonObject): boolean =>
+  read.text(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) === 'Delete'

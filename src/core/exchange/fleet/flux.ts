@@ -8,13 +8,10 @@ import { ownChartFolder } from '../targets/own-registry.ts'
 import { privateFile, secretObjectsFile } from '../targets/private-files.ts'
 import { namespaceObject, type TargetFile, yamlDocuments } from '../targets/target.ts'
 import { withFirstMemberNote } from './cluster-files.ts'
-import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from './writer.ts'
+import { fleetFile, fleetFolder, type FleetInput, type FleetWriter, kustomizationText } from './writer.ts'
 
 const metadata = { name: 'vcluster' }
 const helmRelease = { apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', metadata }
-
-export const kustomizationText = (fields: JsonObject): string =>
-  dumpYaml({ apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization', ...fields })
 
 /** Flux then neither deletes these objects with their files, nor replaces variables in them. Source: Flux manual, "Kustomization". */
 const kept = {

@@ -1,5 +1,6 @@
 import type { Config, Fleet } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { dumpYaml } from '../../text/values/write-yaml.ts'
 import type { TargetFile } from '../targets/target.ts'
 import type { SplitValues } from './split.ts'
 
@@ -50,3 +51,6 @@ export const fleetFile = (
 /** Stands in for a URL that the user has not given. */
 export const repositoryUrl = ({ repository }: Fleet): string =>
   repository || 'https://github.com/OWNER/REPOSITORY.git'
+
+export const kustomizationText = (fields: JsonObject): string =>
+  dumpYaml({ apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization', ...fields })

@@ -150,16 +150,3 @@ export const createCommand = (
     ...(isUpgrade ? [['--upgrade'] as const] : []),
     ...(options.some(([option]) => option === '--driver') ? [] : [helmDriver]),
   )
-
-/** The CLI looks for Applications outside `argocd` only in the namespace that it is told. */
-export const argoCommand = (
-  { name, namespace }: Pick<Installer, 'name' | 'namespace'>,
-  verb: string,
-  ...options: readonly (readonly [string] | readonly [string, string])[]
-): Command =>
-  command(
-    `argocd app ${verb}`,
-    name,
-    ...options,
-    ...(namespace === 'argocd' ? [] : [['--app-namespace', namespace] as const]),
-  )

@@ -2,9 +2,9 @@ import { t } from '../../../i18n/index.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { Config, Release } from '../../config.ts'
 import { commandText, type Option } from '../../text/shell/command.ts'
+import { applicationOf, argoCommand } from '../installers/argo-cd/application.ts'
 import { applyCommands, kustomizeCommands } from './apply.ts'
 import {
-  argoCommand,
   chartParts,
   createCommand,
   helmWith,
@@ -20,7 +20,7 @@ import {
   terraformOverride,
   waitForMembers,
 } from './first-member.ts'
-import { applicationOf, owningObject } from './owner.ts'
+import { owningObject } from './owner.ts'
 import { placed } from './own-registry.ts'
 import { objectFile } from './tool-targets.ts'
 

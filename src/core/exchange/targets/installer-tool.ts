@@ -1,7 +1,9 @@
+import { t } from '../../../i18n/index.ts'
 import type { Installer, Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import type { Command, Word } from '../../text/shell/command.ts'
+import { type Command, command, inputFile, type Word } from '../../text/shell/command.ts'
 import type { InstalledChart } from './commands.ts'
+import { objectFile } from './tool-targets.ts'
 
 /** What to do with a tool, and the commands for it in order. */
 export interface ToolStep {
@@ -61,3 +63,21 @@ export interface InstallerTool {
   /** Only tools that undo manual changes can be paused: see `isUndone`. */
   readonly gitOps?: Readonly<Record<'pause' | 'resume', (installer: Installer) => ToolStep>>
 }
+
+/** Applies the user's file with the object of a tool. */
+export const applyObjectFile = (
+  installer: Installer,
+  file: Word = installer.fileName ?? objectFile(installer),
+): Command => command('kubectl apply', ['--filename', inputFile(file)])
+
+export const withValuesFile = (
+  upgrade: NonNullable<InstallerTool['upgrade']>,
+): Pick<InstallerTool, 'upgrade' | 'apply'> => ({
+  upgrade,
+  apply: ({ release, chart, file, laterFiles = [] }) => [
+    {
+      text: t`Apply the changed values.`,
+      commands: [upgrade({ ...release, isUpgrade: true }, chart, file, ...laterFiles)],
+    },
+  ],
+})

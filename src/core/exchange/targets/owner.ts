@@ -12,7 +12,3 @@ export function owningObject(
   const installer = cluster.previous?.installer
   return installer?.tool === tool ? { name: installer.name, namespace: installer.namespace } : usual
 }
-
-/** The Argo CD Application that installs the release. */
-export const applicationOf = (config: Pick<Config, 'cluster' | 'release'>): OwningObject =>
-  owningObject(config, 'argo-cd', { name: config.release.name, namespace: 'argocd' })

@@ -9,6 +9,7 @@ import {
   outputFile,
   type Word,
 } from '../../text/shell/command.ts'
+import { argoTool } from '../installers/argo-cd/operate.ts'
 import {
   helmDriver,
   helmUpgrade,
@@ -18,25 +19,12 @@ import {
   vclusterCommand,
 } from './commands.ts'
 import { dockerTool } from './docker.ts'
-import type { InstallerTool } from './installer-tool.ts'
+import { applyObjectFile, type InstallerTool, withValuesFile } from './installer-tool.ts'
 import { usesFips } from '../../cluster/topology/fips.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { standaloneTool, upgradeStandalone } from './standalone.ts'
 import { piped, sequence } from '../../text/shell/compose.ts'
-import { applyObjectFile, argoTool } from './argo-tool.ts'
 import { proveSuspended } from './flux-pause.ts'
-
-const withValuesFile = (
-  upgrade: NonNullable<InstallerTool['upgrade']>,
-): Pick<InstallerTool, 'upgrade' | 'apply'> => ({
-  upgrade,
-  apply: ({ release, chart, file, laterFiles = [] }) => [
-    {
-      text: t`Apply the changed values.`,
-      commands: [upgrade({ ...release, isUpgrade: true }, chart, file, ...laterFiles)],
-    },
-  ],
-})
 
 const helm: InstallerTool = {
   ...withValuesFile(helmUpgrade),

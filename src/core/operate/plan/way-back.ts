@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { effectSummary } from '../../cluster/changes/effect.ts'
-import { obsoleteObjects } from '../../exchange/targets/argo-prune.ts'
 import { helmCommand } from '../../exchange/targets/commands.ts'
+import { obsoleteObjects } from '../../exchange/targets/obsolete-objects.ts'
 import { placed } from '../../exchange/targets/own-registry.ts'
 import { isGitOps, toolOf } from '../../exchange/targets/tools.ts'
 import { expanded, variable, type Word } from '../../text/shell/command.ts'

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { ownsClaims } from '../../exchange/targets/argo-prune.ts'
+import { ownsClaims } from '../../cluster/topology/workloads.ts'
 import { command, type Command } from '../../text/shell/command.ts'
 import { installerTools, toolOf } from '../../exchange/targets/tools.ts'
 import { onlyIfFound } from './host-guard.ts'

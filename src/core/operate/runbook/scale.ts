@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { ownsClaims } from '../../exchange/targets/argo-prune.ts'
+import { ownsClaims } from '../../cluster/topology/workloads.ts'
 import { isGitOps } from '../../exchange/targets/tools.ts'
 import { expanded } from '../../text/shell/command.ts'
 import { fillIn } from '../../text/shell/compose.ts'

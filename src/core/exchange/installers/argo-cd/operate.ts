@@ -1,21 +1,14 @@
-import { t } from '../../../i18n/index.ts'
-import type { Installer, ReleaseOwner } from '../../config.ts'
-import { command, type Command, type CommandPart, inputFile, type Word } from '../../text/shell/command.ts'
-import { assign, commandLines, sequence, shellCode } from '../../text/shell/compose.ts'
-import { pruneSteps } from './argo-prune.ts'
-import { argoCommand } from './commands.ts'
-import type { InstallerTool, ToolStep } from './installer-tool.ts'
-import type { OwningObject } from './owner.ts'
-import { objectFile } from './tool-targets.ts'
+import { t } from '../../../../i18n/index.ts'
+import type { Installer, ReleaseOwner } from '../../../config.ts'
+import { type Command, command, type CommandPart, type Word } from '../../../text/shell/command.ts'
+import { assign, commandLines, sequence, shellCode } from '../../../text/shell/compose.ts'
+import { applyObjectFile, type InstallerTool, type ToolStep } from '../../targets/installer-tool.ts'
+import type { OwningObject } from '../../targets/owner.ts'
+import { argoCommand } from './application.ts'
+import { pruneSteps } from './prune.ts'
 
 // An owner puts the sync policy of its Application back. So the pause goes into the owner's files, the owner runs once, and only then does
 // the Application show whether the pause holds. The same files undo it, so no setting of the user is overwritten.
-
-/** Applies the user's file with the object of a tool. */
-export const applyObjectFile = (
-  installer: Installer,
-  file: Word = installer.fileName ?? objectFile(installer),
-): Command => command('kubectl apply', ['--filename', inputFile(file)])
 
 /** A kubectl command for an object of Argo CD. */
 const kubectlFor =

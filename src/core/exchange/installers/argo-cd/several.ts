@@ -1,13 +1,9 @@
-import { t } from '../../../i18n/index.ts'
-import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
-import type { JsonObject } from '../../text/json.ts'
-import { commandText } from '../../text/shell/command.ts'
-import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { chartSource } from '../targets/commands.ts'
-import { ownChartFolder } from '../targets/own-registry.ts'
-import { privateFile, privateFolder } from '../targets/private-files.ts'
-import type { TargetFile } from '../targets/target.ts'
-import { withFirstMemberNote } from './cluster-files.ts'
+import { t } from '../../../../i18n/index.ts'
+import { fleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { commandText } from '../../../text/shell/command.ts'
+import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { withFirstMemberNote } from '../../fleet/cluster-files.ts'
 import {
   fleetFile,
   fleetFolder,
@@ -16,7 +12,11 @@ import {
   type FleetWriter,
   nameToken,
   repositoryUrl,
-} from './writer.ts'
+} from '../../fleet/writer.ts'
+import { chartSource } from '../../targets/commands.ts'
+import { ownChartFolder } from '../../targets/own-registry.ts'
+import { privateFile, privateFolder } from '../../targets/private-files.ts'
+import type { TargetFile } from '../../targets/target-file.ts'
 
 /** The parts of an Application that differ between generators. All are templates of the ApplicationSet. */
 interface Generated {

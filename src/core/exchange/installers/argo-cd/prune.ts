@@ -1,30 +1,13 @@
-import { t } from '../../../i18n/index.ts'
-import type { Manifest } from '../../chart/render/chart.ts'
-import type { Installer } from '../../config.ts'
-import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
-import { sequence } from '../../text/shell/compose.ts'
-import { read } from '../../text/values/tree.ts'
-import { argoCommand } from './commands.ts'
-import type { ToolStep } from './installer-tool.ts'
-
-/** An object as Argo CD names it: `apps:Deployment:a`, `:Service:a`. */
-function resourceOf(object: JsonObject): string {
-  const group = read.text(object, ['apiVersion']).split('/').at(-2) ?? ''
-  return [group, read.text(object, ['kind']), read.scalar(object, ['metadata', 'name'])].join(':')
-}
-
-const idOf = (object: JsonObject): string =>
-  `${resourceOf(object)} ${read.scalar(object, ['metadata', 'namespace'])}`
-
-/** The objects that are no longer rendered after a change. Helm deletes them, but a sync of Argo CD does not. */
-export function obsoleteObjects(
-  before: readonly Manifest[],
-  after: readonly Manifest[],
-): readonly JsonObject[] {
-  const wanted = new Set(after.map(({ object }) => object && idOf(object)))
-  return before.flatMap(({ object }) => (object && !wanted.has(idOf(object)) ? [object] : []))
-}
+import { t } from '../../../../i18n/index.ts'
+import { ownsClaims } from '../../../cluster/topology/workloads.ts'
+import type { Installer } from '../../../config.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { command } from '../../../text/shell/command.ts'
+import { sequence } from '../../../text/shell/compose.ts'
+import { read } from '../../../text/values/tree.ts'
+import type { ToolStep } from '../../targets/installer-tool.ts'
+import { resourceOf } from '../../targets/obsolete-objects.ts'
+import { argoCommand } from './application.ts'
 
 const kindsWithData = /^(?:PersistentVolume(?:Claim)?|VolumeSnapshot|Namespace|CustomResourceDefinition)$/
 
@@ -39,10 +22,6 @@ const isPrunable = (object: JsonObject): boolean =>
 const resourcesOf = (objects: readonly JsonObject[]): readonly string[] => [
   ...new Set(objects.map(resourceOf)),
 ]
-
-/** Kubernetes would delete the claims together with such a StatefulSet. */
-export const ownsClaims = (object: JsonObject): boolean =>
-  read.text(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) === 'Delete'
 
 /** A sync that leaves objects behind exits with an error, so only its phase shows that it worked (argoproj/argo-cd cmd/argocd/commands/app.go). */
 function pruneStep(installer: Installer, objects: readonly JsonObject[]): ToolStep {

@@ -1,15 +1,25 @@
-import { t } from '../../../i18n/index.ts'
-import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
-import type { JsonObject } from '../../text/json.ts'
-import { commandText } from '../../text/shell/command.ts'
-import { mergeValues } from '../../text/values/coalesce.ts'
-import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { connectCommand } from '../targets/commands.ts'
-import { applicationSetFile, applicationSetText, applicationTemplate, applyApplicationSet } from './argo.ts'
-import { unattendedMemberNotes } from './cluster-files.ts'
-import { kustomizationText } from './flux.ts'
-import { probe, withName } from './split.ts'
-import { fleetFile, fleetFolder, type FleetWriter, repositoryUrl } from './writer.ts'
+import { t } from '../../../../i18n/index.ts'
+import { fleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { commandText } from '../../../text/shell/command.ts'
+import { mergeValues } from '../../../text/values/coalesce.ts'
+import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { unattendedMemberNotes } from '../../fleet/cluster-files.ts'
+import { probe, withName } from '../../fleet/split.ts'
+import {
+  fleetFile,
+  fleetFolder,
+  type FleetWriter,
+  kustomizationText,
+  repositoryUrl,
+} from '../../fleet/writer.ts'
+import { connectCommand } from '../../targets/commands.ts'
+import {
+  applicationSetFile,
+  applicationSetText,
+  applicationTemplate,
+  applyApplicationSet,
+} from './several.ts'
 
 const name = 'pr-{{ .number }}'
 const example = { name: 'pr-1', namespace: fleetNamespace('pr-1') }
