@@ -3,13 +3,13 @@ import type { Installer, Release } from '../../config.ts'
 import {
   command,
   type Command,
-  inlineCommand,
   inputFile,
   isCallOf,
   outputFile,
   type Word,
 } from '../../text/shell/command.ts'
 import { argoTool } from '../installers/argo-cd/operate.ts'
+import { fluxOperations } from '../installers/flux/operate.ts'
 import {
   helmDriver,
   helmUpgrade,
@@ -23,8 +23,7 @@ import { applyObjectFile, type InstallerTool, withValuesFile } from './installer
 import { usesFips } from '../../cluster/topology/fips.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { standaloneTool, upgradeStandalone } from './standalone.ts'
-import { piped, sequence } from '../../text/shell/compose.ts'
-import { proveSuspended } from './flux-pause.ts'
+import { piped } from '../../text/shell/compose.ts'
 
 const helm: InstallerTool = {
   ...withValuesFile(helmUpgrade),
@@ -54,69 +53,6 @@ const vcluster: InstallerTool = {
         ),
       ],
       note: t`Without these options, the CLI also deletes volumes, and the namespace if it created it.`,
-    },
-  ],
-}
-
-const fluxCommand = (
-  { name, namespace }: Installer,
-  verb: string,
-  ...options: readonly [string][]
-): Command => command(`flux ${verb} helmrelease`, name, ...options, ['--namespace', namespace])
-
-/** Shows which commits Flux has applied: its own commands only use the HelmRelease in the cluster, which follows Git within minutes. */
-const showCommits = (): Command => command('flux get kustomizations', ['--all-namespaces'])
-
-const flux: InstallerTool = {
-  timeoutAdvice: () =>
-    t`By default, Flux gives up after 5 minutes. Set spec.timeout of the HelmRelease to 10m or more.`,
-  // Source: fluxcd/helm-controller docs/spec/v2, "Upgrade remediation".
-  automation: {
-    setting: 'spec.upgrade.remediation',
-    off: ({ name, namespace }) => ({
-      text: t`After a failed upgrade, Flux would roll back or uninstall. Remove spec.upgrade.remediation from the HelmRelease, and commit that.`,
-      commands: [
-        command(
-          'kubectl get',
-          `helmrelease.helm.toolkit.fluxcd.io/${name}`,
-          ['--output', 'jsonpath={.spec.upgrade.remediation}'],
-          ['--namespace', namespace],
-        ),
-      ],
-      note: t`Continue when this prints nothing.`,
-    }),
-  },
-  // `--with-source` only updates the chart (fluxcd/flux2 cmd/flux/resume.go, reconcile_helmrelease.go).
-  apply: ({ installer, isPaused }) => [
-    {
-      text: t`Commit the changed values.`,
-      commands: [showCommits()],
-      note: t`Continue when REVISION shows your commit: until then, Flux would apply the old values.`,
-    },
-    isPaused
-      ? { text: t`Resume Flux.`, commands: [fluxCommand(installer, 'resume')] }
-      : { text: t`Let Flux apply them.`, commands: [fluxCommand(installer, 'reconcile', ['--with-source'])] },
-  ],
-  gitOps: {
-    pause: (installer) => ({
-      text: t`Pause Flux, or it undoes the next steps`,
-      commands: [sequence(fluxCommand(installer, 'suspend'), proveSuspended(installer))],
-      note: t`Continue only if this prints "paused". If the HelmRelease has suspend: false in Git, remove that line first.`,
-    }),
-    resume: (installer) => ({ text: t`Resume Flux.`, commands: [fluxCommand(installer, 'resume')] }),
-  },
-  // A Kustomization would recreate a HelmRelease that is still in Git. Flux never uninstalls a suspended one (fluxcd/helm-controller
-  // internal/controller/helmrelease_controller.go, `reconcileDelete`).
-  remove: ({ installer, release }) => [
-    {
-      text: t`Remove the HelmRelease from Git, but keep the namespace ${release.namespace}, which contains the volumes.`,
-      commands: [showCommits()],
-      note: t`Continue when REVISION shows your commit: until then, Flux would install the release again.`,
-    },
-    {
-      text: t`Delete the HelmRelease, if Flux has not done so.`,
-      commands: [fluxCommand(installer, 'delete')],
-      note: t`If Flux was paused, the release keeps running: remove it with ${inlineCommand('helm uninstall', release.name, ['--namespace', installer.storageNamespace ?? installer.namespace])}`,
     },
   ],
 }
@@ -187,7 +123,7 @@ const platform: InstallerTool = {
 export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> = {
   helm,
   vcluster,
-  flux,
+  flux: fluxOperations,
   'argo-cd': argoTool,
   terraform,
   'cluster-api': clusterApi,

@@ -1,23 +1,23 @@
-import { t } from '../../../i18n/index.ts'
-import type { JsonObject } from '../../text/json.ts'
-import { set } from '../../text/values/tree.ts'
-import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { chartSource } from './commands.ts'
-import { type OwningObject, owningObject } from './owner.ts'
-import { ownChartFolder } from './own-registry.ts'
-import { privateFile, secretObjectsFile } from './private-files.ts'
+import { t } from '../../../../i18n/index.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { set } from '../../../text/values/tree.ts'
+import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { chartSource } from '../../targets/commands.ts'
+import { ownChartFolder } from '../../targets/own-registry.ts'
+import { type OwningObject, owningObject } from '../../targets/owner.ts'
+import { privateFile, secretObjectsFile } from '../../targets/private-files.ts'
+import type { TargetFile } from '../../targets/target-file.ts'
 import {
   hasNull,
+  namespaceObject,
   releaseNotes,
   type Target,
-  targetValues,
-  type TargetValues,
-  namespaceObject,
-  type TargetFile,
   type TargetInput,
+  type TargetValues,
+  targetValues,
   yamlDocuments,
-} from './target.ts'
-import { objectFile } from './tool-targets.ts'
+} from '../../targets/target.ts'
+import { objectFile } from '../../targets/tool-targets.ts'
 
 /** The chart source for Flux: its object, and the reference to it in a HelmRelease. */
 interface FluxSource {

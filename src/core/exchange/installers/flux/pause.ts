@@ -1,6 +1,6 @@
-import type { Installer } from '../../config.ts'
-import { command, type Command, expanded } from '../../text/shell/command.ts'
-import { assign, sequence, shellCode } from '../../text/shell/compose.ts'
+import type { Installer } from '../../../config.ts'
+import { type Command, command, expanded } from '../../../text/shell/command.ts'
+import { assign, sequence, shellCode } from '../../../text/shell/compose.ts'
 
 /**
  * Fails unless a HelmRelease is still suspended after its Kustomization has run, which resets `suspend` only if Git sets that field. The
