@@ -3,10 +3,9 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { controlPlaneIn } from '../../cluster/topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
-import { commandText, into, type Option, type Word } from '../../text/shell/command.ts'
+import { commandText, type Option, type Word } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { InstalledChart } from './commands.ts'
-import { hclQuote, valuesArgument } from './hcl-quote.ts'
 
 /** The members of embedded etcd: the pods of the control plane. */
 interface EtcdMembers {
@@ -50,7 +49,7 @@ export const waitForMembers = (ref: Word, ready: number, namespace: Word): strin
 const setKey = (path: Path): string => path.map((key) => key.replaceAll('.', String.raw`\.`)).join('.')
 
 /** Where the values have the number of replicas; a company's chart may have all values below some keys. */
-const replicasOf = (chart: InstalledChart): Path => [
+export const replicasPathOf = (chart: InstalledChart): Path => [
   ...(typeof chart === 'string' ? [] : (chart.own?.below ?? [])),
   ...paths.replicas,
 ]
@@ -58,7 +57,7 @@ const replicasOf = (chart: InstalledChart): Path => [
 /** The option that sets the number of replicas, whatever the values files say. */
 export const replicasOption = (chart: InstalledChart, count: number): Option => [
   '--set',
-  `${setKey(replicasOf(chart))}=${count}`,
+  `${setKey(replicasPathOf(chart))}=${count}`,
 ]
 
 /** Prints our files with one replica. Only the files that we write have this form. */
@@ -72,21 +71,3 @@ export const printOneReplica = (content: keyof typeof edits, ...files: readonly 
 
 /** Commands that pass their output to the next one. */
 export const pipedText = (...commands: readonly string[]): string => commands.join(' |\n  ')
-
-/** Terraform merges this file into `main.tf` because of its name (developer.hashicorp.com/terraform/language/files/override). */
-const override = 'first_member_override.tf'
-
-export const terraformOverride = {
-  write: (
-    valuesFiles: readonly string[],
-    chart: InstalledChart,
-  ): string => `${commandText('cat', into(override))} <<'EOF'
-resource "helm_release" "vcluster" {
-  values = [
-${valuesFiles.map(valuesArgument).join('\n')}
-    yamlencode(${replicasOf(chart).reduceRight((inner, key) => `{ ${hclQuote(key)} = ${inner} }`, '1')}),
-  ]
-}
-EOF`,
-  remove: (): string => commandText('rm', override),
-}

@@ -3,6 +3,7 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import type { Config, Release } from '../../config.ts'
 import { commandText, type Option } from '../../text/shell/command.ts'
 import { applicationOf, argoCommand } from '../installers/argo-cd/application.ts'
+import { terraformOverride } from '../installers/terraform/install.ts'
 import { applyCommands, kustomizeCommands } from './apply.ts'
 import {
   chartParts,
@@ -12,14 +13,7 @@ import {
   notConnected,
   valuesFiles,
 } from './commands.ts'
-import {
-  newMembers,
-  pipedText,
-  printOneReplica,
-  replicasOption,
-  terraformOverride,
-  waitForMembers,
-} from './first-member.ts'
+import { newMembers, pipedText, printOneReplica, replicasOption, waitForMembers } from './first-member.ts'
 import { owningObject } from './owner.ts'
 import { placed } from './own-registry.ts'
 import { objectFile } from './tool-targets.ts'

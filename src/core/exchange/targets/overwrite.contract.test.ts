@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scratchMachine } from '../../text/shell/scratch-machine.setup.ts'
-import { terraformOverride } from './first-member.ts'
+import { terraformOverride } from '../installers/terraform/install.ts'
 import { saveSettings, upgradeStandalone } from './standalone.ts'
 
 // Standalone runs only on Linux, and its commands use options of GNU.

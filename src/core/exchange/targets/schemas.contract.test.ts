@@ -8,11 +8,11 @@ import { yamlOptions } from '../../text/go/read-yaml.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { argocd } from '../installers/argo-cd/files.ts'
 import { fluxTarget } from '../installers/flux/files.ts'
+import { terraform } from '../installers/terraform/files.ts'
 import { clusterApi } from './cluster-api.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { kustomize } from './manifests.ts'
 import { targetInput } from './target-input.fixture.ts'
-import { terraform } from './terraform.ts'
 import { endsOf } from '../../../test-depth.setup.ts'
 
 const read = (file: string): unknown =>

@@ -1,15 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import type { Installer, Release } from '../../config.ts'
-import {
-  command,
-  type Command,
-  inputFile,
-  isCallOf,
-  outputFile,
-  type Word,
-} from '../../text/shell/command.ts'
+import { command, type Command, isCallOf, type Word } from '../../text/shell/command.ts'
 import { argoTool } from '../installers/argo-cd/operate.ts'
 import { fluxOperations } from '../installers/flux/operate.ts'
+import { terraformOperations } from '../installers/terraform/operate.ts'
 import {
   helmDriver,
   helmUpgrade,
@@ -57,36 +51,6 @@ const vcluster: InstallerTool = {
   ],
 }
 
-const terraform: InstallerTool = {
-  timeoutAdvice: () =>
-    t`By default, Terraform gives up after 5 minutes. Set timeout of the helm_release to 600 or more.`,
-  // Source: hashicorp/terraform-provider-helm docs/resources/release.md.
-  automation: {
-    setting: 'atomic = true',
-    off: () => ({
-      text: t`After a failed upgrade, Helm would roll back. Remove atomic = true from the helm_release.`,
-      commands: [],
-    }),
-  },
-  apply: ({ purpose }) => [
-    {
-      text: t`Apply the changed configuration.`,
-      commands: [
-        command('terraform plan', ['-out', outputFile(`${purpose}.plan`)]),
-        command('terraform apply', inputFile(`${purpose}.plan`)),
-      ],
-    },
-  ],
-  // After `terraform destroy`, the next `terraform apply` would install the release again.
-  remove: () => [
-    {
-      text: t`Remove the helm_release from the configuration, then apply it.`,
-      commands: [command('terraform apply')],
-      note: t`Confirm the plan only if it destroys nothing but the release.`,
-    },
-  ],
-}
-
 const clusterApi: InstallerTool = {
   apply: ({ installer, objectFile: file }) => [
     {
@@ -125,7 +89,7 @@ export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> 
   vcluster,
   flux: fluxOperations,
   'argo-cd': argoTool,
-  terraform,
+  terraform: terraformOperations,
   'cluster-api': clusterApi,
   platform,
   standalone: standaloneTool,

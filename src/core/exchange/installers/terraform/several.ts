@@ -1,19 +1,19 @@
-import { t } from '../../../i18n/index.ts'
-import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
-import { paths } from '../../cluster/topology/paths.ts'
-import { commandText, inlineCommand } from '../../text/shell/command.ts'
-import { chartSource } from '../targets/commands.ts'
-import { hclQuote, valuesArgument } from '../targets/hcl-quote.ts'
-import { ownChartFolder } from '../targets/own-registry.ts'
-import { failedInstallNote, terraformRequirements, visibleSecretsNote } from '../targets/terraform.ts'
+import { t } from '../../../../i18n/index.ts'
+import { fleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { paths } from '../../../cluster/topology/paths.ts'
+import { commandText, inlineCommand } from '../../../text/shell/command.ts'
 import {
   addLaterNote,
   fleetValuesFiles,
   secretFilesFor,
   sharesEtcdMembers,
   versionComment,
-} from './cluster-files.ts'
-import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from './writer.ts'
+} from '../../fleet/cluster-files.ts'
+import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from '../../fleet/writer.ts'
+import { chartSource } from '../../targets/commands.ts'
+import { ownChartFolder } from '../../targets/own-registry.ts'
+import { failedInstallNote, terraformRequirements, visibleSecretsNote } from './files.ts'
+import { hclQuote, valuesArgument } from './hcl-quote.ts'
 
 const ownFile = 'clusters/${each.key}.yaml'
 

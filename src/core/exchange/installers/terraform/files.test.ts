@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { madeFiles } from './made-files.fixture.ts'
-import { targetInput } from './target-input.fixture.ts'
-import { terraform } from './terraform.ts'
+import { madeFiles } from '../../targets/made-files.fixture.ts'
+import { targetInput } from '../../targets/target-input.fixture.ts'
+import { terraform } from './files.ts'
 
 test('an install reads the values file next to it', async () => {
   const files = madeFiles(terraform, await targetInput())

@@ -1,4 +1,4 @@
-import { isPrivate } from './private-files.ts'
+import { isPrivate } from '../../targets/private-files.ts'
 
 const named: Readonly<Record<string, string>> = {
   '"': '\\"',

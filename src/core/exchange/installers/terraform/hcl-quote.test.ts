@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { hostileText } from '../../targets/hostile-text.arbitrary.ts'
 import { hclQuote } from './hcl-quote.ts'
-import { hostileText } from './hostile-text.arbitrary.ts'
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\' }
 

@@ -1,10 +1,11 @@
-import { t } from '../../../i18n/index.ts'
-import { inlineCommand } from '../../text/shell/command.ts'
-import { chartSource } from './commands.ts'
+import { t } from '../../../../i18n/index.ts'
+import { inlineCommand } from '../../../text/shell/command.ts'
+import { chartSource } from '../../targets/commands.ts'
+import { ownChartFolder } from '../../targets/own-registry.ts'
+import type { TargetFile } from '../../targets/target-file.ts'
+import { releaseNotes, type Target, type TargetInput, targetValues } from '../../targets/target.ts'
+import { terraformFile } from '../../targets/tool-targets.ts'
 import { hclQuote, valuesArgument } from './hcl-quote.ts'
-import { ownChartFolder } from './own-registry.ts'
-import { releaseNotes, type Target, type TargetFile, type TargetInput, targetValues } from './target.ts'
-import { terraformFile } from './tool-targets.ts'
 
 export const terraformRequirements = `terraform {
   required_version = ">= 1.0"
