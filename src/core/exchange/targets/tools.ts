@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Installer, Release } from '../../config.ts'
 import { command, type Command, isCallOf, type Word } from '../../text/shell/command.ts'
 import { argoTool } from '../installers/argo-cd/operate.ts'
+import { clusterApiOperations } from '../installers/cluster-api/operate.ts'
 import { fluxOperations } from '../installers/flux/operate.ts'
 import { terraformOperations } from '../installers/terraform/operate.ts'
 import {
@@ -13,7 +14,7 @@ import {
   vclusterCommand,
 } from './commands.ts'
 import { dockerTool } from './docker.ts'
-import { applyObjectFile, type InstallerTool, withValuesFile } from './installer-tool.ts'
+import { type InstallerTool, withValuesFile } from './installer-tool.ts'
 import { usesFips } from '../../cluster/topology/fips.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { standaloneTool, upgradeStandalone } from './standalone.ts'
@@ -51,26 +52,6 @@ const vcluster: InstallerTool = {
   ],
 }
 
-const clusterApi: InstallerTool = {
-  apply: ({ installer, objectFile: file }) => [
-    {
-      text: t`Apply the changed VCluster.`,
-      commands: [applyObjectFile(installer, file)],
-    },
-  ],
-  // The Cluster owns the VCluster, and usually has its name. The provider deletes the first claim with the VCluster
-  // (loft-sh/cluster-api-provider-vcluster templates/cluster-template.yaml, controllers/vcluster_controller.go@v0.2.2).
-  remove: ({ installer: { name, namespace } }) => [
-    {
-      text: t`Delete the Cluster. This also deletes the volume claim ${firstClaim(name)}, if there is one: back up its data first.`,
-      commands: [command('kubectl delete', `cluster.cluster.x-k8s.io/${name}`, ['--namespace', namespace])],
-    },
-  ],
-  keeps: (claims, { name }) => claims.filter((claim) => claim !== firstClaim(name)),
-}
-
-const firstClaim = (name: string): string => `data-${name}-0`
-
 const platform: InstallerTool = {
   ...withValuesFile(platformCommand),
   // The CLI finds the virtual cluster in the projects of the platform, not in a namespace (loft-sh/vcluster pkg/cli/delete_platform.go).
@@ -90,7 +71,7 @@ export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> 
   flux: fluxOperations,
   'argo-cd': argoTool,
   terraform: terraformOperations,
-  'cluster-api': clusterApi,
+  'cluster-api': clusterApiOperations,
   platform,
   standalone: standaloneTool,
   docker: dockerTool,

@@ -1,9 +1,9 @@
-import { t } from '../../../i18n/index.ts'
-import type { JsonObject } from '../../text/json.ts'
-import { inlineCommand } from '../../text/shell/command.ts'
-import { get } from '../../text/values/tree.ts'
-import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { chartSource } from './commands.ts'
+import { t } from '../../../../i18n/index.ts'
+import type { JsonObject } from '../../../text/json.ts'
+import { inlineCommand } from '../../../text/shell/command.ts'
+import { get } from '../../../text/values/tree.ts'
+import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { chartSource } from '../../targets/commands.ts'
 import {
   namespaceObject,
   neverEmpty,
@@ -11,8 +11,8 @@ import {
   type Target,
   targetValues,
   yamlDocuments,
-} from './target.ts'
-import { objectFile } from './tool-targets.ts'
+} from '../../targets/target.ts'
+import { objectFile } from '../../targets/tool-targets.ts'
 
 const kind = 'VCluster'
 const apiVersion = 'infrastructure.cluster.x-k8s.io/v1alpha1'

@@ -1,0 +1,23 @@
+import { t } from '../../../../i18n/index.ts'
+import { command } from '../../../text/shell/command.ts'
+import { applyObjectFile, type InstallerTool } from '../../targets/installer-tool.ts'
+
+export const clusterApiOperations: InstallerTool = {
+  apply: ({ installer, objectFile: file }) => [
+    {
+      text: t`Apply the changed VCluster.`,
+      commands: [applyObjectFile(installer, file)],
+    },
+  ],
+  // The Cluster owns the VCluster, and usually has its name. The provider deletes the first claim with the VCluster
+  // (loft-sh/cluster-api-provider-vcluster templates/cluster-template.yaml, controllers/vcluster_controller.go@v0.2.2).
+  remove: ({ installer: { name, namespace } }) => [
+    {
+      text: t`Delete the Cluster. This also deletes the volume claim ${firstClaim(name)}, if there is one: back up its data first.`,
+      commands: [command('kubectl delete', `cluster.cluster.x-k8s.io/${name}`, ['--namespace', namespace])],
+    },
+  ],
+  keeps: (claims, { name }) => claims.filter((claim) => claim !== firstClaim(name)),
+}
+
+const firstClaim = (name: string): string => `data-${name}-0`
