@@ -126,13 +126,6 @@ export const vclusterCommand = (
  */
 export const notConnected: Option = ['--connect', 'false']
 
-/** The same for a virtual cluster that vCluster Platform installs and manages (loft-sh/vcluster pkg/cli/create_platform.go). */
-export const platformCommand = (
-  release: Release,
-  chart: InstalledChart,
-  ...files: readonly Word[]
-): Command => createCommand(release, chart, valuesFiles(...files), [['--driver', 'platform'], notConnected])
-
 /** `vcluster create` with any options for the values. */
 export const createCommand = (
   { name, namespace, isUpgrade }: Release,

@@ -16,11 +16,11 @@ import { readValues } from '../../text/values/yaml.ts'
 import { argocd } from '../installers/argo-cd/files.ts'
 import { clusterApi } from '../installers/cluster-api/files.ts'
 import { fluxTarget } from '../installers/flux/files.ts'
-import { valuesFile } from './helm.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { targetInput } from './target-input.fixture.ts'
 import type { TargetInput } from './target.ts'
 import { endsOf, runsOf } from '../../../test-depth.setup.ts'
+import { valuesFile } from './values-files.ts'
 
 const asHelm = (text: string | undefined): JsonObject => {
   const result = readValues(text ?? '')

@@ -4,15 +4,9 @@ import { command, type Command, isCallOf, type Word } from '../../text/shell/com
 import { argoTool } from '../installers/argo-cd/operate.ts'
 import { clusterApiOperations } from '../installers/cluster-api/operate.ts'
 import { fluxOperations } from '../installers/flux/operate.ts'
+import { platformOperations } from '../installers/platform/index.ts'
 import { terraformOperations } from '../installers/terraform/operate.ts'
-import {
-  helmDriver,
-  helmUpgrade,
-  type InstalledChart,
-  platformCommand,
-  valuesFiles,
-  vclusterCommand,
-} from './commands.ts'
+import { helmDriver, helmUpgrade, type InstalledChart, valuesFiles, vclusterCommand } from './commands.ts'
 import { dockerTool } from './docker.ts'
 import { type InstallerTool, withValuesFile } from './installer-tool.ts'
 import { usesFips } from '../../cluster/topology/fips.ts'
@@ -52,18 +46,6 @@ const vcluster: InstallerTool = {
   ],
 }
 
-const platform: InstallerTool = {
-  ...withValuesFile(platformCommand),
-  // The CLI finds the virtual cluster in the projects of the platform, not in a namespace (loft-sh/vcluster pkg/cli/delete_platform.go).
-  remove: ({ installer }) => [
-    {
-      text: t`Delete the virtual cluster with vCluster Platform, which may also delete its volumes: back up the data first.`,
-      commands: [command('vcluster delete', installer.name, ['--driver', 'platform'])],
-    },
-  ],
-  keeps: () => null,
-}
-
 /** The only place that knows how to change, pause and remove a release with the tool that installed it. */
 export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> = {
   helm,
@@ -72,7 +54,7 @@ export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> 
   'argo-cd': argoTool,
   terraform: terraformOperations,
   'cluster-api': clusterApiOperations,
-  platform,
+  platform: platformOperations,
   standalone: standaloneTool,
   docker: dockerTool,
 }

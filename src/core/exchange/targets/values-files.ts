@@ -11,7 +11,7 @@ import {
 } from './target.ts'
 
 /** A script with the commands of a target, and the values files that it reads. */
-function scriptFiles(
+export function scriptFiles(
   target: string,
   name: string,
   input: TargetInput,
@@ -51,23 +51,6 @@ export const valuesFile: Target = {
 
 /** For an upgrade to the chart defaults: the CLI cannot pass `--reset-values` to Helm. */
 const withSection: TargetFile = { name: 'values.yaml', text: dumpYaml(neverEmpty({})), language: 'yaml' }
-
-/** vCluster Platform, which installs and manages the release. */
-export const platformTarget: Target = {
-  id: 'platform',
-  title: 'vCluster Platform',
-  get description() {
-    return t`One command of the vCluster CLI, which lets the platform install the release.`
-  },
-  files: (input) => ({
-    ok: true,
-    files: scriptFiles('platform', 'platform-create.sh', input),
-    notes: [
-      ...releaseNotes(input),
-      t`Log in first, with vcluster platform login. If you have several projects, the CLI asks for one.`,
-    ],
-  }),
-}
 
 /** `vcluster create` with a values file. Source of the notes: loft-sh/vcluster pkg/cli/create_helm.go. */
 export const vclusterCli: Target = {
