@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Release } from '../../config.ts'
-import { helmCommand, vclusterCommand } from './commands.ts'
+import { vclusterCommand } from '../installers/vcluster/operate.ts'
+import { helmCommand } from './commands.ts'
 import { hostileText, nastyTexts } from './hostile-text.arbitrary.ts'
 import { execFileSync } from '../../../child-process.setup.ts'
 

@@ -111,16 +111,6 @@ export function chartParts(chart: InstalledChart): readonly (string | Option)[] 
 }
 
 /**
- * The vCluster CLI command that creates or upgrades the virtual cluster with values files (later ones win). The options are the same in
- * 0.20 to 0.36 (loft-sh/vcluster pkg/cli/flags/create/create.go at these tags); the CLI creates the namespace automatically.
- */
-export const vclusterCommand = (
-  release: Release,
-  chart: InstalledChart,
-  ...files: readonly Word[]
-): Command => createCommand(release, chart, valuesFiles(...files), [notConnected])
-
-/**
  * Without this option, the CLI only connects to a virtual cluster that already has the name, as if it had created it, instead of rejecting
  * the name. After an upgrade, it would switch the context, and may not return (loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1).
  */

@@ -6,7 +6,8 @@ import { clusterApiOperations } from '../installers/cluster-api/operate.ts'
 import { fluxOperations } from '../installers/flux/operate.ts'
 import { platformOperations } from '../installers/platform/index.ts'
 import { terraformOperations } from '../installers/terraform/operate.ts'
-import { helmDriver, helmUpgrade, type InstalledChart, valuesFiles, vclusterCommand } from './commands.ts'
+import { cliOperations } from '../installers/vcluster/operate.ts'
+import { helmUpgrade, type InstalledChart, valuesFiles } from './commands.ts'
 import { dockerTool } from './docker.ts'
 import { type InstallerTool, withValuesFile } from './installer-tool.ts'
 import { usesFips } from '../../cluster/topology/fips.ts'
@@ -24,32 +25,10 @@ const helm: InstallerTool = {
   ],
 }
 
-const vcluster: InstallerTool = {
-  ...withValuesFile(vclusterCommand),
-  // By default, the CLI also deletes the first volume of each StatefulSet, and a namespace that it created, with everything in it
-  // (loft-sh/vcluster pkg/cli/delete_helm.go@v0.20.0,v0.36.1).
-  remove: ({ release: { name, namespace } }) => [
-    {
-      text: t`Delete the virtual cluster with the vCluster CLI.`,
-      commands: [
-        command(
-          'vcluster delete',
-          name,
-          ['--keep-pvc'],
-          ['--auto-delete-namespace', 'false'],
-          ['--namespace', namespace],
-          helmDriver,
-        ),
-      ],
-      note: t`Without these options, the CLI also deletes volumes, and the namespace if it created it.`,
-    },
-  ],
-}
-
 /** The only place that knows how to change, pause and remove a release with the tool that installed it. */
 export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> = {
   helm,
-  vcluster,
+  vcluster: cliOperations,
   flux: fluxOperations,
   'argo-cd': argoTool,
   terraform: terraformOperations,

@@ -1,0 +1,43 @@
+import { t } from '../../../../i18n/index.ts'
+import type { Release } from '../../../config.ts'
+import { type Command, command, type Word } from '../../../text/shell/command.ts'
+import {
+  createCommand,
+  helmDriver,
+  type InstalledChart,
+  notConnected,
+  valuesFiles,
+} from '../../targets/commands.ts'
+import { type InstallerTool, withValuesFile } from '../../targets/installer-tool.ts'
+
+/**
+ * The vCluster CLI command that creates or upgrades the virtual cluster with values files (later ones win). The options are the same in
+ * 0.20 to 0.36 (loft-sh/vcluster pkg/cli/flags/create/create.go at these tags); the CLI creates the namespace automatically.
+ */
+export const vclusterCommand = (
+  release: Release,
+  chart: InstalledChart,
+  ...files: readonly Word[]
+): Command => createCommand(release, chart, valuesFiles(...files), [notConnected])
+
+export const cliOperations: InstallerTool = {
+  ...withValuesFile(vclusterCommand),
+  // By default, the CLI also deletes the first volume of each StatefulSet, and a namespace that it created, with everything in it
+  // (loft-sh/vcluster pkg/cli/delete_helm.go@v0.20.0,v0.36.1).
+  remove: ({ release: { name, namespace } }) => [
+    {
+      text: t`Delete the virtual cluster with the vCluster CLI.`,
+      commands: [
+        command(
+          'vcluster delete',
+          name,
+          ['--keep-pvc'],
+          ['--auto-delete-namespace', 'false'],
+          ['--namespace', namespace],
+          helmDriver,
+        ),
+      ],
+      note: t`Without these options, the CLI also deletes volumes, and the namespace if it created it.`,
+    },
+  ],
+}
