@@ -1,33 +1,22 @@
-import { t } from '../../../i18n/index.ts'
 import type { Installer, Release } from '../../config.ts'
-import { command, type Command, isCallOf, type Word } from '../../text/shell/command.ts'
+import { type Command, isCallOf, type Word } from '../../text/shell/command.ts'
 import { argoTool } from '../installers/argo-cd/operate.ts'
 import { clusterApiOperations } from '../installers/cluster-api/operate.ts'
 import { fluxOperations } from '../installers/flux/operate.ts'
+import { helmOperations, renderedChart, wrapperChart } from '../installers/helm/operate.ts'
 import { platformOperations } from '../installers/platform/index.ts'
 import { terraformOperations } from '../installers/terraform/operate.ts'
 import { cliOperations } from '../installers/vcluster/operate.ts'
-import { helmUpgrade, type InstalledChart, valuesFiles } from './commands.ts'
+import type { InstalledChart } from './commands.ts'
 import { dockerTool } from './docker.ts'
-import { type InstallerTool, withValuesFile } from './installer-tool.ts'
+import type { InstallerTool } from './installer-tool.ts'
 import { usesFips } from '../../cluster/topology/fips.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { standaloneTool, upgradeStandalone } from './standalone.ts'
-import { piped } from '../../text/shell/compose.ts'
-
-const helm: InstallerTool = {
-  ...withValuesFile(helmUpgrade),
-  remove: ({ release: { name, namespace } }) => [
-    {
-      text: t`Uninstall the release with Helm, which keeps the volumes.`,
-      commands: [command('helm uninstall', name, ['--namespace', namespace])],
-    },
-  ],
-}
 
 /** The only place that knows how to change, pause and remove a release with the tool that installed it. */
 export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> = {
-  helm,
+  helm: helmOperations,
   vcluster: cliOperations,
   flux: fluxOperations,
   'argo-cd': argoTool,
@@ -38,51 +27,6 @@ export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> 
   docker: dockerTool,
 }
 
-/** Helm would delete the objects of a wrapper chart if it got the bare one, so the dependency changes instead. */
-const wrapperChart: InstallerTool = {
-  ...helm,
-  upgrade: undefined,
-  apply: ({ installer: { chartFolder = 'CHART_FOLDER' }, release, file, laterFiles = [] }) => [
-    {
-      text: t`Apply the changed values.`,
-      commands: [
-        command('helm dependency update', chartFolder),
-        command(
-          'helm upgrade',
-          release.name,
-          chartFolder,
-          ...valuesFiles(file, ...laterFiles),
-          ['--reset-values'],
-          ['--namespace', release.namespace],
-        ),
-      ],
-    },
-  ],
-}
-
-const withRendered = ({ chartFolder = 'KUSTOMIZATION_FOLDER' }: Installer, verb: string): Command =>
-  piped(
-    command('kubectl kustomize', chartFolder, ['--enable-helm']),
-    command(`kubectl ${verb}`, ['--filename', '-']),
-  )
-
-/** Kustomize only renders a chart of `helmCharts`. */
-const renderedChart: InstallerTool = {
-  apply: ({ installer }) => [
-    {
-      text: t`Apply the changed values.`,
-      commands: [withRendered(installer, 'apply')],
-      note: t`This does not delete objects that the chart no longer renders. If Argo CD syncs this folder, commit and sync instead.`,
-    },
-  ],
-  remove: ({ installer }) => [
-    {
-      text: t`Delete all objects of the kustomization. First take out those that must stay, such as the namespace with the volumes.`,
-      commands: [withRendered(installer, 'delete')],
-    },
-  ],
-}
-
 /** How the release of an installer is changed. */
 export function toolOf({
   tool,
@@ -90,7 +34,7 @@ export function toolOf({
   isRendered,
 }: Pick<Installer, 'tool' | 'wrapper' | 'isRendered'>): InstallerTool {
   if (tool !== 'helm') return installerTools[tool]
-  return isRendered ? renderedChart : wrapper === undefined ? helm : wrapperChart
+  return isRendered ? renderedChart : wrapper === undefined ? helmOperations : wrapperChart
 }
 
 /** The command with which a tool upgrades a release; null if it upgrades from files of its own. */

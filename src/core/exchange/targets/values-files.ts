@@ -15,20 +15,6 @@ export function scriptFiles(
   return [{ name, text: `${commands}\n`, language: 'shell' }, ...values]
 }
 
-/** `helm upgrade --install` with a values file. */
-export const helmTarget: Target = {
-  id: 'helm',
-  title: 'Helm',
-  get description() {
-    return t`One command that installs or upgrades the release, with the values file.`
-  },
-  files: (input) => ({
-    ok: true,
-    files: scriptFiles('helm', 'helm-install.sh', input),
-    notes: releaseNotes(input),
-  }),
-}
-
 /** Only the values file. */
 export const valuesFile: Target = {
   id: 'values',
