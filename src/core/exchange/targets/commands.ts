@@ -133,3 +133,5 @@ export const createCommand = (
     ...(isUpgrade ? [['--upgrade'] as const] : []),
     ...(options.some(([option]) => option === '--driver') ? [] : [helmDriver]),
   )
+
+export const joinWorker = (): Command => command('vcluster token create', ['--expires', '1h'])

@@ -11,7 +11,8 @@ import { commandText } from '../../text/shell/command.ts'
 import { readingInput, scriptOf, type Shell, usingVariable } from '../../text/shell/script.ts'
 import { joiningNodes } from '../../cluster/assumptions/node-plan.ts'
 import type { Prerequisites } from '../../cluster/needs/prerequisites.ts'
-import { connectCommand } from './commands.ts'
+import { saveSettings } from '../installers/standalone/commands.ts'
+import { connectCommand, joinWorker } from './commands.ts'
 import { type PlatformConnection, platformConnection } from './connect-platform.ts'
 import { deployIntoStep } from './deploy-into.ts'
 import { describeCommit } from './describe-commit.ts'
@@ -20,7 +21,6 @@ import { connects, type InstallPlace, installStages, type InstallStage } from '.
 import { checkStep, needsNamespace, prepareStep } from './host-steps.ts'
 import { type InstallStep, plainStep } from './install-step.ts'
 import { isPrivate } from './private-files.ts'
-import { joinWorker, saveSettings } from './standalone.ts'
 import { isDeploymentMode, hostlessInstallSteps } from './hostless-install.ts'
 
 /** An installation for which somebody wants the steps. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { scratchMachine } from '../../text/shell/scratch-machine.setup.ts'
+import { saveSettings, upgradeStandalone } from '../installers/standalone/commands.ts'
 import { terraformOverride } from '../installers/terraform/install.ts'
-import { saveSettings, upgradeStandalone } from './standalone.ts'
 
 // Standalone runs only on Linux, and its commands use options of GNU.
 test.runIf(process.platform === 'linux')(

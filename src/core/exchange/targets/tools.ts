@@ -5,6 +5,7 @@ import { clusterApiOperations } from '../installers/cluster-api/operate.ts'
 import { fluxOperations } from '../installers/flux/operate.ts'
 import { helmOperations, renderedChart, wrapperChart } from '../installers/helm/operate.ts'
 import { platformOperations } from '../installers/platform/index.ts'
+import { standaloneTool, upgradeStandalone } from '../installers/standalone/commands.ts'
 import { terraformOperations } from '../installers/terraform/operate.ts'
 import { cliOperations } from '../installers/vcluster/operate.ts'
 import type { InstalledChart } from './commands.ts'
@@ -12,7 +13,6 @@ import { dockerTool } from './docker.ts'
 import type { InstallerTool } from './installer-tool.ts'
 import { usesFips } from '../../cluster/topology/fips.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { standaloneTool, upgradeStandalone } from './standalone.ts'
 
 /** The only place that knows how to change, pause and remove a release with the tool that installed it. */
 export const installerTools: Readonly<Record<Installer['tool'], InstallerTool>> = {

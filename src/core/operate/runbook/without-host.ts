@@ -1,17 +1,17 @@
 import { t } from '../../../i18n/index.ts'
 import { answersWithout, machineFailures } from '../../cluster/failures/machines.ts'
+import {
+  dataFolder,
+  joinControlPlane,
+  serviceCommand,
+} from '../../exchange/installers/standalone/commands.ts'
+import { joinWorker } from '../../exchange/targets/commands.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import { command, inputFile, outputFile, shellQuote, variable } from '../../text/shell/command.ts'
 import { usualInstaller } from '../../cluster/assumptions/assume.ts'
 import type { Machines } from '../../cluster/assumptions/machines.ts'
 import { inDocker } from '../../exchange/targets/docker.ts'
 import { logCommand } from '../../exchange/targets/log-command.ts'
-import {
-  dataFolder,
-  joinControlPlane,
-  joinWorker,
-  serviceCommand,
-} from '../../exchange/targets/standalone.ts'
 import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
 import { hostlessInstallSteps } from '../../exchange/targets/hostless-install.ts'
 import { procedure, verbatim } from '../../text/shell/compose.ts'

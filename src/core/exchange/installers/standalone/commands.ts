@@ -1,7 +1,8 @@
-import { t } from '../../../i18n/index.ts'
+import { t } from '../../../../i18n/index.ts'
+import type { Machines } from '../../../cluster/assumptions/machines.ts'
 import {
-  command,
   type Command,
+  command,
   inputFile,
   into,
   joined,
@@ -9,12 +10,11 @@ import {
   shellQuote,
   type Word,
   wordText,
-} from '../../text/shell/command.ts'
-import type { Machines } from '../../cluster/assumptions/machines.ts'
-import { commandLines, sequence, shellCode } from '../../text/shell/compose.ts'
-import { type InstalledChart, installedVersion } from './commands.ts'
-import type { InstallerTool } from './installer-tool.ts'
-import { seeNodes, type HostlessStep, type HostlessSetup } from './hostless-step.ts'
+} from '../../../text/shell/command.ts'
+import { commandLines, sequence, shellCode } from '../../../text/shell/compose.ts'
+import { type InstalledChart, installedVersion, joinWorker } from '../../targets/commands.ts'
+import { type HostlessSetup, type HostlessStep, seeNodes } from '../../targets/hostless-step.ts'
+import type { InstallerTool } from '../../targets/installer-tool.ts'
 
 // Source of all commands and places: loft-sh/vcluster-docs deploy/control-plane/binary, version 0.38.
 
@@ -90,8 +90,6 @@ const check = (machines: Machines): HostlessStep => ({
   result: t`an unused machine without swap`,
   note: `${t`If a service is active or the folder exists, stop: the machine is in use.`} ${t`The swapon command must print nothing, and the inotify limit must be at least 524288.`} ${t`The machine needs systemd, iptables, a unique host name, and access to GitHub and ghcr.io.`} ${portsOf(machines)}`,
 })
-
-export const joinWorker = (): Command => command('vcluster token create', ['--expires', '1h'])
 
 export const joinControlPlane = (): Command =>
   command(`${dataFolder}/bin/vcluster-cli token create`, ['--control-plane'], ['--expires', '1h'])
