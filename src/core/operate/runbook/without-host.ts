@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { answersWithout, machineFailures } from '../../cluster/failures/machines.ts'
+import { inDocker } from '../../exchange/installers/docker/commands.ts'
 import {
   dataFolder,
   joinControlPlane,
@@ -10,7 +11,6 @@ import { isAtLeast } from '../../text/formats/minor.ts'
 import { command, inputFile, outputFile, shellQuote, variable } from '../../text/shell/command.ts'
 import { usualInstaller } from '../../cluster/assumptions/assume.ts'
 import type { Machines } from '../../cluster/assumptions/machines.ts'
-import { inDocker } from '../../exchange/targets/docker.ts'
 import { logCommand } from '../../exchange/targets/log-command.ts'
 import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
 import { hostlessInstallSteps } from '../../exchange/targets/hostless-install.ts'

@@ -1,8 +1,14 @@
-import { t } from '../../../i18n/index.ts'
-import { command, type Command, type CommandPart, type Option, type Word } from '../../text/shell/command.ts'
-import { type InstalledChart, installedVersion, valuesFiles } from './commands.ts'
-import type { InstallerTool } from './installer-tool.ts'
-import { seeNodes, type HostlessSetup, type HostlessStep } from './hostless-step.ts'
+import { t } from '../../../../i18n/index.ts'
+import {
+  type Command,
+  command,
+  type CommandPart,
+  type Option,
+  type Word,
+} from '../../../text/shell/command.ts'
+import { type InstalledChart, installedVersion, valuesFiles } from '../../targets/commands.ts'
+import { type HostlessSetup, type HostlessStep, seeNodes } from '../../targets/hostless-step.ts'
+import type { InstallerTool } from '../../targets/installer-tool.ts'
 
 // Source of all commands: loft-sh/vcluster pkg/cli/create_docker.go, delete_docker.go, snapshot_docker.go@v0.37.0-rc.1.
 
