@@ -41,10 +41,13 @@ export const areas: Readonly<Record<string, Area>> = {
     tests: ['scenarios.contract', 'upgrade-steps', 'plan'].map((name) => `operate/plan/${name}`),
   },
   fleets: {
-    sources: modules(
-      'exchange/fleet',
-      'argo cluster-files flux index loop pull-request-argo pull-request-workflow split steps terraform writer',
-    ),
+    sources: [
+      ...modules('exchange/fleet', 'cluster-files index loop pull-request-workflow split steps writer'),
+      ...modules(
+        'exchange/installers',
+        'argo-cd/several argo-cd/pull-requests flux/several terraform/several',
+      ),
+    ],
     tests: ['exchange/fleet/*', '../wizard/actions/fleet*', '../wizard/delivery/deliver.contract'],
   },
   redaction: {

@@ -1,14 +1,14 @@
 import {
   defaultConfig,
   explainTemplateError,
-  type Installer,
-  nameBy,
   type JsonObject,
+  type LoadedChart,
   mergeAll,
+  nameBy,
   type Release,
   type RenderedValues,
   renderValues,
-  type LoadedChart,
+  type ToolId,
   withoutPlaceholders,
 } from '../core/index.ts'
 import {
@@ -226,6 +226,6 @@ export function renderRelease(
 
 /** The installer in a file, unless an option names another tool. */
 export const readInstaller = (
-  tool: Installer['tool'] | undefined,
+  tool: ToolId | undefined,
   found: ImportedRelease['installer'],
 ): ImportedRelease['installer'] => (tool === undefined || found?.tool === tool ? found : { tool })

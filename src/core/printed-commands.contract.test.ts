@@ -7,8 +7,8 @@ import { sampleValues } from './operate/runbook/sample-values.fixture.ts'
 import { callFaults, commandFaults } from './text/shell/call-faults.fixture.ts'
 import { scriptText } from './text/shell/script.ts'
 import { runCommands } from './text/shell/run-commands.setup.ts'
-import { targetInput } from './exchange/targets/target-input.fixture.ts'
-import { giveValues, installSteps, targets, targetValues } from './exchange/targets/targets.ts'
+import { targetInput, targets } from './exchange/targets/target-input.fixture.ts'
+import { giveValues, installSteps, targetValues } from './exchange/installers/index.ts'
 import { sampleOf } from '../test-depth.setup.ts'
 
 // The commands of runbooks and plans are checked where they run: runbook.shell.test.ts and plan-runs.test.ts.
@@ -44,11 +44,11 @@ test.each(sampleOf(configurations, 3, 1))(
         }
         return [
           ...scripts.map(({ text }) => text),
-          ...installSteps(target.id, installation).map(({ script }) => scriptText(script)),
-          ...(target.id === 'helm' || target.id === 'vcluster'
-            ? installSteps(target.id, {
+          ...installSteps(target, installation).map(({ script }) => scriptText(script)),
+          ...(target.pastedValues
+            ? installSteps(target, {
                 ...installation,
-                delivery: giveValues(target.id, targetValues(input), false),
+                delivery: giveValues(target.pastedValues, targetValues(input), false),
               }).map(({ script }) => scriptText(script))
             : []),
           ...checks.flatMap(({ help }) => (help && help.kind !== 'manifest' ? [help.text] : [])),

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { cases } from '../core/cluster/changes/cases.fixture.ts'
 import { nestedValues } from '../core/cluster/changes/state.fixture.ts'
-import { defaultConfig, installerToolIds } from '../core/config.ts'
+import { defaultConfig } from '../core/config.ts'
+import { toolIds } from '../core/index.ts'
 import { type Call, callFaults } from '../core/text/shell/call-faults.fixture.ts'
 import { runGroups } from '../core/text/shell/run-commands.setup.ts'
 import { namesFor } from './names.ts'
@@ -17,7 +18,7 @@ import { sampleOf } from '../test-depth.setup.ts'
 
 // What all plans, runbooks and repairs promise about the reader's files and data.
 
-const tools = installerToolIds.filter((tool) => tool !== 'standalone' && tool !== 'docker')
+const tools = toolIds.filter((tool) => tool !== 'standalone' && tool !== 'docker')
 const release = { name: 'a', namespace: 'b', isUpgrade: true }
 
 /** Every name that a plan might want for a file of its own. */

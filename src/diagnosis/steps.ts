@@ -1,11 +1,12 @@
+import { operationsOf } from '../core/exchange/installers/index.ts'
 import { dataFolder } from '../core/exchange/installers/standalone/commands.ts'
+import { isGitOps } from '../core/exchange/installers/tools.ts'
+import { isUndone, type ToolStep } from '../core/exchange/targets/operations.ts'
 import { guardBlocks } from '../core/operate/runbook/host-guard.ts'
 import { t, translate } from '../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
 import { withPause } from '../core/operate/runbook/installers.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
-import type { ToolStep } from '../core/exchange/targets/installer-tool.ts'
-import { isGitOps, isUndone, toolOf } from '../core/exchange/targets/tools.ts'
 import { changesCluster, isCallOf } from '../core/text/shell/command.ts'
 import { backUpMember, replaceMember } from '../core/operate/runbook/stores/etcd-members.ts'
 import { backUpEtcd } from '../core/operate/runbook/stores/etcd.ts'
@@ -125,7 +126,7 @@ export function stepsFor(
 ): readonly WordedStep[] {
   const [file, ...laterFiles] = commandContext.files
   const { installer, names, mayChange, isInstallerKnown, deploymentMode } = commandContext
-  const tool = toolOf({ ...installer, tool: deploymentMode ?? installer.tool })
+  const tool = operationsOf({ ...installer, tool: deploymentMode ?? installer.tool })
   const all = steps.flatMap(({ commands = [] }) => commands)
   const gitOps = all.some((one) => isUndone(adaptCommand(one, commandContext))) ? tool.gitOps : undefined
   // Without the object of Flux or Argo CD, its commands may be about another one. They follow Git anyway.

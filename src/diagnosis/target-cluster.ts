@@ -1,4 +1,5 @@
 import type { Installer } from '../core/config.ts'
+import type { ToolId } from '../core/index.ts'
 import { get, pathOf } from '../core/text/values/tree.ts'
 import type { ProblemDetails } from './causes/circumstances.ts'
 import { connectedContext, type VirtualCluster } from './evidence/clusters.ts'
@@ -73,7 +74,7 @@ export function diagnosedClusterOf(
 }
 
 /** The tool that a text is about. */
-function toolIn(text: string): Installer['tool'] {
+function toolIn(text: string): ToolId {
   if (/HelmRelease|helm-controller|Helm (?:install|upgrade) failed for release|\bflux /.test(text))
     return 'flux'
   return /argocd app |argoproj\.io|SYNC STATUS|ComparisonError|Manifest generation error/.test(text)
@@ -81,7 +82,7 @@ function toolIn(text: string): Installer['tool'] {
     : 'helm'
 }
 
-const objectKinds: Partial<Record<Installer['tool'], string>> = {
+const objectKinds: Partial<Record<ToolId, string>> = {
   flux: 'helmrelease',
   'argo-cd': 'application',
 }

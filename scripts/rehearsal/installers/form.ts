@@ -1,4 +1,5 @@
 import { deepStrictEqual } from 'node:assert/strict'
+import type { TargetId } from '../../../src/core/exchange/installers/index.ts'
 import type { Config, Fleet } from '../../../src/core/index.ts'
 import {
   acted,
@@ -41,7 +42,7 @@ export const formFor = (config: Config, name: string): Config => acted(config, {
 /** The default download of the page. */
 export const filesForTeams = (
   config: Config,
-  target: string,
+  target: TargetId,
   names: readonly string[],
   kind: Fleet['kind'] = 'several',
 ): Delivery => delivered(config, target, { fleet: { kind, names, repository: '' } })

@@ -3,6 +3,7 @@ import { gunzipSync } from 'node:zlib'
 import type { StatefulSet } from 'kubernetes-types/apps/v1.js'
 import type { ResourceQuota, Secret } from 'kubernetes-types/core/v1.js'
 import { fleetNamespace } from '../../../src/core/cluster/assumptions/fleet.ts'
+import type { TargetId } from '../../../src/core/exchange/installers/index.ts'
 import type { Config, JsonObject } from '../../../src/core/index.ts'
 import type { LabClient } from '../../drills/simulator/client.ts'
 import { waitFor } from '../programs.ts'
@@ -69,7 +70,7 @@ export async function assertInstalled(
 
 /** A run without the private folder, as in a colleague's clone, must fail instead of removing the password. */
 export const threeTeamsWithPassword =
-  (target: string) =>
+  (target: TargetId) =>
   async (checkout: Checkout): Promise<void> => {
     const { client, newName, publish, sh } = checkout
     const [form, teams] = [withPassword(sqliteForm), ['a', 'b', 'c'].map(newName)]

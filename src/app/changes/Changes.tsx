@@ -200,7 +200,7 @@ function Versions(): React.JSX.Element | null {
     <div className={styles['versions']}>
       <p>
         <span>
-          <RichText text={messages.runs(version, toolNames[installer?.tool ?? 'helm'])} marks={bold} />
+          <RichText text={messages.runs(version, toolNames[installer?.tool ?? 'helm'].title)} marks={bold} />
         </span>
         <Button variant="link" onClick={() => go('runs-now')}>
           {messages.replace()}

@@ -1,14 +1,14 @@
 import type { Changes, State } from '../../core/cluster/changes/index.ts'
-import type { Config, Installer } from '../../core/index.ts'
+import type { Config, ToolId } from '../../core/index.ts'
 import { type Plan, usualFileName } from '../../core/operate/plan/plan.ts'
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { fileStem } from '../base/text/describe-config.ts'
 import { notify } from '../base/state/notices.ts'
 import { current } from '../base/state/store.ts'
 import { saveZip } from '../export/save-zip.ts'
 import { messages } from './messages.ts'
 
-const toolOf = ({ cluster }: Config): Installer['tool'] => cluster.previous?.installer?.tool ?? 'helm'
+const toolOf = ({ cluster }: Config): ToolId => cluster.previous?.installer?.tool ?? 'helm'
 
 /** The file that the user opened, or the values file with its comments. */
 const ownFile = ({ cluster, text }: Config): string | null =>

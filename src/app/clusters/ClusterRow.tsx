@@ -53,7 +53,7 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
             </small>
           )}
         </th>
-        <td data-part="tool">{tool ? toolNames[tool] : '–'}</td>
+        <td data-part="tool">{tool ? toolNames[tool].title : '–'}</td>
         <td data-part="chart">{version ?? '–'}</td>
         <td data-part="support">
           {!support || !words ? (

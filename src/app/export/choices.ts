@@ -1,13 +1,13 @@
 import { create } from 'zustand'
-import { installerOf, targetFor, toolFor, deploymentModeOf } from '../../core/index.ts'
-import type { Shell, System } from '../../core/exchange/targets/targets.ts'
+import { deploymentModeOf, installerOf, isToolId } from '../../core/index.ts'
+import { type Shell, type System, type TargetId, targetIds } from '../../core/exchange/installers/index.ts'
 import { readStored, store as keep } from '../base/state/storage.ts'
 import { exportKey } from '../base/state/support.ts'
 import { current, useWizard, type WizardState } from '../base/state/store.ts'
 
 /** Export options, saved in the browser. How to handle secrets is never saved. */
 interface ExportChoices {
-  readonly target: string
+  readonly target: TargetId
   readonly shell: Shell
   /** Whether files contain the share link as a comment. */
   readonly isLinked: boolean
@@ -15,7 +15,7 @@ interface ExportChoices {
   readonly ociChart: string
 }
 
-/** What the visitor chose. Without a target, it depends on the host cluster. */
+/** What the visitor chose, in its stored spelling. Without a target, it depends on the host cluster. */
 type Chosen = Omit<ExportChoices, 'target'> & { readonly target: string | null }
 
 /** The visitor's operating system. The build renders the first page without a browser. */
@@ -60,12 +60,12 @@ export function chooseExport(change: Partial<Chosen>): void {
 }
 
 /** The target of the config's tool, unless the visitor chose files that no tool installs. */
-function targetIn(state: WizardState, chosen: string | null): string {
+function targetIn(state: WizardState, chosen: string | null): TargetId {
   const config = state.config
   const { previous, tool } = config.cluster
   const isOpen = previous === null && tool === undefined && deploymentModeOf(config) === null
-  const isByHand = isOpen && chosen !== null && toolFor(chosen) === undefined
-  return isByHand ? chosen : targetFor[installerOf(config).tool]
+  const byHand = isOpen ? targetIds.find((id) => id === chosen && !isToolId(id)) : undefined
+  return byHand ?? installerOf(config).tool
 }
 
 /** The current options, outside React. */

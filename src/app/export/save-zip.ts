@@ -1,4 +1,4 @@
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { download } from '../../ui/CopyButton.tsx'
 
 /** Saves files as a zip. The zip library is loaded on first use. */

@@ -1,10 +1,11 @@
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { fleetOf, readiness } from '../../core/index.ts'
 import { download } from '../../ui/CopyButton.tsx'
 import type { DeliveryRequest, Parcel } from '../../wizard/delivery/request.ts'
 import { notify } from '../base/state/notices.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { current, whenReady } from '../base/state/store.ts'
+import { storedSpelling } from '../base/state/support.ts'
 import { fileStem } from '../base/text/describe-config.ts'
 import { chooseSecrets, currentDelivery } from './delivery.ts'
 import { saveZip } from './save-zip.ts'
@@ -43,7 +44,7 @@ function stemOf(request: DeliveryRequest): string {
   if (parcel === 'tool' && fleetOf(config.cluster)) return 'vclusters'
   return (
     fileStem(request) +
-    { tool: `-${target}`, text: '-values', manifests: '-manifests', everything: '' }[parcel]
+    { tool: `-${storedSpelling(target)}`, text: '-values', manifests: '-manifests', everything: '' }[parcel]
   )
 }
 

@@ -1,5 +1,5 @@
 import { strToU8, zipSync } from 'fflate'
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import type { TargetFile } from '../../core/exchange/installers/index.ts'
 
 /** Earliest date that zip files support, in local time as the format requires. A fixed date keeps the output reproducible. */
 const never = new Date(1980, 0, 1)

@@ -4,12 +4,12 @@ import {
   askForSettingsApart,
   defaultConfig,
   type FactId,
-  type Installer,
   nameBy,
   type Patch,
   type Release,
   renameRelease,
   settingsApart,
+  type ToolId,
 } from '../../core/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { openFile } from '../../wizard/steps/start/open-file.ts'
@@ -26,7 +26,7 @@ export interface StatedRelease {
   readonly namespace?: string | undefined
   /** With its patch number: `0.36.1`. */
   readonly version?: string | undefined
-  readonly tool?: Installer['tool'] | undefined
+  readonly tool?: ToolId | undefined
 }
 
 /** Shows other work in Configure. The current work stays as a draft. */

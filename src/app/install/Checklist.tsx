@@ -1,5 +1,5 @@
 import { Fragment } from 'react'
-import type { ChecklistRow, Script } from '../../core/exchange/targets/targets.ts'
+import type { ChecklistRow, Script } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { useWizard, type WizardState } from '../base/state/store.ts'
 import { useChoices } from '../export/choices.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type Script, scriptText } from '../../core/exchange/targets/targets.ts'
+import { type Script, scriptText } from '../../core/exchange/installers/index.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { hangingIndent } from '../../ui/hanging-indent.ts'
 import { Icon } from '../../ui/Icon.tsx'

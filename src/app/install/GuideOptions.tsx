@@ -1,14 +1,14 @@
 import { useId } from 'react'
 import { useController, useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { isDeploymentMode, targetFiles } from '../../core/exchange/targets/targets.ts'
+import { hostlessOf, targetFiles, type TargetId, targetOf } from '../../core/exchange/installers/index.ts'
 import { fleetOf } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledText } from '../base/components/LabelledInput.tsx'
 import { parsedBy } from '../base/form/field.ts'
 import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { current, useWizard } from '../base/state/store.ts'
-import { chooseExport, useChoices } from '../export/choices.ts'
+import { chooseExport, exportChoices, useChoices } from '../export/choices.ts'
 import { save } from '../export/save.ts'
 import { LinkSwitch } from '../export/SaveDialog.tsx'
 import { ClosedFold } from '../summary/Summary.tsx'
@@ -16,7 +16,7 @@ import styles from './Install.module.css'
 import { messages } from './messages.ts'
 
 interface GuideOptionsProps {
-  readonly target: string
+  readonly target: TargetId
   readonly notes: readonly string[]
 }
 
@@ -26,7 +26,7 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
   const isSingle = useWizard(({ config }) => fleetOf(config.cluster) === null)
   return (
     <ClosedFold title={messages.options()} value={notes.length > 0 && messages.optionsValue(notes.length)}>
-      {target === 'flux' && isSingle && <OciChart />}
+      {targetOf(target).hasOciOption && isSingle && <OciChart />}
       <div className={styles['options']}>
         {notes.length > 0 && (
           <ul>
@@ -37,7 +37,7 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
         )}
         <LinkSwitch />
         <div className={styles['others']}>
-          {!isDeploymentMode(target) && (
+          {!hostlessOf(targetOf(target)) && (
             <Button size="small" icon="download" onClick={() => void save('manifests')}>
               {messages.manifests()}
             </Button>
@@ -55,7 +55,11 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
 const ociSchema = z.object({
   ociChart: parsedBy<string>((text) => {
     const value = text.trim()
-    const written = targetFiles('flux', { ...current(), secrets: null, options: { ociChart: value || null } })
+    const written = targetFiles(exportChoices().target, {
+      ...current(),
+      secrets: null,
+      options: { ociChart: value || null },
+    })
     return written.ok ? { ok: true, value } : { ok: false, reason: written.message }
   }),
 })

@@ -1,6 +1,13 @@
 import { useId } from 'react'
-import { type Finding, fleetOf, installWith, toolFor } from '../../core/index.ts'
-import { isDeploymentMode, remediesFor, targets } from '../../core/exchange/targets/targets.ts'
+import { type Finding, fleetOf, installWith, isToolId } from '../../core/index.ts'
+import {
+  fleetSupportOf,
+  hostlessOf,
+  remediesFor,
+  type TargetId,
+  targetIds,
+  targetOf,
+} from '../../core/exchange/installers/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -13,6 +20,7 @@ import { FindingCard, findingKey } from '../base/components/FindingCard.tsx'
 import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { listedFindings, useReadiness } from '../base/state/readiness.ts'
+import { storedSpelling } from '../base/state/support.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { current, useDeepSelector, useWizard } from '../base/state/store.ts'
 import { chooseExport, useChoices } from '../export/choices.ts'
@@ -115,7 +123,7 @@ function ClassesToCreate(): React.JSX.Element | null {
 }
 
 /** What the secrets need before the plan of a running virtual cluster. */
-function SecretsToApply({ target }: { readonly target: string }): React.JSX.Element {
+function SecretsToApply({ target }: { readonly target: TargetId }): React.JSX.Element {
   const delivery = useDelivery('tool')
   return (
     <>
@@ -127,21 +135,22 @@ function SecretsToApply({ target }: { readonly target: string }): React.JSX.Elem
 
 const marks = { link: (words: string) => <a href="#findings">{words}</a> }
 
-function Guide({ target }: { readonly target: string }): React.JSX.Element {
+function Guide({ target }: { readonly target: TargetId }): React.JSX.Element {
   const delivery = useDelivery('tool')
   const { problem } = delivery
   const isFleet = useWizard(({ config }) => fleetOf(config.cluster) !== null)
   const isKind = useWizard(({ config }) => config.cluster.platform === 'kind')
+  const hostless = hostlessOf(targetOf(target))
   // On this computer, the programs and the host cluster may not exist yet, so they come first.
-  const isLocal = isDeploymentMode(target) ? target === 'docker' : isKind
-  const programs = target !== 'standalone' && <MissingPrograms target={target} isLocal={isLocal} />
+  const isLocal = hostless ? !hostless.saveOnServer : isKind
+  const programs = !hostless?.saveOnServer && <MissingPrograms target={target} isLocal={isLocal} />
   return (
     <>
       <Panel className={styles['choices']}>
         <SummaryFold />
-        {!isDeploymentMode(target) && <ToolChoice chosen={target} isFleet={isFleet} />}
+        {!hostless && <ToolChoice chosen={target} isFleet={isFleet} />}
         {common.includes(target) && <HowMany />}
-        {isFleet && target === 'argocd' && <FleetRepository />}
+        {isFleet && fleetSupportOf(target)?.needsRepository && <FleetRepository />}
         <NoBackups />
       </Panel>
       <SecretsChoice delivery={delivery} isBrief />
@@ -168,28 +177,25 @@ function Guide({ target }: { readonly target: string }): React.JSX.Element {
 }
 
 /** The most common tools; the rest are behind "More". The values file alone installs nothing, and the first step chooses the modes without a host cluster. */
-const common = ['helm', 'vcluster', 'argocd', 'flux', 'terraform']
-const others = targets
-  .map(({ id }) => id)
-  .filter((id) => !common.includes(id) && id !== 'values' && !isDeploymentMode(id))
+const common = targetIds.filter((id) => fleetSupportOf(id))
+const others = targetIds.filter((id) => !common.includes(id) && id !== 'values' && !hostlessOf(targetOf(id)))
 
-const optionOf = (value: string): { readonly value: string; readonly label: string } => ({
+const optionOf = (value: TargetId): { readonly value: string; readonly label: string } => ({
   value,
-  label: targets.find(({ id }) => id === value)?.title ?? value,
+  label: targetOf(value).title,
 })
 
 /** The tool becomes a fact about the cluster; files that are applied by hand are only a choice here. */
-function chooseTool(target: string): void {
-  const tool = toolFor(target)
-  dispatchEdit(tool ? installWith(current().config, tool) : { cluster: { tool: undefined } })
-  chooseExport({ target })
+function chooseTool(value: string): void {
+  dispatchEdit(isToolId(value) ? installWith(current().config, value) : { cluster: { tool: undefined } })
+  chooseExport({ target: storedSpelling(value) })
 }
 
 function ToolChoice({
   chosen,
   isFleet,
 }: {
-  readonly chosen: string
+  readonly chosen: TargetId
   readonly isFleet: boolean
 }): React.JSX.Element {
   const id = useId()

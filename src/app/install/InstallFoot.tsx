@@ -1,4 +1,4 @@
-import { scriptText } from '../../core/exchange/targets/targets.ts'
+import { scriptText } from '../../core/exchange/installers/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { useReadiness } from '../base/state/readiness.ts'

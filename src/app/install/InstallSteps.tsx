@@ -1,9 +1,11 @@
 import {
+  hostlessOf,
   type InstallStep,
-  isDeploymentMode,
   isPrivate,
   type TargetFile,
-} from '../../core/exchange/targets/targets.ts'
+  type TargetId,
+  targetOf,
+} from '../../core/exchange/installers/index.ts'
 import { languageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
@@ -26,7 +28,7 @@ export const mainStep = ({ steps }: InstallGuide): InstallStep | undefined =>
 
 interface InstallStepsProps {
   readonly guide: InstallGuide
-  readonly target: string
+  readonly target: TargetId
 }
 
 /** Numbered steps with their commands, and the files that these read. */
@@ -39,9 +41,9 @@ export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.El
     )
   const main = mainStep(guide)
   const { shell } = useChoices()
-  const hasHost = !isDeploymentMode(target)
+  const hasHost = !hostlessOf(targetOf(target))
   // These commands run on other machines, so the visitor's shell does not matter.
-  const isLinux = target === 'standalone'
+  const isLinux = hostlessOf(targetOf(target))?.saveOnServer !== undefined
   return (
     <ol className={styles['steps']}>
       {steps.map((step) => (

@@ -2,11 +2,14 @@ import { useState } from 'react'
 import {
   createLocalCluster,
   getPrograms,
+  hostlessOf,
   programsFor,
   programTitles,
   scriptOf,
   type System,
-} from '../../core/exchange/targets/targets.ts'
+  type TargetId,
+  targetOf,
+} from '../../core/exchange/installers/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { useWizard } from '../base/state/store.ts'
@@ -19,7 +22,7 @@ import { messages, systemNames } from './messages.ts'
 const systems = Object.keys(systemNames) as readonly System[]
 
 interface MissingProgramsProps {
-  readonly target: string
+  readonly target: TargetId
   /** Whether the host cluster is on the visitor's computer, and may not exist yet. */
   readonly isLocal: boolean
 }
@@ -30,8 +33,8 @@ export function MissingPrograms({ target, isLocal }: MissingProgramsProps): Reac
   const nodes = useWizard(({ view }) => mostReplicas(view.effective))
   const [system, setSystem] = useState(systemOf)
   const [isOpen, setOpen] = useState(isLocal)
-  const needsKind = isLocal && target !== 'docker'
-  const programs = programsFor(target, needsKind)
+  const needsKind = isLocal && !hostlessOf(targetOf(target))
+  const programs = programsFor(targetOf(target), needsKind)
   return (
     <Fold
       title={messages.getTools()}

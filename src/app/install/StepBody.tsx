@@ -1,4 +1,4 @@
-import { type InstallStep, scriptText } from '../../core/exchange/targets/targets.ts'
+import { type InstallStep, scriptText } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Checklist } from './Checklist.tsx'
 import { Commands } from './Commands.tsx'

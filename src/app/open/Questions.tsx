@@ -1,7 +1,7 @@
 import { useEffect, useId, useMemo } from 'react'
 import { useForm, type UseFormRegisterReturn, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { installerToolIds, minors, parseDnsLabel, settingsApart, toolNames } from '../../core/index.ts'
+import { toolIds, minors, parseDnsLabel, settingsApart, toolNames } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput, TextInput } from '../../ui/Field.tsx'
@@ -71,7 +71,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
     name: typed.name.trim(),
     namespace: typed.namespace.trim(),
     version: entered?.exact,
-    tool: installerToolIds.find((id) => id === typed.tool),
+    tool: toolIds.find((id) => id === typed.tool),
   }
   // Not from the form's errors: another text changes the answers and the schema without any typing.
   const errorOf = (of: Asked): string | null => firstIssue(schema.shape[of], typed[of])?.message ?? null
@@ -118,7 +118,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
                     id={toolId}
                     options={[
                       { value: '', label: '' },
-                      ...installerToolIds.map((value) => ({ value, label: toolNames[value] })),
+                      ...toolIds.map((value) => ({ value, label: toolNames[value].title })),
                     ]}
                     {...register('tool')}
                   />

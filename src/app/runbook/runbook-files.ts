@@ -1,6 +1,6 @@
 import { topologyOf } from '../../core/index.ts'
 import { type Runbook, runbook, runbookMarkdown } from '../../core/operate/runbook/runbook.ts'
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { ChoiceInput } from '../../wizard/form/step.ts'
 import { fileStem } from '../base/text/describe-config.ts'

@@ -23,7 +23,7 @@ function summariesIn({ view, config, catalog }: WizardState): Readonly<Record<st
   const { release, chart, cluster } = config
   const rows = changes ? rowsOf(changes.from, changes.to, changes.effects) : []
   const summary = (id: string): string => {
-    if (id === 'install') return toolNames[installerOf(config).tool]
+    if (id === 'install') return toolNames[installerOf(config).tool].title
     if (id === 'start' && cluster.previous) {
       const from = cluster.previous.chart
       return from === chart ? t`${release.name}, ${from}` : t`${release.name}, ${from} to ${chart}`

@@ -1,6 +1,4 @@
 import {
-  installerToolIds,
-  type Installer,
   type Intent,
   type Licence,
   type Platform,
@@ -8,13 +6,15 @@ import {
   type Release,
   severities,
   type Severity,
+  type ToolId,
+  toolIds,
 } from '../../core/index.ts'
 import type { OptionTable, OptionValues } from './table.ts'
 
 /** Allowed values of options and requests. */
 export const optionValues = {
   purpose: ['development', 'staging', 'production'],
-  installer: installerToolIds,
+  installer: toolIds,
   platform: platformIds,
   licence: ['none', 'free', 'paid'],
   severity: severities,
@@ -22,7 +22,7 @@ export const optionValues = {
   output: ['text', 'json', 'sarif'],
 } as const satisfies {
   purpose: readonly Intent[]
-  installer: readonly Installer['tool'][]
+  installer: readonly ToolId[]
   platform: readonly Platform[]
   licence: readonly Licence[]
   severity: readonly Severity[]

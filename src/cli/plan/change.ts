@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { toolOf } from '../../core/exchange/targets/targets.ts'
+import { operationsOf } from '../../core/exchange/installers/index.ts'
 import { loadBetween } from '../../core/chart/load-version.ts'
 import {
   carry,
@@ -37,14 +37,14 @@ function usableFile(
   const [input] = inputs
   const isValues =
     (isFile || wrapper !== undefined) && !installer && converted === null && damage.length === 0
-  const fits = toolOf({ tool, isRendered }).upgrade ? isValues : installer !== null
+  const fits = operationsOf({ tool, isRendered }).takesValuesFile ? isValues : installer !== null
   return fits && inputs.length === 1 && typeof input === 'string' && input !== '-' ? input : undefined
 }
 
 function inputFilesOf({ options, running, written, wanted, installer }: LoadedChange): InputFiles {
   const all = [options.from, options.to, options.cluster, options.config].flat()
   // A file lacks what --set adds.
-  const isWhole = !toolOf(installer).upgrade || equals(written.values, wanted.values)
+  const isWhole = !operationsOf(installer).takesValuesFile || equals(written.values, wanted.values)
   return {
     all: all.filter((input) => typeof input === 'string'),
     running: usableFile(options.from, running, installer),

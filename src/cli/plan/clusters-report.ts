@@ -33,7 +33,7 @@ const cellsOf = (cluster: SurveyedCluster): readonly string[] => [
   cluster.tool === 'helm' && cluster.input.installer?.isRendered
     ? 'Kustomize'
     : cluster.tool
-      ? toolNames[cluster.tool]
+      ? toolNames[cluster.tool].title
       : none,
   cluster.version ?? none,
   cluster.support ? supportText(cluster.support, (date) => date) : none,

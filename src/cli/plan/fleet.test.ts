@@ -5,7 +5,7 @@ import { tryRun } from '../try-run.fixture.ts'
 
 const names = ['blue', 'green', 'red']
 
-describe.each(['argocd', 'flux', 'helm', 'vcluster', 'terraform'])(
+describe.each(['argo-cd', 'flux', 'helm', 'vcluster', 'terraform'] as const)(
   'the folder that we write for %s',
   (target) => {
     const { files } = fleetOutput(firstVisit(), target, {

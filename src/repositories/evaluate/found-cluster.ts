@@ -1,6 +1,7 @@
-import type { Installer, ReleaseOwner } from '../../core/config.ts'
+import type { ReleaseOwner } from '../../core/config.ts'
 import type { ImportNote, InstalledBy } from '../../core/exchange/import/result.ts'
 import type { ObjectFields } from '../../core/exchange/import/object-fields.ts'
+import type { ToolId } from '../../core/index.ts'
 import { leavesOf, type Traced, type TracedMap, type TracedText } from './traced.ts'
 
 /** Values that the repository only refers to: `Secret audit, key values.yaml`. */
@@ -18,7 +19,7 @@ export interface OwnerLink extends ReleaseOwner {
 
 /** A virtual cluster that a repository installs, as its tool evaluates all files together. */
 export interface FoundCluster {
-  readonly tool: Installer['tool']
+  readonly tool: ToolId
   /** Name of the Helm release. */
   readonly name: TracedText
   readonly namespace: TracedText | null

@@ -1,14 +1,14 @@
+import type { ToolId } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { dataLocationOf } from '../../core/cluster/changes/index.ts'
 import { type State, storeWorkloadOf } from '../../core/cluster/changes/state.ts'
 import { storeOf } from '../../core/cluster/changes/stores.ts'
-import type { Installer } from '../../core/config.ts'
 import { type ImportedRelease, objectsOf } from '../../core/exchange/import/index.ts'
 import { read } from '../../core/text/values/tree.ts'
 
 /** What a tool recognises a release by. Unknown parts are missing. */
 export interface Identity {
-  readonly tool?: Installer['tool'] | undefined
+  readonly tool?: ToolId | undefined
   readonly name?: string | undefined
   readonly namespace?: string | undefined
   /** Of the HelmRelease or Application. */

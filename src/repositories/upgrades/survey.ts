@@ -1,5 +1,6 @@
+import type { ToolId } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { defaultConfig, type Installer } from '../../core/config.ts'
+import { defaultConfig } from '../../core/config.ts'
 import { adviseVersion, type Support, supportOf } from '../../core/chart/facts/support.ts'
 import type { FastEncodings } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
@@ -30,7 +31,7 @@ export interface SurveyedCluster extends OpenedCluster, Outlook {
   readonly name: string
   readonly namespace: string | null
   /** Null if the file does not say. */
-  readonly tool: Installer['tool'] | null
+  readonly tool: ToolId | null
   /** `0.35.3`, or `0.35` if the file has a range; null if it has none. */
   readonly version: string | null
   readonly support: Support | null

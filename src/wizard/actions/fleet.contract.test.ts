@@ -55,10 +55,10 @@ const withRelease = (values: JsonObject, name: string): unknown =>
     ),
   )
 
-const targets = ['argocd', 'flux', 'helm', 'vcluster', 'terraform']
+const targets = ['argo-cd', 'flux', 'helm', 'vcluster', 'terraform'] as const
 
 describe.each(targets)('several virtual clusters for %s', (target) => {
-  test.each([...sampleOf(configs, configs.length, targets.indexOf(target)), withHostName])(
+  test.each([...sampleOf(configs, configs.length, targets.indexOf(target)), withHostName] as const)(
     '%s: our reader finds what the form gives for each name',
     (_, configFor) => {
       const { files } = fleetOutput(configFor('each-vcluster'), target, fleet)

@@ -1,13 +1,20 @@
 import { probe, writeFleet } from '../../core/exchange/fleet/index.ts'
 import type { FleetOutput } from '../../core/exchange/fleet/writer.ts'
+import { fleetSupportOf, type TargetId } from '../../core/exchange/installers/index.ts'
 import type { Config, Fleet } from '../../core/index.ts'
 import { acted, charts, firstVisit, typed, viewOf } from './wander.fixture.ts'
 
 /** The files that the page would offer for a fleet. */
-export function fleetOutput(config: Config, target: string, fleet: Fleet): FleetOutput {
+export function fleetOutput(config: Config, target: TargetId, fleet: Fleet): FleetOutput {
   const probed = viewOf(acted(config, { type: 'edit', patch: { release: probe } })).minimal
   const catalog = charts.catalogOf(config.chart)
-  const output = writeFleet(target, { fleet, config, catalog, text: viewOf(config).valuesYaml, probed })
+  const output = writeFleet(fleetSupportOf(target), {
+    fleet,
+    config,
+    catalog,
+    text: viewOf(config).valuesYaml,
+    probed,
+  })
   if (typeof output === 'string') throw new Error(output)
   return output
 }

@@ -4,7 +4,8 @@ import { dirname, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import { spawnSync } from '../../child-process.setup.ts'
-import { scriptText, targets } from '../../core/exchange/targets/targets.ts'
+import { scriptText, type TargetId } from '../../core/exchange/installers/index.ts'
+import { targets } from '../../core/exchange/targets/target-input.fixture.ts'
 import {
   apply,
   defaultConfig,
@@ -127,7 +128,7 @@ const readers: Record<string, Reader> = {
   platform: byHelm,
   docker: byHelm,
   flux: byController,
-  argocd(host, name, kind) {
+  'argo-cd'(host, name, kind) {
     if (kind !== 'pull-requests') return byController(host, name, kind)
     const { valueFiles, values } = host.applied('ApplicationSet')[0].spec.template.spec.sources[0].helm
     const own = String(values).replaceAll(/\{\{ (.*?) \}\}/g, (_, action) =>
@@ -152,14 +153,17 @@ const ways = [
   ...targets.flatMap(({ id }) =>
     ['values', 'standalone'].includes(id) ? [] : [[id, 'one', ['my-vcluster']]],
   ),
-  ...['helm', 'vcluster', 'argocd', 'flux', 'terraform'].map((id) => [id, 'several', ['blue', 'red']]),
-  ...['helm', 'vcluster', 'argocd'].map((id) => [id, 'pull-requests', ['pr-7']]),
+  ...['helm', 'vcluster', 'argo-cd', 'flux', 'terraform'].map((id) => [id, 'several', ['blue', 'red']]),
+  ...['helm', 'vcluster', 'argo-cd'].map((id) => [id, 'pull-requests', ['pr-7']]),
 ] as [string, Fleet['kind'], [string]][]
 
 describe.each(ways)('%s, %s', (target, kind, names) => {
   const fleet = { kind, names, repository: 'https://github.com/acme/platform.git' }
   const deliveryOf = (password: string, choice?: SecretChoice) =>
-    delivered(formWith(password, kind === 'one' ? names[0] : 'each-vcluster'), target, { fleet, choice })
+    delivered(formWith(password, kind === 'one' ? names[0] : 'each-vcluster'), target as TargetId, {
+      fleet,
+      choice,
+    })
   const { choices } = deliveryOf(mark)
 
   test.each(choices)('secrets %s: the steps install the values of the form', (choice) => {

@@ -1,4 +1,5 @@
-import { apply, type Config, type Fleet, toolFor } from '../../core/index.ts'
+import type { TargetId } from '../../core/exchange/installers/index.ts'
+import { apply, type Config, type Fleet, isToolId } from '../../core/index.ts'
 import { acted, charts, viewOf } from '../actions/wander.fixture.ts'
 import { deliver, type Delivery } from './deliver.ts'
 import type { Parcel } from './request.ts'
@@ -13,10 +14,10 @@ interface Wanted {
 /** What the page offers; without a choice, its default. */
 export function delivered(
   form: Config,
-  target: string,
+  target: TargetId,
   { fleet, choice, parcel = 'tool' }: Wanted = {},
 ): Delivery {
-  const config = apply(form, { cluster: { tool: toolFor(target), fleet } })
+  const config = apply(form, { cluster: { tool: isToolId(target) ? target : undefined, fleet } })
   const options = { parcel, target, shell: 'posix', ociChart: '', link: null, answers: {} } as const
   const request = { ...options, config, catalog: charts.catalogOf(config.chart), view: viewOf(config) }
   const chart = { derive: viewOf, perform: acted }

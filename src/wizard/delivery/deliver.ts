@@ -7,7 +7,8 @@ import {
   type TargetFile,
   targetFiles,
   type TargetInput,
-} from '../../core/exchange/targets/targets.ts'
+  targetOf,
+} from '../../core/exchange/installers/index.ts'
 import { fleetOf } from '../../core/index.ts'
 import { finishReadme, withLink } from './file-notes.ts'
 import { fleetGuide, type InstallGuide, noGuide, singleGuide } from './guides.ts'
@@ -81,7 +82,7 @@ function contents(
   const fleet = fleetOf(config.cluster)
   const hasSecrets = found.inValues.length > 0 || (found.isInText && choice === 'included')
   const guide = fleet ? fleetGuide(fleet, request, input, chart) : singleGuide(request, input, hasSecrets)
-  const installation = { target, shell, kind: fleet?.kind ?? 'one', files: guide.files }
+  const installation = { target: targetOf(target), shell, kind: fleet?.kind ?? 'one', files: guide.files }
   const isLeftOut = choice === 'hidden' && found.inValues.length > 0
   const added = [
     ...(isLeftOut ? fillInStep(installation, secretPlaceholder) : []),

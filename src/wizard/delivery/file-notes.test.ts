@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { page, rest } from '../../i18n/de/index.ts'
 import { setLanguage } from '../../i18n/index.ts'
 import { finishReadme, withLink } from './file-notes.ts'

@@ -1,5 +1,5 @@
 import { secretPlaceholder } from '../../core/exchange/share/index.ts'
-import { privateFolder, type TargetFile } from '../../core/exchange/targets/targets.ts'
+import { privateFolder, type TargetFile } from '../../core/exchange/installers/index.ts'
 import { formatPath } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { FoundSecrets, SecretChoice } from './secrets.ts'

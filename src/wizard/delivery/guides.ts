@@ -1,6 +1,7 @@
 import { fleetSteps, probe, withProbe, writeFleet } from '../../core/exchange/fleet/index.ts'
 import {
   deployIntoStep,
+  fleetSupportOf,
   giveValues,
   type InstallStep,
   installSteps,
@@ -9,8 +10,9 @@ import {
   type TargetFile,
   targetFiles,
   type TargetInput,
+  targetOf,
   targetValues,
-} from '../../core/exchange/targets/targets.ts'
+} from '../../core/exchange/installers/index.ts'
 import type { Fleet } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import type { BoundChart, DeliveryRequest } from './request.ts'
@@ -44,7 +46,7 @@ export function fleetGuide(
   chart: BoundChart,
 ): InstallGuide {
   const renamed = chart.perform(config, { type: 'edit', patch: { release: probe } })
-  const output = writeFleet(target, {
+  const output = writeFleet(fleetSupportOf(target), {
     fleet,
     config,
     catalog,
@@ -61,11 +63,13 @@ export function fleetGuide(
     files: ['values.yaml'],
     hasSecrets: false,
     setUps,
-    // Terraform rejects a name that is in use.
-    isOneOfSeveral: fleet.kind === 'several' && target !== 'terraform',
+    isOneOfSeveral: fleet.kind === 'several' && !fleetSupportOf(target)?.rejectsUsedNames,
   }
   // The steps around the installation are the same for all tools, except for the last.
-  const around = [...installSteps('helm', wanted, shell), ...deployIntoStep(target, wanted, shell)]
+  const around = [
+    ...installSteps(targetOf('helm'), wanted, shell),
+    ...deployIntoStep(targetOf(target).deployInto, wanted, shell),
+  ]
   return { ...noGuide(null), ...output, steps: fleetSteps(fleet, output, around, shell) }
 }
 
@@ -82,24 +86,23 @@ export function singleGuide(
     .map((file) => withLink(file, link))
   const guide = { ...noGuide(null), files, notes: result.notes }
   if (config.cluster.previous) return { ...guide, files: withWarning(files) }
-  const reader = target === 'standalone' ? 'helm' : target === 'helm' || target === 'vcluster' ? target : null
-  const delivery = reader && giveValues(reader, targetValues(input), hasSecrets)
+  const { pastedValues } = targetOf(target)
+  const delivery = pastedValues && giveValues(pastedValues, targetValues(input), hasSecrets)
   const isSplit = input.secrets !== null && files.some(({ name }) => !isPrivate(name))
   const wanted = {
     ...view,
     config,
     chart: catalog,
-    files: namesToInstall(target, files),
+    files: namesToInstall(files),
     hasSecrets: hasSecrets && !isSplit,
     setUps,
     ...(delivery && { delivery }),
   }
-  return { ...guide, steps: installSteps(target, wanted, shell), inFile: delivery?.inFile ?? null }
+  return { ...guide, steps: installSteps(targetOf(target), wanted, shell), inFile: delivery?.inFile ?? null }
 }
 
-/** The files as the commands name them after `secretsStep`, which applies the Secrets of Flux, or enters the folder that has all files. */
-function namesToInstall(target: string, files: readonly TargetFile[]): readonly string[] {
+/** The files as the commands name them after `secretsStep`, which enters the private folder if it has all files. */
+function namesToInstall(files: readonly TargetFile[]): readonly string[] {
   const names = files.filter(({ language }) => language !== 'text').map(({ name }) => name)
-  if (names.every(isPrivate)) return names.map((name) => name.replace(`${privateFolder}/`, ''))
-  return target === 'flux' ? names.filter((name) => !isPrivate(name)) : names
+  return names.every(isPrivate) ? names.map((name) => name.replace(`${privateFolder}/`, '')) : names
 }

@@ -1,5 +1,5 @@
 import { secretPlaceholder } from '../../core/exchange/share/index.ts'
-import type { TargetFile } from '../../core/exchange/targets/targets.ts'
+import { type TargetFile, targetOf } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { Delivery } from './deliver.ts'
 import type { BoundChart, DeliveryRequest } from './request.ts'
@@ -17,7 +17,7 @@ export const hasOwnFile = ({ config, catalog, parcel, target }: DeliveryRequest)
   parcel === 'tool' &&
   config.cluster.previous?.file !== undefined &&
   !catalog.own &&
-  !['helm', 'vcluster'].includes(target)
+  !targetOf(target).pastedValues
 
 /** Puts the user's own file in place of the generated ones. It is not part of `deliver`, because its readers load on demand. */
 export async function ownFiles(

@@ -1,4 +1,4 @@
-import type { Shell } from '../../core/exchange/targets/targets.ts'
+import type { Shell, TargetId } from '../../core/exchange/installers/index.ts'
 import type { Catalog, Config, View } from '../../core/index.ts'
 import type { Action } from '../actions/action.ts'
 import type { SecretChoice } from './secrets.ts'
@@ -15,7 +15,7 @@ export interface DeliveryRequest {
   readonly catalog: Catalog
   readonly view: View
   readonly parcel: Parcel
-  readonly target: string
+  readonly target: TargetId
   readonly shell: Shell
   /** The chart's address in an OCI registry, for Flux; empty for the public repository. */
   readonly ociChart: string

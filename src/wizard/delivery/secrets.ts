@@ -1,3 +1,4 @@
+import { type TargetId, targetOf } from '../../core/exchange/installers/index.ts'
 import { type Omission, redact, redactConfig } from '../../core/exchange/share/index.ts'
 import {
   type Config,
@@ -35,14 +36,15 @@ export function findSecrets(config: Config, view: Pick<View, 'minimal' | 'values
 }
 
 /** Whether the steps commit the files of a target. */
-export const isForGit = (config: Config, target: string): boolean =>
-  fleetOf(config.cluster) !== null || ['argocd', 'flux', 'terraform'].includes(target)
-
-/** These have the values in base64, where nobody can replace a placeholder. */
-const renderedTargets = ['manifests', 'manifest-files', 'kustomize']
+export const isForGit = (config: Config, target: TargetId): boolean =>
+  fleetOf(config.cluster) !== null || targetOf(target).commit !== null
 
 /** The choices that lead to a working installation, the default first; none without secrets. */
-export function secretChoices(config: Config, target: string, found: FoundSecrets): readonly SecretChoice[] {
+export function secretChoices(
+  config: Config,
+  target: TargetId,
+  found: FoundSecrets,
+): readonly SecretChoice[] {
   const { previous } = config.cluster
   if (found.inValues.length === 0) return found.isInText ? ['hidden', 'included'] : []
   // The user's own file keeps the secrets that it has, but a new one must not reach Git unasked.
@@ -54,5 +56,5 @@ export function secretChoices(config: Config, target: string, found: FoundSecret
   }
   // The commands of a plan, Standalone and Docker read a single file, which no step commits.
   if (deploymentModeOf(config) || (previous && !isForGit(config, target))) return ['included', 'hidden']
-  return renderedTargets.includes(target) ? ['apart', 'included'] : ['apart', 'hidden', 'included']
+  return targetOf(target).encodesValues ? ['apart', 'included'] : ['apart', 'hidden', 'included']
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { nestedValues } from '../../core/cluster/changes/state.fixture.ts'
 import { derive } from '../../core/derive.ts'
+import { type TargetId, targetOf } from '../../core/exchange/installers/index.ts'
 import { installSteps } from '../../core/exchange/targets/install.ts'
 import { type Config, defaultConfig, type JsonObject, minors, type Platform } from '../../core/index.ts'
 import { callFaults } from '../../core/text/shell/call-faults.fixture.ts'
@@ -12,7 +13,12 @@ import { backupJobManifest, usualBackupJob } from '../../core/chart/generators/b
 import { endsOf } from '../../test-depth.setup.ts'
 
 /** The steps of Install. Every command in them must parse, and use only options that its program has. */
-async function install(platform: Platform, places: JsonObject, rest: Partial<Config> = {}, target = 'helm') {
+async function install(
+  platform: Platform,
+  places: JsonObject,
+  rest: Partial<Config> = {},
+  target: TargetId = 'helm',
+) {
   const version = await loadVersion('0.36')
   if (!version) throw new Error('no chart')
   const config: Config = {
@@ -25,7 +31,7 @@ async function install(platform: Platform, places: JsonObject, rest: Partial<Con
   }
   const view = derive(config, version, { setUps })
   const wanted = { ...view, config, setUps, chart: '0.36.1', files: ['values.yaml'], hasSecrets: false }
-  const steps = installSteps(target, wanted)
+  const steps = installSteps(targetOf(target), wanted)
   const remedies = steps
     .flatMap((step) => step.checklist ?? [])
     .flatMap((row) => row.remedies)

@@ -59,7 +59,7 @@ export function factRows(config: Config): readonly SummaryRow[] {
       words: hostWords(deploymentModeOf(config) ? { ...cluster, platform: null } : cluster),
     },
     { id: 'licence', step: 'host', title: t`Licence`, words: titlesIn(licences, cluster.licence) },
-    { id: 'tool', step: 'install', title: t`Install with`, words: toolNames[installerOf(config).tool] },
+    { id: 'tool', step: 'install', title: t`Install with`, words: toolNames[installerOf(config).tool].title },
     { id: 'origin', step: 'start', title: t`Closest starting point`, words: origin },
     { id: 'purpose', step: 'findings', title: t`Purpose`, words: titlesIn(intents, purpose) },
     ...Object.entries(mutes).map(([rule, note]) => ({

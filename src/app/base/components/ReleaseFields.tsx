@@ -1,4 +1,4 @@
-import { installerOf, installWith, toolNames } from '../../../core/index.ts'
+import { installerOf, installWith, toolIds, toolNames } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { fieldIds, SelectInput } from '../../../ui/Field.tsx'
 import { LabelledInput } from './LabelledInput.tsx'
@@ -13,8 +13,6 @@ const messages = {
   toolHelp: () => t`Decides which commands you get.`,
 }
 
-const tools = Object.keys(toolNames) as (keyof typeof toolNames)[]
-
 function Tool(): React.JSX.Element {
   const id = 'release-tool'
   return (
@@ -23,9 +21,9 @@ function Tool(): React.JSX.Element {
         id={id}
         aria-describedby={fieldIds(id).help}
         value={useWizard(({ config }) => installerOf(config).tool)}
-        options={tools.map((value) => ({ value, label: toolNames[value] }))}
+        options={toolIds.map((value) => ({ value, label: toolNames[value].title }))}
         onChange={({ target }) => {
-          const tool = tools.find((one) => one === target.value)
+          const tool = toolIds.find((one) => one === target.value)
           if (tool) dispatchEdit((config) => installWith(config, tool))
         }}
       />

@@ -7,10 +7,12 @@ import {
   fleetOf,
   fleetRepository,
   formats,
+  installerOf,
   maxFleet,
   parseDns1035Label,
   parseDnsLabel,
   type Patch,
+  toolNames,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { editAt, valueAt } from '../../../wizard/form/conditions.ts'
@@ -101,7 +103,9 @@ export const textFields = {
     title: () => t`Git repository`,
     step: 'install',
     isShown: (state) =>
-      hasHost(state) && fleetOf(state.config.cluster) !== null && state.config.cluster.tool === 'argo-cd',
+      hasHost(state) &&
+      fleetOf(state.config.cluster) !== null &&
+      toolNames[installerOf(state.config).tool].needsRepository === true,
     schema: z.string().check(z.trim(), z.regex(fleetRepository, { error: notRepository })),
     read: ({ config }) => config.cluster.fleet?.repository ?? '',
     write: (repository) => ({ type: 'edit', patch: fleetPatch({ repository }) }),

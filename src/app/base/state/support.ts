@@ -7,7 +7,7 @@ import {
   isForNewOnly,
   type Support,
   supportOf,
-  toolFor,
+  toolIds,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { dateText } from '../text/dates.ts'
@@ -19,10 +19,13 @@ export const today = (): string => new Date().toISOString().slice(0, 10)
 /** Name of the saved export options. */
 export const exportKey = 'vcluster-wizard.export'
 
+/** How the saved export options and the names of downloads spell a target. */
+export const storedSpelling = (target: string): string => (target === 'argo-cd' ? 'argocd' : target)
+
 /** The tool of the last visit; nothing for first-time visitors. */
 function usualTool(): Pick<Cluster, 'tool'> {
   const target = get(parseStored(readStored(exportKey)), ['state', 'target'])
-  const tool = typeof target === 'string' ? toolFor(target) : undefined
+  const tool = toolIds.find((id) => storedSpelling(id) === target)
   return tool === undefined || tool === 'helm' ? {} : { tool }
 }
 

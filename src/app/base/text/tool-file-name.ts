@@ -1,9 +1,5 @@
-import { type Config, fleetOf, installerOf, objectFile, terraformFile } from '../../../core/index.ts'
+import { type Config, fleetOf, installerOf, mainFileOf } from '../../../core/index.ts'
 
-/** The name of the main file for Argo CD, Flux or Terraform; null for other tools, and for several virtual clusters. */
-export function toolFileName(config: Config): string | null {
-  if (fleetOf(config.cluster)) return null
-  const installer = installerOf(config)
-  if (installer.tool === 'terraform') return terraformFile
-  return installer.tool === 'argo-cd' || installer.tool === 'flux' ? objectFile(installer) : null
-}
+/** The name of the tool's main file; null if it has none, and for several virtual clusters. */
+export const toolFileName = (config: Config): string | null =>
+  fleetOf(config.cluster) ? null : mainFileOf(installerOf(config))

@@ -5,6 +5,7 @@ import { dnsIn } from '../../cluster/topology/workloads.ts'
 import { quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
+import { toolNames } from '../../tool-names.ts'
 import { exampleWith } from './example.ts'
 import { editFix, fix } from './fixes.ts'
 import { renderedObjects } from './rendered-objects.ts'
@@ -46,7 +47,7 @@ function objectsAtRuntime(context: RuleContext): readonly (readonly [resource: s
   const names = new Set(exported.map((one) => read.text(one, ['name'])).filter((name) => name !== ''))
   return [
     // The kubeconfig and the certificates, and the release of Helm, which Argo CD does not store.
-    ['secrets', 1 + (isFlat ? 1 : 0) + names.size + (tool === 'argo-cd' ? 0 : 1)],
+    ['secrets', 1 + (isFlat ? 1 : 0) + names.size + (tool && toolNames[tool].onlyRenders ? 0 : 1)],
     // The root certificate of the host cluster; CoreDNS has another one and its configuration.
     ['configmaps', 1 + (dnsIn(values) === 'pods' ? 2 : 0)],
     ['serviceaccounts', 1],

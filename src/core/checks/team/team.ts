@@ -1,6 +1,7 @@
 import type { Severity } from '../../cluster/topology/severity.ts'
-import type { Cluster, Installer, Intent } from '../../config.ts'
+import type { Cluster, Intent } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
+import type { ToolId } from '../../tool-names.ts'
 
 /** A team's own rule: a JSON Schema for values, or for the objects that the chart renders. */
 export interface TeamRule {
@@ -32,7 +33,7 @@ export interface TeamCluster extends Partial<
   Pick<Cluster, 'platform' | 'nodes' | 'zones' | 'kubeVersion' | 'licence'>
 > {
   readonly purpose?: Intent
-  readonly installer?: Installer['tool']
+  readonly installer?: ToolId
   /** A file beside this one, with the output of the commands that `vcluster-wizard cluster` prints. */
   readonly facts?: string
 }

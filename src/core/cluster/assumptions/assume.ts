@@ -1,3 +1,4 @@
+import { type ToolId, toolNames } from '../../tool-names.ts'
 import { paths } from '../topology/paths.ts'
 import { hostSettingsIn, type DeploymentMode, deploymentModeIn } from '../topology/without-host.ts'
 import {
@@ -84,16 +85,16 @@ export function nameBy<Named extends Pick<Release, 'name' | 'namespace'>>(
 }
 
 /** The object from which a tool usually installs a release. */
-export const usualInstaller = (tool: Installer['tool'], { name, namespace }: Release): Installer => ({
+export const usualInstaller = (tool: ToolId, { name, namespace }: Release): Installer => ({
   tool,
   name,
-  namespace: tool === 'argo-cd' ? 'argocd' : namespace,
+  namespace: toolNames[tool].objectNamespace ?? namespace,
 })
 
 type Installed = Pick<Config, 'cluster' | 'release' | 'overrides'>
 
 /** Tools that are assumed if nobody names one, so that they are no evidence against the values. */
-const assumable: readonly Installer['tool'][] = ['helm', 'vcluster']
+const assumable: readonly ToolId[] = ['helm', 'vcluster']
 
 /**
  * How the cluster runs if it has no host cluster; null if it runs as pods. What runs decides, not what it is changed to. But a Docker cluster

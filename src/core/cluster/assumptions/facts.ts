@@ -1,4 +1,5 @@
-import type { Config, FactId, Installer, Patch } from '../../config.ts'
+import type { Config, FactId, Patch } from '../../config.ts'
+import type { ToolId } from '../../tool-names.ts'
 import { installerOf, isConfirmed, usualInstaller } from './assume.ts'
 
 /** Whether the installing tool is only assumed: the user has not confirmed it, and no imported release specifies it. */
@@ -12,7 +13,7 @@ export function confirm({ cluster }: Config, facts: readonly FactId[], patch: Pa
 }
 
 /** States the tool that installs the release, or has installed it. */
-export function installWith(config: Config, tool: Installer['tool']): Patch {
+export function installWith(config: Config, tool: ToolId): Patch {
   const { previous } = config.cluster
   const cluster = previous
     ? { tool, previous: { ...previous, installer: usualInstaller(tool, config.release) } }

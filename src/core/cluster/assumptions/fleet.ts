@@ -1,10 +1,9 @@
 import type { Cluster, Fleet } from '../../config.ts'
+import { toolNames } from '../../tool-names.ts'
 
 /** The fleet, if more than one new virtual cluster gets the values. */
 export const fleetOf = ({ fleet, previous, tool = 'helm' }: Cluster): Fleet | null =>
-  fleet && fleet.kind !== 'one' && previous === null && fleetTools.includes(tool) ? fleet : null
-
-const fleetTools: readonly string[] = ['helm', 'vcluster', 'argo-cd', 'flux', 'terraform']
+  fleet && fleet.kind !== 'one' && previous === null && toolNames[tool].hasFleet ? fleet : null
 
 export const maxFleet = 100
 

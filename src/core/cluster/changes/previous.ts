@@ -1,5 +1,6 @@
 import type { Installer, Previous, Release } from '../../config.ts'
 import type { ImportedRelease } from '../../exchange/import/index.ts'
+import type { ToolId } from '../../tool-names.ts'
 import { usualInstaller } from '../assumptions/assume.ts'
 
 /** The running configuration from an imported text. `release` and `tool` apply if the text does not name the installer. */
@@ -14,7 +15,7 @@ export function previousOf(
     Partial<Pick<ImportedRelease, 'file' | 'wrapper'>>,
   chart: string,
   release: Release,
-  tool: Installer['tool'] = 'helm',
+  tool: ToolId = 'helm',
 ): Previous & { readonly installer: Installer } {
   // Links and drafts have no place for these.
   const { isProtected: _, tracksDigest: __, ...stated } = installer ?? { tool }

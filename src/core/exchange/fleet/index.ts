@@ -6,36 +6,13 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { withoutFileHeader } from '../../text/values/file-header.ts'
 import { noteSettingsApart, splitSecrets } from '../../text/values/split-secrets.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { pullRequestsForArgo } from '../installers/argo-cd/pull-requests.ts'
-import { severalForArgo } from '../installers/argo-cd/several.ts'
-import { severalForFlux } from '../installers/flux/several.ts'
-import { severalForTerraform } from '../installers/terraform/several.ts'
 import { withIgnoreFile } from '../targets/private-files.ts'
-import { severalForCli, severalForHelm } from './loop.ts'
-import { pullRequestWorkflow } from './pull-request-workflow.ts'
 import { memberValues, splitValues } from './split.ts'
-import type { FleetOutput, FleetWriter } from './writer.ts'
+import type { FleetOutput, FleetSupport } from './writer.ts'
 
 export { probe, withProbe } from './split.ts'
 export { fleetSteps } from './steps.ts'
 export type { FleetOutput } from './writer.ts'
-
-/** By the ID of a target. */
-const writers: Readonly<Record<Fleet['kind'], Readonly<Record<string, FleetWriter>>>> = {
-  one: {},
-  several: {
-    argocd: severalForArgo,
-    flux: severalForFlux,
-    helm: severalForHelm,
-    vcluster: severalForCli,
-    terraform: severalForTerraform,
-  },
-  'pull-requests': {
-    argocd: pullRequestsForArgo,
-    helm: pullRequestWorkflow('helm'),
-    vcluster: pullRequestWorkflow('vcluster'),
-  },
-}
 
 export interface WantedFleet {
   readonly fleet: Fleet
@@ -51,10 +28,10 @@ export interface WantedFleet {
 
 /** The files of a fleet for a target, or why there are none. */
 export function writeFleet(
-  target: string,
+  support: FleetSupport | null,
   { fleet, config, catalog: { chartVersion }, text, probed, secretPaths = [] }: WantedFleet,
 ): FleetOutput | string {
-  const write = writers[fleet.kind][target]
+  const write = fleet.kind === 'several' ? support?.several : support?.pullRequests
   if (!write) return t`This tool cannot follow pull requests. Choose Argo CD, Helm or the vCluster CLI.`
   if (fleet.kind === 'several' && fleet.names.length === 0) return t`Enter at least one name.`
   const { plain, secret } = splitSecrets(probed, secretPaths)

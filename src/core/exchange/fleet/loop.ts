@@ -1,16 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
-import {
-  commandText,
-  expanded,
-  inlineCommand,
-  type Option,
-  variable,
-  type Word,
-} from '../../text/shell/command.ts'
-import { chartParts, helmDriver, notConnected, valuesFiles } from '../targets/commands.ts'
+import { commandText, expanded, inlineCommand, variable } from '../../text/shell/command.ts'
+import { valuesFiles } from '../targets/commands.ts'
 import { replicasOption, waitForMembers } from '../targets/first-member.ts'
-import { placed } from '../targets/own-registry.ts'
 import {
   addLaterNote,
   fleetValuesFiles,
@@ -18,7 +10,7 @@ import {
   sharesEtcdMembers,
   versionComment,
 } from './cluster-files.ts'
-import { fleetFile, fleetFolder, type FleetInput, type FleetOutput, type FleetWriter } from './writer.ts'
+import { fleetFile, fleetFolder, type FleetInput, type FleetOutput, type ScriptedTool } from './writer.ts'
 
 const name = expanded('$name')
 const namespace = expanded(fleetNamespace('$name'))
@@ -26,23 +18,6 @@ const namespace = expanded(fleetNamespace('$name'))
 const version = variable('version')
 const values = (input: FleetInput) =>
   valuesFiles('values.yaml', ...secretFilesFor(input, '$name').map(expanded), expanded('$file'))
-
-/** With `--upgrade`, the CLI also creates a missing virtual cluster (loft-sh/vcluster pkg/cli/create_helm.go). */
-export function installOrUpgrade(
-  tool: 'helm' | 'vcluster',
-  release: Readonly<Record<'name' | 'namespace' | 'version', Word>>,
-  { config }: FleetInput,
-  files: readonly Option[],
-): string {
-  const place: Option = ['--namespace', release.namespace]
-  if (tool === 'vcluster') {
-    const options: Option[] = [place, ['--chart-version', release.version], ...files, ['--upgrade']]
-    return commandText('vcluster create', release.name, ...options, notConnected, helmDriver)
-  }
-  const chart = chartParts(placed(config, { chartVersion: release.version }))
-  const options: Option[] = [place, ['--create-namespace'], ...files, ['--reset-values']]
-  return commandText('helm upgrade --install', release.name, ...chart, ...options)
-}
 
 const indented = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ')
 
@@ -72,8 +47,8 @@ apply`
 }
 
 /** `file-loops.ts` reads this form of a loop. */
-function withLoop(tool: 'helm' | 'vcluster', input: FleetInput, notes: readonly string[]): FleetOutput {
-  const install = installOrUpgrade(tool, { name, namespace, version }, input, values(input))
+export function withLoop(tool: ScriptedTool, input: FleetInput, notes: readonly string[]): FleetOutput {
+  const install = tool.installOrUpgrade({ name, namespace, version }, input, values(input))
   const script = `#!/bin/sh
 # Installs or upgrades a virtual cluster for each file in clusters/, in the
 # current kubectl context. It deletes none, and is safe to run again.
@@ -98,13 +73,4 @@ done
     ],
     notes: [t`To upgrade one virtual cluster, change the version in the first line of its file.`, ...notes],
   }
-}
-
-export const severalForHelm: FleetWriter = (input) => withLoop('helm', input, [])
-
-export const severalForCli: FleetWriter = (input) => {
-  const minor = input.chartVersion.split('.', 2).join('.')
-  return withLoop('vcluster', input, [
-    t`Use CLI version ${minor}, because the CLI checks the values against the settings of its own version.`,
-  ])
 }

@@ -6,9 +6,15 @@ import { helmDriver, valuesFiles } from '../targets/commands.ts'
 import { getPrograms } from '../targets/get-programs.ts'
 import { actionsSecret, privateFile, secretValuesFile } from '../targets/private-files.ts'
 import { unattendedMemberNotes } from './cluster-files.ts'
-import { installOrUpgrade } from './loop.ts'
 import { probe, withName } from './split.ts'
-import { fleetFile, fleetFolder, type FleetInput, type FleetWriter, nameToken } from './writer.ts'
+import {
+  fleetFile,
+  fleetFolder,
+  type FleetInput,
+  type FleetWriter,
+  nameToken,
+  type ScriptedTool,
+} from './writer.ts'
 
 /** The only part of a pull request that reaches a name or a command. Its author chooses all others. */
 const name = 'pr-${{ github.event.pull_request.number }}'
@@ -58,13 +64,13 @@ function ownValues({ ownFor }: FleetInput): readonly WrittenValues[] {
   return [{ env, print: `printf '%s' "$OWN_VALUES"`, file: '$RUNNER_TEMP/own.yaml' }]
 }
 
-function createFields(tool: 'helm' | 'vcluster', input: FleetInput): string {
+function createFields(tool: ScriptedTool, input: FleetInput): string {
   const written = [...(input.secretFor ? [secretValues] : []), ...ownValues(input)]
   const values = valuesFiles(`${fleetFolder}/values.yaml`, ...written.map(({ file }) => expanded(file)))
   const installed = { name: release, namespace: expanded('$NAMESPACE'), version: input.chartVersion }
   const script = [
     ...written.map(({ print, file }) => `${print} > "${file}"`),
-    installOrUpgrade(tool, installed, input, values),
+    tool.installOrUpgrade(installed, input, values),
   ]
   const run = `run: ${block(script.join('\n'))}`
   if (written.length === 0) return run
@@ -74,15 +80,13 @@ function createFields(tool: 'helm' | 'vcluster', input: FleetInput): string {
 }
 
 /** The release goes first, because it has objects outside the namespace. The namespace takes the volume claims with it. */
-const removeText = (tool: 'helm' | 'vcluster'): string =>
+const removeText = (tool: ScriptedTool): string =>
   [
-    tool === 'helm'
-      ? commandText('helm uninstall', release, namespace, ['--ignore-not-found'])
-      : commandText('vcluster delete', release, namespace, ['--ignore-not-found'], helmDriver),
+    tool.uninstall(release, namespace),
     commandText('kubectl delete', 'namespace', expanded('$NAMESPACE'), ['--ignore-not-found']),
   ].join('\n')
 
-function workflow(tool: 'helm' | 'vcluster', input: FleetInput): string {
+function workflow(tool: ScriptedTool, input: FleetInput): string {
   const connect = commandText(
     'vcluster connect',
     release,
@@ -131,7 +135,7 @@ jobs:
       ${isTrusted}
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    steps:${tool === 'vcluster' ? `\n      ${getCli(input.chartVersion)}` : ''}
+    steps:${!tool.isOnRunners ? `\n      ${getCli(input.chartVersion)}` : ''}
       ${useHost}
       - name: Delete the virtual cluster and its volumes
         run: ${block(removeText(tool))}
@@ -140,7 +144,7 @@ jobs:
 
 /** A GitHub Actions workflow that creates a virtual cluster for each pull request, and removes it at the end. */
 export const pullRequestWorkflow =
-  (tool: 'helm' | 'vcluster'): FleetWriter =>
+  (tool: ScriptedTool): FleetWriter =>
   (input) => ({
     files: [
       { name: '.github/workflows/vcluster.yaml', text: workflow(tool, input), language: 'yaml' },

@@ -2,13 +2,14 @@ import { load } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
 import { scratchMachine } from '../../text/shell/scratch-machine.setup.ts'
+import type { TargetId } from '../installers/targets.ts'
 import { probe } from './index.ts'
 import { previews, written } from './written.fixture.ts'
 
 const withHost = (domain: string) => ({ 'controlPlane.ingress.host': `${probe.name}.${domain}` })
 const hosted = withHost('example.com')
 
-const firstFile = (values: JsonObject, target: string, repository = previews.repository): string =>
+const firstFile = (values: JsonObject, target: TargetId, repository = previews.repository): string =>
   written(target, { ...previews, repository }, values).files[0]?.text ?? ''
 
 interface Job {
@@ -28,7 +29,7 @@ describe.each([
     'helm uninstall',
   ],
   ['vcluster', /^vcluster create pr-7 .*--chart-version=0.36.1 .*--upgrade/m, 'vcluster delete'],
-])('the workflow for %s', (target, install, uninstall) => {
+] as const)('the workflow for %s', (target, install, uninstall) => {
   const workflow = (): Workflow =>
     load(
       firstFile(hosted, target)
@@ -102,8 +103,8 @@ describe.each([
 
 test.each([
   ['helm', "${{ '${{' }}x}}"],
-  ['argocd', '${{ "{{" }}x}}'],
-])('%s does not evaluate braces in a value', (target, escaped) => {
+  ['argo-cd', '${{ "{{" }}x}}'],
+] as const)('%s does not evaluate braces in a value', (target, escaped) => {
   expect(firstFile(withHost('example.com/${{x}}'), target)).toContain(escaped)
 })
 
@@ -113,7 +114,7 @@ test.each([
   ['https://git.example:8443/acme/platform/', { api: 'https://git.example:8443/' }],
 ])('Argo CD follows labelled pull requests of %s, and owns their namespaces', (repository, api) => {
   const github = { owner: 'acme', repo: 'platform', labels: ['preview'], tokenRef: expect.anything(), ...api }
-  const text = firstFile(hosted, 'argocd', repository)
+  const text = firstFile(hosted, 'argo-cd', repository)
   const namespace = 'vcluster-pr-{{ .number }}'
   const sources = [{}, { targetRevision: 'HEAD', path: 'vclusters/namespace', kustomize: { namespace } }]
   expect(load(text)).toHaveProperty('spec.generators.0.pullRequest.github', github)
@@ -122,13 +123,13 @@ test.each([
 })
 
 test('the ApplicationSet and its step say that the label also admits a fork', () => {
-  const { files, steps } = written('argocd', previews)
+  const { files, steps } = written('argo-cd', previews)
   for (const text of [files[0]?.text, steps.find(({ id }) => id === 'install')?.note])
     expect(text).toMatch(/label .preview.[^]*from a fork[^]*triage access/)
 })
 
 test('Argo CD syncs a pull request by itself, with a Namespace that it deletes in the end', () => {
-  const { texts, notes } = written('argocd', previews)
+  const { texts, notes } = written('argo-cd', previews)
   expect(load(texts['vclusters/applicationset.yaml'] ?? '')).toHaveProperty(
     'spec.template.spec.syncPolicy.automated.prune',
     true,

@@ -2,6 +2,7 @@ import { load, loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { scratchMachine } from '../../text/shell/scratch-machine.setup.ts'
+import type { TargetId } from '../installers/targets.ts'
 import { previews, twoTeams, written } from './written.fixture.ts'
 
 const members = (replicas: number, enabled = true) => ({
@@ -19,7 +20,7 @@ describe('deleting the file of a virtual cluster keeps its data', () => {
   })
 
   test('Argo CD preserves its objects, adds no finalizer and prunes nothing', () => {
-    const set = load(written('argocd', twoTeams).texts['vclusters/applicationset.yaml'] ?? '')
+    const set = load(written('argo-cd', twoTeams).texts['vclusters/applicationset.yaml'] ?? '')
     expect(set).toHaveProperty('spec.syncPolicy.preserveResourcesOnDeletion', true)
     expect(set).not.toHaveProperty('spec.template.metadata.finalizers')
     expect(set).toHaveProperty('spec.template.spec.syncPolicy', { syncOptions: ['CreateNamespace=true'] })
@@ -44,7 +45,7 @@ describe('deleting the file of a virtual cluster keeps its data', () => {
 
 describe('the script', () => {
   /** `get` is the answer of `kubectl get`. */
-  function run(target: string, values = {}, get = ':', edited = {}) {
+  function run(target: TargetId, values = {}, get = ':', edited = {}) {
     const { texts, commands } = written(target, twoTeams, values)
     const machine = scratchMachine(
       { ...texts, ...edited },
@@ -57,15 +58,20 @@ describe('the script', () => {
   test.each([
     ['helm', '--install --create-namespace --reset-values --version=0.35.0'],
     ['vcluster', '--upgrade --connect=false --chart-version=0.35.0'],
-  ])('for %s installs or upgrades each with its own version, and its own values last', (target, options) => {
-    const [blue, red = '', end] = run(target, {}, ':', {
-      'vclusters/clusters/red.yaml': '# Chart version: 0.35.0\n',
-    })
-    expect(blue).toMatch(/ blue .*version=0.36.1/)
-    expect(red).toMatch(/ red .*--namespace=vcluster-red .*--values=values.yaml --values=clusters\/red.yaml/)
-    expect(red.split(' ')).toEqual(expect.arrayContaining(options.split(' ')))
-    expect(end).toBe('done')
-  })
+  ] as const)(
+    'for %s installs or upgrades each with its own version, and its own values last',
+    (target, options) => {
+      const [blue, red = '', end] = run(target, {}, ':', {
+        'vclusters/clusters/red.yaml': '# Chart version: 0.35.0\n',
+      })
+      expect(blue).toMatch(/ blue .*version=0.36.1/)
+      expect(red).toMatch(
+        / red .*--namespace=vcluster-red .*--values=values.yaml --values=clusters\/red.yaml/,
+      )
+      expect(red.split(' ')).toEqual(expect.arrayContaining(options.split(' ')))
+      expect(end).toBe('done')
+    },
+  )
 
   const get = /get statefulset\/blue .*--ignore-not-found --output=jsonpath=\{.spec.replicas\}/
   const upgrade = /upgrade .*--reset-values$/
@@ -89,16 +95,16 @@ describe('the script', () => {
 })
 
 test.each([
-  ['argocd', twoTeams, /^kubectl apply --filename=\S+\nargocd app sync vcluster-blue vcluster-red$/],
+  ['argo-cd', twoTeams, /^kubectl apply --filename=\S+\nargocd app sync vcluster-blue vcluster-red$/],
   ['flux', twoTeams, /^kubectl apply --filename=\S+$/],
   ['terraform', twoTeams, /^terraform -chdir=vclusters init\nterraform -chdir=vclusters apply$/],
   [
-    'argocd',
+    'argo-cd',
     previews,
     /secret generic github-token --namespace=argocd --from-literal=token=TOKEN\n.*apply.*\n.*connect pr-1 .*vcluster-pr-1/,
   ],
   ['helm', previews, /can-i create namespaces\n.*can-i create clusterroles\nvcluster list/],
-])(
+] as const)(
   'the steps for %s use the files that we write, which have no empty field (%#)',
   (target, fleet, expected) => {
     const { commands, texts, files, steps } = written(target, fleet)
@@ -114,24 +120,24 @@ test.each([
       Object.values(texts)
         .join()
         .match(/.*(?<!permissions)[:-] (?:""|''|\{\}|\[\]|null)$/gm) ?? [],
-    ).toEqual(target === 'argocd' && fleet === twoTeams ? ['overrides: {}', 'overrides: {}'] : [])
+    ).toEqual(target === 'argo-cd' && fleet === twoTeams ? ['overrides: {}', 'overrides: {}'] : [])
     expect(steps.filter(({ id, title }) => !id || !title)).toEqual([])
   },
 )
 
 test.each([
-  ['argocd', twoTeams, /overrides\.controlPlane\S+replicas to 1/],
+  ['argo-cd', twoTeams, /overrides\.controlPlane\S+replicas to 1/],
   ['flux', twoTeams, /spec\.values\.controlPlane\S+replicas to 1/],
   ['terraform', twoTeams, / controlPlane\S+replicas to 1/],
-  ['argocd', previews, /use 1 replica/],
+  ['argo-cd', previews, /use 1 replica/],
   ['helm', previews, /use 1 replica/],
-])('%s warns if it would start several etcd members at once (%#)', (target, fleet, advice) => {
+] as const)('%s warns if it would start several etcd members at once (%#)', (target, fleet, advice) => {
   expect(JSON.stringify(written(target, fleet, members(3)))).toMatch(advice)
   expect(JSON.stringify(written(target, fleet, members(1)))).not.toMatch(advice)
 })
 
 test('Argo CD rejects a file without a version, instead of installing another one', () => {
-  expect(load(written('argocd', twoTeams).files[0]?.text ?? '')).toMatchObject({
+  expect(load(written('argo-cd', twoTeams).files[0]?.text ?? '')).toMatchObject({
     spec: { goTemplate: true, goTemplateOptions: ['missingkey=error'] },
   })
 })
@@ -146,21 +152,21 @@ test('the file of a virtual cluster without own values takes appended settings',
 })
 
 test.each([
-  ['argocd', twoTeams, /Automatic sync is off/],
+  ['argo-cd', twoTeams, /Automatic sync is off/],
   ['flux', twoTeams, /outside the path of that bootstrap/],
   ['helm', twoTeams, /first line of its file.$/],
   ['vcluster', twoTeams, /CLI version 0\.36,/],
   ['helm', previews, /runner must be able to reach/],
-  ['argocd', { ...previews, repository: 'git@git.example:a/b' }, /GitHub Enterprise/],
-])('%s says what its files cannot do (%#)', (target, fleet, note) =>
+  ['argo-cd', { ...previews, repository: 'git@git.example:a/b' }, /GitHub Enterprise/],
+] as const)('%s says what its files cannot do (%#)', (target, fleet, note) =>
   expect(written(target, fleet).notes.join()).toMatch(note),
 )
 
 test.each([
-  ['argocd', /repoURL: corp.example/],
+  ['argo-cd', /repoURL: corp.example/],
   ['flux', /type: oci\s+url: oci:..corp.example/],
   ['terraform', /repository += "oci:..corp.example/],
-])('%s gets the chart from a private registry', (target, source) => {
+] as const)('%s gets the chart from a private registry', (target, source) => {
   const { texts } = written(target, twoTeams, {
     'controlPlane.advanced.defaultImageRegistry': 'corp.example',
     'telemetry.enabled': false,

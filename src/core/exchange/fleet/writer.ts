@@ -1,5 +1,6 @@
-import type { Config, Fleet } from '../../config.ts'
+import type { Config, Fleet, Installer, Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
+import type { Option, Word } from '../../text/shell/command.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import type { TargetFile } from '../targets/target.ts'
 import type { SplitValues } from './split.ts'
@@ -37,6 +38,31 @@ export interface FleetOutput {
 
 /** Writes a fleet for one tool. */
 export type FleetWriter = (input: FleetInput) => FleetOutput
+
+/** How a tool installs more than one virtual cluster. */
+export interface FleetSupport {
+  readonly several: FleetWriter
+  /** Null if it cannot follow pull requests. */
+  readonly pullRequests: FleetWriter | null
+  /** The tool's object for one of the virtual clusters, if the tool has one. */
+  readonly member?: (release: Release, fleet: Fleet) => Partial<Installer>
+  /** Its files contain the URL of their own repository. */
+  readonly needsRepository?: true
+  /** It fails on a release that exists, where other tools would upgrade it. */
+  readonly rejectsUsedNames?: true
+}
+
+/** A tool that a shell script runs for each virtual cluster. */
+export interface ScriptedTool {
+  readonly installOrUpgrade: (
+    release: Readonly<Record<'name' | 'namespace' | 'version', Word>>,
+    input: FleetInput,
+    valuesFiles: readonly Option[],
+  ) => string
+  readonly uninstall: (name: Word, namespace: Option) => string
+  /** GitHub's runners have it already. Otherwise, it is the vCluster CLI, which the workflow installs. */
+  readonly isOnRunners: boolean
+}
 
 export const fleetFile = (
   name: string,

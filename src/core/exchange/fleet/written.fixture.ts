@@ -1,6 +1,7 @@
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { defaultConfig, type Fleet } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { fleetSupportOf, type TargetId } from '../installers/targets.ts'
 import { writeFleet } from './index.ts'
 
 export const twoTeams: Fleet = {
@@ -11,10 +12,16 @@ export const twoTeams: Fleet = {
 export const previews: Fleet = { ...twoTeams, kind: 'pull-requests', names: [] }
 
 /** What a tool gets for these values, which have paths as keys. */
-export function written(target: string, fleet: Fleet, values: JsonObject = {}) {
+export function written(target: TargetId, fleet: Fleet, values: JsonObject = {}) {
   const probed = nestedValues(values)
   const config = { ...defaultConfig, overrides: probed }
-  const output = writeFleet(target, { fleet, config, catalog: { chartVersion: '0.36.1' }, text: '', probed })
+  const output = writeFleet(fleetSupportOf(target), {
+    fleet,
+    config,
+    catalog: { chartVersion: '0.36.1' },
+    text: '',
+    probed,
+  })
   if (typeof output === 'string') throw new Error(output)
   return {
     ...output,

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
 import { madeFiles } from '../targets/made-files.fixture.ts'
-import { targetInput } from '../targets/target-input.fixture.ts'
-import { targets } from '../targets/targets.ts'
+import { targetInput, targets } from '../targets/target-input.fixture.ts'
 import { coalesce } from '../../text/values/coalesce.ts'
 import { importText } from './import-text.ts'
 

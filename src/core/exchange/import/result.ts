@@ -4,6 +4,7 @@ import type { Damage } from '../../text/paste/step.ts'
 import type { Located } from '../../text/values/locate.ts'
 import type { WrittenScalar } from '../../text/values/written.ts'
 import { unreadable } from '../../text/values/yaml.ts'
+import type { ToolId } from '../../tool-names.ts'
 import type { TextOrigin } from './embedded-text.ts'
 
 /** A failed import: the reason and its place (from 1). For unreadable text, the message contains the place, too. */
@@ -25,7 +26,7 @@ export interface ReleaseName {
 
 /** The tool that installs the chart, with the name and namespace of its HelmRelease or Application. */
 export interface InstalledBy extends ReleaseName, Pick<Installer, 'owners' | 'isRendered'> {
-  readonly tool: Installer['tool']
+  readonly tool: ToolId
   /** Where Flux keeps the Helm release, if the HelmRelease says so. */
   readonly storageNamespace?: string | undefined
   /** The file lets the tool roll back or sync without being asked. */

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini'
-import { installerToolIds, ownerKinds, type Config } from '../../config.ts'
+import { ownerKinds, type Config } from '../../config.ts'
 import { fleetName, fleetRepository, maxFleet } from '../../cluster/assumptions/fleet.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
+import { toolIds } from '../../tool-names.ts'
 import { platformSchema, readStoredHost } from './host-schema.ts'
 import { fromStoredConfig } from './stored-keys.ts'
 
@@ -37,7 +38,7 @@ const count = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
 
 const name = z.string().check(z.maxLength(253))
 const release = z.strictObject({ name, namespace: name, isUpgrade: z.boolean() })
-const tool = z.enum(installerToolIds)
+const tool = z.enum(toolIds)
 const previous = {
   chart,
   values,

@@ -1,5 +1,5 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
-import type { Installer, Release } from '../../config.ts'
+import type { Release } from '../../config.ts'
 import {
   type Command,
   command,
@@ -9,19 +9,7 @@ import {
   type Word,
 } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
-
-/** Names of the tools that install releases. */
-export const toolNames: Readonly<Record<Installer['tool'], string>> = {
-  helm: 'Helm',
-  vcluster: 'vCluster CLI',
-  flux: 'Flux',
-  'argo-cd': 'Argo CD',
-  terraform: 'Terraform',
-  'cluster-api': 'Cluster API',
-  platform: 'vCluster Platform',
-  standalone: 'Standalone',
-  docker: 'Docker',
-}
+import { toolNames } from '../../tool-names.ts'
 
 /**
  * Without a driver, the CLI uses the one that was chosen last: after "vcluster use driver docker", it would ignore the namespace and act on
@@ -35,7 +23,7 @@ export function connectCommand(
   ...parts: readonly CommandPart[]
 ): Command {
   const { name, namespace } = config.release
-  const driver: Option = installerOf(config).tool === 'platform' ? ['--driver', 'platform'] : helmDriver
+  const driver: Option = ['--driver', toolNames[installerOf(config).tool].cliDriver ?? 'helm']
   return command('vcluster connect', name, ['--namespace', namespace], driver, ...parts)
 }
 

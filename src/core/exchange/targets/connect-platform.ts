@@ -4,6 +4,7 @@ import type { Settings } from '../../cluster/topology/topology.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command, type Command } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
+import type { Target } from './target.ts'
 
 /** How a virtual cluster gets its licence before the control plane starts with the features that need it. */
 export interface PlatformConnection {
@@ -23,20 +24,19 @@ const apiKey = (values: JsonObject, key: string): string =>
  * `vcluster create` writes the Secret itself after a login, unless the values name one. All other tools need it first: a control plane that
  * never had it exits. Sources: loft-sh/vcluster pkg/cli/create_helm.go (`addVCluster`), create_docker.go and pkg/platform/secret.go at
  * v0.36.1; vcluster-docs troubleshoot/pro-feature-license-error.mdx.
- * @param target the ID of a tool
  * @returns null if nothing needs a licence, or the tool provides it
  * @checked 2026-12-26
  */
 export function platformConnection(
-  target: string,
+  { licence }: Pick<Target, 'licence'>,
   settings: Pick<Settings, 'values' | 'minor' | 'release'>,
 ): PlatformConnection | null {
   const { values, release } = settings
   const names = [...new Set(proFeaturesInUse(settings).map(({ name }) => translate(name)))]
-  if (names.length === 0 || target === 'platform' || target === 'standalone') return null
+  if (names.length === 0 || licence === 'provided') return null
   const texts = { title: t`Connect it to vCluster Platform`, reason: t`Needs a licence: ${names.join(', ')}` }
   const [name, namespace] = [apiKey(values, 'secretName'), apiKey(values, 'namespace')]
-  if (target === 'docker' || (target === 'vcluster' && name === '' && namespace === ''))
+  if (licence === 'login' || (licence === 'login-or-secret' && name === '' && namespace === ''))
     return {
       ...texts,
       commands: [command('vcluster platform login', 'PLATFORM_URL')],

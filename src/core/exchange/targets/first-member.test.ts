@@ -5,9 +5,10 @@ import type { JsonObject } from '../../text/json.ts'
 import { scriptText } from '../../text/shell/script.ts'
 import { runCommands, runGroups } from '../../text/shell/run-commands.setup.ts'
 import { get } from '../../text/values/tree.ts'
+import { type TargetId, targetOf } from '../installers/targets.ts'
 import { installSteps } from './install.ts'
-import { targetInput } from './target-input.fixture.ts'
-import { isDeploymentMode, targets } from './targets.ts'
+import { targetInput, targets } from './target-input.fixture.ts'
+import { hostlessOf } from './target.ts'
 
 const overrides: JsonObject = {
   controlPlane: {
@@ -20,11 +21,11 @@ const overrides: JsonObject = {
 /** The replicas in the first installation of a target, as the API server or the tool reads them. */
 const replicasIn: Readonly<Record<string, (object: JsonObject) => unknown>> = {
   manifests: (object) => (object['kind'] === 'StatefulSet' ? get(object, ['spec', 'replicas']) : undefined),
-  argocd: (object) => get(object, ['spec', 'source', 'helm', 'valuesObject', ...paths.replicas]),
+  'argo-cd': (object) => get(object, ['spec', 'source', 'helm', 'valuesObject', ...paths.replicas]),
   flux: (object) => get(object, ['spec', 'values', ...paths.replicas]),
 }
 
-async function stepsFor(id: string, isUpgrade = false) {
+async function stepsFor(id: TargetId, isUpgrade = false) {
   const input = await targetInput({ overrides, release: { isUpgrade } })
   const result = targets.find((target) => target.id === id)?.files(input)
   if (result?.ok !== true) throw new Error('no files')
@@ -34,14 +35,14 @@ async function stepsFor(id: string, isUpgrade = false) {
   return {
     files,
     result,
-    steps: installSteps(id, { ...view, config, chart, files: names, checks: [], hasSecrets: true })
+    steps: installSteps(targetOf(id), { ...view, config, chart, files: names, checks: [], hasSecrets: true })
       .filter((step) => step.id !== 'check' && step.id !== 'licence')
       .map(({ script, ...step }) => ({ ...step, commands: scriptText(script) })),
   }
 }
 
 test.each(Object.keys(replicasIn))('%s starts with one member', async (id) => {
-  const { files, steps } = await stepsFor(id)
+  const { files, steps } = await stepsFor(id as TargetId)
   const [install, join] = runGroups(
     steps.map(({ commands }) => [commands]),
     Object.fromEntries(files.map(({ name, text }) => [name, text])),
@@ -53,8 +54,8 @@ test.each(Object.keys(replicasIn))('%s starts with one member', async (id) => {
 })
 
 test('every target installs one member first, and says so', async () => {
-  for (const { id } of targets.filter((target) => !isDeploymentMode(target.id))) {
-    const { steps, result } = await stepsFor(id)
+  for (const { id } of targets.filter((target) => !hostlessOf(targetOf(target.id)))) {
+    const { steps, result } = await stepsFor(id as TargetId)
     expect(steps.map((step) => step.id).slice(0, 4)).toEqual(['install', 'join', 'see', 'connect'])
     expect(steps[0]?.commands).toMatch(/replicas(?:=|" = |: )1/)
     expect(result.notes.join(' ')).toContain('Install with 1 replica first')

@@ -2,22 +2,23 @@ import { expect, test } from 'vitest'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { scriptText } from '../../text/shell/script.ts'
+import { targetOf } from '../installers/targets.ts'
 import { createLocalCluster, getPrograms, programsFor, programTitles } from './get-programs.ts'
 
 test('names the programs that the steps use', () => {
-  expect(programTitles(programsFor('helm', false))).toBe('kubectl, Helm, vCluster CLI')
-  expect(programTitles(programsFor('vcluster', true))).toBe('kind, kubectl, vCluster CLI')
+  expect(programTitles(programsFor(targetOf('helm'), false))).toBe('kubectl, Helm, vCluster CLI')
+  expect(programTitles(programsFor(targetOf('vcluster'), true))).toBe('kind, kubectl, vCluster CLI')
 })
 
 test('one command for macOS, one for each program on Windows', () => {
-  const programs = programsFor('vcluster', true)
+  const programs = programsFor(targetOf('vcluster'), true)
   expect(getPrograms('macos', programs, '0.38.0')).toBe('brew install kind kubectl loft-sh/tap/vcluster')
   expect(getPrograms('windows', programs, '0.38.0').split('\n')).toHaveLength(3)
 })
 
 test.each(['macos', 'linux', 'windows'] as const)('every command is right: %s', (system) => {
   const commands = [
-    getPrograms(system, programsFor('helm', true), '0.38.0'),
+    getPrograms(system, programsFor(targetOf('helm'), true), '0.38.0'),
     scriptText(createLocalCluster(1, system)),
   ]
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])

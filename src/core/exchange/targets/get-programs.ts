@@ -1,5 +1,6 @@
 import { commandText, inlineCommand, into } from '../../text/shell/command.ts'
 import { readingInput, type Script, scriptOf } from '../../text/shell/script.ts'
+import type { Target } from './target.ts'
 
 /** The operating system of the person who installs. */
 export type System = 'macos' | 'linux' | 'windows'
@@ -63,10 +64,13 @@ const programs = {
 type ProgramId = keyof typeof programs
 
 /** The programs that the steps of a target use. On the user's own computer, the cluster is also missing. */
-export const programsFor = (target: string, isLocal: boolean): readonly ProgramId[] => [
+export const programsFor = (
+  { runsHelm }: Pick<Target, 'runsHelm'>,
+  isLocal: boolean,
+): readonly ProgramId[] => [
   ...(isLocal ? (['kind'] as const) : []),
   'kubectl',
-  ...(target === 'helm' ? (['helm'] as const) : []),
+  ...(runsHelm ? (['helm'] as const) : []),
   'vcluster',
 ]
 

@@ -6,7 +6,7 @@ import { giveValues } from './given-values.ts'
 
 const give = (target: 'helm' | 'vcluster', whole: JsonObject, hasSecrets = false) =>
   giveValues(
-    target,
+    target === 'helm' ? 'input' : 'argument',
     { whole, files: [{ name: 'values.yaml', text: dumpYaml(whole), language: 'yaml' }] },
     hasSecrets,
   )

@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { expanded, type Option } from '../../text/shell/command.ts'
 import { isPasteable } from '../../text/shell/script.ts'
-import type { TargetValues } from './target.ts'
+import type { Target, TargetValues } from './target.ts'
 import { valuesFiles } from './commands.ts'
 
 /** How an install command gets the values. */
@@ -57,7 +57,7 @@ const pasted = (text: string): string =>
  * `getBase64DecodedString`).
  */
 export function giveValues(
-  target: 'helm' | 'vcluster',
+  way: NonNullable<Target['pastedValues']>,
   { files, whole }: Pick<TargetValues, 'files' | 'whole'>,
   hasSecrets: boolean,
 ): ValuesDelivery {
@@ -65,10 +65,10 @@ export function giveValues(
   if (Object.keys(whole).length === 0) return { options: [], input: '', inFile: null }
   if (hasSecrets) return { options: named, input: '', inFile: 'secret' }
   const input = pasted(files[0].text)
-  const isForHelm = target === 'helm'
-  const settings = isForHelm ? null : settingsOf(whole)
+  const readsInput = way === 'input'
+  const settings = readsInput ? null : settingsOf(whole)
   if (settings) return { options: settings, input: '', inFile: null }
-  const isTooLong = !isForHelm && input.replaceAll(/[^\0-\x7f]/g, '...').length > longestArgument
+  const isTooLong = !readsInput && input.replaceAll(/[^\0-\x7f]/g, '...').length > longestArgument
   if (isTooLong || !isPasteable(input)) return { options: named, input: '', inFile: 'unsuitable' }
-  return { options: [['--values', isForHelm ? '-' : expanded('$values')]], input, inFile: null }
+  return { options: [['--values', readsInput ? '-' : expanded('$values')]], input, inFile: null }
 }

@@ -1,5 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { command, type Command } from '../../text/shell/command.ts'
+import type { DeploymentMode } from '../../cluster/topology/without-host.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { command, type Command, type Word } from '../../text/shell/command.ts'
 import type { Machines } from '../../cluster/assumptions/machines.ts'
 import type { InstalledChart } from './commands.ts'
 
@@ -35,4 +37,14 @@ export function seeNodes({ all }: Machines): HostlessStep {
     result: count === 1 ? t`1 node, Ready` : t`${count} nodes, all Ready`,
     note: '',
   }
+}
+
+/** How a tool installs without a host cluster. */
+export interface HostlessInstall {
+  readonly deploymentMode: DeploymentMode
+  readonly steps: (setup: HostlessSetup) => readonly HostlessStep[]
+  /** Installs another version. `values` are those of the file. */
+  readonly upgrade: (name: string, chart: InstalledChart, file: Word, values: JsonObject) => Command
+  /** Set if the commands run on a Linux server, and not on the user's computer: the command that saves pasted values there. */
+  readonly saveOnServer?: string
 }

@@ -1,22 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
-import type { Config, Release } from '../../config.ts'
+import type { Config, Installer, Release } from '../../config.ts'
 import { commandText, type Option } from '../../text/shell/command.ts'
-import { applicationOf, argoCommand } from '../installers/argo-cd/application.ts'
-import { terraformOverride } from '../installers/terraform/install.ts'
-import { applyCommands, kustomizeCommands } from './apply.ts'
-import {
-  chartParts,
-  createCommand,
-  helmWith,
-  type InstalledChart,
-  notConnected,
-  valuesFiles,
-} from './commands.ts'
+import { objectFile } from '../../tool-names.ts'
+import { type InstalledChart, valuesFiles } from './commands.ts'
 import { newMembers, pipedText, printOneReplica, replicasOption, waitForMembers } from './first-member.ts'
-import { owningObject } from './owner.ts'
-import { placed } from './own-registry.ts'
-import { objectFile } from './tool-targets.ts'
+import { isPrivate } from './private-files.ts'
 
 /** What is installed, and where. */
 export interface InstallPlace {
@@ -34,169 +23,59 @@ export interface InstallPlace {
 }
 
 /** How a tool installs its files. */
-interface FileInstaller {
+export interface InstallCommands {
   readonly install: (installation: InstallPlace) => readonly string[]
   /** The same with one replica of the control plane. */
   readonly installOne: (installation: InstallPlace) => readonly string[]
   /** Adds the other replicas, if that is not the same as an upgrade. */
   readonly installAll?: (installation: InstallPlace, count: number) => readonly string[]
-  readonly note: string
+  /** The files that the commands use, unless secrets are in a separate one. */
+  readonly usualFiles: (installer: Pick<Installer, 'name'>) => readonly string[]
+  readonly note: () => string
+  /** Whether it would take over an existing release of the same name, instead of rejecting it. */
+  readonly takesOver: (release: Release) => boolean
+  /** The command waits for the pods, and then points kubectl to the virtual cluster. */
+  readonly connects?: true
   /** The tool may create the objects some time after its command. */
   readonly isLate?: true
 }
 
-const isValues = (file: string): boolean => file.endsWith('values.yaml')
+export const isValuesFile = (file: string): boolean => file.endsWith('values.yaml')
 
 const valuesOf = ({ values, files }: InstallPlace): readonly Option[] =>
-  values ?? valuesFiles(...files.filter(isValues))
+  values ?? valuesFiles(...files.filter(isValuesFile))
 
 /** Tools with a values file, for which an option sets the number of replicas. */
-const byValues = (
+export const byValues = (
   print: (installation: InstallPlace, values: readonly Option[]) => string,
-): Pick<FileInstaller, 'install' | 'installOne'> => ({
+): Pick<InstallCommands, 'install' | 'installOne' | 'usualFiles'> => ({
+  usualFiles: () => ['values.yaml'],
   install: (installation) => [print(installation, valuesOf(installation))],
   installOne: (installation) => [
     print(installation, [...valuesOf(installation), replicasOption(installation.chart, 1)]),
   ],
 })
 
-const fromInput = commandText('kubectl apply', ['--filename', '-'])
+export const applyInput = commandText('kubectl apply', ['--filename', '-'])
+
+/** An earlier step has applied the private files. */
+const publicFiles = ({ files }: InstallPlace): readonly string[] => files.filter((name) => !isPrivate(name))
 
 /** Tools with an object that contains the values. */
-const byObjects = (
+export const byObjects = (
   after: (installation: InstallPlace) => readonly string[] = () => [],
-): Pick<FileInstaller, 'install' | 'installOne'> => ({
+): Omit<InstallCommands, 'note'> => ({
+  usualFiles: (installer) => [objectFile(installer)],
+  takesOver: () => true,
   install: (installation) => [
-    ...installation.files.map((file) => commandText('kubectl apply', ['--filename', file])),
+    ...publicFiles(installation).map((file) => commandText('kubectl apply', ['--filename', file])),
     ...after(installation),
   ],
   installOne: (installation) => [
-    pipedText(printOneReplica('values', ...installation.files), fromInput),
+    pipedText(printOneReplica('values', ...publicFiles(installation)), applyInput),
     ...after(installation),
   ],
 })
-
-const withoutHelm = (): string => t`Helm does not manage objects that you apply manually.`
-
-/** Commands that apply objects create the namespace, unless the release is an upgrade. */
-const releaseIn = ({ config, hasNamespace = false }: InstallPlace): Release => ({
-  ...config.release,
-  isUpgrade: config.release.isUpgrade || hasNamespace,
-})
-
-const applyObjects = (installation: InstallPlace, files: readonly string[]): readonly string[] =>
-  applyCommands(
-    releaseIn(installation),
-    installation.manifests.flatMap(({ object }) => (object ? [object] : [])),
-    files.map((file) => ['--filename', file]),
-    commandText,
-  )
-
-/** Rendered objects. `print` writes them with one replica. */
-const byHand = (
-  named: (files: readonly string[]) => readonly string[],
-  print: (files: readonly string[]) => readonly string[],
-): FileInstaller => ({
-  install: (installation) => applyObjects(installation, named(installation.files)),
-  installOne(installation) {
-    const commands = applyObjects(installation, ['-'])
-    return [...commands.slice(0, -1), pipedText(...print(installation.files), commands.at(-1) ?? '')]
-  },
-  note: withoutHelm(),
-})
-
-/** The folder of the target with one file per object. */
-const folder = 'manifests/'
-
-/** By target ID. */
-const installers: Readonly<Record<string, () => FileInstaller>> & { readonly helm: () => FileInstaller } = {
-  helm: () => ({
-    ...byValues(({ config, chart }, values) => helmWith(config.release, placed(config, chart), values).text),
-    // The command may have read the values from its input, which is gone.
-    installAll: ({ config, chart }, count) => [
-      commandText(
-        'helm upgrade',
-        config.release.name,
-        ...chartParts(placed(config, chart)),
-        ['--reuse-values'],
-        replicasOption(chart, count),
-        ['--namespace', config.release.namespace],
-      ),
-    ],
-    note: t`Helm prints “STATUS: deployed” and does not wait for the pods.`,
-  }),
-  vcluster: () => ({
-    ...byValues(
-      ({ config, chart }, values) => createCommand(config.release, chart, values, [notConnected]).text,
-    ),
-    note: t`The CLI installs the chart and does not wait for the pods.`,
-  }),
-  platform: () => ({
-    ...byValues(
-      ({ config, chart }, values) =>
-        createCommand(config.release, chart, values, [['--driver', 'platform']]).text,
-    ),
-    note: t`The platform installs it. The CLI waits, then points kubectl to the new cluster.`,
-  }),
-  argocd: () => ({
-    ...byObjects(({ config }) => [argoCommand(applicationOf(config), 'sync').text]),
-    note: t`If another Application creates this one, sync that one instead of applying the file.`,
-  }),
-  flux: () => ({
-    ...byObjects(),
-    note: t`Flux installs it within minutes.`,
-    isLate: true,
-  }),
-  terraform: () => ({
-    install: () => [commandText('terraform init'), commandText('terraform apply')],
-    installOne: ({ files, chart }) => [
-      terraformOverride.write(files.filter(isValues), chart),
-      commandText('terraform init'),
-      commandText('terraform apply'),
-      terraformOverride.remove(),
-    ],
-    note: t`Terraform shows a plan, asks for confirmation and waits for the pods.`,
-  }),
-  kustomize: () => ({
-    install: (installation) => kustomizeCommands(releaseIn(installation), commandText),
-    installOne: (installation) => [
-      ...kustomizeCommands(releaseIn(installation), commandText).slice(0, -1),
-      pipedText(commandText('kubectl kustomize', '.'), printOneReplica('manifests'), fromInput),
-    ],
-    note: withoutHelm(),
-  }),
-  manifests: () =>
-    byHand(
-      (files) => files,
-      (files) => [printOneReplica('manifests', ...files)],
-    ),
-  'manifest-files': () =>
-    byHand(
-      () => [folder],
-      () => [
-        // Without a separator, the objects would become one.
-        commandText('awk', 'FNR == 1 {print "---"} 1', { shell: `${folder}*.yaml` }),
-        printOneReplica('manifests'),
-      ],
-    ),
-  'cluster-api': () => ({
-    ...byObjects(),
-    note: t`Requires the vCluster provider in this cluster, which installs the chart.`,
-    isLate: true,
-  }),
-}
-
-const installerFor = (target: string): FileInstaller =>
-  ((Object.hasOwn(installers, target) ? installers[target] : undefined) ?? installers.helm)()
-
-/** Waits until a tool has created an object. */
-const waitForObject = (target: string, ref: string, namespace: string): readonly string[] =>
-  installerFor(target).isLate
-    ? [commandText('kubectl wait', ref, ['--for', 'create'], ['--timeout', '5m'], ['--namespace', namespace])]
-    : []
-
-/** Whether the command waits for the pods, and then points kubectl to the virtual cluster. */
-export const connects = (target: string): boolean => target === 'platform'
 
 /** A part of an installation: commands for a POSIX shell, without a final newline, and the expected result. */
 export interface InstallStage {
@@ -205,26 +84,32 @@ export interface InstallStage {
 }
 
 /**
- * Installs the files of a target, or those of Helm if the target has none. The other members of embedded etcd join when the first one is
- * ready.
+ * The other members of embedded etcd join when the first one is ready.
+ * @param followsGit the tool may install what is committed
  */
-export function installStages(target: string, installation: InstallPlace): readonly InstallStage[] {
+export function installStages(
+  commands: InstallCommands,
+  installation: InstallPlace,
+  followsGit = false,
+): readonly InstallStage[] {
   const members = newMembers(installation.manifests, installation.config.release)
-  const { install, installOne, installAll, note } = installerFor(target)
-  if (!members) return [{ commands: install(installation).join('\n'), note }]
+  const { install, installOne, installAll, note, isLate, connects: isConnected } = commands
+  if (!members) return [{ commands: install(installation).join('\n'), note: note() }]
   const { config } = installation
   const { namespace } = config.release
   const existing = { ...installation, config: { ...config, release: { ...config.release, isUpgrade: true } } }
-  const isConnected = connects(target)
+  const created = commandText(
+    'kubectl wait',
+    members.ref,
+    ['--for', 'create'],
+    ['--timeout', '5m'],
+    ['--namespace', namespace],
+  )
   const ready = (count: number): readonly string[] =>
     isConnected ? [] : [waitForMembers(members.ref, count, namespace)]
   return [
     {
-      commands: [
-        ...installOne(installation),
-        ...waitForObject(target, members.ref, namespace),
-        ...ready(1),
-      ].join('\n'),
+      commands: [...installOne(installation), ...(isLate ? [created] : []), ...ready(1)].join('\n'),
       note: t`Starts one etcd member. Several that start at the same time may form separate clusters.`,
     },
     {
@@ -235,23 +120,14 @@ export function installStages(target: string, installation: InstallPlace): reado
       ].join('\n'),
       note: [
         t`The other members join: ${members.count} pods are ready.`,
-        ...(target === 'argocd' || target === 'flux'
-          ? [t`If you commit the file, do so only after this step.`]
-          : []),
+        ...(followsGit ? [t`If you commit the file, do so only after this step.`] : []),
       ].join(' '),
     },
   ]
 }
 
-/** The files that a target's commands use, unless secrets are in a separate one. */
-export function usualFiles(target: string, config: InstallPlace['config']): readonly string[] {
-  if (target === 'argocd') return [objectFile(applicationOf(config))]
-  if (target === 'flux') return [objectFile(owningObject(config, 'flux', config.release))]
-  return [target === 'manifests' || target === 'cluster-api' ? objectFile(config.release) : 'values.yaml']
-}
-
 /** The commands of all stages. */
-export const installCommands = (target: string, installation: InstallPlace): string =>
-  installStages(target, installation)
+export const installCommands = (install: InstallCommands, installation: InstallPlace): string =>
+  installStages(install, installation)
     .map(({ commands }) => commands)
     .join('\n')

@@ -7,9 +7,11 @@ import { loadVersion } from '../../chart/load-version.ts'
 import { scriptText } from '../../text/shell/script.ts'
 import { acceptNodes, addNodes } from '../../cluster/assumptions/node-plan.ts'
 import type { JsonObject } from '../../text/json.ts'
+import { type TargetId, targetOf } from '../installers/targets.ts'
 import { installSteps } from './install.ts'
-import { installCommands, usualFiles } from './install-files.ts'
-import { targets } from './targets.ts'
+import { installCommands } from './install-files.ts'
+import { targets } from './target-input.fixture.ts'
+import { hostlessOf } from './target.ts'
 
 const etcd = { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } }
 const available: Config = {
@@ -23,12 +25,18 @@ const available: Config = {
   },
 }
 
-async function stepsOf(target: string, config: Config) {
+async function stepsOf(target: TargetId, config: Config) {
   const version = await loadVersion(config.chart)
   if (!version) throw new Error('no such chart')
   const { chartVersion: chart } = version.catalog
   const view = derive(config, version)
-  const steps = installSteps(target, { ...view, config, chart, files: ['values.yaml'], hasSecrets: false })
+  const steps = installSteps(targetOf(target), {
+    ...view,
+    config,
+    chart,
+    files: ['values.yaml'],
+    hasSecrets: false,
+  })
   return steps.map(({ script, ...step }) => ({ ...step, commands: scriptText(script) }))
 }
 
@@ -48,7 +56,7 @@ test('a new virtual cluster never replaces a release', async () => {
   expect(helm?.commands).toMatch(/^helm install dev /)
   const [, vcluster] = await stepsOf('vcluster', available)
   expect(vcluster?.commands).toMatch(/^vcluster create dev .*--connect=false/)
-  for (const tool of ['vcluster', 'argocd', 'flux', 'cluster-api', 'manifests', 'kustomize']) {
+  for (const tool of ['vcluster', 'argo-cd', 'flux', 'cluster-api', 'manifests', 'kustomize'] as const) {
     const [check] = await stepsOf(tool, available)
     expect(check?.commands).toContain('kubectl get namespace team')
     expect(check?.note).toContain('“not found”')
@@ -56,10 +64,10 @@ test('a new virtual cluster never replaces a release', async () => {
 })
 
 test.each([
-  ['argocd', ['check', 'commit', 'install', 'see', 'connect', 'deploy']],
+  ['argo-cd', ['check', 'commit', 'install', 'see', 'connect', 'deploy']],
   ['flux', ['check', 'commit', 'see', 'connect', 'deploy']],
   ['terraform', ['check', 'commit', 'install', 'see', 'connect']],
-])('%s: the file first, with a commit message', async (target, ids) => {
+] as const)('%s: the file first, with a commit message', async (target, ids) => {
   const steps = await stepsOf(target, available)
   expect(steps.map(({ id }) => id)).toEqual(ids)
   expect(steps[1]?.commands).toContain("--message='Add virtual cluster dev'")
@@ -94,11 +102,14 @@ test('without internet access: copies every image and the chart, creates the nam
 })
 
 const installation = { config: available, chart: '0.36.1', manifests: [] }
-const commandsOf = (target: string, config = available): string =>
-  installCommands(target, { ...installation, config, files: usualFiles(target, config) })
+function commandsOf(target: TargetId, config = available): string {
+  const { install } = targetOf(target)
+  if ('deploymentMode' in install) return ''
+  return installCommands(install, { ...installation, config, files: install.usualFiles(config.release) })
+}
 
 test("every target's commands refer to a file that it creates", () => {
-  const commands = targets.map(({ id }) => commandsOf(id))
+  const commands = targets.filter((target) => !hostlessOf(target)).map(({ id }) => commandsOf(id))
   for (const text of commands) expect(text).toMatch(/^(helm|vcluster|kubectl|terraform) /)
   expect(commandsOf('flux')).toBe('kubectl apply --filename=dev.yaml')
 })
@@ -107,7 +118,7 @@ test('Argo CD syncs the Application by its own name', () => {
   const installer = { tool: 'argo-cd', name: 'tenant-dev', namespace: 'gitops' } as const
   const previous = { chart: '0.36', values: {}, installer }
   const config = { ...available, cluster: { ...available.cluster, previous } }
-  expect(commandsOf('argocd', config)).toContain('argocd app sync tenant-dev --app-namespace=gitops')
+  expect(commandsOf('argo-cd', config)).toContain('argocd app sync tenant-dev --app-namespace=gitops')
 })
 
 test('an upgrade does not create the namespace', () => {
@@ -193,21 +204,24 @@ test("the user's own Secret is checked after its namespace is created", async ()
   )
 })
 
-test.each(['argocd', 'flux'])('%s: several members of embedded etcd are committed last', async (target) => {
-  const backingStore = { etcd: { embedded: { enabled: true } } }
-  const config = withValues({
-    controlPlane: { backingStore, statefulSet: { highAvailability: { replicas: 3 } } },
-  })
-  expect((await stepsOf(target, config)).map(({ id }) => id).slice(2, 5)).toEqual([
-    'install',
-    'join',
-    'commit',
-  ])
-})
+test.each(['argo-cd', 'flux'] as const)(
+  '%s: several members of embedded etcd are committed last',
+  async (target) => {
+    const backingStore = { etcd: { embedded: { enabled: true } } }
+    const config = withValues({
+      controlPlane: { backingStore, statefulSet: { highAvailability: { replicas: 3 } } },
+    })
+    expect((await stepsOf(target, config)).map(({ id }) => id).slice(2, 5)).toEqual([
+      'install',
+      'join',
+      'commit',
+    ])
+  },
+)
 
 const licensed = withValues({ integrations: { certManager: { enabled: true } } })
 
-test.each(['helm', 'argocd', 'flux', 'terraform', 'manifests', 'kustomize', 'cluster-api'])(
+test.each(['helm', 'argo-cd', 'flux', 'terraform', 'manifests', 'kustomize', 'cluster-api'] as const)(
   '%s: the licence is there before the first pod, in a namespace that is created once',
   async (target) => {
     const steps = await stepsOf(target, licensed)

@@ -1,7 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { HostCheck } from '../../checks/host-checks.ts'
-import type { DeploymentMode } from '../../cluster/topology/without-host.ts'
-import type { Config, Release } from '../../config.ts'
+import type { Config } from '../../config.ts'
 import type { Shortage } from '../../cluster/failures/shortage.ts'
 import { footprint } from '../../cluster/footprint/footprint.ts'
 import { minorOf } from '../../text/formats/minor.ts'
@@ -11,17 +10,18 @@ import { commandText } from '../../text/shell/command.ts'
 import { readingInput, scriptOf, type Shell, usingVariable } from '../../text/shell/script.ts'
 import { joiningNodes } from '../../cluster/assumptions/node-plan.ts'
 import type { Prerequisites } from '../../cluster/needs/prerequisites.ts'
-import { saveSettings } from '../installers/standalone/commands.ts'
 import { connectCommand, joinWorker } from './commands.ts'
 import { type PlatformConnection, platformConnection } from './connect-platform.ts'
 import { deployIntoStep } from './deploy-into.ts'
 import { describeCommit } from './describe-commit.ts'
 import type { ValuesDelivery } from './given-values.ts'
-import { connects, type InstallPlace, installStages, type InstallStage } from './install-files.ts'
+import type { HostlessInstall } from './hostless-step.ts'
+import { type InstallCommands, type InstallPlace, type InstallStage, installStages } from './install-files.ts'
 import { checkStep, needsNamespace, prepareStep } from './host-steps.ts'
 import { type InstallStep, plainStep } from './install-step.ts'
 import { isPrivate } from './private-files.ts'
-import { isDeploymentMode, hostlessInstallSteps } from './hostless-install.ts'
+import { hostlessInstallSteps } from './hostless-install.ts'
+import type { Target } from './target.ts'
 
 /** An installation for which somebody wants the steps. */
 export interface WantedInstallation extends Omit<InstallPlace, 'values' | 'hasNamespace'> {
@@ -40,23 +40,12 @@ export interface WantedInstallation extends Omit<InstallPlace, 'values' | 'hasNa
   readonly isOneOfSeveral?: boolean
 }
 
-/** Whether a tool would take over an existing release of the same name instead of rejecting it. */
-function takesOver(target: string, { name, namespace }: Release): boolean {
-  // The vCluster CLI rejects only names of other virtual clusters. Its usual namespace has nothing else
-  // (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`).
-  if (target === 'vcluster') return namespace !== `vcluster-${name}`
-  return !['helm', 'terraform', 'platform'].includes(target)
-}
-
-/** Tools whose files belong in a repository. */
-const fromGit = ['argocd', 'flux', 'terraform']
-
 const secretsNote = (): string =>
   t`The values contain a password. Encrypt the file that has it before you commit it.`
 
 /** All steps from files to a reachable cluster: check the host cluster, install, wait, create the DNS record, connect. */
 export function installSteps(
-  target: string,
+  target: Target,
   wanted: WantedInstallation,
   shell: Shell = 'posix',
 ): readonly InstallStep[] {
@@ -66,8 +55,8 @@ export function installSteps(
     minor: minorOf(config.chart) ?? 0,
     release: config.release,
   })
-  if (isDeploymentMode(target)) {
-    const steps = stepsWithoutHost(target, wanted, shell)
+  if ('deploymentMode' in target.install) {
+    const steps = stepsWithoutHost(target.install, wanted, shell)
     return steps.toSpliced(
       steps.findIndex(({ id }) => id === 'install'),
       0,
@@ -84,17 +73,18 @@ export function installSteps(
     hasNamespace,
     ...(delivery && { values: delivery.options }),
   }
-  const [install, join] = installStages(target, installation)
-  const commit = fromGit.includes(target) && !wanted.hasSecrets ? commitStep(wanted, shell) : null
+  const [install, join] = installStages(target.install, installation, followsGit(target))
+  const commit = target.commit && !wanted.hasSecrets ? commitStep(wanted, shell) : null
   // The next step shows the pods, so the note about them is only needed if it is about several members.
-  const note = delivery && !join ? '' : fromGit.includes(target) && !commit ? secretsNote() : install?.note
+  const note = delivery && !join ? '' : target.commit && !commit ? secretsNote() : install?.note
   const first = install && { ...install, note: note ?? '' }
   const stages = [
     ...(first ? [stageStep('install', t`Install`, first, delivery?.input ?? '', shell)] : []),
     ...(join ? [stageStep('join', t`Add the other etcd members`, join, '', shell)] : []),
   ].map((step) => ({ ...step, readsFiles: delivery ? delivery.inFile !== null : files.length > 0 }))
   // The second stage is an upgrade, which would change an existing release.
-  const mustBeFree = wanted.isOneOfSeveral === true || takesOver(target, config.release) || join !== undefined
+  const mustBeFree =
+    wanted.isOneOfSeveral === true || target.install.takesOver(config.release) || join !== undefined
   const laterSteps = (isInside: boolean): readonly InstallStep[] =>
     (wanted.setUps ?? [])
       .flatMap((setUp) => setUp.install?.(values, config) ?? [])
@@ -106,40 +96,43 @@ export function installSteps(
     ...prepareStep({ ...wanted, checks }, shell),
     ...licenceStep(platform, wanted, shell),
     ...(commit ? withCommit(target, commit, stages) : stages),
-    seeStep(target, wanted, shell),
+    seeStep(target.install, wanted, shell),
     ...laterSteps(false),
     connectStep(wanted, shell),
     ...workersStep(wanted, shell),
     ...laterSteps(true),
-    ...deployIntoStep(target, wanted, shell),
+    ...deployIntoStep(target.deployInto, wanted, shell),
   ]
 }
 
-/** Flux and Argo CD may install what is committed, so several etcd members would start together. */
+const followsGit = ({ commit }: Target): boolean => commit === 'installs' || commit === 'may-install'
+
+/** If a tool installs what is committed, several etcd members would start together. The commit then comes last. */
 function withCommit(
-  target: string,
+  target: Target,
   commit: InstallStep,
   stages: readonly InstallStep[],
 ): readonly InstallStep[] {
-  if (target !== 'terraform' && stages.length > 1) return [...stages, commit]
-  return target === 'flux' ? [commit] : [commit, ...stages]
+  if (followsGit(target) && stages.length > 1) return [...stages, commit]
+  return target.commit === 'installs' ? [commit] : [commit, ...stages]
 }
 
 /** Standalone runs on Linux, and reads pasted values. A Docker cluster needs its file again for every upgrade. */
 function stepsWithoutHost(
-  deploymentMode: DeploymentMode,
+  install: HostlessInstall,
   { config, chart, delivery }: WantedInstallation,
   shell: Shell,
 ): readonly InstallStep[] {
-  const input = deploymentMode === 'standalone' ? (delivery?.input ?? '') : ''
-  return hostlessInstallSteps(deploymentMode, config, chart, input === '' ? 'values.yaml' : null).map(
+  const { saveOnServer = '' } = install
+  const input = saveOnServer && (delivery?.input ?? '')
+  return hostlessInstallSteps(install, config, chart, input === '' ? 'values.yaml' : null).map(
     ({ commands, ...step }) => ({
       ...step,
       readsFiles: step.id === 'install' && input === '',
       script:
         step.id === 'install' && input !== ''
-          ? readingInput(saveSettings, commands.text, input, 'posix')
-          : scriptOf(commands.text, deploymentMode === 'docker' ? shell : 'posix'),
+          ? readingInput(saveOnServer, commands.text, input, 'posix')
+          : scriptOf(commands.text, saveOnServer ? 'posix' : shell),
     }),
   )
 }
@@ -220,7 +213,7 @@ function shortageNote({ starts, survives, needed }: Shortage): string {
   return survives ? wait : `${wait} ${t`Until then, a failed node may stop the API.`}`
 }
 
-function seeStep(target: string, wanted: WantedInstallation, shell: Shell): InstallStep {
+function seeStep({ connects }: InstallCommands, wanted: WantedInstallation, shell: Shell): InstallStep {
   const { config, manifests, effective, shortage } = wanted
   const { pods } = footprint(manifests, effective)
   const waiting = shortage?.pods.length ?? 0
@@ -235,7 +228,7 @@ function seeStep(target: string, wanted: WantedInstallation, shell: Shell): Inst
   return plainStep(
     { id: 'see', title: t`Wait until it runs`, result, note },
     [
-      ...(connects(target) ? [commandText('vcluster disconnect')] : []),
+      ...(connects ? [commandText('vcluster disconnect')] : []),
       commandText('kubectl get', 'pods', ['--namespace', config.release.namespace]),
     ],
     shell,

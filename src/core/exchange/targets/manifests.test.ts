@@ -12,7 +12,7 @@ import type { Target, TargetInput } from './target.ts'
 
 const all: readonly Target[] = [manifestsTarget, manifestFiles, kustomize]
 
-const notes = (target: Target, input: TargetInput): string => {
+const notes = (target: Pick<Target, 'files'>, input: TargetInput): string => {
   const result = target.files(input)
   return result.ok ? result.notes.join('\n') : result.message
 }

@@ -3,9 +3,10 @@ import type { Json, JsonObject } from '../../text/json.ts'
 import { inlineCommand } from '../../text/shell/command.ts'
 import { get } from '../../text/values/tree.ts'
 import { dumpYaml, sourceLine } from '../../text/values/write-yaml.ts'
+import { objectFile } from '../../tool-names.ts'
 import { applyCommands, kustomizeCommands, namespacesOf } from './apply.ts'
+import { appliedByHand, fileInstall, folderInstall, kustomizeInstall } from './by-hand.ts'
 import { releaseNotes, type Target, type TargetFile, type TargetInput, type TargetResult } from './target.ts'
-import { objectFile } from './tool-targets.ts'
 
 /** How to apply the files with kubectl. */
 function applyNotes(
@@ -97,11 +98,11 @@ const inflating = (): string =>
  * renames Namespace objects (kustomize api/filters/namespace), so it is set only if there are none.
  */
 export const kustomize: Target = {
-  id: 'kustomize',
+  ...appliedByHand,
+  install: kustomizeInstall,
+  bundleFolder: 'kustomize/',
   title: 'Kustomize',
-  get description() {
-    return t`A kustomization with the rendered objects, to patch and extend.`
-  },
+  description: () => t`A kustomization with the rendered objects, to patch and extend.`,
   files: fromObjects((input, objects) => {
     const { release } = input.config
     const plain = objects.map(({ object }) => object)
@@ -134,13 +135,12 @@ export const kustomize: Target = {
 
 /** One file per object. */
 export const manifestFiles: Target = {
-  id: 'manifest-files',
+  ...appliedByHand,
+  install: folderInstall,
   get title() {
     return t`Manifests, one file per object`
   },
-  get description() {
-    return t`The same objects in numbered files, for review and version control.`
-  },
+  description: () => t`The same objects in numbered files, for review and version control.`,
   files: fromObjects((input, objects) => ({
     ok: true,
     files: objectFiles(objects),
@@ -150,13 +150,12 @@ export const manifestFiles: Target = {
 
 /** All objects in one file, as `helm template` prints them. */
 export const manifestsTarget: Target = {
-  id: 'manifests',
+  ...appliedByHand,
+  install: fileInstall,
   get title() {
     return t`Manifests, one file`
   },
-  get description() {
-    return t`All objects as helm template prints them, for kubectl apply.`
-  },
+  description: () => t`All objects as helm template prints them, for kubectl apply.`,
   files: fromObjects((input, objects) => {
     const text = objects.map(({ source, object }) => `---\n${sourceLine(source)}${dumpYaml(object)}`).join('')
     return {

@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest'
 import { minors } from '../../chart/catalog/catalog.ts'
 import { yamlOptions } from '../../text/go/read-yaml.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { argocd } from '../installers/argo-cd/files.ts'
-import { clusterApi } from '../installers/cluster-api/files.ts'
-import { fluxTarget } from '../installers/flux/files.ts'
-import { terraform } from '../installers/terraform/files.ts'
+import { argoTool } from '../installers/argo-cd/index.ts'
+import { clusterApiTool } from '../installers/cluster-api/index.ts'
+import { fluxTool } from '../installers/flux/index.ts'
+import { terraformTool } from '../installers/terraform/index.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { kustomize } from './manifests.ts'
 import { targetInput } from './target-input.fixture.ts'
@@ -58,11 +58,11 @@ const withSecret: JsonObject = {
 
 describe.each(endsOf(minors))('chart %s', (chart) => {
   test.each([{}, overrides, withNull])('Argo CD', async (values) => {
-    const files = madeFiles(argocd, await targetInput({ chart, overrides: values }))
+    const files = madeFiles(argoTool, await targetInput({ chart, overrides: values }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([['Application', []]])
   })
   test.each([{}, overrides, withNull])('Cluster API', async (values) => {
-    const files = madeFiles(clusterApi, await targetInput({ chart, overrides: values }))
+    const files = madeFiles(clusterApiTool, await targetInput({ chart, overrides: values }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([
       ['Namespace', []],
       ['Cluster', []],
@@ -77,13 +77,13 @@ describe('Flux', () => {
     [overrides, true, ['Namespace', 'HelmRepository', 'HelmRelease']],
     [withNull, true, ['Namespace', 'HelmRepository', 'ConfigMap', 'HelmRelease']],
   ])('%j, upgrade %s', async (values, isUpgrade, kinds) => {
-    const files = madeFiles(fluxTarget, await targetInput({ overrides: values, release: { isUpgrade } }))
+    const files = madeFiles(fluxTool, await targetInput({ overrides: values, release: { isUpgrade } }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual(kinds.map((kind) => [kind, []]))
   })
 
   test('a chart in an OCI registry', async () => {
     const input = await targetInput({ overrides, ociChart: 'oci://registry.example/charts/vcluster' })
-    const text = madeFiles(fluxTarget, input)['my-vcluster.yaml'] ?? ''
+    const text = madeFiles(fluxTool, input)['my-vcluster.yaml'] ?? ''
     expect(judge(text)).toEqual([
       ['Namespace', []],
       ['HelmRepository', []],
@@ -94,12 +94,12 @@ describe('Flux', () => {
 
   test('variables of a Kustomization do not replace parts of a value', async () => {
     const values = { controlPlane: { statefulSet: { env: [{ name: 'A', value: 'a${b}$$c' }] } } }
-    const text = madeFiles(fluxTarget, await targetInput({ overrides: values }))['my-vcluster.yaml'] ?? ''
+    const text = madeFiles(fluxTool, await targetInput({ overrides: values }))['my-vcluster.yaml'] ?? ''
     expect(text.match(/kustomize\.toolkit\.fluxcd\.io\/substitute: disabled/g)).toHaveLength(1)
   })
 
   test('separate secrets', async () => {
-    const files = madeFiles(fluxTarget, await targetInput({ overrides: withSecret, split: true }))
+    const files = madeFiles(fluxTool, await targetInput({ overrides: withSecret, split: true }))
     expect(judge(files['my-vcluster.yaml'] ?? '').flatMap(([, errors]) => errors)).toEqual([])
     expect(files['my-vcluster.yaml']).not.toContain('s3cret')
     expect(judge(files['do-not-commit/secrets.yaml'] ?? '')).toEqual([
@@ -120,7 +120,7 @@ test('Terraform uses only arguments that providers 2 and 3 document identically,
     arguments: Record<string, string>
   }
   const text =
-    madeFiles(terraform, await targetInput({ overrides: withSecret, split: true }))['main.tf'] ?? ''
+    madeFiles(terraformTool, await targetInput({ overrides: withSecret, split: true }))['main.tf'] ?? ''
   const body = /resource "helm_release" "vcluster" \{\n([\s\S]*)\n\}\n$/.exec(text)?.[1] ?? ''
   const given = [...body.matchAll(/^ {2}(\w+) += (\S)/gm)].map(([, name = '', first = '']) => [
     name,
@@ -132,8 +132,8 @@ test('Terraform uses only arguments that providers 2 and 3 document identically,
 })
 
 test('the schemas reject what the tools reject', async () => {
-  const text = madeFiles(argocd, await targetInput())['my-vcluster.yaml'] ?? ''
+  const text = madeFiles(argoTool, await targetInput())['my-vcluster.yaml'] ?? ''
   expect(judge(text.replace('targetRevision', 'revision'))[0]?.[1]).not.toEqual([])
-  const named = madeFiles(argocd, await targetInput({ release: { name: 'My Name' } }))
+  const named = madeFiles(argoTool, await targetInput({ release: { name: 'My Name' } }))
   expect(judge(named['My-Name.yaml'] ?? '')[0]?.[1]).not.toEqual([])
 })

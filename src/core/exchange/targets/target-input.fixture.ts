@@ -4,6 +4,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import type { View } from '../../derive-values.ts'
 import { redact } from '../../cluster/secrets/redact.ts'
+import { targetIds, targetOf } from '../installers/targets.ts'
 import type { TargetInput } from './target.ts'
 
 interface Choices {
@@ -35,3 +36,5 @@ export async function targetInput(choices: Choices = {}): Promise<TargetInput & 
     options: { ociChart },
   }
 }
+
+export const targets = targetIds.map((id) => ({ ...targetOf(id), id }))

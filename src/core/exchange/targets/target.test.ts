@@ -13,14 +13,14 @@ import { anyTree } from '../../text/values/tree.arbitrary.ts'
 import { get } from '../../text/values/tree.ts'
 import { valuesYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { argocd } from '../installers/argo-cd/files.ts'
-import { clusterApi } from '../installers/cluster-api/files.ts'
-import { fluxTarget } from '../installers/flux/files.ts'
+import { argoTool } from '../installers/argo-cd/index.ts'
+import { clusterApiTool } from '../installers/cluster-api/index.ts'
+import { fluxTool } from '../installers/flux/index.ts'
+import { targetOf } from '../installers/targets.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { targetInput } from './target-input.fixture.ts'
 import type { TargetInput } from './target.ts'
 import { endsOf, runsOf } from '../../../test-depth.setup.ts'
-import { valuesFile } from './values-files.ts'
 
 const asHelm = (text: string | undefined): JsonObject => {
   const result = readValues(text ?? '')
@@ -36,20 +36,20 @@ const ofKind = (text: string | undefined, kind: string): JsonObject | undefined 
 
 /** The values passed to Helm by Argo CD, Flux or Cluster API. */
 function delivered(input: TargetInput): Record<string, Json> {
-  const application = load(madeFiles(argocd, input)['my-vcluster.yaml'] ?? '', yamlOptions) as JsonObject
+  const application = load(madeFiles(argoTool, input)['my-vcluster.yaml'] ?? '', yamlOptions) as JsonObject
   const source = get(application, ['spec', 'source', 'helm'])
   const text = (value: Json | undefined): JsonObject | null =>
     typeof value === 'string' ? asHelm(value) : null
-  const release = madeFiles(fluxTarget, input)['my-vcluster.yaml']
+  const release = madeFiles(fluxTool, input)['my-vcluster.yaml']
   const configMap = ofKind(release, 'ConfigMap')
-  const vcluster = ofKind(madeFiles(clusterApi, input)['my-vcluster.yaml'], 'VCluster')
+  const vcluster = ofKind(madeFiles(clusterApiTool, input)['my-vcluster.yaml'], 'VCluster')
   return {
-    file: asHelm(madeFiles(valuesFile, input)['values.yaml']),
+    file: asHelm(madeFiles(targetOf('values'), input)['values.yaml']),
     argocd: get(source ?? {}, ['valuesObject']) ?? text(get(source ?? {}, ['values'])) ?? {},
     flux: configMap
       ? text(get(configMap, ['data', 'values.yaml']))
       : (get(ofKind(release, 'HelmRelease') ?? {}, ['spec', 'values']) ?? {}),
-    clusterApi: text(get(vcluster ?? {}, ['spec', 'helmRelease', 'values'])) ?? {},
+    clusterApiTool: text(get(vcluster ?? {}, ['spec', 'helmRelease', 'values'])) ?? {},
   }
 }
 
@@ -58,7 +58,7 @@ const same = (values: JsonObject): Record<string, Json> => ({
   argocd: values,
   flux: values,
   // The provider keeps the old values if there are none.
-  clusterApi: Object.keys(values).length > 0 ? values : { sync: {} },
+  clusterApiTool: Object.keys(values).length > 0 ? values : { sync: {} },
 })
 
 const folder = join(import.meta.dirname, '../../chart/corpus/cases')
@@ -100,11 +100,11 @@ test('a null is never where Argo CD or Flux would drop it', async () => {
   const input = await targetInput({
     overrides: { logging: null, sync: { toHost: { pods: { enabled: null } } } },
   })
-  expect(madeFiles(argocd, input)['my-vcluster.yaml']).not.toContain('valuesObject')
-  const release = ofKind(madeFiles(fluxTarget, input)['my-vcluster.yaml'], 'HelmRelease')
+  expect(madeFiles(argoTool, input)['my-vcluster.yaml']).not.toContain('valuesObject')
+  const release = ofKind(madeFiles(fluxTool, input)['my-vcluster.yaml'], 'HelmRelease')
   expect(get(release ?? {}, ['spec', 'values'])).toBeUndefined()
   const plain = await targetInput({ overrides: { logging: { encoding: 'json' } } })
-  expect(madeFiles(argocd, plain)['my-vcluster.yaml']).toContain('valuesObject')
+  expect(madeFiles(argoTool, plain)['my-vcluster.yaml']).toContain('valuesObject')
 })
 
 describe('the text of the values file', () => {
@@ -112,11 +112,11 @@ describe('the text of the values file', () => {
     const valuesText = '# mine\nlogging:\n  encoding: json # loud\n'
     const input = await targetInput({ overrides: { logging: { encoding: 'json' } } })
     const view = { ...input.view, valuesYaml: valuesText }
-    expect(madeFiles(valuesFile, { ...input, view })['values.yaml']).toBe(valuesText)
+    expect(madeFiles(targetOf('values'), { ...input, view })['values.yaml']).toBe(valuesText)
   })
 
   test('without values is a comment that Helm reads as empty', async () => {
-    const text = madeFiles(valuesFile, await targetInput())['values.yaml']
+    const text = madeFiles(targetOf('values'), await targetInput())['values.yaml']
     expect(text).toMatch(/^# /)
     expect(asHelm(text)).toEqual({})
   })

@@ -8,7 +8,10 @@ import { reviseText } from '../../revise-text.ts'
 import { noteSettingsApart, splitSecrets } from '../../text/values/split-secrets.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
+import type { DeployInto } from './deploy-into.ts'
 import { newMembers } from './first-member.ts'
+import type { HostlessInstall } from './hostless-step.ts'
+import type { InstallCommands } from './install-files.ts'
 import { privateFile, secretValuesFile } from './private-files.ts'
 import type { TargetFile } from './target-file.ts'
 
@@ -160,13 +163,42 @@ export type TargetResult =
   | { readonly ok: true; readonly files: readonly TargetFile[]; readonly notes: readonly string[] }
   | { readonly ok: false; readonly message: string }
 
-/** One way to install the configuration. */
-export interface Target {
-  readonly id: string
+/** How the files in the private folder reach a tool. */
+export interface SecretsInstruction {
   readonly title: string
-  readonly description: string
-  files(input: TargetInput): TargetResult
+  readonly note: string
+  readonly commands?: string
 }
+
+/** The files for one virtual cluster, and how they are installed. */
+export interface Target {
+  readonly title: string
+  readonly description: () => string
+  readonly files: (input: TargetInput) => TargetResult
+  /** Its folder in the zip with everything; null if it is not in there. */
+  readonly bundleFolder: string | null
+  readonly install: InstallCommands | HostlessInstall
+  /** What a commit of the files does; null if they are not meant for Git. */
+  readonly commit: 'nothing' | 'may-install' | 'installs' | null
+  /** Adapts the usual instruction, which is to keep the private folder out of Git; null if that is all. */
+  readonly secrets: ((usual: SecretsInstruction) => SecretsInstruction) | null
+  /** How the licence arrives. With `login-or-secret`, a login is enough unless the values name a Secret. */
+  readonly licence: 'secret' | 'login' | 'login-or-secret' | 'provided'
+  /** How its command can contain the values, so that nobody has to save a file. */
+  readonly pastedValues?: 'input' | 'argument'
+  /** Set if it can also deploy workloads into the virtual cluster. */
+  readonly deployInto?: DeployInto
+  /** Its commands run the Helm CLI. */
+  readonly runsHelm?: true
+  /** Its files can name a chart in an OCI registry of the user's choice. */
+  readonly hasOciOption?: true
+  /** Its files have the values in base64, where nobody can replace a placeholder. */
+  readonly encodesValues?: true
+}
+
+/** Null for a target that installs into a host cluster. */
+export const hostlessOf = ({ install }: Pick<Target, 'install'>): HostlessInstall | null =>
+  'deploymentMode' in install ? install : null
 
 /** Several objects in one file, each after a document marker. */
 export const yamlDocuments = (objects: readonly JsonObject[]): string =>

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import { defaultConfig, type Release } from '../../config.ts'
-import { targetInput } from './target-input.fixture.ts'
-import { bundle, isDeploymentMode, targetFiles, targets } from './targets.ts'
+import { bundle } from '../installers/bundle.ts'
+import { targetFiles, targetOf } from '../installers/targets.ts'
+import { targetInput, targets } from './target-input.fixture.ts'
+import { hostlessOf } from './target.ts'
 
 const secret = { platform: { token: 's3cret' } }
 
@@ -54,7 +56,7 @@ test('every target has its own ID and files', async () => {
   }
 })
 
-test.each(targets.filter(({ id }) => !isDeploymentMode(id)))(
+test.each(targets.filter(({ id }) => !hostlessOf(targetOf(id))))(
   '$title warns about names that will be rejected',
   async (target) => {
     const notes = async (release: Partial<Release>): Promise<number> => {

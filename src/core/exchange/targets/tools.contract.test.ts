@@ -7,9 +7,10 @@ import { runbookCase } from '../../operate/runbook/runbook-case.fixture.ts'
 import { type RunbookBlock, type Runbook, runbook } from '../../operate/runbook/runbook.ts'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
+import type { ToolId } from '../../tool-names.ts'
 
 const release: Release = { name: 'blue', namespace: 'tenants', isUpgrade: true }
-const installerFor = (tool: Installer['tool']): Installer => ({ tool, name: 'team-a', namespace: 'gitops' })
+const installerFor = (tool: ToolId): Installer => ({ tool, name: 'team-a', namespace: 'gitops' })
 
 /** Each command on a single line. */
 const linesOf = (texts: readonly string[]): readonly string[] =>
@@ -23,11 +24,7 @@ const linesOf = (texts: readonly string[]): readonly string[] =>
 const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =>
   linesOf(blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])))
 
-async function diagnosed(
-  text: string,
-  tool: Installer['tool'],
-  chartVersion?: string,
-): Promise<readonly string[]> {
+async function diagnosed(text: string, tool: ToolId, chartVersion?: string): Promise<readonly string[]> {
   const own = await runbookFor(tool)
   const question = {
     text,
@@ -44,14 +41,14 @@ async function diagnosed(
 }
 
 /** The runbook of an existing release. */
-async function runbookFor(tool: Installer['tool']): Promise<Runbook> {
+async function runbookFor(tool: ToolId): Promise<Runbook> {
   const previous = { chart: '0.36', values: {}, installer: installerFor(tool) }
   const patch: Patch = { release, cluster: { previous } }
   return runbook(await runbookCase('0.36', patch))
 }
 
 /** The commands of a section in the runbook. */
-async function sectionOf(id: string, tool: Installer['tool']): Promise<readonly string[]> {
+async function sectionOf(id: string, tool: ToolId): Promise<readonly string[]> {
   const { sections } = await runbookFor(tool)
   return commandsIn(sections.find((section) => section.id === id)?.blocks ?? [])
 }
@@ -59,7 +56,7 @@ async function sectionOf(id: string, tool: Installer['tool']): Promise<readonly 
 const isOfTool = (text: string): boolean => /^(?:flux|argocd|kubectl patch application)/.test(text)
 
 describe('runbook and diagnosis use the same commands', () => {
-  test.each<[tool: Installer['tool'], command: string]>([
+  test.each<[tool: ToolId, command: string]>([
     [
       'helm',
       'helm upgrade blue vcluster --version=VERSION --repo=https://charts.loft.sh --values=values.yaml --reset-values --namespace=tenants',
@@ -89,7 +86,7 @@ describe('runbook and diagnosis use the same commands', () => {
 
   const patch = `kubectl patch application.argoproj.io/team-a --type=merge --patch='{"spec":{"syncPolicy":{"automated":null}}}' --namespace=gitops`
 
-  test.each<[tool: Installer['tool'], pause: string | null, resume: string | null]>([
+  test.each<[tool: ToolId, pause: string | null, resume: string | null]>([
     ['helm', null, null],
     ['vcluster', null, null],
     [
@@ -121,7 +118,7 @@ describe('runbook and diagnosis use the same commands', () => {
   })
 })
 
-test.each<[tool: Installer['tool'], ...commands: string[]]>([
+test.each<[tool: ToolId, ...commands: string[]]>([
   ['helm', 'helm uninstall blue --namespace=tenants'],
   [
     'vcluster',

@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { isUndone, toolOf } from '../../exchange/targets/tools.ts'
+import { operationsOf } from '../../exchange/installers/tools.ts'
+import { isUndone } from '../../exchange/targets/operations.ts'
 import { isCallOf } from '../../text/shell/command.ts'
 import { callsIn, type RunbookBlock, toolBlocks, write } from '../runbook/write.ts'
 import { runningFile, wantedFile } from './files.ts'
@@ -12,7 +13,7 @@ export function automationSteps(
   steps: readonly PlanStep[],
 ): readonly [off: PlanStep, on: PlanStep] | readonly [check: PlanStep] | readonly [] {
   const installer = shownInstaller(input)
-  const { automation } = toolOf(installer)
+  const { automation } = operationsOf(installer)
   if (!automation) return []
   const { setting, off, on, check, isPause } = automation
   const isFinal = upgrades.some(({ back }) => back.kind !== 'roll-back')
@@ -60,7 +61,7 @@ const afterWayBack = (input: PlanInput): string | undefined =>
  */
 export function holdPause<Step extends PlanStep>(input: PlanInput, steps: readonly Step[]): readonly Step[] {
   const installer = shownInstaller(input)
-  const { automation, gitOps } = toolOf(installer)
+  const { automation, gitOps } = operationsOf(installer)
   if (!automation?.isPause || !gitOps) return steps
   const text = t`The applied file may have turned automatic syncs on. Pause again:`
   const again = toolBlocks([

@@ -1,26 +1,18 @@
 import { t } from '../../../i18n/index.ts'
 import type { State } from '../../cluster/changes/state.ts'
-import type { Installer } from '../../config.ts'
-import { objectFile } from '../../exchange/targets/tool-targets.ts'
-import { installerTools, toolOf } from '../../exchange/targets/tools.ts'
+import { operationsOf } from '../../exchange/installers/tools.ts'
 import { baseName } from '../../text/basics.ts'
 import { equals } from '../../text/values/tree.ts'
+import { objectFile, type ToolId } from '../../tool-names.ts'
 import { type RunbookBlock, write } from '../runbook/write.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, shownInstaller } from './input.ts'
 
-/** Names of the files from which tools install. */
-const ownNames: Partial<Record<Installer['tool'], readonly [stem: string, ending: string]>> = {
-  flux: ['helmrelease', 'yaml'],
-  'argo-cd': ['application', 'yaml'],
-  terraform: ['main', 'tf'],
-}
-
 /** The name of the user's file without a version, if it is not known. */
-export const usualFileName = (tool: Installer['tool']): string =>
-  (ownNames[tool] ?? ['values', 'yaml']).join('.')
+export const usualFileName = (tool: ToolId): string =>
+  operationsOf({ tool }).ownFile?.usualName ?? 'values.yaml'
 
 /** Whether the tool gets a values file in its command. Others have files of their own, which the reader changes. */
-export const takesValues = ({ installer }: PlanInput): boolean => toolOf(installer).upgrade !== undefined
+export const takesValues = ({ installer }: PlanInput): boolean => operationsOf(installer).takesValuesFile
 
 /** A name that no input has, in any folder and any case. */
 function freeName({ files }: PlanInput, stem: string, ending: string): string {
@@ -34,8 +26,9 @@ function freeName({ files }: PlanInput, stem: string, ending: string): string {
 export function wantedFile(input: PlanInput): string {
   const { files, installer } = input
   if (files?.wanted !== undefined) return files.wanted
-  if (installer.isRendered && installer.tool === 'helm') return 'kustomization.yaml'
-  return takesValues(input) || toolOf(installer) !== installerTools[installer.tool]
+  const { fileInFolder } = operationsOf(installer)
+  if (fileInFolder === 'kustomization.yaml') return fileInFolder
+  return takesValues(input) || fileInFolder
     ? freeName(input, 'values', 'yaml')
     : objectFile(shownInstaller(input))
 }
@@ -65,8 +58,8 @@ export function filesOf(input: PlanInput, states: readonly State[], isCorrected:
   const added: PlanFile[] = []
 
   function add(state: State): string {
-    const own = input.hasOwnFile ? ownNames[installer.tool] : undefined
-    const [stem, ending] = own ?? ['values', 'yaml']
+    const own = input.hasOwnFile ? operationsOf(installer).ownFile : undefined
+    const [stem = 'values', ending = 'yaml'] = own?.usualName.split('.') ?? []
     const name = freeName(input, `${stem}-${state.catalog.minor}`, ending)
     added.push({ name, state, isOwn: own !== undefined })
     known.push([name, state])
@@ -88,7 +81,7 @@ export function filesOf(input: PlanInput, states: readonly State[], isCorrected:
 /** Tells the reader under which name the commands expect a file of the user, if they cannot use its own. */
 export function nameFileBlocks(input: PlanInput): readonly RunbookBlock[] {
   const { files, installer } = input
-  if (files?.wanted !== undefined || installer.tool === 'flux' || installer.tool === 'terraform') return []
+  if (files?.wanted !== undefined || operationsOf(installer).ownFile?.isFoundByTool) return []
   return [
     write.text(
       takesValues(input)

@@ -7,7 +7,7 @@ import type { StepName } from '../../cluster/changes/steps.ts'
 import { stateAt } from '../../cluster/running-changes.ts'
 import type { Config, Edit, Installer, Release } from '../../config.ts'
 import type { DeriveEnvironment } from '../../derive.ts'
-import { toolOf } from '../../exchange/targets/tools.ts'
+import { operationsOf } from '../../exchange/installers/tools.ts'
 import type { FastEncodings } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { type RunbookFacts, runbookFactsOf } from '../runbook/runbook-context.ts'
@@ -145,7 +145,7 @@ export function planFacts(
   const shown = shownState(input, state, release)
   const { catalog, overrides, topology } = shown
   const installer = shownInstaller(input)
-  const isPaused = toolOf(installer).automation?.isPause === true
+  const isPaused = operationsOf(installer).automation?.isPause === true
   const previous = { chart: from.catalog.minor, values: {}, ...config.cluster.previous, installer }
   return runbookFactsOf({
     config: { ...config, release, cluster: { ...config.cluster, previous }, chart: catalog.minor, overrides },

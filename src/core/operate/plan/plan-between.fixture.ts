@@ -3,6 +3,7 @@ import { defaultConfig, type Installer, type Release } from '../../config.ts'
 import { stateOfConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
+import type { ToolId } from '../../tool-names.ts'
 import { type Plan, type PlanInput, planOf } from './plan.ts'
 
 export type End = readonly [chart: string, values: JsonObject, created?: string | undefined]
@@ -11,7 +12,7 @@ export type End = readonly [chart: string, values: JsonObject, created?: string 
 export async function planBetween(
   [chart, before, created]: End,
   [next, after]: End,
-  tool: Installer['tool'] = 'helm',
+  tool: ToolId = 'helm',
   release: Release = defaultConfig.release,
   installer: Installer = { tool, ...release },
   more: Partial<PlanInput> = {},

@@ -2,19 +2,18 @@ import { describe, expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
 import { renderedState, nestedValues } from '../../cluster/changes/state.fixture.ts'
-import { defaultConfig, type Installer } from '../../config.ts'
+import { defaultConfig } from '../../config.ts'
+import { targetOf } from '../../exchange/installers/targets.ts'
+import { hostlessOf } from '../../exchange/targets/target.ts'
 import { runGroups } from '../../text/shell/run-commands.setup.ts'
-import { targetFor } from '../../exchange/targets/tool-targets.ts'
-import { isDeploymentMode } from '../../exchange/targets/hostless-install.ts'
 import { pathOf } from '../../text/values/tree.ts'
+import { toolIds } from '../../tool-names.ts'
 import { clusterModel } from '../runbook/cluster-model.fixture.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import { callFaults, commandFaults } from '../../text/shell/call-faults.fixture.ts'
 import { sampleOf } from '../../../test-depth.setup.ts'
 
-const tools = (Object.keys(targetFor) as readonly Installer['tool'][]).filter(
-  (tool) => !isDeploymentMode(tool),
-)
+const tools = toolIds.filter((tool) => !hostlessOf(targetOf(tool)))
 
 /** Only for an upgrade that fails. */
 const isForFailure = (id: string): boolean =>

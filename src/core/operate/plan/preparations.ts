@@ -4,9 +4,8 @@ import type { State } from '../../cluster/changes/state.ts'
 import type { HostCheck } from '../../cluster/needs/check.ts'
 import { lacksClusterRole } from '../../cluster/needs/permissions.ts'
 import { mirroredImages } from '../../cluster/topology/images.ts'
-import { argoCommand } from '../../exchange/installers/argo-cd/application.ts'
+import { operationsOf } from '../../exchange/installers/tools.ts'
 import { mirrorCommands } from '../../exchange/targets/own-registry.ts'
-import { toolOf } from '../../exchange/targets/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command } from '../../text/shell/command.ts'
 import { verbatim } from '../../text/shell/compose.ts'
@@ -40,7 +39,8 @@ function placeholderBlocks({ unknown = [], from, installer }: PlanInput): readon
   const words = unknown
     .filter((part) => part === 'name' || !from.deploymentMode)
     .map((part) => part.toUpperCase())
-  const lacksFolder = installer.tool === 'helm' && installer.wrapper !== undefined && !installer.chartFolder
+  const lacksFolder =
+    operationsOf(installer).fileInFolder && installer.wrapper !== undefined && !installer.chartFolder
   return [
     ...(words.length > 0
       ? [write.text(t`In all commands, replace ${words.join(', ')} with the values of your virtual cluster.`)]
@@ -55,11 +55,11 @@ function placeholderBlocks({ unknown = [], from, installer }: PlanInput): readon
 function releaseBlocks(input: PlanInput, running: RunbookFacts, version: string): readonly RunbookBlock[] {
   const found = isRecorded(running)
     ? helmForRelease(running, 'history', ['--max', '1'])
-    : argoCommand(shownInstaller(input), 'get')
+    : operationsOf(input.installer).show?.(shownInstaller(input))
   const replicas = kubectl(running, 'get', ...workloadsToWatch(running).map(({ ref }) => ref))
   return [
     write.command(
-      [command('kubectl config current-context'), found, replicas],
+      [command('kubectl config current-context'), ...(found ? [found] : []), replicas],
       input.installer.wrapper === undefined
         ? t`The host cluster, chart ${version} without errors, and all replicas ready. Otherwise, stop: this plan is not for this release.`
         : t`The host cluster, your chart without errors, and all replicas ready. Its Chart.lock must have vCluster ${version}. Otherwise, stop: this plan is not for this release.`,
@@ -72,7 +72,7 @@ function checkStep(input: PlanInput): PlanStep {
   const { catalog } = input.from
   const version = input.isOld ? t`0.19 or earlier` : (catalog.own?.version ?? catalog.chartVersion)
   const running = planFacts(input, input.from)
-  const { timeoutAdvice } = toolOf(input.installer)
+  const { timeoutAdvice } = operationsOf(input.installer)
   return {
     id: 'check',
     title: t`Check what runs`,

@@ -7,7 +7,7 @@ import { installationOf } from '../../cluster/failures/installation.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { defaultConfig, type Installer } from '../../config.ts'
 import { derive } from '../../derive.ts'
-import { installerTools } from '../../exchange/targets/tools.ts'
+import { tools } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
@@ -146,7 +146,7 @@ test.each([
   ['false', 'true', false],
   ['true', 'false', false],
 ])('the pause of Argo CD, if the Application answers %s and its set %s', (application, set, isPaused) => {
-  const [proof] = installerTools['argo-cd'].automation?.check?.(installer).commands ?? []
+  const [proof] = tools['argo-cd'].operations.automation?.check?.(installer).commands ?? []
   const kubectl = `case "$2" in applicationset*) ${set} ;; *) ${application} ;; esac`
   expect(outputOf(proof?.text ?? '', kubectl).includes('paused')).toBe(isPaused)
 })
@@ -155,6 +155,6 @@ test.each([
   ['true', 'paused\n'],
   ['test "$1" != wait', ''],
 ])('the pause of Flux, if kubectl does %s', (kubectl, output) => {
-  const [proof] = installerTools.flux.gitOps?.pause(installer).commands ?? []
+  const [proof] = tools.flux.operations.gitOps?.pause(installer).commands ?? []
   expect(outputOf(proof?.text ?? '', kubectl)).toBe(output)
 })

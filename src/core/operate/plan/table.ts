@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
-import { isGitOps } from '../../exchange/targets/tools.ts'
+import { isGitOps } from '../../exchange/installers/tools.ts'
 import { repeatedIn } from '../../text/values/group-by.ts'
 import { equals } from '../../text/values/tree.ts'
 import { variable } from '../../text/shell/command.ts'

@@ -4,9 +4,9 @@ import { minorNumberOf } from '../../cluster/changes/state.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
 import { kubernetesTagOf } from '../../cluster/changes/versions.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'
+import { operationsOf, tools } from '../../exchange/installers/tools.ts'
 import { platformConnection } from '../../exchange/targets/connect-platform.ts'
 import { obsoleteObjects } from '../../exchange/targets/obsolete-objects.ts'
-import { toolOf } from '../../exchange/targets/tools.ts'
 import { equals, formatPath } from '../../text/values/tree.ts'
 import { platformBlocks } from '../runbook/install.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
@@ -149,7 +149,7 @@ function upgradeStep(
 export const changeVersion = ({ installer }: PlanInput, file: string, version: string): string =>
   installer.wrapper === undefined
     ? t`Change ${file} to chart ${version}.`
-    : installer.tool === 'helm'
+    : operationsOf(installer).fileInFolder
       ? t`In Chart.yaml, set the vCluster dependency to ${version}. The values stay below ${installer.wrapper}.`
       : t`In Chart.yaml, set the vCluster dependency to ${version}, raise the version of your chart, and run helm dependency update. The values stay below ${installer.wrapper}.`
 
@@ -184,7 +184,7 @@ function changeSteps(
   const names = stepNames.filter(
     (name) => name === 'upgrade' || (asked.has(name) && name !== 'choose-the-time'),
   )
-  const pause = before.isPaused ? undefined : toolOf(installer).gitOps?.pause(installer)
+  const pause = before.isPaused ? undefined : operationsOf(installer).gitOps?.pause(installer)
   const firstByHand = pause && names.find((name) => unlikeGit.has(name))
   const rollback =
     back.kind === 'roll-back' && asked.has('finish-or-roll-back') ? rollbackBlocks(input, [upgrade]) : []
@@ -220,7 +220,7 @@ function licenceStep(input: PlanInput, { from, to }: PlannedUpgrade): readonly P
     proFeaturesInUse({ values: state.effective, minor: minorNumberOf(state) }),
   )
   if (after.every(({ name }) => before.some((one) => one.name === name))) return []
-  const platform = platformConnection(input.installer.tool, {
+  const platform = platformConnection(tools[input.installer.tool], {
     values: to.effective,
     minor: minorNumberOf(to),
     release: shownRelease(input),

@@ -1,9 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import { effectSummary } from '../../cluster/changes/effect.ts'
+import { isGitOps, operationsOf } from '../../exchange/installers/tools.ts'
 import { helmCommand } from '../../exchange/targets/commands.ts'
 import { obsoleteObjects } from '../../exchange/targets/obsolete-objects.ts'
 import { placed } from '../../exchange/targets/own-registry.ts'
-import { isGitOps, toolOf } from '../../exchange/targets/tools.ts'
 import { expanded, variable, type Word } from '../../text/shell/command.ts'
 import { fillIn } from '../../text/shell/compose.ts'
 import { groupBy } from '../../text/values/group-by.ts'
@@ -85,7 +85,7 @@ function applyPrevious(
   const file = takesValues(input) ? variable('VALUES') : runningFile(input)
   const after = planFacts(input, from)
   const obsolete =
-    toolOf(input.installer).prune &&
+    operationsOf(input.installer).prune &&
     upgrades.flatMap((upgrade) =>
       obsoleteObjects(shownState(input, upgrade.to).manifests, shownState(input, upgrade.from).manifests),
     )
@@ -121,7 +121,7 @@ function revert(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly
     ? t`Revert the commit of the upgrade, in Git and in your copy. A manual rollback would be undone.`
     : t`Undo the last change of your file, which brings back the previous chart and values.`
   if (!before) return applyPrevious(input, upgrades, howTo)
-  const { tool, wrapper, isRendered } = input.installer
+  const { wrapper, isRendered } = input.installer
   const helm = [
     ...(wrapper === undefined ? [] : [write.text(howTo)]),
     // Helm calls the new revision "deployed" as well, because it does not wait for the pods.
@@ -135,7 +135,7 @@ function revert(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly
     ),
   ]
   return [
-    ...(!isRendered && (tool === 'helm' || tool === 'vcluster')
+    ...(!isRendered && operationsOf(input.installer).isPlainHelm
       ? helm
       : applyPrevious(input, upgrades, howTo)),
     write.command(rollout(before)),

@@ -2,9 +2,10 @@ import { t } from '../../../i18n/index.ts'
 import type { State } from '../../cluster/changes/state.ts'
 import { inDocker } from '../../exchange/installers/docker/commands.ts'
 import { serviceCommand } from '../../exchange/installers/standalone/commands.ts'
+import { tools } from '../../exchange/installers/tools.ts'
+import { hostlessOf } from '../../exchange/targets/target.ts'
 import { command, type Command } from '../../text/shell/command.ts'
 import { machinesOf } from '../../cluster/assumptions/machines.ts'
-import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
 import { type PlanInput, shownInstaller, shownRelease } from './input.ts'
 import { type OnMachines, restoreBlocks, snapshotBlocks, upgradeWarning } from '../runbook/without-host.ts'
@@ -55,12 +56,14 @@ export function applyWithoutHost(
   const { deploymentMode } = input.from
   const isNewVersion = from.catalog.chartVersion !== catalog.chartVersion
   const chart = { chartVersion: version }
+  // On a server, applying the values does not install another version.
+  const hostless = hostlessOf(tools[installer.tool])
   const changed = { installer, release, chart, file, isPaused: false }
   return [
     ...(isNewVersion && deploymentMode === installer.tool ? [upgradeWarning({ deploymentMode })] : []),
-    ...(isNewVersion && installer.tool === 'standalone'
-      ? [write.command(upgradeCommand(installer, release, chart, file, overrides) ?? [])]
-      : toolBlocks(installerTools[installer.tool].apply({ ...changed, purpose: 'upgrade' }))),
+    ...(isNewVersion && hostless?.saveOnServer
+      ? [write.command(hostless.upgrade(release.name, chart, file, overrides))]
+      : toolBlocks(tools[installer.tool].operations.apply({ ...changed, purpose: 'upgrade' }))),
     write.command(look(input), t`The same result as before.`),
   ]
 }

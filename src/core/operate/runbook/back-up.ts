@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { type BackupMethod, backupMethodOf } from '../../cluster/topology/backup-method.ts'
-import { recordNamespace, toolOf } from '../../exchange/targets/tools.ts'
+import { operationsOf, ownedInstallerOf, recordNamespace } from '../../exchange/installers/tools.ts'
 import { procedure } from '../../text/shell/compose.ts'
-import { withPause, ownedInstallerOf } from './installers.ts'
+import { withPause } from './installers.ts'
 import { flagAt, type RunbookFacts, runtimeNames } from './runbook-context.ts'
 import { checkScheduledBackups, fetchScheduledBackup } from './stores/backup-job.ts'
 import { databaseProcedures } from './stores/database.ts'
@@ -51,7 +51,7 @@ const paused = (
 
 /** Whether a backup includes the values. Other tools have them in files of their own. */
 const savesValues = ({ config }: RunbookFacts): boolean =>
-  toolOf(ownedInstallerOf(config)).upgrade !== undefined
+  operationsOf(ownedInstallerOf(config)).takesValuesFile
 
 /** Backs up the data, and the values if only Helm has them. */
 export function backUpData(facts: RunbookFacts): readonly RunbookBlock[] {

@@ -1,11 +1,11 @@
 import { loadAll } from 'js-yaml'
 import type { Manifest } from '../../chart/render/chart.ts'
 import { controlPlaneIn, etcdIn, type Workload } from '../../cluster/topology/workloads.ts'
-import type { Installer } from '../../config.ts'
+import { isGitOps } from '../../exchange/installers/tools.ts'
 import { type Call, option } from '../../text/shell/call-faults.fixture.ts'
-import { isGitOps } from '../../exchange/targets/tools.ts'
 import { newMembers } from '../../exchange/targets/first-member.ts'
 import { read } from '../../text/values/tree.ts'
+import type { ToolId } from '../../tool-names.ts'
 import { kubectlSelector, objectName } from './runbook-context.ts'
 
 interface Pod {
@@ -46,7 +46,7 @@ const needsObjects = /^kubectl (?:get|describe|logs|exec|cp|port-forward|rollout
  * A model of Kubernetes, Helm 4.1.4 and the tools that install releases: StatefulSets own their pods and adopt orphans, a tool that is not
  * paused undoes manual changes, and an unknown command is a fault.
  */
-export function clusterModel(tool: Installer['tool'], running: readonly Manifest[] | null): ModelCluster {
+export function clusterModel(tool: ToolId, running: readonly Manifest[] | null): ModelCluster {
   const pods = new Map<string, Pod>()
   const claims = new Set<string>()
   const workloads = new Map<string, Workload>()

@@ -1,19 +1,19 @@
 import { t } from '../../../i18n/index.ts'
 import { dnsIn, dnsLabels } from '../../cluster/topology/workloads.ts'
 import { lacksHost } from '../../cluster/topology/missing-values.ts'
+import { isGitOps, tools } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command, inputFile, into, shellQuote } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
-import { connectCommand, joinWorker, toolNames } from '../../exchange/targets/commands.ts'
+import { connectCommand, joinWorker } from '../../exchange/targets/commands.ts'
 import { type PlatformConnection, platformConnection } from '../../exchange/targets/connect-platform.ts'
 import { dnsStep } from '../../exchange/targets/dns-record.ts'
 import { redact } from '../../cluster/secrets/index.ts'
 import { privateFolder } from '../../exchange/targets/private-files.ts'
-import { connects, installStages, usualFiles } from '../../exchange/targets/install-files.ts'
-import { targetFor, terraformFile } from '../../exchange/targets/tool-targets.ts'
-import { isGitOps } from '../../exchange/targets/tools.ts'
+import { installStages } from '../../exchange/targets/install-files.ts'
 import { procedure, shellCode, verbatim } from '../../text/shell/compose.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
+import { toolNames } from '../../tool-names.ts'
 import { kubectlSelector, objectName, flagAt, runtimeNames, type RunbookFacts } from './runbook-context.ts'
 import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
 
@@ -152,7 +152,7 @@ export const platformBlocks = ({ reason, note, commands }: PlatformConnection): 
 /** The commands of the runbook read a single file, but the download may have the secrets in a second one. */
 export function privateFilesWarning({ config }: RunbookFacts): readonly RunbookBlock[] {
   if (redact(config.overrides, config.notSecret).omitted.length === 0) return []
-  const text = ['helm', 'vcluster', 'platform'].includes(installerOf(config).tool)
+  const text = tools[installerOf(config).tool].operations.takesValuesFile
     ? t`If your secrets are in the folder ${privateFolder}, pass their file with a second --values. Without it, the virtual cluster runs without these settings.`
     : t`The values contain secrets. Never commit a file from the folder ${privateFolder}: Install, in the wizard, has the step that applies it.`
   return [write.warning(text)]
@@ -163,22 +163,21 @@ export const installSection: SectionWriter = (facts) => {
   const { config, catalog, view } = facts
   if (config.release.isUpgrade) return null
   const installer = installerOf(config)
-  const target = targetFor[installer.tool]
-  const files = usualFiles(target, config)
-  const names = (target === 'terraform' ? [terraformFile, ...files] : files).join(', ')
+  const target = tools[installer.tool]
+  if ('deploymentMode' in target.install) return null
+  const files = target.install.usualFiles(installer)
+  const names = files.join(', ')
   const { release } = config
   const platform = platformConnection(target, { values: view.effective, minor: facts.minor, release })
   const hasNamespace = platform?.secret?.namespace === release.namespace
   const isPrepared = view.checks.some(({ id }) => id === `namespace/${release.namespace}`)
   const namespace =
     hasNamespace && !isPrepared ? [command('kubectl create namespace', release.namespace)] : []
-  const stages = installStages(target, {
-    config,
-    hasNamespace,
-    chart: catalog,
-    files,
-    manifests: view.manifests,
-  })
+  const stages = installStages(
+    target.install,
+    { config, hasNamespace, chart: catalog, files, manifests: view.manifests },
+    isGitOps(installer),
+  )
   return {
     id: 'install',
     title: t`Install`,
@@ -188,13 +187,13 @@ export const installSection: SectionWriter = (facts) => {
         names === 'values.yaml'
           ? t`Save this configuration as values.yaml in the current directory. Other versions of the chart may not support all of its keys.`
           : isGitOps(installer)
-            ? t`Save ${names} in the current directory. After these commands, commit it to the repository that ${toolNames[installer.tool]} watches.`
+            ? t`Save ${names} in the current directory. After these commands, commit it to the repository that ${toolNames[installer.tool].title} watches.`
             : t`Save ${names} in the current directory.`,
       ),
       ...namespace.map((create) => write.command(create)),
       ...(platform ? platformBlocks(platform) : []),
       ...stages.map(({ commands, note }) => write.command(verbatim(commands, 'cluster'), note)),
-      ...(connects(target)
+      ...(target.install.connects
         ? [write.command(command('vcluster disconnect'), t`kubectl uses the host cluster again.`)]
         : []),
     ],

@@ -1,9 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { ownsClaims } from '../../cluster/topology/workloads.ts'
+import { operationsOf, ownedInstallerOf, tools } from '../../exchange/installers/tools.ts'
 import { command, type Command } from '../../text/shell/command.ts'
-import { installerTools, toolOf } from '../../exchange/targets/tools.ts'
 import { onlyIfFound } from './host-guard.ts'
-import { ownedInstallerOf } from './installers.ts'
 import {
   flagAt,
   type NamedWorkload,
@@ -19,8 +18,9 @@ import { kubectl, type RunbookBlock, type SectionWriter, toolBlocks, write } fro
 function removal(facts: RunbookFacts): readonly RunbookBlock[] {
   const { release } = facts.config
   const installer = ownedInstallerOf(facts.config)
-  const isByCli = installer.tool === 'helm' && !installer.isRendered && syncsNamespaces(facts)
-  const steps = toolOf(isByCli ? { tool: 'vcluster' } : installer).remove({ release, installer })
+  const operations = operationsOf(installer)
+  const isByCli = operations.isPlainHelm && !operations.removesSyncedNamespaces && syncsNamespaces(facts)
+  const steps = (isByCli ? tools.vcluster.operations : operations).remove({ release, installer })
   return [
     ...(isByCli
       ? [
@@ -50,8 +50,7 @@ function leftNamespaces(facts: RunbookFacts): readonly RunbookBlock[] {
       // Nothing else may be left of the release.
       write.command(onlyIfFound(list, command('kubectl delete', 'namespaces', own))),
     ]
-  const { tool, isRendered } = ownedInstallerOf(facts.config)
-  return syncsNamespaces(facts) && (isRendered || (tool !== 'helm' && tool !== 'vcluster'))
+  return syncsNamespaces(facts) && !operationsOf(ownedInstallerOf(facts.config)).isPlainHelm
     ? [
         write.command(
           list,
@@ -73,7 +72,7 @@ function claimBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
   )
   if (keeping.length === 0) return []
   const all = keeping.flatMap(({ claims }) => claims.flat())
-  const { keeps } = installerTools[installer.tool]
+  const { keeps } = tools[installer.tool].operations
   const left = keeps ? keeps(all, installer) : all
   const list = write.command(
     keeping.map((workload) => listClaims(facts, workload)),

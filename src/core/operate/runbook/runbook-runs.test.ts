@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { allPresets } from '../../../wizard/steps/start/presets.ts'
 import { writeStartingPoint } from '../../../wizard/steps/start/write.ts'
-import { defaultConfig, type Installer } from '../../config.ts'
+import { defaultConfig } from '../../config.ts'
+import { targetOf } from '../../exchange/installers/targets.ts'
+import { targets } from '../../exchange/targets/target-input.fixture.ts'
+import { hostlessOf } from '../../exchange/targets/target.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { runGroups } from '../../text/shell/run-commands.setup.ts'
-import { targetFor } from '../../exchange/targets/tool-targets.ts'
-import { isDeploymentMode } from '../../exchange/targets/hostless-install.ts'
-import { targets } from '../../exchange/targets/targets.ts'
+import { type ToolId, toolIds } from '../../tool-names.ts'
 import { clusterModel } from './cluster-model.fixture.ts'
 import { runbookCase } from './runbook-case.fixture.ts'
 import { runbook, type RunbookSection } from './runbook.ts'
@@ -14,9 +15,7 @@ import { sampleValues } from './sample-values.fixture.ts'
 import type { RunbookInput } from './runbook-context.ts'
 import { sampleOf } from '../../../test-depth.setup.ts'
 
-const tools = (Object.keys(targetFor) as readonly Installer['tool'][]).filter(
-  (tool) => !isDeploymentMode(tool),
-)
+const tools = toolIds.filter((tool) => !hostlessOf(targetOf(tool)))
 
 const configurations: readonly (readonly [name: string, chart: string, overrides: JsonObject])[] = [
   ...Object.entries(sampleValues).map(
@@ -35,9 +34,9 @@ const configurations: readonly (readonly [name: string, chart: string, overrides
 ]
 
 /** The files that the reader saves before the installation. */
-function filesFor({ config, catalog, view }: RunbookInput, tool: Installer['tool']): Record<string, string> {
+function filesFor({ config, catalog, view }: RunbookInput, tool: ToolId): Record<string, string> {
   const input = { config, catalog, view, secrets: null, options: { ociChart: null } }
-  const result = targets.find(({ id }) => id === targetFor[tool])?.files(input as never)
+  const result = targets.find(({ id }) => id === tool)?.files(input as never)
   if (result?.ok !== true) throw new Error('no files')
   return Object.fromEntries(result.files.map(({ name, text }) => [name, text]))
 }

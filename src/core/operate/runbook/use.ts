@@ -1,9 +1,8 @@
 import { t } from '../../../i18n/index.ts'
+import { operationsOf, ownedInstallerOf } from '../../exchange/installers/tools.ts'
 import { type Command, inner } from '../../text/shell/command.ts'
 import { connectCommand } from '../../exchange/targets/commands.ts'
-import { toolOf } from '../../exchange/targets/tools.ts'
 import { privateFilesWarning } from './install.ts'
-import { ownedInstallerOf } from './installers.ts'
 import { flagAt, type RunbookFacts } from './runbook-context.ts'
 import { kubectl, type SectionWriter, toolBlocks, write } from './write.ts'
 
@@ -60,7 +59,7 @@ export const upgradeSection: SectionWriter = (facts) => {
         t`Back up first. Then open the values file in the wizard as a running cluster, and choose another version or change settings: it shows the safe steps, and what cannot be changed.`,
       ),
       ...privateFilesWarning(facts),
-      ...toolBlocks(toolOf(installer).apply({ ...changed, purpose: 'upgrade' })),
+      ...toolBlocks(operationsOf(installer).apply({ ...changed, purpose: 'upgrade' })),
     ],
   }
 }

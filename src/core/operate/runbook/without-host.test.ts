@@ -8,7 +8,7 @@ import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { installerOf, deploymentModeOf } from '../../cluster/assumptions/assume.ts'
 import { machinesOf } from '../../cluster/assumptions/machines.ts'
 import { targetInput } from '../../exchange/targets/target-input.fixture.ts'
-import { bundle } from '../../exchange/targets/targets.ts'
+import { bundle } from '../../exchange/installers/index.ts'
 import { runbookCase } from './runbook-case.fixture.ts'
 import { runbook, type RunbookSection } from './runbook.ts'
 

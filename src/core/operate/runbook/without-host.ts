@@ -6,13 +6,14 @@ import {
   joinControlPlane,
   serviceCommand,
 } from '../../exchange/installers/standalone/commands.ts'
+import { tools } from '../../exchange/installers/tools.ts'
 import { joinWorker } from '../../exchange/targets/commands.ts'
+import { hostlessOf } from '../../exchange/targets/target.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import { command, inputFile, outputFile, shellQuote, variable } from '../../text/shell/command.ts'
 import { usualInstaller } from '../../cluster/assumptions/assume.ts'
 import type { Machines } from '../../cluster/assumptions/machines.ts'
 import { logCommand } from '../../exchange/targets/log-command.ts'
-import { installerTools, upgradeCommand } from '../../exchange/targets/tools.ts'
 import { hostlessInstallSteps } from '../../exchange/targets/hostless-install.ts'
 import { procedure, verbatim } from '../../text/shell/compose.ts'
 import type { RunbookInput } from './runbook-context.ts'
@@ -26,8 +27,9 @@ export interface OnMachines extends Pick<RunbookInput, 'config' | 'catalog'> {
 }
 
 function install({ config, catalog, machines }: OnMachines): readonly RunbookSection[] {
-  if (config.release.isUpgrade) return []
-  return hostlessInstallSteps(machines.deploymentMode, config, catalog, 'values.yaml').map(
+  const hostless = hostlessOf(tools[machines.deploymentMode])
+  if (config.release.isUpgrade || !hostless) return []
+  return hostlessInstallSteps(hostless, config, catalog, 'values.yaml').map(
     ({ id, title, commands, result, note }) => ({
       id,
       title,
@@ -125,7 +127,7 @@ function changes({ config, catalog, machines }: OnMachines): readonly RunbookSec
     {
       id: 'change',
       title: t`Change settings`,
-      blocks: toolBlocks(installerTools[machines.deploymentMode].apply(change)),
+      blocks: toolBlocks(tools[machines.deploymentMode].operations.apply(change)),
     },
     {
       id: 'upgrade',
@@ -133,7 +135,9 @@ function changes({ config, catalog, machines }: OnMachines): readonly RunbookSec
       blocks: [
         write.text(t`Take a snapshot first. Upgrade one minor version at a time, and replace VERSION.`),
         upgradeWarning(machines),
-        write.command(upgradeCommand(installer, release, 'VERSION', file, config.overrides) ?? []),
+        write.command(
+          hostlessOf(tools[installer.tool])?.upgrade(release.name, 'VERSION', file, config.overrides) ?? [],
+        ),
       ],
     },
   ]
@@ -220,7 +224,7 @@ function failures({ machines }: OnMachines): RunbookSection {
 export function sectionsWithoutHost(cluster: OnMachines): readonly RunbookSection[] {
   const { deploymentMode } = cluster.machines
   const { release } = cluster.config
-  const removal = installerTools[deploymentMode].remove({
+  const removal = tools[deploymentMode].operations.remove({
     release,
     installer: usualInstaller(deploymentMode, release),
   })

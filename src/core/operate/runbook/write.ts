@@ -1,11 +1,11 @@
 import type { HostCheck } from '../../checks/host-checks.ts'
+import { recordNamespace } from '../../exchange/installers/tools.ts'
+import type { ToolStep } from '../../exchange/targets/operations.ts'
 import { command, type Command, type CommandPart, type ProgramCall } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import type { Release } from '../../config.ts'
-import type { ToolStep } from '../../exchange/targets/installer-tool.ts'
-import { recordNamespace } from '../../exchange/targets/tools.ts'
 import { sequence, verbatim } from '../../text/shell/compose.ts'
-import { type RunbookFacts } from './runbook-context.ts'
+import type { RunbookFacts } from './runbook-context.ts'
 
 /** A part of a section. Texts are plain, without Markdown or HTML. */
 export type RunbookBlock =

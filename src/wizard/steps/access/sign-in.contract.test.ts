@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { targetOf } from '../../../core/exchange/installers/index.ts'
 import { installSteps } from '../../../core/exchange/targets/install.ts'
 import { type Config, defaultConfig, type JsonObject, minors } from '../../../core/index.ts'
 import { scriptText } from '../../../core/text/shell/script.ts'
@@ -96,7 +97,7 @@ test('the binding keeps other manifests and other subjects', () => {
 
 test('Install creates both ConfigMaps first, and ends with the kubeconfig for users', () => {
   const config = clicked(signedIn(firstVisit()), 'audit-log: own')
-  const steps = installSteps('helm', {
+  const steps = installSteps(targetOf('helm'), {
     ...viewOf(config),
     config,
     chart: '0.36.1',

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { hostlessOf } from '../../../core/exchange/installers/index.ts'
+import { standaloneTool } from '../../../core/exchange/installers/standalone/index.ts'
 import { hostlessInstallSteps } from '../../../core/exchange/targets/hostless-install.ts'
-import { upgradeCommand } from '../../../core/exchange/targets/tools.ts'
+import type { HostlessInstall } from '../../../core/exchange/targets/hostless-step.ts'
 import { type Config, defaultConfig } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
@@ -77,10 +79,13 @@ test('Standalone is installed and upgraded with --fips', () => {
     ? acted(plain, { type: 'answer', control: fipsImages.question, answer: 'on' })
     : plain
   const scripts = ({ overrides, release }: Config) => [
-    hostlessInstallSteps('standalone', { ...plain, overrides }, 'VERSION', null).find(
-      ({ id }) => id === 'install',
-    )?.commands.text,
-    upgradeCommand({ tool: 'standalone' }, release, 'VERSION', 'values.yaml', overrides)?.text,
+    hostlessInstallSteps(
+      standaloneTool.install as HostlessInstall,
+      { ...plain, overrides },
+      'VERSION',
+      null,
+    ).find(({ id }) => id === 'install')?.commands.text,
+    hostlessOf(standaloneTool)?.upgrade(release.name, 'VERSION', 'values.yaml', overrides)?.text,
   ]
   expect(scripts(config)).toEqual([
     expect.stringMatching(/--fips.*--platform-host/s),

@@ -1,10 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { objectFile } from '../../../tool-names.ts'
 import { chartSource } from '../../targets/commands.ts'
 import { ownChartFolder } from '../../targets/own-registry.ts'
-import { hasNull, releaseNotes, type Target, targetValues } from '../../targets/target.ts'
-import { objectFile } from '../../targets/tool-targets.ts'
+import {
+  hasNull,
+  releaseNotes,
+  type TargetInput,
+  type TargetResult,
+  targetValues,
+} from '../../targets/target.ts'
 import { applicationOf } from './application.ts'
 
 /** Values with a null are passed as text, because Argo CD drops nulls in `valuesObject` (argoproj/argo-cd issues 16312 and 19781). */
@@ -14,48 +20,41 @@ function helmValues(values: JsonObject): JsonObject {
 }
 
 /** An Argo CD Application (argoproj.io/v1alpha1, argo-cd manifests/crds/application-crd.yaml). */
-export const argocd: Target = {
-  id: 'argocd',
-  title: 'Argo CD',
-  get description() {
-    return t`An Application that installs the chart with inline values.`
-  },
-  files(input) {
-    const { config, catalog } = input
-    const { name, namespace } = config.release
-    const { whole } = targetValues(input)
-    const owner = applicationOf(config)
-    const folder = ownChartFolder(config)
-    const application: JsonObject = {
-      apiVersion: 'argoproj.io/v1alpha1',
-      kind: 'Application',
-      metadata: { name: owner.name, namespace: owner.namespace },
-      spec: {
-        project: 'default',
-        source: {
-          // Argo CD expects a Helm registry without `oci://`.
-          repoURL: folder?.replace('oci://', '') ?? chartSource.repository,
-          chart: chartSource.chart,
-          targetRevision: catalog.chartVersion,
-          helm: { releaseName: name, ...helmValues(whole) },
-        },
-        destination: { server: 'https://kubernetes.default.svc', namespace },
-        syncPolicy: { syncOptions: ['CreateNamespace=true'] },
+export function argoFiles(input: TargetInput): TargetResult {
+  const { config, catalog } = input
+  const { name, namespace } = config.release
+  const { whole } = targetValues(input)
+  const owner = applicationOf(config)
+  const folder = ownChartFolder(config)
+  const application: JsonObject = {
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Application',
+    metadata: { name: owner.name, namespace: owner.namespace },
+    spec: {
+      project: 'default',
+      source: {
+        // Argo CD expects a Helm registry without `oci://`.
+        repoURL: folder?.replace('oci://', '') ?? chartSource.repository,
+        chart: chartSource.chart,
+        targetRevision: catalog.chartVersion,
+        helm: { releaseName: name, ...helmValues(whole) },
       },
-    }
-    return {
-      ok: true,
-      files: [{ name: objectFile(owner), text: dumpYaml(application), language: 'yaml' }],
-      notes: [
-        ...releaseNotes(input),
-        t`The Application uses the namespace argocd and the project default, and installs into the cluster in which Argo CD runs. Adapt it to your setup.`,
-        ...(folder
-          ? [t`Argo CD must know the registry ${folder}: add it as a Helm repository with OCI enabled.`]
-          : []),
-        t`Automatic sync is off: sync manually, or add syncPolicy.automated.`,
-        t`All Applications of an Argo CD instance share a namespace: if two releases have the same name, change metadata.name of this one, but not releaseName.`,
-        t`Argo CD renders with helm template and applies the result, so helm list does not show the release.`,
-      ],
-    }
-  },
+      destination: { server: 'https://kubernetes.default.svc', namespace },
+      syncPolicy: { syncOptions: ['CreateNamespace=true'] },
+    },
+  }
+  return {
+    ok: true,
+    files: [{ name: objectFile(owner), text: dumpYaml(application), language: 'yaml' }],
+    notes: [
+      ...releaseNotes(input),
+      t`The Application uses the namespace argocd and the project default, and installs into the cluster in which Argo CD runs. Adapt it to your setup.`,
+      ...(folder
+        ? [t`Argo CD must know the registry ${folder}: add it as a Helm repository with OCI enabled.`]
+        : []),
+      t`Automatic sync is off: sync manually, or add syncPolicy.automated.`,
+      t`All Applications of an Argo CD instance share a namespace: if two releases have the same name, change metadata.name of this one, but not releaseName.`,
+      t`Argo CD renders with helm template and applies the result, so helm list does not show the release.`,
+    ],
+  }
 }

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { Installer, ReleaseOwner } from '../../../config.ts'
 import { type Command, command, type CommandPart, type Word } from '../../../text/shell/command.ts'
 import { assign, commandLines, sequence, shellCode } from '../../../text/shell/compose.ts'
-import { applyObjectFile, type InstallerTool, type ToolStep } from '../../targets/installer-tool.ts'
+import { applyObjectFile, type Operations, type ToolStep } from '../../targets/operations.ts'
 import type { OwningObject } from '../../targets/owner.ts'
 import { argoCommand } from './application.ts'
 import { pruneSteps } from './prune.ts'
@@ -144,7 +144,11 @@ const resumeOwner = (installer: Installer): ToolStep => ({
   commands: [sequence(...update(installer))],
 })
 
-export const argoTool: InstallerTool = {
+export const argoOperations: Operations = {
+  takesValuesFile: false,
+  ownFile: { usualName: 'application.yaml' },
+  show: (installer) => argoCommand(installer, 'get'),
+  upgradeTitle: () => t`Commit the new Application, then sync it`,
   automation: {
     setting: 'spec.syncPolicy.automated',
     off(installer) {

@@ -5,8 +5,8 @@ import type { JsonObject } from '../../../text/json.ts'
 import { command } from '../../../text/shell/command.ts'
 import { sequence } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
-import type { ToolStep } from '../../targets/installer-tool.ts'
-import { resourceOf } from '../../targets/obsolete-objects.ts'
+import { argoResourceOf } from '../../targets/obsolete-objects.ts'
+import type { ToolStep } from '../../targets/operations.ts'
 import { argoCommand } from './application.ts'
 
 const kindsWithData = /^(?:PersistentVolume(?:Claim)?|VolumeSnapshot|Namespace|CustomResourceDefinition)$/
@@ -15,12 +15,12 @@ const kindsWithData = /^(?:PersistentVolume(?:Claim)?|VolumeSnapshot|Namespace|C
 const singleResource = /^[\w.-]*:\w+:[\w.-]+$/
 
 const isPrunable = (object: JsonObject): boolean =>
-  singleResource.test(resourceOf(object)) &&
+  singleResource.test(argoResourceOf(object)) &&
   !kindsWithData.test(read.text(object, ['kind'])) &&
   read.text(object, ['metadata', 'annotations', 'helm.sh/resource-policy']) !== 'keep'
 
 const resourcesOf = (objects: readonly JsonObject[]): readonly string[] => [
-  ...new Set(objects.map(resourceOf)),
+  ...new Set(objects.map(argoResourceOf)),
 ]
 
 /** A sync that leaves objects behind exits with an error, so only its phase shows that it worked (argoproj/argo-cd cmd/argocd/commands/app.go). */

@@ -3,16 +3,17 @@ import type { JsonObject } from '../../../text/json.ts'
 import { inlineCommand } from '../../../text/shell/command.ts'
 import { get } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { objectFile } from '../../../tool-names.ts'
 import { chartSource } from '../../targets/commands.ts'
 import {
   namespaceObject,
   neverEmpty,
   releaseNotes,
-  type Target,
+  type TargetInput,
+  type TargetResult,
   targetValues,
   yamlDocuments,
 } from '../../targets/target.ts'
-import { objectFile } from '../../targets/tool-targets.ts'
 
 const kind = 'VCluster'
 const apiVersion = 'infrastructure.cluster.x-k8s.io/v1alpha1'
@@ -32,46 +33,39 @@ function cluster(name: string, namespace: string): JsonObject {
  * release with the name and namespace of the VCluster; since provider 0.2.0, it supports chart 0.20 and later. Values are text, which
  * preserves nulls.
  */
-export const clusterApi: Target = {
-  id: 'cluster-api',
-  title: 'Cluster API',
-  get description() {
-    return t`A Cluster and a VCluster for the vCluster provider of Cluster API.`
-  },
-  files(input) {
-    const { config, catalog, view } = input
-    const { name, namespace } = config.release
-    const { whole } = targetValues(input)
-    const vcluster: JsonObject = {
-      apiVersion,
-      kind,
-      metadata: { name, namespace },
-      spec: {
-        helmRelease: {
-          chart: {
-            name: chartSource.chart,
-            repo: chartSource.repository,
-            version: catalog.chartVersion,
-          },
-          values: dumpYaml(neverEmpty(whole)),
+export function clusterApiFiles(input: TargetInput): TargetResult {
+  const { config, catalog, view } = input
+  const { name, namespace } = config.release
+  const { whole } = targetValues(input)
+  const vcluster: JsonObject = {
+    apiVersion,
+    kind,
+    metadata: { name, namespace },
+    spec: {
+      helmRelease: {
+        chart: {
+          name: chartSource.chart,
+          repo: chartSource.repository,
+          version: catalog.chartVersion,
         },
+        values: dumpYaml(neverEmpty(whole)),
       },
-    }
-    const objects = [namespaceObject(config.release), cluster(name, namespace), vcluster]
-    const privateNodes = get(view.minimal, ['privateNodes', 'enabled']) === true
-    return {
-      ok: true,
-      files: [{ name: objectFile(input.config.release), text: yamlDocuments(objects), language: 'yaml' }],
-      notes: [
-        ...releaseNotes(input),
-        t`Requires version 0.2.0 or later of the provider: ${inlineCommand('clusterctl init', ['--infrastructure', 'vcluster'])}. It installs into the cluster in which it runs.`,
-        t`kubectl warns that cluster.x-k8s.io/v1beta1 is deprecated, but provider 0.2 supports no other version. Cluster API may remove it in 2027: check for a new provider release before you upgrade Cluster API.`,
-        ...(privateNodes
-          ? [
-              t`This VCluster includes no machines: join private nodes as without Cluster API. Machines require provider 0.3, a pre-release with its own kinds.`,
-            ]
-          : []),
-      ],
-    }
-  },
+    },
+  }
+  const objects = [namespaceObject(config.release), cluster(name, namespace), vcluster]
+  const privateNodes = get(view.minimal, ['privateNodes', 'enabled']) === true
+  return {
+    ok: true,
+    files: [{ name: objectFile(input.config.release), text: yamlDocuments(objects), language: 'yaml' }],
+    notes: [
+      ...releaseNotes(input),
+      t`Requires version 0.2.0 or later of the provider: ${inlineCommand('clusterctl init', ['--infrastructure', 'vcluster'])}. It installs into the cluster in which it runs.`,
+      t`kubectl warns that cluster.x-k8s.io/v1beta1 is deprecated, but provider 0.2 supports no other version. Cluster API may remove it in 2027: check for a new provider release before you upgrade Cluster API.`,
+      ...(privateNodes
+        ? [
+            t`This VCluster includes no machines: join private nodes as without Cluster API. Machines require provider 0.3, a pre-release with its own kinds.`,
+          ]
+        : []),
+    ],
+  }
 }

@@ -1,8 +1,21 @@
 import { t } from '../../../../i18n/index.ts'
 import { command } from '../../../text/shell/command.ts'
-import { applyObjectFile, type InstallerTool } from '../../targets/installer-tool.ts'
+import { applyObjectFile, type Operations } from '../../targets/operations.ts'
 
-export const clusterApiOperations: InstallerTool = {
+export const clusterApiOperations: Operations = {
+  takesValuesFile: false,
+  gitOps: null,
+  upgradeTitle: () => t`Apply the new VCluster`,
+  upgradeNote: () => t`Do not use helm upgrade: the next change of the VCluster would undo it.`,
+  // The provider upgrades the release when the VCluster changes (loft-sh/cluster-api-provider-vcluster controllers/vcluster_controller.go).
+  waitForUpgrade: ({ installer, release }) =>
+    command(
+      'kubectl wait',
+      `vcluster.infrastructure.cluster.x-k8s.io/${installer.name}`,
+      ['--for', 'condition=HelmChartDeployed'],
+      ['--timeout', '10m'],
+      ['--namespace', release.namespace],
+    ),
   apply: ({ installer, objectFile: file }) => [
     {
       text: t`Apply the changed VCluster.`,

@@ -8,7 +8,7 @@ import {
 } from '../../../text/shell/command.ts'
 import { type InstalledChart, installedVersion, valuesFiles } from '../../targets/commands.ts'
 import { type HostlessSetup, type HostlessStep, seeNodes } from '../../targets/hostless-step.ts'
-import type { InstallerTool } from '../../targets/installer-tool.ts'
+import type { Operations } from '../../targets/operations.ts'
 
 // Source of all commands: loft-sh/vcluster pkg/cli/create_docker.go, delete_docker.go, snapshot_docker.go@v0.37.0-rc.1.
 
@@ -47,15 +47,16 @@ export const dockerSteps = ({ name, chart, machines, file }: HostlessSetup): rea
   seeNodes(machines),
 ]
 
-const upgrade: NonNullable<InstallerTool['upgrade']> = ({ name }, chart, ...files) =>
+export const upgradeInDocker = (name: string, chart: InstalledChart, ...files: readonly Word[]): Command =>
   create(name, chart, files, ['--upgrade'])
 
-export const dockerTool: InstallerTool = {
-  upgrade,
+export const dockerOperations: Operations = {
+  gitOps: null,
+  takesValuesFile: true,
   apply: ({ release, chart, file, laterFiles = [] }) => [
     {
       text: t`Apply the changed values.`,
-      commands: [upgrade({ ...release, isUpgrade: true }, chart, file, ...laterFiles)],
+      commands: [upgradeInDocker(release.name, chart, file, ...laterFiles)],
       note: t`Workers that are not in this file are deleted, with their volumes.`,
     },
   ],

@@ -2,6 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { set } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { objectFile } from '../../../tool-names.ts'
 import { chartSource } from '../../targets/commands.ts'
 import { ownChartFolder } from '../../targets/own-registry.ts'
 import { type OwningObject, owningObject } from '../../targets/owner.ts'
@@ -11,13 +12,12 @@ import {
   hasNull,
   namespaceObject,
   releaseNotes,
-  type Target,
   type TargetInput,
+  type TargetResult,
   type TargetValues,
   targetValues,
   yamlDocuments,
 } from '../../targets/target.ts'
-import { objectFile } from '../../targets/tool-targets.ts'
 
 /** The chart source for Flux: its object, and the reference to it in a HelmRelease. */
 interface FluxSource {
@@ -114,61 +114,54 @@ const asWritten = (object: JsonObject): JsonObject =>
     : object
 
 /** Flux: HelmRepository, and HelmRelease v2 (CRDs of fluxcd/source-controller and fluxcd/helm-controller). */
-export const fluxTarget: Target = {
-  id: 'flux',
-  title: 'Flux',
-  get description() {
-    return t`A chart source and a HelmRelease with inline values.`
-  },
-  files(input) {
-    const { config, catalog, options } = input
-    const folder = ownChartFolder(config)
-    const ociChart = options.ociChart ?? (folder && `${folder}/${chartSource.chart}`)
-    const owner = owningObject(config, 'flux', config.release)
-    const source = fluxSource(owner.namespace, catalog.chartVersion, ociChart)
-    if (!source)
-      return {
-        ok: false,
-        message: t`The address of a chart in an OCI registry has the form oci://HOST/PATH/CHART.`,
-      }
-    const values = fluxValues(owner, targetValues(input))
-    const objects = [
-      namespaceObject(config.release),
-      source.object,
-      ...(values.configMap ? [values.configMap] : []),
-      helmRelease(input, source.reference, values.fields),
-    ].map(asWritten)
-    const secretFile: readonly TargetFile[] = values.secret
-      ? [
-          privateFile(
-            secretObjectsFile,
-            yamlDocuments([namespaceObject(config.release), asWritten(values.secret)]),
-          ),
-        ]
-      : []
-    const isLiteral = [...objects, ...(values.secret ? [values.secret] : [])].some(hasVariable)
+export function fluxFiles(input: TargetInput): TargetResult {
+  const { config, catalog, options } = input
+  const folder = ownChartFolder(config)
+  const ociChart = options.ociChart ?? (folder && `${folder}/${chartSource.chart}`)
+  const owner = owningObject(config, 'flux', config.release)
+  const source = fluxSource(owner.namespace, catalog.chartVersion, ociChart)
+  if (!source)
     return {
-      ok: true,
-      files: [{ name: objectFile(owner), text: yamlDocuments(objects), language: 'yaml' }, ...secretFile],
-      notes: [
-        ...releaseNotes(input),
-        ...(isLiteral
-          ? [
-              t`Some values contain \${…} or $$, which Flux would replace if the Kustomization has postBuild. An annotation prevents that: remove it if these are your variables.`,
-            ]
-          : []),
-        ...(values.configMap
-          ? [
-              t`One value is null and would be lost when the HelmRelease is applied again, so the values are stored as text in a ConfigMap. Changes to it take effect at the next interval.`,
-            ]
-          : []),
-        ...(config.release.isUpgrade
-          ? [
-              t`Flux adopts the release with this name and namespace at its next upgrade.`,
-              t`Keep the Namespace in this file, unless another file in Git has it.`,
-            ]
-          : [t`The file creates the namespace. Flux keeps it, even if the file is removed.`]),
-      ],
+      ok: false,
+      message: t`The address of a chart in an OCI registry has the form oci://HOST/PATH/CHART.`,
     }
-  },
+  const values = fluxValues(owner, targetValues(input))
+  const objects = [
+    namespaceObject(config.release),
+    source.object,
+    ...(values.configMap ? [values.configMap] : []),
+    helmRelease(input, source.reference, values.fields),
+  ].map(asWritten)
+  const secretFile: readonly TargetFile[] = values.secret
+    ? [
+        privateFile(
+          secretObjectsFile,
+          yamlDocuments([namespaceObject(config.release), asWritten(values.secret)]),
+        ),
+      ]
+    : []
+  const isLiteral = [...objects, ...(values.secret ? [values.secret] : [])].some(hasVariable)
+  return {
+    ok: true,
+    files: [{ name: objectFile(owner), text: yamlDocuments(objects), language: 'yaml' }, ...secretFile],
+    notes: [
+      ...releaseNotes(input),
+      ...(isLiteral
+        ? [
+            t`Some values contain \${…} or $$, which Flux would replace if the Kustomization has postBuild. An annotation prevents that: remove it if these are your variables.`,
+          ]
+        : []),
+      ...(values.configMap
+        ? [
+            t`One value is null and would be lost when the HelmRelease is applied again, so the values are stored as text in a ConfigMap. Changes to it take effect at the next interval.`,
+          ]
+        : []),
+      ...(config.release.isUpgrade
+        ? [
+            t`Flux adopts the release with this name and namespace at its next upgrade.`,
+            t`Keep the Namespace in this file, unless another file in Git has it.`,
+          ]
+        : [t`The file creates the namespace. Flux keeps it, even if the file is removed.`]),
+    ],
+  }
 }

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { Installer } from '../../../config.ts'
 import { type Command, command, inlineCommand } from '../../../text/shell/command.ts'
 import { sequence } from '../../../text/shell/compose.ts'
-import type { InstallerTool } from '../../targets/installer-tool.ts'
+import type { Operations } from '../../targets/operations.ts'
 import { proveSuspended } from './pause.ts'
 
 const fluxCommand = (
@@ -14,7 +14,13 @@ const fluxCommand = (
 /** Shows which commits Flux has applied: its own commands only use the HelmRelease in the cluster, which follows Git within minutes. */
 const showCommits = (): Command => command('flux get kustomizations', ['--all-namespaces'])
 
-export const fluxOperations: InstallerTool = {
+export const fluxOperations: Operations = {
+  takesValuesFile: false,
+  ownFile: { usualName: 'helmrelease.yaml', isFoundByTool: true },
+  // Unless it has a `storageNamespace` (fluxcd/helm-controller docs/spec/v2).
+  recordsBesideObject: true,
+  upgradeTitle: (isPaused) =>
+    isPaused ? t`Commit the new HelmRelease, then resume Flux` : t`Commit the new HelmRelease`,
   timeoutAdvice: () =>
     t`By default, Flux gives up after 5 minutes. Set spec.timeout of the HelmRelease to 10m or more.`,
   // Source: fluxcd/helm-controller docs/spec/v2, "Upgrade remediation".

@@ -1,17 +1,64 @@
 import { t } from '../../../../i18n/index.ts'
-import { releaseNotes, type Target } from '../../targets/target.ts'
+import { commandText } from '../../../text/shell/command.ts'
+import { withLoop } from '../../fleet/loop.ts'
+import { pullRequestWorkflow } from '../../fleet/pull-request-workflow.ts'
+import type { ScriptedTool } from '../../fleet/writer.ts'
+import { chartParts, helmWith } from '../../targets/commands.ts'
+import { replicasOption } from '../../targets/first-member.ts'
+import { byValues, type InstallCommands } from '../../targets/install-files.ts'
+import { placed } from '../../targets/own-registry.ts'
+import { releaseNotes } from '../../targets/target.ts'
 import { scriptFiles } from '../../targets/values-files.ts'
+import type { Tool } from '../tool.ts'
+import { helmOperations } from './operate.ts'
 
-/** `helm upgrade --install` with a values file. */
-export const helmTarget: Target = {
-  id: 'helm',
-  title: 'Helm',
-  get description() {
-    return t`One command that installs or upgrades the release, with the values file.`
-  },
+const install: InstallCommands = {
+  ...byValues(({ config, chart }, values) => helmWith(config.release, placed(config, chart), values).text),
+  // The command may have read the values from its input, which is gone.
+  installAll: ({ config, chart }, count) => [
+    commandText(
+      'helm upgrade',
+      config.release.name,
+      ...chartParts(placed(config, chart)),
+      ['--reuse-values'],
+      replicasOption(chart, count),
+      ['--namespace', config.release.namespace],
+    ),
+  ],
+  note: () => t`Helm prints “STATUS: deployed” and does not wait for the pods.`,
+  takesOver: () => false,
+}
+
+const scripted: ScriptedTool = {
+  installOrUpgrade: ({ name, namespace, version }, { config }, files) =>
+    commandText(
+      'helm upgrade --install',
+      name,
+      ...chartParts(placed(config, { chartVersion: version })),
+      ['--namespace', namespace],
+      ['--create-namespace'],
+      ...files,
+      ['--reset-values'],
+    ),
+  uninstall: (name, namespace) => commandText('helm uninstall', name, namespace, ['--ignore-not-found']),
+  isOnRunners: true,
+}
+
+export const helmTool: Tool = {
+  names: { title: 'Helm' },
+  description: () => t`One command that installs or upgrades the release, with the values file.`,
   files: (input) => ({
     ok: true,
-    files: scriptFiles('helm', 'helm-install.sh', input),
+    files: scriptFiles(install, 'helm-install.sh', input),
     notes: releaseNotes(input),
   }),
+  bundleFolder: '',
+  install,
+  commit: null,
+  secrets: null,
+  licence: 'secret',
+  pastedValues: 'input',
+  runsHelm: true,
+  fleet: { several: (input) => withLoop(scripted, input, []), pullRequests: pullRequestWorkflow(scripted) },
+  operations: helmOperations,
 }

@@ -3,10 +3,16 @@ import type { Installer } from '../../../config.ts'
 import { type Command, command } from '../../../text/shell/command.ts'
 import { piped } from '../../../text/shell/compose.ts'
 import { helmUpgrade, valuesFiles } from '../../targets/commands.ts'
-import { type InstallerTool, withValuesFile } from '../../targets/installer-tool.ts'
+import { type Operations, withValuesFile } from '../../targets/operations.ts'
 
-export const helmOperations: InstallerTool = {
+export const helmOperations: Operations = {
   ...withValuesFile(helmUpgrade),
+  isPlainHelm: true,
+  variantFor: ({ wrapper, isRendered }) =>
+    isRendered ? renderedChart : wrapper === undefined ? undefined : wrapperChart,
+  // Whatever scales a workload owns its replicas afterwards, and Helm 4 respects that (loft-sh/vcluster pkg/lifecycle/lifecycle.go).
+  upgradeNote: () =>
+    t`If Helm 4 reports a conflict over .spec.replicas, the workload was scaled manually, paused or restored: add --force-conflicts.`,
   remove: ({ release: { name, namespace } }) => [
     {
       text: t`Uninstall the release with Helm, which keeps the volumes.`,
@@ -16,9 +22,10 @@ export const helmOperations: InstallerTool = {
 }
 
 /** Helm would delete the objects of a wrapper chart if it got the bare one, so the dependency changes instead. */
-export const wrapperChart: InstallerTool = {
+const wrapperChart: Operations = {
   ...helmOperations,
-  upgrade: undefined,
+  takesValuesFile: false,
+  fileInFolder: 'values.yaml',
   apply: ({ installer: { chartFolder = 'CHART_FOLDER' }, release, file, laterFiles = [] }) => [
     {
       text: t`Apply the changed values.`,
@@ -44,7 +51,10 @@ const withRendered = ({ chartFolder = 'KUSTOMIZATION_FOLDER' }: Installer, verb:
   )
 
 /** Kustomize only renders a chart of `helmCharts`. */
-export const renderedChart: InstallerTool = {
+const renderedChart: Operations = {
+  takesValuesFile: false,
+  fileInFolder: 'kustomization.yaml',
+  gitOps: null,
   apply: ({ installer }) => [
     {
       text: t`Apply the changed values.`,

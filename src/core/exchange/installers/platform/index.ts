@@ -2,18 +2,18 @@ import { t } from '../../../../i18n/index.ts'
 import type { Release } from '../../../config.ts'
 import { type Command, command, type Word } from '../../../text/shell/command.ts'
 import { createCommand, type InstalledChart, notConnected, valuesFiles } from '../../targets/commands.ts'
-import { type InstallerTool, withValuesFile } from '../../targets/installer-tool.ts'
-import { releaseNotes, type Target } from '../../targets/target.ts'
+import { byValues, type InstallCommands } from '../../targets/install-files.ts'
+import { type Operations, withValuesFile } from '../../targets/operations.ts'
+import { releaseNotes } from '../../targets/target.ts'
 import { scriptFiles } from '../../targets/values-files.ts'
+import type { Tool } from '../tool.ts'
 
-/** The same for a virtual cluster that vCluster Platform installs and manages (loft-sh/vcluster pkg/cli/create_platform.go). */
-export const platformCommand = (
-  release: Release,
-  chart: InstalledChart,
-  ...files: readonly Word[]
-): Command => createCommand(release, chart, valuesFiles(...files), [['--driver', 'platform'], notConnected])
+/** Upgrades a virtual cluster that vCluster Platform installs and manages (loft-sh/vcluster pkg/cli/create_platform.go). */
+const platformCommand = (release: Release, chart: InstalledChart, ...files: readonly Word[]): Command =>
+  createCommand(release, chart, valuesFiles(...files), [['--driver', 'platform'], notConnected])
 
-export const platformOperations: InstallerTool = {
+const operations: Operations = {
+  upgradeNote: () => t`Do not use helm upgrade: the next change in vCluster Platform would undo it.`,
   ...withValuesFile(platformCommand),
   // The CLI finds the virtual cluster in the projects of the platform, not in a namespace (loft-sh/vcluster pkg/cli/delete_platform.go).
   remove: ({ installer }) => [
@@ -25,16 +25,30 @@ export const platformOperations: InstallerTool = {
   keeps: () => null,
 }
 
+const install: InstallCommands = {
+  ...byValues(
+    ({ config, chart }, values) =>
+      createCommand(config.release, chart, values, [['--driver', 'platform']]).text,
+  ),
+  note: () => t`The platform installs it. The CLI waits, then points kubectl to the new cluster.`,
+  takesOver: () => false,
+  connects: true,
+}
+
 /** vCluster Platform, which installs and manages the release. */
-export const platformTarget: Target = {
-  id: 'platform',
-  title: 'vCluster Platform',
-  get description() {
-    return t`One command of the vCluster CLI, which lets the platform install the release.`
-  },
+export const platformTool: Tool = {
+  names: { title: 'vCluster Platform', cliDriver: 'platform' },
+  description: () => t`One command of the vCluster CLI, which lets the platform install the release.`,
+  bundleFolder: null,
+  install,
+  commit: null,
+  secrets: null,
+  licence: 'provided',
+  fleet: null,
+  operations,
   files: (input) => ({
     ok: true,
-    files: scriptFiles('platform', 'platform-create.sh', input),
+    files: scriptFiles(install, 'platform-create.sh', input),
     notes: [
       ...releaseNotes(input),
       t`Log in first, with vcluster platform login. If you have several projects, the CLI asks for one.`,

@@ -14,7 +14,7 @@ import {
 import { commandLines, sequence, shellCode } from '../../../text/shell/compose.ts'
 import { type InstalledChart, installedVersion, joinWorker } from '../../targets/commands.ts'
 import { type HostlessSetup, type HostlessStep, seeNodes } from '../../targets/hostless-step.ts'
-import type { InstallerTool } from '../../targets/installer-tool.ts'
+import type { Operations } from '../../targets/operations.ts'
 
 // Source of all commands and places: loft-sh/vcluster-docs deploy/control-plane/binary, version 0.38.
 
@@ -151,8 +151,9 @@ export const upgradeStandalone = (
     serviceCommand('restart'),
   )
 
-export const standaloneTool: InstallerTool = {
-  upgrade: ({ name }, chart, file) => upgradeStandalone(name, chart, file),
+export const standaloneOperations: Operations = {
+  gitOps: null,
+  takesValuesFile: true,
   apply: ({ file, laterFiles = [] }) => [
     ...(laterFiles.length > 0
       ? [

@@ -3,9 +3,10 @@ import { inlineCommand } from '../../../text/shell/command.ts'
 import { chartSource } from '../../targets/commands.ts'
 import { ownChartFolder } from '../../targets/own-registry.ts'
 import type { TargetFile } from '../../targets/target-file.ts'
-import { releaseNotes, type Target, type TargetInput, targetValues } from '../../targets/target.ts'
-import { terraformFile } from '../../targets/tool-targets.ts'
+import { releaseNotes, type TargetInput, type TargetResult, targetValues } from '../../targets/target.ts'
 import { hclQuote, valuesArgument } from './hcl-quote.ts'
+
+export const terraformFile = 'main.tf'
 
 export const terraformRequirements = `terraform {
   required_version = ">= 1.0"
@@ -55,28 +56,21 @@ ${files.map((file) => valuesArgument(file.name)).join('\n')}
  * (hashicorp/terraform-provider-helm docs/resources/release.md at v2.17.0 and v3.1.2); these differ in `set` and in the provider's own
  * configuration.
  */
-export const terraform: Target = {
-  id: 'terraform',
-  title: 'Terraform',
-  get description() {
-    return t`A helm_release resource that reads the values file.`
-  },
-  files(input) {
-    const values = targetValues(input)
-    const text = mainText(input, values.files)
-    const { name, namespace, isUpgrade } = input.config.release
-    const adopt = inlineCommand('terraform import', 'helm_release.vcluster', `${namespace}/${name}`)
-    return {
-      ok: true,
-      files: [{ name: terraformFile, text, language: 'hcl' }, ...values.files],
-      notes: [
-        ...releaseNotes(input),
-        t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
-        isUpgrade
-          ? t`If Terraform does not manage the release yet, import it first: ${adopt}`
-          : failedInstallNote(adopt),
-        ...(values.secret ? [visibleSecretsNote()] : []),
-      ],
-    }
-  },
+export function terraformFiles(input: TargetInput): TargetResult {
+  const values = targetValues(input)
+  const text = mainText(input, values.files)
+  const { name, namespace, isUpgrade } = input.config.release
+  const adopt = inlineCommand('terraform import', 'helm_release.vcluster', `${namespace}/${name}`)
+  return {
+    ok: true,
+    files: [{ name: terraformFile, text, language: 'hcl' }, ...values.files],
+    notes: [
+      ...releaseNotes(input),
+      t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
+      isUpgrade
+        ? t`If Terraform does not manage the release yet, import it first: ${adopt}`
+        : failedInstallNote(adopt),
+      ...(values.secret ? [visibleSecretsNote()] : []),
+    ],
+  }
 }

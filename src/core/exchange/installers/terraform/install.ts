@@ -1,6 +1,9 @@
+import { t } from '../../../../i18n/index.ts'
 import { commandText, into } from '../../../text/shell/command.ts'
 import type { InstalledChart } from '../../targets/commands.ts'
 import { replicasPathOf } from '../../targets/first-member.ts'
+import { type InstallCommands, isValuesFile } from '../../targets/install-files.ts'
+import { terraformFile } from './files.ts'
 import { hclQuote, valuesArgument } from './hcl-quote.ts'
 
 /** Terraform merges this file into `main.tf` because of its name (developer.hashicorp.com/terraform/language/files/override). */
@@ -19,4 +22,18 @@ ${valuesFiles.map(valuesArgument).join('\n')}
 }
 EOF`,
   remove: (): string => commandText('rm', override),
+}
+
+const initAndApply = (): readonly string[] => [commandText('terraform init'), commandText('terraform apply')]
+
+export const terraformInstall: InstallCommands = {
+  install: initAndApply,
+  installOne: ({ files, chart }) => [
+    terraformOverride.write(files.filter(isValuesFile), chart),
+    ...initAndApply(),
+    terraformOverride.remove(),
+  ],
+  usualFiles: () => [terraformFile, 'values.yaml'],
+  note: () => t`Terraform shows a plan, asks for confirmation and waits for the pods.`,
+  takesOver: () => false,
 }

@@ -1,8 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
 import { command, inputFile, outputFile } from '../../../text/shell/command.ts'
-import type { InstallerTool } from '../../targets/installer-tool.ts'
+import type { Operations } from '../../targets/operations.ts'
+import { terraformFile } from './files.ts'
 
-export const terraformOperations: InstallerTool = {
+export const terraformOperations: Operations = {
+  takesValuesFile: false,
+  ownFile: { usualName: terraformFile, isFoundByTool: true },
+  gitOps: null,
+  upgradeTitle: () => t`Apply the new configuration`,
   timeoutAdvice: () =>
     t`By default, Terraform gives up after 5 minutes. Set timeout of the helm_release to 600 or more.`,
   // Source: hashicorp/terraform-provider-helm docs/resources/release.md.

@@ -1,29 +1,76 @@
 import { t } from '../../../../i18n/index.ts'
+import { commandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { withLoop } from '../../fleet/loop.ts'
+import { pullRequestWorkflow } from '../../fleet/pull-request-workflow.ts'
+import type { ScriptedTool } from '../../fleet/writer.ts'
+import { createCommand, helmDriver, notConnected } from '../../targets/commands.ts'
+import { byValues, type InstallCommands } from '../../targets/install-files.ts'
 import type { TargetFile } from '../../targets/target-file.ts'
-import { neverEmpty, releaseNotes, type Target, targetValues } from '../../targets/target.ts'
+import { neverEmpty, releaseNotes, targetValues } from '../../targets/target.ts'
 import { scriptFiles } from '../../targets/values-files.ts'
+import type { Tool } from '../tool.ts'
+import { cliOperations } from './operate.ts'
 
 /** For an upgrade to the chart defaults: the CLI cannot pass `--reset-values` to Helm. */
 const withSection: TargetFile = { name: 'values.yaml', text: dumpYaml(neverEmpty({})), language: 'yaml' }
 
+const install: InstallCommands = {
+  ...byValues(
+    ({ config, chart }, values) => createCommand(config.release, chart, values, [notConnected]).text,
+  ),
+  note: () => t`The CLI installs the chart and does not wait for the pods.`,
+  // The CLI rejects only names of other virtual clusters. Its usual namespace has nothing else
+  // (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`).
+  takesOver: ({ name, namespace }) => namespace !== `vcluster-${name}`,
+}
+
+const scripted: ScriptedTool = {
+  // With `--upgrade`, the CLI also creates a missing virtual cluster (loft-sh/vcluster pkg/cli/create_helm.go).
+  installOrUpgrade: ({ name, namespace, version }, _, files) =>
+    commandText(
+      'vcluster create',
+      name,
+      ['--namespace', namespace],
+      ['--chart-version', version],
+      ...files,
+      ['--upgrade'],
+      notConnected,
+      helmDriver,
+    ),
+  uninstall: (name, namespace) =>
+    commandText('vcluster delete', name, namespace, ['--ignore-not-found'], helmDriver),
+  isOnRunners: false,
+}
+
+const versionNote = (minor: string): string =>
+  t`Use CLI version ${minor}, because the CLI checks the values against the settings of its own version.`
+
 /** `vcluster create` with a values file. Source of the notes: loft-sh/vcluster pkg/cli/create_helm.go. */
-export const vclusterCli: Target = {
-  id: 'vcluster',
-  title: 'vCluster CLI',
-  get description() {
-    return t`One command of the vCluster CLI, with the values file.`
+export const cliTool: Tool = {
+  names: { title: 'vCluster CLI' },
+  description: () => t`One command of the vCluster CLI, with the values file.`,
+  bundleFolder: '',
+  install,
+  commit: null,
+  secrets: null,
+  licence: 'login-or-secret',
+  pastedValues: 'argument',
+  fleet: {
+    several: (input) => withLoop(scripted, input, [versionNote(input.chartVersion.split('.', 2).join('.'))]),
+    pullRequests: pullRequestWorkflow(scripted),
   },
+  operations: cliOperations,
   files(input) {
     const { config, catalog } = input
-    const [script, ...values] = scriptFiles('vcluster', 'vcluster-create.sh', input)
+    const [script, ...values] = scriptFiles(install, 'vcluster-create.sh', input)
     const isReset = config.release.isUpgrade && Object.keys(targetValues(input).whole).length === 0
     return {
       ok: true,
       files: [script, ...(isReset ? [withSection] : values)],
       notes: [
         ...releaseNotes(input),
-        t`Use CLI version ${catalog.minor}, because the CLI checks the values against the settings of its own version.`,
+        versionNote(catalog.minor),
         t`The CLI adds its own values, such as a NodePort Service on a local cluster. If it is logged in to a platform, it adds the virtual cluster there (prevent this with --add=false).`,
       ],
     }

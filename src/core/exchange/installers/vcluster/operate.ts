@@ -8,7 +8,7 @@ import {
   notConnected,
   valuesFiles,
 } from '../../targets/commands.ts'
-import { type InstallerTool, withValuesFile } from '../../targets/installer-tool.ts'
+import { type Operations, withValuesFile } from '../../targets/operations.ts'
 
 /**
  * The vCluster CLI command that creates or upgrades the virtual cluster with values files (later ones win). The options are the same in
@@ -20,8 +20,10 @@ export const vclusterCommand = (
   ...files: readonly Word[]
 ): Command => createCommand(release, chart, valuesFiles(...files), [notConnected])
 
-export const cliOperations: InstallerTool = {
+export const cliOperations: Operations = {
   ...withValuesFile(vclusterCommand),
+  isPlainHelm: true,
+  removesSyncedNamespaces: true,
   // By default, the CLI also deletes the first volume of each StatefulSet, and a namespace that it created, with everything in it
   // (loft-sh/vcluster pkg/cli/delete_helm.go@v0.20.0,v0.36.1).
   remove: ({ release: { name, namespace } }) => [

@@ -1,0 +1,63 @@
+import { t } from '../../../../i18n/index.ts'
+import { fleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { type ClusterAccess, exportedKeys } from '../../targets/deploy-into.ts'
+import { byObjects } from '../../targets/install-files.ts'
+import type { Tool } from '../tool.ts'
+import { applicationOf, argoCommand } from './application.ts'
+import { argoFiles } from './files.ts'
+import { argoOperations } from './operate.ts'
+import { pullRequestsForArgo } from './pull-requests.ts'
+import { severalForArgo } from './several.ts'
+
+/** Source: Argo CD manual, "Declarative Setup", "Clusters". */
+const argoSecret = ({ id, server, isInsecure, hasToken }: ClusterAccess): string => `
+metadata:
+  name: ${id}
+  namespace: argocd
+  labels: {argocd.argoproj.io/secret-type: cluster}
+stringData:
+  name: ${id}
+  server: ${server}
+  config: |
+    {${hasToken ? `"bearerToken": "${exportedKeys.token}", ` : ''}"tlsClientConfig": {
+      ${hasToken ? '' : `"certData": "${exportedKeys.certificate}",\n      "keyData": "${exportedKeys.key}",\n      `}${isInsecure ? '"insecure": true' : `"caData": "${exportedKeys.ca}"`}
+    } }`
+
+export const argoTool: Tool = {
+  names: { title: 'Argo CD', objectNamespace: 'argocd', mainFile: 'NAME.yaml', onlyRenders: true },
+  description: () => t`An Application that installs the chart with inline values.`,
+  files: argoFiles,
+  bundleFolder: 'argocd/',
+  install: {
+    ...byObjects(({ config }) => [argoCommand(applicationOf(config), 'sync').text]),
+    note: () => t`If another Application creates this one, sync that one instead of applying the file.`,
+  },
+  commit: 'may-install',
+  secrets: (usual) => ({
+    ...usual,
+    note: `${t`Argo CD cannot read Helm values from a Secret, so you apply this file yourself, and anyone who can view the Application sees them. For a variable, “From a Secret” avoids both.`} ${usual.note}`,
+  }),
+  licence: 'secret',
+  deployInto: (access) => ({
+    title: t`Let Argo CD deploy into it`,
+    note: t`In an Application, set spec.destination.name to ${access.id}.`,
+    secret: argoSecret(access),
+  }),
+  fleet: {
+    several: severalForArgo,
+    pullRequests: pullRequestsForArgo,
+    needsRepository: true,
+    member: ({ name }, { kind }) => ({
+      name: fleetNamespace(name),
+      owners: [
+        {
+          kind: 'ApplicationSet',
+          name: kind === 'several' ? 'vclusters' : 'vcluster-pull-requests',
+          namespace: 'argocd',
+        },
+      ],
+      fileName: 'vclusters/applicationset.yaml',
+    }),
+  },
+  operations: argoOperations,
+}

@@ -1,0 +1,22 @@
+import { t } from '../../../../i18n/index.ts'
+import { byObjects } from '../../targets/install-files.ts'
+import type { Tool } from '../tool.ts'
+import { clusterApiFiles } from './files.ts'
+import { clusterApiOperations } from './operate.ts'
+
+export const clusterApiTool: Tool = {
+  names: { title: 'Cluster API' },
+  description: () => t`A Cluster and a VCluster for the vCluster provider of Cluster API.`,
+  files: clusterApiFiles,
+  bundleFolder: 'cluster-api/',
+  install: {
+    ...byObjects(),
+    note: () => t`Requires the vCluster provider in this cluster, which installs the chart.`,
+    isLate: true,
+  },
+  commit: null,
+  secrets: null,
+  licence: 'secret',
+  fleet: null,
+  operations: clusterApiOperations,
+}

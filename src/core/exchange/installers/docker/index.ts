@@ -1,0 +1,26 @@
+import { t } from '../../../../i18n/index.ts'
+import { hostlessFiles } from '../../targets/hostless-install.ts'
+import type { HostlessInstall } from '../../targets/hostless-step.ts'
+import type { Tool } from '../tool.ts'
+import { dockerOperations, dockerSteps, keepFile, upgradeInDocker } from './commands.ts'
+
+const install: HostlessInstall = {
+  deploymentMode: 'docker',
+  steps: dockerSteps,
+  upgrade: (name, chart, file) => upgradeInDocker(name, chart, file),
+}
+
+/** `vcluster create` with the Docker driver. */
+export const dockerTool: Tool = {
+  names: { title: 'Docker' },
+  description: () =>
+    t`One command of the vCluster CLI, which runs the cluster in containers on your computer.`,
+  files: (input) => hostlessFiles(install, 'docker-create.sh', input, keepFile()),
+  bundleFolder: null,
+  install,
+  commit: null,
+  secrets: null,
+  licence: 'login',
+  fleet: null,
+  operations: dockerOperations,
+}

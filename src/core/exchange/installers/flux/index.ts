@@ -1,0 +1,52 @@
+import { t } from '../../../../i18n/index.ts'
+import { commandText } from '../../../text/shell/command.ts'
+import { type ClusterAccess, exportedKeys } from '../../targets/deploy-into.ts'
+import { byObjects } from '../../targets/install-files.ts'
+import { secretObjectsFile } from '../../targets/private-files.ts'
+import type { Tool } from '../tool.ts'
+import { fluxFiles } from './files.ts'
+import { fluxOperations } from './operate.ts'
+import { severalForFlux } from './several.ts'
+
+/** Without a key in `secretRef`, Flux reads `value`. Source: Flux manual, "Kustomization", "KubeConfig". */
+const fluxSecret = ({ id, server, isInsecure, hasToken }: ClusterAccess): string => `
+metadata: {name: ${id}, namespace: flux-system}
+stringData:
+  value: |
+    apiVersion: v1
+    kind: Config
+    current-context: vcluster
+    contexts:
+    - {name: vcluster, context: {cluster: vcluster, user: vcluster}}
+    clusters:
+    - name: vcluster
+      cluster:
+        server: ${server}
+        ${isInsecure ? 'insecure-skip-tls-verify: true' : `certificate-authority-data: ${exportedKeys.ca}`}
+    users:
+    - name: vcluster
+      user:
+        ${hasToken ? `token: ${exportedKeys.token}` : `client-certificate-data: ${exportedKeys.certificate}\n        client-key-data: ${exportedKeys.key}`}`
+
+export const fluxTool: Tool = {
+  names: { title: 'Flux', mainFile: 'NAME.yaml' },
+  description: () => t`A chart source and a HelmRelease with inline values.`,
+  files: fluxFiles,
+  bundleFolder: 'flux/',
+  hasOciOption: true,
+  install: { ...byObjects(), note: () => t`Flux installs it within minutes.`, isLate: true },
+  commit: 'installs',
+  secrets: () => ({
+    title: t`Create the Secrets`,
+    note: t`Flux reads the secret values from a Secret in the namespace of each virtual cluster. To keep that file in Git, encrypt it with SOPS.`,
+    commands: commandText('kubectl apply', ['--filename', secretObjectsFile]),
+  }),
+  licence: 'secret',
+  deployInto: (access) => ({
+    title: t`Let Flux deploy into it`,
+    note: t`In a Kustomization or HelmRelease in flux-system, set spec.kubeConfig.secretRef.name to ${access.id}.`,
+    secret: fluxSecret(access),
+  }),
+  fleet: { several: severalForFlux, pullRequests: null },
+  operations: fluxOperations,
+}

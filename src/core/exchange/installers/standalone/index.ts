@@ -1,0 +1,41 @@
+import { t } from '../../../../i18n/index.ts'
+import { usesFips } from '../../../cluster/topology/fips.ts'
+import { hostlessFiles } from '../../targets/hostless-install.ts'
+import type { HostlessInstall } from '../../targets/hostless-step.ts'
+import type { Tool } from '../tool.ts'
+import {
+  saveSettings,
+  settingsFile,
+  standaloneOperations,
+  standaloneSteps,
+  upgradeStandalone,
+} from './commands.ts'
+
+const install: HostlessInstall = {
+  deploymentMode: 'standalone',
+  steps: standaloneSteps,
+  upgrade: (name, chart, file, values) =>
+    upgradeStandalone(name, chart, file, ...(usesFips(values) ? ['--fips'] : [])),
+  saveOnServer: saveSettings,
+}
+
+/** The install script of Standalone, for the first control-plane machine. */
+export const standaloneTool: Tool = {
+  names: { title: 'Standalone' },
+  description: () => t`A script that runs vCluster directly on Linux machines, without a host cluster.`,
+  files: (input) =>
+    hostlessFiles(
+      install,
+      'standalone-install.sh',
+      input,
+      t`Run it as root on the machine, which keeps the values in ${settingsFile}.`,
+    ),
+  bundleFolder: null,
+  install,
+  commit: null,
+  secrets: null,
+  licence: 'provided',
+  pastedValues: 'input',
+  fleet: null,
+  operations: standaloneOperations,
+}

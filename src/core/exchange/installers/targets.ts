@@ -1,0 +1,55 @@
+import { t } from '../../../i18n/index.ts'
+import { isToolId, type ToolId, toolIds, toolNames } from '../../tool-names.ts'
+import type { FleetSupport } from '../fleet/writer.ts'
+import { kustomize, manifestFiles, manifestsTarget } from '../targets/manifests.ts'
+import { isPrivate, privateFile, privateFolder, withIgnoreFile } from '../targets/private-files.ts'
+import {
+  releaseNotes,
+  type Target,
+  type TargetInput,
+  type TargetResult,
+  targetValues,
+} from '../targets/target.ts'
+import { helmTool } from './helm/index.ts'
+import { tools } from './tools.ts'
+
+/** Files that no tool installs. */
+const plainTargets = {
+  values: {
+    ...helmTool,
+    get title() {
+      return t`Values file`
+    },
+    description: () => t`Your settings as a values file, for any tool that runs Helm.`,
+    files: (input) => ({ ok: true, files: targetValues(input).files, notes: releaseNotes(input) }),
+    bundleFolder: null,
+  },
+  manifests: manifestsTarget,
+  'manifest-files': manifestFiles,
+  kustomize,
+} satisfies Record<string, Target>
+
+/** What a download can be for: a tool, or files that are applied by hand. */
+export type TargetId = ToolId | keyof typeof plainTargets
+
+/** In display order: the most common tools are those that also install several virtual clusters. */
+export const targetIds: readonly TargetId[] = [
+  ...toolIds.filter((id) => toolNames[id].hasFleet),
+  ...(Object.keys(plainTargets) as TargetId[]),
+  ...toolIds.filter((id) => !toolNames[id].hasFleet),
+]
+
+export const targetOf = (id: TargetId): Target =>
+  isToolId(id) ? { ...tools[id], title: tools[id].names.title } : plainTargets[id]
+
+export const fleetSupportOf = (id: TargetId): FleetSupport | null => (isToolId(id) ? tools[id].fleet : null)
+
+/** The files of a target. If it cannot read secrets from a file of their own, all its files are private. */
+export function targetFiles(id: TargetId, input: TargetInput): TargetResult {
+  const result = targetOf(id).files(input)
+  if (!result.ok || !input.secrets?.omitted.length) return result
+  const files = result.files.some(({ name }) => isPrivate(name))
+    ? result.files
+    : result.files.map(({ name, text }) => privateFile(`${privateFolder}/${name}`, text))
+  return { ...result, files: withIgnoreFile(files) }
+}

@@ -1,0 +1,22 @@
+import { t } from '../../../../i18n/index.ts'
+import type { Tool } from '../tool.ts'
+import { terraformFile, terraformFiles } from './files.ts'
+import { terraformInstall } from './install.ts'
+import { terraformOperations } from './operate.ts'
+import { severalForTerraform } from './several.ts'
+
+export const terraformTool: Tool = {
+  names: { title: 'Terraform', mainFile: terraformFile },
+  description: () => t`A helm_release resource that reads the values file.`,
+  files: terraformFiles,
+  bundleFolder: 'terraform/',
+  install: terraformInstall,
+  commit: 'nothing',
+  secrets: (usual) => ({
+    ...usual,
+    note: `${usual.note} ${t`The Terraform state contains them too, and plans may print them: never commit or publish either.`}`,
+  }),
+  licence: 'secret',
+  fleet: { several: severalForTerraform, pullRequests: null, rejectsUsedNames: true },
+  operations: terraformOperations,
+}

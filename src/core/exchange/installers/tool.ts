@@ -1,0 +1,12 @@
+import type { ToolNames } from '../../tool-names.ts'
+import type { FleetSupport } from '../fleet/writer.ts'
+import type { Operations } from '../targets/operations.ts'
+import type { Target } from '../targets/target.ts'
+
+/** Everything that we know about a tool that installs releases. Other code asks it, and never compares its ID. */
+export interface Tool extends Omit<Target, 'title'> {
+  readonly names: ToolNames
+  /** Null if it installs only one virtual cluster at a time. */
+  readonly fleet: FleetSupport | null
+  readonly operations: Operations
+}

@@ -1,0 +1,50 @@
+import { installerOf } from '../../cluster/assumptions/assume.ts'
+import { fleetOf } from '../../cluster/assumptions/fleet.ts'
+import type { Config, Installer, Release } from '../../config.ts'
+import type { ToolId } from '../../tool-names.ts'
+import type { Operations } from '../targets/operations.ts'
+import { argoTool } from './argo-cd/index.ts'
+import { clusterApiTool } from './cluster-api/index.ts'
+import { dockerTool } from './docker/index.ts'
+import { fluxTool } from './flux/index.ts'
+import { helmTool } from './helm/index.ts'
+import { platformTool } from './platform/index.ts'
+import { standaloneTool } from './standalone/index.ts'
+import { terraformTool } from './terraform/index.ts'
+import type { Tool } from './tool.ts'
+import { cliTool } from './vcluster/index.ts'
+
+/** All tools. After a change of this list or of a tool's names, run `npm run generate:tools`. */
+export const tools: Readonly<Record<ToolId, Tool>> = {
+  helm: helmTool,
+  vcluster: cliTool,
+  'argo-cd': argoTool,
+  flux: fluxTool,
+  terraform: terraformTool,
+  'cluster-api': clusterApiTool,
+  platform: platformTool,
+  standalone: standaloneTool,
+  docker: dockerTool,
+}
+
+/** How the release of an installer is changed, paused and removed. */
+export function operationsOf(installer: Pick<Installer, 'tool' | 'wrapper' | 'isRendered'>): Operations {
+  const { operations } = tools[installer.tool]
+  return operations.variantFor?.(installer) ?? operations
+}
+
+/** Whether a tool undoes manual changes. */
+export const isGitOps = ({ tool }: Pick<Installer, 'tool'>): boolean => tools[tool].operations.gitOps !== null
+
+/** The namespace in which Helm records a release; null if it has no record, because the chart is only rendered. */
+export function recordNamespace(installer: Installer, release: Pick<Release, 'namespace'>): string | null {
+  const { names, operations } = tools[installer.tool]
+  if (names.onlyRenders || installer.isRendered) return null
+  return installer.storageNamespace ?? (operations.recordsBesideObject ? installer : release).namespace
+}
+
+/** The installer of a config. One of several virtual clusters has the names that the files for all of them give it. */
+export function ownedInstallerOf(config: Config): Installer {
+  const [installer, fleet] = [installerOf(config), fleetOf(config.cluster)]
+  return { ...installer, ...(fleet && tools[installer.tool].fleet?.member?.(config.release, fleet)) }
+}

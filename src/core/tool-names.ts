@@ -1,0 +1,34 @@
+import names from './tool-names.json' with { type: 'json' }
+
+// The tools in exchange/installers load on demand, but the first page and the rules need their names. `npm run generate:tools` copies them.
+
+/** A tool that installs releases. */
+export type ToolId = keyof typeof names
+
+export interface ToolNames {
+  readonly title: string
+  /** The usual namespace of the tool's own object, if it is not that of the release. */
+  readonly objectNamespace?: string
+  /** The file with the tool's own object, if users keep one in Git. NAME stands for the name of that object. */
+  readonly mainFile?: string
+  /** The driver with which the vCluster CLI finds the virtual cluster, if it is not `helm`. */
+  readonly cliDriver?: string
+  /** The tool only renders the chart, so Helm has no release of that name. */
+  readonly onlyRenders?: boolean
+}
+
+export const toolNames: Readonly<
+  Record<ToolId, ToolNames & { readonly hasFleet: boolean; readonly needsRepository?: boolean }>
+> = names
+
+export const toolIds = Object.keys(names) as readonly ToolId[]
+
+export const isToolId = (text: unknown): text is ToolId => toolIds.some((id) => id === text)
+
+/** A file that is named after its main object, so that several virtual clusters can share a folder. */
+export const objectFile = ({ name }: { readonly name: string }): string =>
+  `${name.replaceAll(/[^\w.-]+/g, '-') || 'vcluster'}.yaml`
+
+/** `main.tf` or `shop.yaml`; null if the tool has no such file. */
+export const mainFileOf = (installer: { readonly tool: ToolId; readonly name: string }): string | null =>
+  toolNames[installer.tool].mainFile?.replace('NAME.yaml', objectFile(installer)) ?? null
