@@ -89,11 +89,17 @@ jobs:
         run: |
           "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/kubernetes" --override-channels --channel conda-forge \
             kubernetes-server=1.34 kubernetes-client=1.34 kubernetes-helm=4 etcd terraform opentofu terraform-provider-helm flux
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/argo" --override-channels --channel conda-forge \
+            argocd-cli=3.4 kubernetes-helm=3 kustomize redis-server
           echo "$RUNNER_TEMP/kubernetes/bin" >> "$GITHUB_PATH"
-      - run: bash scripts/drills/lab.sh start "$RUNNER_TEMP/lab"
-      - run: npm run test:installers -- --kubeconfig "$RUNNER_TEMP/lab/kubeconfig" --plugins "$RUNNER_TEMP/kubernetes/plugins"
-      - if: always()
-        run: bash scripts/drills/lab.sh stop "$RUNNER_TEMP/lab"
+      - name: Rehearse in a network namespace with only loopback
+        run: |
+          sudo unshare --net env "PATH=$PATH" "WORK=$RUNNER_TEMP" bash -e <<'SCRIPT'
+          ip link set lo up
+          trap 'bash scripts/drills/lab.sh stop "$WORK/lab"' EXIT
+          bash scripts/drills/lab.sh start "$WORK/lab"
+          npm run test:installers -- --kubeconfig "$WORK/lab/kubeconfig" --plugins "$WORK/kubernetes/plugins" --argo "$WORK/argo/bin"
+          SCRIPT
   mutation:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

@@ -17,14 +17,19 @@ export interface ChartServer {
   readonly close: () => void
 }
 
-/** Only the number of replicas follows the values, because scripts set it. The scenarios read all others from the release. */
+/** Only replicas and disk sizes follow the values, because scenarios change them. They read all other values from the release. */
 const template = `{{- $replicas := dig "controlPlane" "statefulSet" "highAvailability" "replicas" 1 .Values.AsMap }}
-{{ .Files.Get .Release.Name | required "unknown release" | replace "@replicas@" (toString $replicas) }}`
+{{- $store := dig "controlPlane" "backingStore" "etcd" "deploy" (dig "controlPlane" dict .Values.AsMap) .Values.AsMap }}
+{{- $size := dig "statefulSet" "persistence" "volumeClaim" "size" "5Gi" $store }}
+{{ .Files.Get .Release.Name | required "unknown release" | replace "@replicas@" (toString $replicas) | replace "@size@" $size }}`
 
 function rendering(config: Config): string {
   const texts = charts.manifestsOf(config).flatMap(({ source, object }) => {
     if (!object) return []
-    const text = stringify(object, { version: '1.1', aliasDuplicateObjects: false })
+    const text = stringify(object, { version: '1.1', aliasDuplicateObjects: false }).replace(
+      /(?<=volumeClaimTemplates:[^]* storage: )\w+/,
+      '@size@',
+    )
     return basename(source) === 'statefulset.yaml'
       ? text.replace(/(?<=^ {2}replicas: )\d+/m, '@replicas@')
       : text

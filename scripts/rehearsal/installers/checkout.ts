@@ -3,13 +3,15 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFile
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fleetNamespace } from '../../../src/core/cluster/assumptions/fleet.ts'
+import { repositoryUrl } from '../../../src/core/exchange/fleet/writer.ts'
 import { chartSource } from '../../../src/core/exchange/targets/commands.ts'
+import type { Delivery } from '../../../src/wizard/delivery/deliver.ts'
 import { kubeconfigOfLab, type Lab } from '../../drills/kubeconfig.ts'
 import type { LabClient } from '../../drills/simulator/client.ts'
 import { messageOf, run } from '../programs.ts'
 import { removeNamespace } from '../release.ts'
 import { type ChartServer, startChartServer } from './chart-server.ts'
-import { exactVersion, newerChart, olderChart } from './form.ts'
+import { exactVersion, newerChart, olderChart, printedCommands } from './form.ts'
 
 /** The user's repository, with programs that reach only the lab. */
 export interface Checkout {
@@ -20,7 +22,7 @@ export interface Checkout {
   readonly publish: ChartServer['publish']
   /** Appends a number to a word. The virtual cluster with that name is removed after the scenario. */
   readonly newName: (word: string) => string
-  /** Changes only the address of the chart repository. */
+  /** Changes only the addresses of the chart repository and of the Git repository. */
   readonly write: (files: readonly { readonly name: string; readonly text: string }[]) => void
   readonly read: (file: string) => string
   /** Replaces the older chart version in a file. */
@@ -28,6 +30,8 @@ export interface Checkout {
   /** @throws if a command fails */
   readonly sh: (script: string, variables?: Readonly<Record<string, string>>) => Promise<string>
 }
+
+export const gitPlaceholder = repositoryUrl({ kind: 'several', names: [], repository: '' })
 
 export type InstallerScenarios = Readonly<Record<string, (checkout: Checkout) => Promise<void>>>
 
@@ -70,7 +74,10 @@ export async function inCheckout(
     write(files) {
       for (const { name, text } of files) {
         mkdirSync(dirname(join(cwd, name)), { recursive: true })
-        writeFileSync(join(cwd, name), text.replaceAll(chartSource.repository, url))
+        writeFileSync(
+          join(cwd, name),
+          text.replaceAll(chartSource.repository, url).replaceAll(gitPlaceholder, `file://${home}/origin`),
+        )
       }
     },
     raiseVersion: (file) =>
@@ -95,4 +102,13 @@ export async function inCheckout(
     close()
     await removeClusters(client, names)
   }
+}
+
+/** Unpacks a download in a new repository, and follows its steps. Git must not get the password, even if everything is added later. */
+export async function followSteps({ write, sh }: Checkout, delivery: Delivery): Promise<void> {
+  write(delivery.files)
+  await sh(`git init --bare ../origin; git init; git remote add origin ../origin
+git config push.default current; git config user.name rehearsal; git config user.email rehearsal@example.com`)
+  await sh(printedCommands(delivery, ['secrets', 'commit', 'install']))
+  await sh('git add --all; git grep --cached --quiet controlPlane; ! git grep --cached w0rd')
 }

@@ -4,13 +4,12 @@ import { fleetNamespace } from '../../../src/core/cluster/assumptions/fleet.ts'
 import { delivered } from '../../../src/wizard/delivery/deliver.fixture.ts'
 import type { Config } from '../../../src/core/index.ts'
 import { firstVisit } from '../../../src/wizard/actions/wander.fixture.ts'
-import type { Checkout, InstallerScenarios } from './checkout.ts'
+import { type Checkout, followSteps, type InstallerScenarios } from './checkout.ts'
 import {
   assertFormValues,
   availableForm,
   proxiedForm,
   exactVersion,
-  followSteps,
   filesForTeams,
   formFor,
   newerChart,

@@ -14,7 +14,6 @@ import { proxyAddress } from '../../../src/wizard/steps/start/proxy.ts'
 import { scriptText } from '../../../src/core/text/shell/script.ts'
 import { delivered } from '../../../src/wizard/delivery/deliver.fixture.ts'
 import type { Delivery } from '../../../src/wizard/delivery/deliver.ts'
-import type { Checkout } from './checkout.ts'
 
 export const [olderChart, newerChart] = ['0.35', '0.36'] as const
 export const exactVersion = (chart: string): string => charts.catalogOf(chart).chartVersion
@@ -49,15 +48,6 @@ export const filesForTeams = (
 
 export const printedCommands = ({ steps }: Delivery, ids = ['install']): string =>
   steps.flatMap(({ id, script }) => (ids.includes(id) ? scriptText(script) : [])).join('\n')
-
-/** Unpacks a download in a new repository, and follows its steps. Git must not get the password, even if everything is added later. */
-export async function followSteps({ write, sh }: Checkout, delivery: Delivery): Promise<void> {
-  write(delivery.files)
-  await sh(`git init --bare ../origin; git init; git remote add origin ../origin
-git config push.default current; git config user.name rehearsal; git config user.email rehearsal@example.com`)
-  await sh(printedCommands(delivery, ['secrets', 'commit', 'install']))
-  await sh('git add --all; git grep --cached --quiet controlPlane; ! git grep --cached w0rd')
-}
 
 export const withPassword = (config: Config, component = 'controlPlane'): Config =>
   typed(config, `${component}.statefulSet.env`, [{ name: 'DB_PASSWORD', value: 'pa$$w0rd-${x}' }])

@@ -7,11 +7,10 @@ import type { TargetId } from '../../../src/core/exchange/installers/index.ts'
 import type { Config, JsonObject } from '../../../src/core/index.ts'
 import type { LabClient } from '../../drills/simulator/client.ts'
 import { waitFor } from '../programs.ts'
-import type { Checkout } from './checkout.ts'
+import { type Checkout, followSteps } from './checkout.ts'
 import {
   assertFormValues,
   filesForTeams,
-  followSteps,
   printedCommands,
   sqliteForm,
   withPassword,
