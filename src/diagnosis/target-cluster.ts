@@ -94,8 +94,12 @@ function installerOf(
   text: string,
   release: Pick<Installer, 'name' | 'namespace'>,
 ): Installer {
-  const tool = installer?.tool ?? toolIn(text)
-  const shown = objects.filter(({ kind, name }) => kind === objectKinds[tool] && name.includes(release.name))
+  const applications = objects.filter(({ installs }) => installs?.name === release.name)
+  const tool = installer?.tool ?? (applications.length > 0 ? 'argo-cd' : toolIn(text))
+  const shown = objects.filter(
+    ({ kind, name, installs }) =>
+      kind === objectKinds[tool] && (installs ? installs.name === release.name : name.includes(release.name)),
+  )
   const own = shown.length === 1 ? shown[0] : undefined
   // Its usual namespace is a guess as long as only the text speaks of Argo CD.
   const usual = installer ? 'argocd' : 'NAMESPACE'

@@ -89,7 +89,8 @@ export function provenClusters(evidence: Evidence): VirtualClusters {
 type Add = (name: string | undefined, namespace?: string) => void
 
 function addFromObjects({ objects, rows, named, sectionAt }: Evidence, add: Add): void {
-  for (const { name, namespace, labels, images, kind, row } of objects) {
+  for (const { name, namespace, labels, images, kind, row, installs } of objects) {
+    add(installs?.name, installs?.namespace)
     const owner = clusterOfSynced(name)
     if (owner !== undefined) add(owner, namespace)
     else if (isShortened(name))

@@ -118,8 +118,34 @@ function describe(object: JsonObject): readonly string[] {
       read.maps(object, ['status', 'initContainerStatuses']).flatMap(describeContainer),
     ),
     ...nested('Containers', read.maps(object, ['status', 'containerStatuses']).flatMap(describeContainer)),
+    ...(text('kind') === 'Application' ? describeApplication(object) : []),
     ...nested('Conditions', read.maps(object, ['status', 'conditions']).flatMap(describeCondition)),
     '',
+  ]
+}
+
+/** What an Argo CD Application installs and where, and why single objects were not synced. */
+function describeApplication(application: JsonObject): readonly string[] {
+  const sources = [read.map(application, ['spec', 'source']), ...read.maps(application, ['spec', 'sources'])]
+  const results = read.maps(application, ['status', 'operationState', 'syncResult', 'resources'])
+  return [
+    ...nested('Spec', [
+      ...nested(
+        'Destination',
+        titled('Namespace', read.scalar(application, ['spec', 'destination', 'namespace'])),
+      ),
+      ...sources.flatMap((source) => [
+        ...titled('Chart', read.scalar(source, ['chart'])),
+        ...titled('Release Name', read.scalar(source, ['helm', 'releaseName'])),
+      ]),
+    ]),
+    ...nested(
+      'Operation State',
+      results
+        .filter(({ status }) => status !== 'Synced')
+        .flatMap((result) => titled('Message', read.scalar(result, ['message']))),
+    ),
+    ...titled('Sync Status', read.scalar(application, ['status', 'sync', 'status'])),
   ]
 }
 

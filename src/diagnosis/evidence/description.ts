@@ -196,6 +196,21 @@ function silentLines(fields: Fields, lines: readonly string[], object: SeenObjec
   return data < 0 || events < data ? silent : [...silent, ...numbersFrom(data, events)]
 }
 
+/** An Application is in the namespace of Argo CD, and its release in that of its destination. */
+function installedBy(fields: Fields): SeenObject['installs'] {
+  const spec = fields.get('Spec')?.lines ?? []
+  const valueIn = (lines: readonly string[], key: string): string | undefined =>
+    lines
+      .find((line) => line.trimStart().startsWith(`${key}:`))
+      ?.split(':')[1]
+      ?.trim()
+  if (!spec.some((line) => /^\s*Chart:\s+vcluster$/.test(line))) return undefined
+  return {
+    name: valueIn(spec, 'Release Name') ?? fields.get('Name')?.value ?? '',
+    namespace: valueIn(fieldsIn(spec.slice(1)).get('Destination')?.lines ?? [], 'Namespace'),
+  }
+}
+
 /** Reads the lines from "Name:" on. `typedKind` is the kind in the command above it, or empty. */
 export function readDescription(lines: readonly string[], line: number, typedKind: string): Description {
   const fields = fieldsIn(lines)
@@ -210,6 +225,7 @@ export function readDescription(lines: readonly string[], line: number, typedKin
       .join(' '),
     images: lines.flatMap((one) => /^\s*Image:\s+(\S+)/.exec(one)?.[1] ?? []),
     node,
+    ...(kind === 'application' && { installs: installedBy(fields) }),
     ...describedHealth(kind, fields),
   }
   return { object, silent: silentLines(fields, lines, object) }

@@ -25,6 +25,8 @@ export interface SeenObject extends Health {
   readonly row: PrintedRow
   /** The kind of the object that an event is about. The event has the name and namespace of that object. */
   involvedKind?: string
+  /** The release of the vCluster chart that an Argo CD Application installs. */
+  installs?: { readonly name: string; readonly namespace: string | undefined } | undefined
   /** An earlier revision of this release failed. */
   hadFailed?: boolean
 }

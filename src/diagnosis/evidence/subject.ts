@@ -95,7 +95,7 @@ export function subjectOf(number: number, evidence: Evidence, clusters: VirtualC
   return {
     name,
     kind: kindOf(line, name, row, section),
-    namespace: namespace ?? owner.cluster?.namespace,
+    namespace: section.object?.installs?.namespace ?? namespace ?? owner.cluster?.namespace,
     isTenant,
     node: row?.node ?? section.object?.node,
     ...owner,
@@ -127,10 +127,12 @@ interface Place extends Named {
 }
 
 function ownerIn(
-  { line, name, namespace, row, section: { command } }: Place,
+  { line, name, namespace, row, section: { command, object } }: Place,
   evidence: Evidence,
   clusters: VirtualClusters,
 ): ObjectOwner & Pick<LineSubject, 'inside'> {
+  if (object?.installs)
+    return { role: 'control-plane', cluster: clusters.get(object.installs.name) ?? object.installs }
   if (row?.kind === 'node') return { role: 'unknown' }
   if (row?.kind === 'namespace')
     return { role: 'unknown', cluster: [...clusters.values()].find((one) => one.namespace === name) }

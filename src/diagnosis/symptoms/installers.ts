@@ -134,6 +134,94 @@ export const installerSymptoms: readonly Symptom[] = [
       },
     ],
   },
+  // Source of the next five: Argo CD 3.4.
+  {
+    id: 'argocd-invalid-spec',
+    stage: 'admission',
+    isGeneral: true,
+    seen: [
+      /InvalidSpecError/,
+      /Application referencing project \S+ which does not exist/,
+      /app is not allowed in project/,
+    ],
+    means: 'Argo CD rejects the Application itself, and syncs nothing.',
+    causes: [
+      {
+        title: 'Its project, source or destination is missing or not allowed',
+        check: 'argocd app get APPLICATION',
+        steps: [
+          { text: 'Correct what the condition InvalidSpecError names, and apply the Application again.' },
+        ],
+      },
+    ],
+  },
+  {
+    id: 'argocd-requires-pruning',
+    stage: 'admission',
+    isGeneral: true,
+    seen: [/\d resources require pruning/, /ignored \(requires pruning\)/],
+    means: 'The sync left objects behind that are no longer rendered.',
+    causes: [
+      {
+        title: 'Argo CD deletes objects only when it prunes',
+        check: 'argocd app get APPLICATION',
+        never: 'Do not prune a Namespace or a volume claim: that deletes its data.',
+        steps: [{ text: 'Prune these objects by name. The plan for this change has the command.' }],
+      },
+    ],
+  },
+  {
+    id: 'argocd-operation-running',
+    stage: 'admission',
+    isGeneral: true,
+    seen: [/another operation is already in progress/],
+    means: 'Argo CD runs only one sync of an Application at a time.',
+    causes: [
+      {
+        title: 'Another sync is running, usually an automatic one',
+        check: 'argocd app get APPLICATION --show-operation',
+        steps: [{ text: 'Wait until it has finished, then repeat your command.' }],
+      },
+    ],
+  },
+  {
+    id: 'argocd-permission-denied',
+    stage: 'admission',
+    isGeneral: true,
+    seen: [/code = PermissionDenied desc = permission denied/],
+    needsLine: /argocd|"level":"fatal"|FATA\[|level=fatal/,
+    means: 'Argo CD gives this answer for an Application that does not exist, or that you may not use.',
+    causes: [
+      {
+        title: 'The Application has another name, or your role does not include it',
+        check: 'kubectl get applications.argoproj.io --all-namespaces',
+        steps: [
+          {
+            text: 'Use the name from this list. If it was right, ask an administrator of Argo CD for access.',
+          },
+        ],
+      },
+    ],
+  },
+  {
+    id: 'argocd-out-of-sync',
+    stage: 'consequence',
+    isGeneral: true,
+    seen: [/Status: +OutOfSync/],
+    means:
+      'The Application is OutOfSync: a change is not synced yet, or Kubernetes fills in a field, such as a node port.',
+    causes: [
+      {
+        title: 'A change is not synced yet, or Kubernetes fills in a field',
+        check: 'argocd app get APPLICATION',
+        steps: [
+          {
+            text: 'If only the Service stays OutOfSync after a sync, add its node ports to ignoreDifferences of the Application: the chart renders nodePort: 0.',
+          },
+        ],
+      },
+    ],
+  },
   // Source: Flux helm-controller.
   {
     id: 'flux-helm-failed',
