@@ -139,6 +139,7 @@ const layers: readonly {
       'core/exchange/targets',
       'core/exchange/fleet',
       'core/cluster/assumptions',
+      'core/cluster/secrets',
       'core/cluster/topology',
     ],
     packages: [],

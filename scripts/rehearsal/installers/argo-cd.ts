@@ -15,7 +15,7 @@ import { planBetween } from '../../../src/core/operate/plan/plan-between.fixture
 import { runbookCase } from '../../../src/core/operate/runbook/runbook-case.fixture.ts'
 import { runbook } from '../../../src/core/operate/runbook/runbook.ts'
 import { pathOf } from '../../../src/core/text/values/tree.ts'
-import { typed } from '../../../src/wizard/actions/wander.fixture.ts'
+import { typed, viewOf } from '../../../src/wizard/actions/wander.fixture.ts'
 import { delivered } from '../../../src/wizard/delivery/deliver.fixture.ts'
 import { allPresets } from '../../../src/wizard/steps/start/presets.ts'
 import { writeStartingPoint } from '../../../src/wizard/steps/start/write.ts'
@@ -54,12 +54,16 @@ async function installOne(checkout: Checkout, form: Config): Promise<string> {
   return name
 }
 
+/** Fills in what only the user knows, such as the name of a volume claim. */
+const withOpenValues = (form: Config): Config =>
+  apply(form, { edits: viewOf(form).openValues.map(({ path }) => ({ op: 'set', path, value: 'own' })) })
+
 /** All forms are in one chart, because Argo CD caches each version. */
 const becomesSynced = (forms: readonly Config[]) => async (checkout: Checkout) => {
   const named = forms.map((form) => formFor(form, checkout.newName('form')))
   for (const form of named) await checkout.publish(form, [form.release.name])
   for (const form of named) {
-    const delivery = delivered(form, 'argo-cd')
+    const delivery = delivered(form, 'argo-cd', { choice: 'included' })
     checkout.write(delivery.files)
     await checkout.sh(printedCommands(delivery, ['install', 'join']))
     await assertSynced(checkout, form.release.name)
@@ -159,7 +163,8 @@ export const argoScenarios: InstallerScenarios = {
         ...small,
         text: '',
         overrides: writeStartingPoint({ presetId: id, presetOptions: [] }, small).values,
-      })),
+      }))
+      .map(withOpenValues),
   ),
 
   access: becomesSynced([
@@ -189,10 +194,11 @@ export const argoScenarios: InstallerScenarios = {
     for (const id of ['back-up', 'restore', 'restore'])
       await paste(sections.find((section) => section.id === id))
     deepStrictEqual(await runningState(checkout, name), [older, '6Gi'])
+    edit(checkout, file, 'version', older)
     edit(checkout, file, 'overrides.controlPlane.statefulSet.persistence.volumeClaim.size', '20Gi')
     await checkout.sh(commitAll)
     await paste(sections.find(({ id }) => id === 'scale'))
-    deepStrictEqual(await runningState(checkout, name), [newer, '20Gi'])
+    deepStrictEqual(await runningState(checkout, name), [older, '20Gi'])
     await assertOthersUnchanged()
   },
 

@@ -1,4 +1,4 @@
-import { latestPatchOf } from '../../core/chart/facts/later-patches.ts'
+import { latestPatchOf } from '../../core/chart/catalog/later-patches.ts'
 import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { atPatch, minors } from '../../core/chart/catalog/catalog.ts'

@@ -40,7 +40,11 @@ function memberState(state: WizardState, name: string): WizardState {
     overrides: memberValues(probed.overrides, name),
   }
   const before = last?.member.config.release.name === name ? last.member.view : null
-  last = { from: state.config, member: { ...state, config, view: viewAt(config), before } }
+  // The rules judge one virtual cluster, but commands need the names that the files for all of them give it.
+  last = {
+    from: state.config,
+    member: { ...state, config: { ...config, cluster: probed.cluster }, view: viewAt(config), before },
+  }
   return last.member
 }
 

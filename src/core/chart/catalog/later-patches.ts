@@ -1,4 +1,4 @@
-import type { Catalog } from '../catalog/catalog.ts'
+import type { Catalog } from './catalog.ts'
 
 /**
  * Patch releases that are newer than our templates of their minor version. Source: a user's notes, with the digests of these charts.

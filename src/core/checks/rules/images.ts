@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { latestPatchOf } from '../../chart/facts/later-patches.ts'
+import { latestPatchOf } from '../../chart/catalog/later-patches.ts'
 import { imagePaths, registryPath, rewriteHostsPath } from '../../cluster/topology/images.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { proFeaturesInUse } from '../../cluster/topology/pro-features.ts'

@@ -1,11 +1,13 @@
 import { t } from '../../../i18n/index.ts'
+import { replaceName } from '../../cluster/assumptions/fleet.ts'
 import { paths } from '../../cluster/topology/paths.ts'
+import type { Installer } from '../../config.ts'
 import { equals, get } from '../../text/values/tree.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { startsWithOneMember } from '../targets/first-member.ts'
 import { privateFile, privateFolder, secretValuesFile } from '../targets/private-files.ts'
 import type { TargetFile } from '../targets/target.ts'
-import { fleetFile, type FleetInput } from './writer.ts'
+import { fleetFile, fleetFolder, type FleetInput, type FleetMember } from './writer.ts'
 
 /** The version is in a comment, because the chart rejects unknown keys and the file must remain a values file. */
 export const versionComment = '# Chart version: '
@@ -37,7 +39,7 @@ export const secretFilesFor = (input: FleetInput, name: string): readonly string
 
 /** How to add a virtual cluster to these files. */
 export function addLaterNote(input: FleetInput): string {
-  const note = t`To add a virtual cluster later, add a file. Deleting a file keeps its data.`
+  const note = t`To add a virtual cluster later, add a file. If you delete or rename one, its virtual cluster keeps running.`
   return secretFileOf(input, 'NAME') === secretValuesFile
     ? note
     : `${note} ${t`Each also needs its own file in ${privateFolder}.`}`
@@ -60,3 +62,16 @@ export const unattendedMemberNotes = (input: FleetInput): readonly string[] =>
         t`Several etcd members that start at the same time may form separate clusters. For pull requests, use 1 replica or another backing store.`,
       ]
     : []
+
+/** The values files of one virtual cluster, as seen from the root of the repository. */
+export function memberFiles({ name, kind, secrets }: FleetMember): Pick<Installer, 'valuesFiles'> {
+  const text = JSON.stringify(secrets)
+  const isOwn = kind === 'several' && replaceName(text, name, '') !== text
+  return {
+    valuesFiles: [
+      `${fleetFolder}/values.yaml`,
+      ...(secrets ? [isOwn ? `${privateFolder}/${name}.values.yaml` : secretValuesFile] : []),
+      ...(kind === 'several' ? [`${fleetFolder}/clusters/${name}.yaml`] : []),
+    ],
+  }
+}

@@ -1,4 +1,4 @@
-import type { Config, Fleet, Installer, Release } from '../../config.ts'
+import type { Config, Fleet, Installer } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import type { Option, Word } from '../../text/shell/command.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
@@ -39,13 +39,20 @@ export interface FleetOutput {
 /** Writes a fleet for one tool. */
 export type FleetWriter = (input: FleetInput) => FleetOutput
 
+export interface FleetMember {
+  readonly name: string
+  readonly kind: Fleet['kind']
+  /** Its values that stay out of Git; null if there are none. */
+  readonly secrets: JsonObject | null
+}
+
 /** How a tool installs more than one virtual cluster. */
 export interface FleetSupport {
   readonly several: FleetWriter
   /** Null if it cannot follow pull requests. */
   readonly pullRequests: FleetWriter | null
-  /** The tool's object for one of the virtual clusters, if the tool has one. */
-  readonly member?: (release: Release, fleet: Fleet) => Partial<Installer>
+  /** The object and the files from which one of the virtual clusters is installed. */
+  readonly member: (member: FleetMember) => Partial<Installer>
   /** Its files contain the URL of their own repository. */
   readonly needsRepository?: true
   /** It fails on a release that exists, where other tools would upgrade it. */

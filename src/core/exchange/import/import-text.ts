@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { minors, loadCatalog } from '../../chart/catalog/catalog.ts'
+import { latestPatchOf } from '../../chart/catalog/later-patches.ts'
 import { type Lifetimes, lifetimeTree } from '../../chart/catalog/lifetimes.ts'
 import { compareVersions, parseVersion } from '../../text/go/semver.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -144,7 +145,7 @@ const released = /^\d+\.\d+\.\d+(?:-[a-z]+\.(?:0|[1-9]\d*))?$/
 async function noteNewer(minor: string | null, exact: string | null): Promise<readonly ImportNote[]> {
   const known = minor === null ? null : await loadCatalog(minor)
   if (!known || exact === null || !released.test(exact)) return []
-  const { chartVersion } = known
+  const chartVersion = latestPatchOf(known)
   if (compareVersions(parseVersion(chartVersion), parseVersion(exact)) >= 0) return []
   const message = t`Chart ${exact} is newer than ${chartVersion}, the latest known here: its changes are not checked.`
   return [noteChanged(message)]

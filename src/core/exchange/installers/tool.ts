@@ -6,6 +6,8 @@ import type { Target } from '../targets/target.ts'
 /** Everything that we know about a tool that installs releases. Other code asks it, and never compares its ID. */
 export interface Tool extends Omit<Target, 'title'> {
   readonly names: ToolNames
+  /** It reads no values from a second file or a Secret, so its whole file is private if they contain a password. */
+  readonly hasOneFile?: true
   /** Null if it installs only one virtual cluster at a time. */
   readonly fleet: FleetSupport | null
   readonly operations: Operations

@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { chaptersOf } from '../../operate/runbook/stores/stand-ins.fixture.ts'
+import { targetInput } from '../targets/target-input.fixture.ts'
+import { argoFiles } from './argo-cd/files.ts'
 import { tools } from './tools.ts'
 
 test('the names for the first page are those of the tools (npm run generate:tools)', async () => {
@@ -9,4 +12,29 @@ test('the names for the first page are those of the tools (npm run generate:tool
   await expect(`${JSON.stringify(Object.fromEntries(names), null, 2)}\n`).toMatchFileSnapshot(
     '../../tool-names.json',
   )
+})
+
+test.each([
+  [{ spec: { type: 'ClusterIP' } }, null],
+  [{ spec: { type: 'LoadBalancer' } }, ['https', 'kubelet']],
+  [{ spec: { type: 'NodePort' }, httpsNodePort: 31443 }, ['kubelet']],
+])('Argo CD ignores the node ports that Kubernetes chooses for %j', async (service, ports) => {
+  const result = argoFiles(await targetInput({ overrides: { controlPlane: { service } } }))
+  expect(result.ok && result.files[0]?.text.match(/(?<=\.name == ")\w+/g)).toEqual(ports)
+})
+
+test.each([
+  ['argo-cd', /--filename=do-not-commit\/applicationset.yaml[^]*app sync vcluster-shop/],
+  ['flux', /reconcile helmrelease vcluster /],
+  [
+    'helm',
+    /=vclusters\/values.yaml[^]*=do-not-commit\/secrets.values.yaml[^]*=vclusters\/clusters\/shop.yaml/,
+  ],
+  ['terraform', /terraform -chdir=vclusters plan/],
+] as const)('the runbook for one of several names the files and objects of %s', async (tool, pattern) => {
+  const values = { controlPlane: { statefulSet: { env: [{ name: 'DB_PASSWORD', value: 'Zq7hunter2x' }] } } }
+  const { chapter } = await chaptersOf(values, '0.36', {
+    cluster: { tool, fleet: { kind: 'several', names: ['shop'], repository: '' } },
+  })
+  expect(chapter('upgrade').script).toMatch(pattern)
 })

@@ -1,8 +1,12 @@
 import { installerOf } from '../../cluster/assumptions/assume.ts'
 import { fleetOf } from '../../cluster/assumptions/fleet.ts'
+import { redact } from '../../cluster/secrets/redact.ts'
 import type { Config, Installer, Release } from '../../config.ts'
-import type { ToolId } from '../../tool-names.ts'
+import { onceFor } from '../../text/once-for.ts'
+import { splitSecrets } from '../../text/values/split-secrets.ts'
+import { objectFile, type ToolId } from '../../tool-names.ts'
 import type { Operations } from '../targets/operations.ts'
+import { privateFolder } from '../targets/private-files.ts'
 import { argoTool } from './argo-cd/index.ts'
 import { clusterApiTool } from './cluster-api/index.ts'
 import { dockerTool } from './docker/index.ts'
@@ -44,7 +48,13 @@ export function recordNamespace(installer: Installer, release: Pick<Release, 'na
 }
 
 /** The installer of a config. One of several virtual clusters has the names that the files for all of them give it. */
-export function ownedInstallerOf(config: Config): Installer {
+export const ownedInstallerOf = onceFor((config: Config): Installer => {
   const [installer, fleet] = [installerOf(config), fleetOf(config.cluster)]
-  return { ...installer, ...(fleet && tools[installer.tool].fleet?.member?.(config.release, fleet)) }
-}
+  const { fleet: support, hasOneFile } = tools[installer.tool]
+  const paths = redact(config.overrides, config.notSecret).omitted.map(({ path }) => path)
+  const secrets = paths.length > 0 ? splitSecrets(config.overrides, paths).secret : null
+  if (fleet)
+    return { ...installer, ...support?.member({ name: config.release.name, kind: fleet.kind, secrets }) }
+  const isPrivate = secrets && hasOneFile && !config.cluster.previous
+  return isPrivate ? { ...installer, fileName: `${privateFolder}/${objectFile(installer)}` } : installer
+})

@@ -5,7 +5,7 @@ import { commandText, type Option } from '../../text/shell/command.ts'
 import { objectFile } from '../../tool-names.ts'
 import { type InstalledChart, valuesFiles } from './commands.ts'
 import { newMembers, pipedText, printOneReplica, replicasOption, waitForMembers } from './first-member.ts'
-import { isPrivate } from './private-files.ts'
+import { secretObjectsFile } from './private-files.ts'
 
 /** What is installed, and where. */
 export interface InstallPlace {
@@ -58,8 +58,9 @@ export const byValues = (
 
 export const applyInput = commandText('kubectl apply', ['--filename', '-'])
 
-/** An earlier step has applied the private files. */
-const publicFiles = ({ files }: InstallPlace): readonly string[] => files.filter((name) => !isPrivate(name))
+/** An earlier step has applied the Secrets. */
+const objectFiles = ({ files }: InstallPlace): readonly string[] =>
+  files.filter((name) => name !== secretObjectsFile)
 
 /** Tools with an object that contains the values. */
 export const byObjects = (
@@ -68,11 +69,11 @@ export const byObjects = (
   usualFiles: (installer) => [objectFile(installer)],
   takesOver: () => true,
   install: (installation) => [
-    ...publicFiles(installation).map((file) => commandText('kubectl apply', ['--filename', file])),
+    ...objectFiles(installation).map((file) => commandText('kubectl apply', ['--filename', file])),
     ...after(installation),
   ],
   installOne: (installation) => [
-    pipedText(printOneReplica('values', ...publicFiles(installation)), applyInput),
+    pipedText(printOneReplica('values', ...objectFiles(installation)), applyInput),
     ...after(installation),
   ],
 })

@@ -97,10 +97,12 @@ export const withValuesFile = (
 ): Pick<Operations, 'takesValuesFile' | 'gitOps' | 'apply'> => ({
   takesValuesFile: true,
   gitOps: null,
-  apply: ({ release, chart, file, laterFiles = [] }) => [
+  apply: ({ installer, release, chart, file, laterFiles = [] }) => [
     {
       text: t`Apply the changed values.`,
-      commands: [upgrade({ ...release, isUpgrade: true }, chart, file, ...laterFiles)],
+      commands: [
+        upgrade({ ...release, isUpgrade: true }, chart, ...(installer.valuesFiles ?? [file, ...laterFiles])),
+      ],
     },
   ],
 })

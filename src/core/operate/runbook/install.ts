@@ -1,7 +1,8 @@
 import { t } from '../../../i18n/index.ts'
+import { fleetOf } from '../../cluster/assumptions/fleet.ts'
 import { dnsIn, dnsLabels } from '../../cluster/topology/workloads.ts'
 import { lacksHost } from '../../cluster/topology/missing-values.ts'
-import { isGitOps, tools } from '../../exchange/installers/tools.ts'
+import { isGitOps, ownedInstallerOf, tools } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { command, inputFile, into, shellQuote } from '../../text/shell/command.ts'
 import { installerOf } from '../../cluster/assumptions/assume.ts'
@@ -9,13 +10,13 @@ import { connectCommand, joinWorker } from '../../exchange/targets/commands.ts'
 import { type PlatformConnection, platformConnection } from '../../exchange/targets/connect-platform.ts'
 import { dnsStep } from '../../exchange/targets/dns-record.ts'
 import { redact } from '../../cluster/secrets/index.ts'
-import { privateFolder } from '../../exchange/targets/private-files.ts'
+import { isPrivate, privateFolder } from '../../exchange/targets/private-files.ts'
 import { installStages } from '../../exchange/targets/install-files.ts'
 import { procedure, shellCode, verbatim } from '../../text/shell/compose.ts'
 import { pathOf, read } from '../../text/values/tree.ts'
 import { toolNames } from '../../tool-names.ts'
 import { kubectlSelector, objectName, flagAt, runtimeNames, type RunbookFacts } from './runbook-context.ts'
-import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
+import { kubectl, type RunbookBlock, type RunbookSection, type SectionWriter, write } from './write.ts'
 
 const kubeConfig = 'kubeconfig.yaml'
 const ingressPath = pathOf('controlPlane.ingress')
@@ -151,6 +152,7 @@ export const platformBlocks = ({ reason, note, commands }: PlatformConnection): 
 
 /** The commands of the runbook read a single file, but the download may have the secrets in a second one. */
 export function privateFilesWarning({ config }: RunbookFacts): readonly RunbookBlock[] {
+  if (ownedInstallerOf(config).valuesFiles) return []
   if (redact(config.overrides, config.notSecret).omitted.length === 0) return []
   const text = tools[installerOf(config).tool].operations.takesValuesFile
     ? t`If your secrets are in the folder ${privateFolder}, pass their file with a second --values. Without it, the virtual cluster runs without these settings.`
@@ -158,14 +160,27 @@ export function privateFilesWarning({ config }: RunbookFacts): readonly RunbookB
   return [write.warning(text)]
 }
 
+/** The commands for a single virtual cluster would install it a second time, outside the files for all of them. */
+const installTogether = (facts: RunbookFacts): RunbookSection => ({
+  id: 'install',
+  title: t`Install`,
+  blocks: [
+    ...privateFilesWarning(facts),
+    write.text(
+      t`This virtual cluster is installed together with the others, from the folder vclusters. Follow Install in the wizard, and run the commands below from the root of your repository.`,
+    ),
+  ],
+})
+
 /** The first installation; null if the release exists already. */
 export const installSection: SectionWriter = (facts) => {
   const { config, catalog, view } = facts
   if (config.release.isUpgrade) return null
-  const installer = installerOf(config)
+  if (fleetOf(config.cluster)) return installTogether(facts)
+  const installer = ownedInstallerOf(config)
   const target = tools[installer.tool]
   if ('deploymentMode' in target.install) return null
-  const files = target.install.usualFiles(installer)
+  const files = installer.fileName ? [installer.fileName] : target.install.usualFiles(installer)
   const names = files.join(', ')
   const { release } = config
   const platform = platformConnection(target, { values: view.effective, minor: facts.minor, release })
@@ -186,7 +201,7 @@ export const installSection: SectionWriter = (facts) => {
       write.text(
         names === 'values.yaml'
           ? t`Save this configuration as values.yaml in the current directory. Other versions of the chart may not support all of its keys.`
-          : isGitOps(installer)
+          : isGitOps(installer) && !files.some(isPrivate)
             ? t`Save ${names} in the current directory. After these commands, commit it to the repository that ${toolNames[installer.tool].title} watches.`
             : t`Save ${names} in the current directory.`,
       ),

@@ -1,5 +1,7 @@
 import type { Config, Installer } from '../../../config.ts'
+import type { JsonObject } from '../../../text/json.ts'
 import { type Command, command } from '../../../text/shell/command.ts'
+import { read } from '../../../text/values/tree.ts'
 import { type OwningObject, owningObject } from '../../targets/owner.ts'
 
 /** The CLI looks for Applications outside `argocd` only in the namespace that it is told. */
@@ -18,3 +20,27 @@ export const argoCommand = (
 /** The Argo CD Application that installs the release. */
 export const applicationOf = (config: Pick<Config, 'cluster' | 'release'>): OwningObject =>
   owningObject(config, 'argo-cd', { name: config.release.name, namespace: 'argocd' })
+
+/**
+ * The fields that Kubernetes fills in, and that would keep an Application OutOfSync: the chart renders `nodePort: 0` for any free port, and
+ * the Gateway API has defaults within lists. Measured with Argo CD 3.4.
+ * @param name of the release, or a template for it
+ */
+export function ignoredDifferences(name: string, values: JsonObject): JsonObject {
+  const service = read.map(values, ['controlPlane', 'service'])
+  const hasNodePorts = ['LoadBalancer', 'NodePort'].includes(read.text(service, ['spec', 'type']))
+  const ports = ['https', 'kubelet']
+    .filter((port) => hasNodePorts && !read.number(service, [`${port}NodePort`]))
+    .map((port) => `.spec.ports[] | select(.name == "${port}") | .nodePort`)
+  const route = [
+    '.spec.parentRefs[]? | .group, .kind',
+    '.spec.rules[]?.backendRefs[]? | .group, .kind, .weight',
+  ]
+  const ignoreDifferences = [
+    ...(ports.length > 0 ? [{ kind: 'Service', name, jqPathExpressions: ports }] : []),
+    ...(read.flag(values, ['controlPlane', 'tlsRoute', 'enabled'])
+      ? [{ group: 'gateway.networking.k8s.io', kind: 'TLSRoute', name, jqPathExpressions: route }]
+      : []),
+  ]
+  return ignoreDifferences.length > 0 ? { ignoreDifferences } : {}
+}

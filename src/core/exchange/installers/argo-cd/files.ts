@@ -11,7 +11,7 @@ import {
   type TargetResult,
   targetValues,
 } from '../../targets/target.ts'
-import { applicationOf } from './application.ts'
+import { applicationOf, ignoredDifferences } from './application.ts'
 
 /** Values with a null are passed as text, because Argo CD drops nulls in `valuesObject` (argoproj/argo-cd issues 16312 and 19781). */
 function helmValues(values: JsonObject): JsonObject {
@@ -41,6 +41,7 @@ export function argoFiles(input: TargetInput): TargetResult {
       },
       destination: { server: 'https://kubernetes.default.svc', namespace },
       syncPolicy: { syncOptions: ['CreateNamespace=true'] },
+      ...ignoredDifferences(name, input.view.minimal),
     },
   }
   return {

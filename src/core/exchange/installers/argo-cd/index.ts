@@ -1,7 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
 import { fleetNamespace } from '../../../cluster/assumptions/fleet.ts'
+import { fleetFolder } from '../../fleet/writer.ts'
 import { type ClusterAccess, exportedKeys } from '../../targets/deploy-into.ts'
 import { byObjects } from '../../targets/install-files.ts'
+import { privateFolder } from '../../targets/private-files.ts'
 import type { Tool } from '../tool.ts'
 import { applicationOf, argoCommand } from './application.ts'
 import { argoFiles } from './files.ts'
@@ -28,6 +30,7 @@ export const argoTool: Tool = {
   description: () => t`An Application that installs the chart with inline values.`,
   files: argoFiles,
   bundleFolder: 'argocd/',
+  hasOneFile: true,
   install: {
     ...byObjects(({ config }) => [argoCommand(applicationOf(config), 'sync').text]),
     note: () => t`If another Application creates this one, sync that one instead of applying the file.`,
@@ -47,7 +50,7 @@ export const argoTool: Tool = {
     several: severalForArgo,
     pullRequests: pullRequestsForArgo,
     needsRepository: true,
-    member: ({ name }, { kind }) => ({
+    member: ({ name, kind, secrets }) => ({
       name: fleetNamespace(name),
       owners: [
         {
@@ -56,7 +59,7 @@ export const argoTool: Tool = {
           namespace: 'argocd',
         },
       ],
-      fileName: 'vclusters/applicationset.yaml',
+      fileName: `${secrets ? privateFolder : fleetFolder}/applicationset.yaml`,
     }),
   },
   operations: argoOperations,

@@ -134,6 +134,18 @@ function pause(installer: Installer, text: string): ToolStep {
   }
 }
 
+/** A changed Application may start an automatic sync, which would reject ours with "another operation is already in progress". */
+const syncNow = (installer: Installer): Command =>
+  sequence(
+    ...(installer.isAutomatic
+      ? [
+          argoCommand(installer, 'get', ['--refresh']),
+          argoCommand(installer, 'wait', ['--operation'], ['--timeout', '600']),
+        ]
+      : []),
+    argoCommand(installer, 'sync'),
+  )
+
 const undoPause = (installer: Installer): string =>
   setOf(installer)
     ? t`If you added an entry to spec.ignoreApplicationDifferences, remove it from all copies of the file, and commit that.`
@@ -171,7 +183,7 @@ export const argoOperations: Operations = {
     isPause: true,
   },
   apply({ installer, isPaused, objectFile: file }) {
-    const sync = argoCommand(installer, 'sync')
+    const sync = syncNow(installer)
     if (installer.owners)
       return [
         {

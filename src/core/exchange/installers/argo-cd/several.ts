@@ -17,6 +17,7 @@ import { chartSource } from '../../targets/commands.ts'
 import { ownChartFolder } from '../../targets/own-registry.ts'
 import { privateFile, privateFolder } from '../../targets/private-files.ts'
 import type { TargetFile } from '../../targets/target-file.ts'
+import { ignoredDifferences } from './application.ts'
 
 /** The parts of an Application that differ between generators. All are templates of the ApplicationSet. */
 interface Generated {
@@ -31,7 +32,7 @@ interface Generated {
 
 /** The template of an ApplicationSet. The shared file comes from the default branch. Source: Argo CD manual, "Multiple Sources". */
 export const applicationTemplate = (
-  { fleet, config }: FleetInput,
+  { fleet, config, shared }: FleetInput,
   { name, version, values, syncPolicy, objects }: Generated,
 ): JsonObject => ({
   metadata: { name: fleetNamespace(name) },
@@ -48,6 +49,7 @@ export const applicationTemplate = (
     ],
     destination: { server: 'https://kubernetes.default.svc', namespace: fleetNamespace(name) },
     syncPolicy,
+    ...ignoredDifferences(name, shared),
   },
 })
 
@@ -107,7 +109,7 @@ export const severalForArgo: FleetWriter = (input) => {
     withFirstMemberNote(
       input,
       'overrides',
-      t`To add a virtual cluster later, add a file. Deleting a file keeps its data.`,
+      t`To add a virtual cluster later, add a file. If you delete or rename one, its virtual cluster keeps running.`,
     ),
   )
   return {

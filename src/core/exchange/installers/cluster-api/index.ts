@@ -9,6 +9,7 @@ export const clusterApiTool: Tool = {
   description: () => t`A Cluster and a VCluster for the vCluster provider of Cluster API.`,
   files: clusterApiFiles,
   bundleFolder: 'cluster-api/',
+  hasOneFile: true,
   install: {
     ...byObjects(),
     note: () => t`Requires the vCluster provider in this cluster, which installs the chart.`,

@@ -47,6 +47,6 @@ export const fluxTool: Tool = {
     note: t`In a Kustomization or HelmRelease in flux-system, set spec.kubeConfig.secretRef.name to ${access.id}.`,
     secret: fluxSecret(access),
   }),
-  fleet: { several: severalForFlux, pullRequests: null },
+  fleet: { several: severalForFlux, pullRequests: null, member: () => ({ name: 'vcluster' }) },
   operations: fluxOperations,
 }

@@ -98,7 +98,7 @@ export const severalForFlux: FleetWriter = (input) => {
       sourceRef: { kind: 'GitRepository', name: 'flux-system' },
     },
   })
-  const addLater = t`To add a virtual cluster later, copy a folder and change the name in its file. Deleting a folder keeps its data.`
+  const addLater = t`To add a virtual cluster later, copy a folder and change the name in its file. If you delete or rename one, its virtual cluster keeps running.`
   return {
     files: [
       fleetFile('sync.yaml', sync),

@@ -1,5 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { commandText } from '../../../text/shell/command.ts'
+import { memberFiles } from '../../fleet/cluster-files.ts'
 import { withLoop } from '../../fleet/loop.ts'
 import { pullRequestWorkflow } from '../../fleet/pull-request-workflow.ts'
 import type { ScriptedTool } from '../../fleet/writer.ts'
@@ -59,6 +60,10 @@ export const helmTool: Tool = {
   licence: 'secret',
   pastedValues: 'input',
   runsHelm: true,
-  fleet: { several: (input) => withLoop(scripted, input, []), pullRequests: pullRequestWorkflow(scripted) },
+  fleet: {
+    several: (input) => withLoop(scripted, input, []),
+    pullRequests: pullRequestWorkflow(scripted),
+    member: memberFiles,
+  },
   operations: helmOperations,
 }

@@ -1,4 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
+import { fleetFolder } from '../../fleet/writer.ts'
 import type { Tool } from '../tool.ts'
 import { terraformFile, terraformFiles } from './files.ts'
 import { terraformInstall } from './install.ts'
@@ -17,6 +18,11 @@ export const terraformTool: Tool = {
     note: `${usual.note} ${t`The Terraform state contains them too, and plans may print them: never commit or publish either.`}`,
   }),
   licence: 'secret',
-  fleet: { several: severalForTerraform, pullRequests: null, rejectsUsedNames: true },
+  fleet: {
+    several: severalForTerraform,
+    pullRequests: null,
+    member: () => ({ fileName: `${fleetFolder}/${terraformFile}` }),
+    rejectsUsedNames: true,
+  },
   operations: terraformOperations,
 }

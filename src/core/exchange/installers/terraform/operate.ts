@@ -1,7 +1,23 @@
 import { t } from '../../../../i18n/index.ts'
-import { command, inputFile, outputFile } from '../../../text/shell/command.ts'
+import type { Installer } from '../../../config.ts'
+import { folderOf } from '../../../text/basics.ts'
+import {
+  command,
+  type Command,
+  type CommandPart,
+  inputFile,
+  outputFile,
+  shellQuote,
+} from '../../../text/shell/command.ts'
 import type { Operations } from '../../targets/operations.ts'
 import { terraformFile } from './files.ts'
+
+/** Terraform reads the current directory, unless it is told the folder of the user's file. */
+function terraform({ fileName = '' }: Installer, verb: string, ...parts: readonly CommandPart[]): Command {
+  const { text, calls } = command(`terraform ${verb}`, ...parts)
+  const folder = folderOf(fileName)
+  return { calls, text: folder === '' ? text : text.replace(' ', () => ` -chdir=${shellQuote(folder)} `) }
+}
 
 export const terraformOperations: Operations = {
   takesValuesFile: false,
@@ -18,20 +34,20 @@ export const terraformOperations: Operations = {
       commands: [],
     }),
   },
-  apply: ({ purpose }) => [
+  apply: ({ installer, purpose }) => [
     {
       text: t`Apply the changed configuration.`,
       commands: [
-        command('terraform plan', ['-out', outputFile(`${purpose}.plan`)]),
-        command('terraform apply', inputFile(`${purpose}.plan`)),
+        terraform(installer, 'plan', ['-out', outputFile(`${purpose}.plan`)]),
+        terraform(installer, 'apply', inputFile(`${purpose}.plan`)),
       ],
     },
   ],
   // After `terraform destroy`, the next `terraform apply` would install the release again.
-  remove: () => [
+  remove: ({ installer }) => [
     {
       text: t`Remove the helm_release from the configuration, then apply it.`,
-      commands: [command('terraform apply')],
+      commands: [terraform(installer, 'apply')],
       note: t`Confirm the plan only if it destroys nothing but the release.`,
     },
   ],

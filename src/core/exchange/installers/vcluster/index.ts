@@ -1,6 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { commandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { memberFiles } from '../../fleet/cluster-files.ts'
 import { withLoop } from '../../fleet/loop.ts'
 import { pullRequestWorkflow } from '../../fleet/pull-request-workflow.ts'
 import type { ScriptedTool } from '../../fleet/writer.ts'
@@ -59,6 +60,7 @@ export const cliTool: Tool = {
   fleet: {
     several: (input) => withLoop(scripted, input, [versionNote(input.chartVersion.split('.', 2).join('.'))]),
     pullRequests: pullRequestWorkflow(scripted),
+    member: memberFiles,
   },
   operations: cliOperations,
   files(input) {
