@@ -13,7 +13,7 @@ import { searchQuoted } from './quoted.ts'
 const deepest = 8
 /** Structure can only reveal a secret if one of these occurs in it. */
 const hint =
-  /pass|pw|psk|pat\b|token|secret|cred|key|auth|salt|docker|data|dsn|db.?ur|:\/\/|user|[@;]|:[\d*]+:[a-z*]|\\u/i
+  /pass|pw|psk|pat\b|token|secret|cred|key|auth|salt|cookie|seed|pepper|docker|data|dsn|db.?ur|:\/\/|user|[@;]|:[\d*]+:[a-z*]|\\u/i
 
 /** The secrets of a scalar of the values or of a text: all of it, a part of an address, or what is embedded in it. */
 export function secretsOfScalar(

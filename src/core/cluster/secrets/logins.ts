@@ -55,6 +55,8 @@ export function secretsOfAddress(address: string, isWeb = isWebAddress(address))
   const scheme = schemeOf(address)
   const rest = address.slice(scheme.length)
   if (scheme === '' && (notLogin.test(rest) || taggedMail.test(rest))) return []
+  // The clone address of Azure DevOps repeats the organisation as its user: `acme@dev.azure.com/acme/`.
+  if (/^([\w.-]+)@[\w.-]+\/\1\/[\w./%-]*$/.test(rest)) return []
   const at = rest.replace(/@(?=sha\d{3}:|\.[^@]*$)/, '/').lastIndexOf('@')
   const login = at < 0 ? inUnfinished(scheme, rest) : inLogin(scheme, rest.slice(0, at))
   return shiftSpans([...login, ...secretsOfParameters(rest, isWeb ? 'web' : 'query')], scheme.length)

@@ -1,7 +1,7 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 
 const secretWord =
-  /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared)[-_.]?key|key[-_]data$/i
+  /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared|fernet|hmac|jwt|aes|crypto?|cipher|gossip)[-_.]?key|key[-_]data$/i
 /** Short words count only at the end of a name, and not inside another word: `DB_PASS` and `dbPass`, but not `bypass`. */
 const lastWord =
   /(?:^|[-_.])(?:pass|pwd?|psk|creds)$|[-_.](?:pat|auth|salt)$|^(?:pgpass|dbpass|requirepass|masterauth|bindpw|rootpw)$/i
@@ -11,12 +11,12 @@ const keyVariable =
   /^[A-Z\d_]+(?<!PUBLIC|PUB|CACHE|PARTITION|SORT|TOPOLOGY|LABEL|TAINT|ANNOTATION|PRIMARY|ROUTING|OBJECT)_KEY$/
 /** Suffixes of names that refer to an object, a file or a setting about a secret. */
 const harmless =
-  /(?:names?|namespaces?|refs?|secrets|files?|paths?|dir|enabled|format|mounts?|class|type|createrbac|ttl|seconds|duration|period|interval|timeout|lifetime|expiration|expiry|expires|audiences?|issuer|ur[il]|endpoint|version|provider|method|mode|kind|store|labels?|annotations?|prefix|suffix|policy|length|selector|template|syncs|id|arn|header|field)$/i
+  /(?:names?|namespaces?|refs?|secrets|files?|paths?|dir|enabled|format|mounts?|class|type|createrbac|ttl|seconds|duration|period|interval|timeout|lifetime|expiration|expiry|expires|audiences?|issuer|ur[il]|endpoint|version|provider|method|mode|kind|store|labels?|annotations?|prefix|suffix|policy|length|selector|template|syncs|id|arn|header|field|alg|algo|algorithms?)$/i
 /** Secret names that match the harmless suffixes. */
 const despite = /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secretid$/i
 /** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
 const reference =
-  /(?:pull|tls|cert|certificate|ca|registry|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
+  /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
 const keyInSecret = /secret[-_]?key$/i
 /** Names that as often have a file or the name of a key as their value. */
 const keyOrFile = /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
@@ -94,8 +94,31 @@ const isKeyName = (text: string): boolean =>
   /^[a-z][a-z._-]{0,40}$/i.test(text) &&
   (!/[a-z]{20}/i.test(text) || /(?:Key|Password|Token|Secret|String|Name|Id|Url)$/.test(text))
 
+/** `routing_key` and `erlangCookie` are secrets, `topologyKey` and `sessionCookie: sid` are not. Only the value tells. */
+export const mayNameKey = (name: string): boolean =>
+  /(?:[-_.]key|cookie|seed|pepper|salt)$/i.test(name.replace(/(?<=[a-z])Key$/, '_key')) &&
+  !/pub|site|host|cache|kms/i.test(name)
+
+/** Hexadecimal, base64, a UUID or a run of capitals: long, and without the words of a name or a path. */
+export const isGenerated = (text: string): boolean =>
+  /^[\w+/-]{16,}={0,2}$/.test(text) &&
+  (/^[A-Z]+$/.test(text) || (text.match(/\d[a-z]|[a-z]\d/gi)?.length ?? 0) >= 3)
+
+/** The name of a method, as in `jwtToken: RS256` or `password_encryption: scram-sha-256`. */
+const algorithm =
+  /^(?:[HREP]S(?:256|384|512)|(?:scram-|hmac-)?sha-?(?:1|256|512)|md5|[bs]crypt|argon2(?:id?)?|pbkdf2|aes-?(?:128|256)?-?(?:gcm|cbc)|ed25519|ecdsa|rsa)$/i
+
+/** A password may begin with a slash too, so only the usual folders and endings count. */
+const isMountedFile = (text: string): boolean =>
+  /^[.~]?(?:\/[\w.-]+)+$/.test(text) &&
+  /^\/(?:etc|var|run|mnt|opt|home|root|tmp|vault|secrets?|config|data|app)\/|\.(?:json|ya?ml|pem|key|crt|txt|conf)$/.test(
+    text,
+  )
+
 /** Whether a value is a secret because of its name. Some names have a second meaning, which the value reveals. */
 export function isNamedSecret(name: string, value: string): boolean {
+  if (algorithm.test(value) || isMountedFile(value)) return false
+  if (mayNameKey(name) && isGenerated(value)) return true
   if (name === 'auth')
     return (
       /^(?:[\w+/-]{8,}={0,2}|\w+:[^\s/]+)$/.test(value) &&

@@ -1,13 +1,15 @@
 import { secretsOfAddresses } from './addresses.ts'
 import {
   isFilePath,
+  isGenerated,
   isMeasure,
   isNamedSecret,
-  looksLikeObjectName,
   isPasswordName,
   isSecretName,
   isSecretValue,
+  looksLikeObjectName,
   looksRandom,
+  mayNameKey,
 } from './names.ts'
 import type { SecretReason, SecretSpan } from './spans.ts'
 
@@ -44,7 +46,10 @@ const shapes: readonly (readonly [SecretReason, RegExp])[] = [
     /\bcreate secret\b(?:[^\n]|(?<=\\)\n){0,300}?--from-literal[= ]["']?[\w.-]+=["']?([^\s"']+)/g,
   ],
   // A line of Fluent Bit's configuration: `HTTP_Passwd abc`.
-  ['name says secret', /^[ \t]{0,40}\w{1,40}_passw(?:or)?d[ \t]+([^\s=:]\S*)$/gim],
+  [
+    'name says secret',
+    /^[ \t]{0,40}(?:\w{1,40}_(?:passw(?:or)?d|token)|(?:api|shared|license)_?key|client_secret)[ \t]+([^\s=:/{]\S*|\/[^\s/]+)$/gim,
+  ],
   ['name says secret', /<password>([^\n<]+)(?=<\/)/gi],
 ]
 
@@ -92,6 +97,8 @@ function isSecret({ name, separator, secret, isFlag, isQuoted, isLast }: Candida
   if (separator.includes('=')) return isQuoted || isLast || looksRandom(secret)
   const isPassword = isPasswordName(name)
   if (separator.startsWith(':') && (isQuoted || (isPassword && isLast))) return true
+  // A line of a configuration, such as `Splunk_Token abc123`. No sentence has such a word.
+  if (separator.trim() === '' && isLast && /\w[_-]\w/.test(name) && isGenerated(secret)) return true
   // Messages name Secrets and tokens all the time.
   if (!isPassword && looksLikeObjectName(secret) && (/secret$/i.test(name) || /[-/]/.test(secret)))
     return false
@@ -117,7 +124,8 @@ function afterNames(text: string): SecretSpan[] {
   const spans: SecretSpan[] = []
   let read = 0
   for (const { 0: all, 1: dashes, 2: name = '', 3: separator = '', index } of text.matchAll(named)) {
-    if (index < read || (!/^auth$|[-_]user$/i.test(name) && !isSecretName(name))) continue
+    if (index < read || (!/^auth$|[-_]user$/i.test(name) && !isSecretName(name) && !mayNameKey(name)))
+      continue
     value.lastIndex = index + all.length
     const match = value.exec(text)
     if (!match) continue

@@ -273,3 +273,25 @@ test('a mark releases one value of a text, and the others reach neither a draft 
     expect(JSON.stringify(kept)).not.toContain('hunter2')
   }
 })
+
+test.each([
+  ['GOOGLE_APPLICATION_CREDENTIALS: /etc/gcp/SA.json', false],
+  ['apiKeyExistingSecret: datadog', false],
+  ['tokenSigningAlgorithm: RS256', false],
+  ['password_encryption: scram-sha-256', false],
+  ['repo: https://acme@dev.azure.com/acme/platform/_git/charts', false],
+  ['topologyKey: topology.kubernetes.io/zone', false],
+  ['routing_key: orders-created-v2', false],
+  ['password: /Zq7hunter2x', true],
+  ['repo: https://q7x2m9k4@dev.azure.com/acme/platform/_git/charts', true],
+  ['routing_key: 9f2c41d07be84a35a6c1e0d7b3f5a829', true],
+  ['fernetKey: dGhpcy1pcy1hLWZlcm5ldC1rZXk=', true],
+  ['erlangCookie: SWQOKODSQALRPCLNMEQG', true],
+  ['outputs: |\n  Name splunk\n  Splunk_Token b6f2d8a4-1c3e-4a5b-9d7f-0e2c4a6b8d1f', true],
+  ['outputs: |\n  Header X-Insert-Key b6f2d8a4-1c3e-4a5b-9d7f-0e2c4a6b8d1f', true],
+])('the value decides about a name with two meanings: %j', (values, isSecret) => {
+  const { omitted } = redact({
+    experimental: { deploy: { vcluster: { helm: [{ values: `${values}\n` }] } } },
+  })
+  expect(omitted.length > 0).toBe(isSecret)
+})
