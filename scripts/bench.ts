@@ -26,6 +26,7 @@ const names = args.filter((text) => !isChart(text))
 const parts: Readonly<Record<string, () => Promise<unknown>>> = {
   core: () => benchCore(charts),
   commands: benchCommands,
+  patch: async () => (await import('./bench/patch.ts')).benchPatch(),
   growth: async () => {
     if (!(await benchGrowth())) process.exitCode = 1
   },

@@ -4,7 +4,14 @@ import {
   type ImportedRelease,
   type LegacyDistro,
 } from '../core/exchange/import/index.ts'
-import { compareMinors, finalsFirst, formatPath, loadCatalog, valuesYaml } from '../core/index.ts'
+import {
+  compareMinors,
+  finalsFirst,
+  formatPath,
+  loadCatalog,
+  valuesYaml,
+  withHeaderVersion,
+} from '../core/index.ts'
 import { printExact, readSource } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { oneLine } from './print.ts'
@@ -79,10 +86,11 @@ export const convertCommand = defineCommand({
 })
 
 /** The original text if it is a values file. Otherwise all values that the file sets, also those that equal a default. */
-async function valuesText({ text, values, target }: ImportedRelease): Promise<string> {
-  if (text !== null) return text === '' || text.endsWith('\n') ? text : `${text}\n`
+async function valuesText({ text, values, target, chart }: ImportedRelease): Promise<string> {
   const catalog = await loadCatalog(target)
-  return catalog ? valuesYaml(catalog, values) : ''
+  if (text === null) return catalog ? valuesYaml(catalog, values) : ''
+  const moved = catalog && chart?.minor !== target ? withHeaderVersion(text, catalog.chartVersion) : text
+  return moved === '' || moved.endsWith('\n') ? moved : `${moved}\n`
 }
 
 /** Describes the file, with one line for each detail and note. */

@@ -160,7 +160,7 @@ async function fittingVersion(
     printRemarks(io, sources, [
       { kind: 'note', message: `Chart ${target} is used, the newest one with all of these settings.` },
     ])
-  return requireVersion(chart?.minor ?? target)
+  return requireVersion(chart ? (imported.version?.match(/^\d+\.\d+\.\d+$/)?.[0] ?? chart.minor) : target)
 }
 
 /** Prints remarks on standard error. */

@@ -3,7 +3,7 @@ export { type Blocker, type NextStep } from './upgrades/next-step.ts'
 export { type ValuesSource, valuesSourcesIn, filesOfSources } from './upgrades/values-sources.ts'
 export { identify, type NamedFile } from './upgrades/identify.ts'
 export { type SurveyedCluster, type Survey, surveyClusters } from './upgrades/survey.ts'
-export { type Fault, openClusters, type OpenedCluster } from './upgrades/open-clusters.ts'
+export { type Fault, filesOfCluster, openClusters, type OpenedCluster } from './upgrades/open-clusters.ts'
 export { countAccounts, type FileAccount } from './upgrades/accounts.ts'
 export {
   type ClusterDifference,
@@ -22,7 +22,9 @@ export {
   replacementTexts,
 } from './upgrades/identity.ts'
 export { isPlaceholder } from '../core/text/values/placeholders.ts'
-export { textOfCluster } from './upgrades/text-of-cluster.ts'
+export { instructionsFor } from './edit/describe-edits.ts'
+export { sourceOf, type ValueBlock, valueSourcesOf } from './edit/places.ts'
+export { clustersIn, writeBack, type WrittenBack } from './edit/write-back.ts'
 export { type ComparedCluster, compareRunning, liveCommand, runningText } from './upgrades/compare-running.ts'
 export { stepFile, type StepFile } from './upgrades/step-file.ts'
 export { belongsToTool, type FolderEntry, isReadKind, readEntries } from './upgrades/read-entries.ts'
@@ -30,12 +32,11 @@ export type { UnreadReason } from './upgrades/unread.ts'
 export { isZip, unzip } from './upgrades/unzip.ts'
 export { supportSentence } from '../core/checks/rules/support.ts'
 export { accountSentence, endSentence, installedSentence, nextText, supportText } from './upgrades/words.ts'
-export { type ChangedFile, changeMarkdown, type Hunk, hunksOf, withinComment } from './upgrades/markdown.ts'
+export { type ChangedFile, changeMarkdown, type Hunk, withinComment } from './upgrades/markdown.ts'
 export {
   changedFiles,
   changeOf,
   clusterMarkdown,
-  type ClusterChange,
   isUpgradable,
   type Upgradable,
   versionGroups,

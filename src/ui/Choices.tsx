@@ -4,6 +4,7 @@ import styles from './Choices.module.css'
 interface Segment {
   readonly value: string
   readonly label: React.ReactNode
+  readonly disabled?: boolean
 }
 
 interface SegmentsProps {
@@ -43,6 +44,7 @@ export function Segments(props: SegmentsProps): React.JSX.Element {
             checked={option.value === value}
             onChange={() => onChange(option.value)}
             onBlur={onBlur}
+            disabled={option.disabled}
           />
           <span>{option.label}</span>
         </label>

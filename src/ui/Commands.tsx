@@ -1,4 +1,5 @@
 import styles from './Commands.module.css'
+import { t } from '../i18n/index.ts'
 import { CopyButton } from './CopyButton.tsx'
 import { copyNames } from './messages.ts'
 
@@ -29,11 +30,27 @@ function firstLine(text: string): string {
   return line.replace(/ \\$/, '')
 }
 
+/** Longer scripts hide the steps around them. */
+const maxLines = 5
+
 /** Commands with a copy button and the expected output. */
-export function CommandBlock({ text, note }: CommandBox): React.JSX.Element {
+export function CommandBlock({
+  text,
+  note,
+  foldsIfLong,
+}: CommandBox & { readonly foldsIfLong?: true }): React.JSX.Element {
+  const script = <pre>{text.split(flags).map(wordOrFlag)}</pre>
+  const lines = text.split('\n').length
   return (
     <div className={styles['command']}>
-      <pre>{text.split(flags).map(wordOrFlag)}</pre>
+      {foldsIfLong && lines > maxLines ? (
+        <details>
+          <summary>{t`Script, ${lines} lines`}</summary>
+          {script}
+        </details>
+      ) : (
+        script
+      )}
       <div className={styles['copy']}>
         <CopyButton text={() => text} what={copyNames.command(firstLine(text))} />
       </div>
@@ -45,6 +62,8 @@ export function CommandBlock({ text, note }: CommandBox): React.JSX.Element {
 /** One step of a procedure. */
 export interface CommandStep {
   readonly title: string
+  /** At the end of the title line. */
+  readonly aside?: React.ReactNode
   /** Explanations and commands in order. Each command has its own copy button, because the next one may have to wait for it. */
   readonly parts: readonly StepPart[]
 }
@@ -85,7 +104,7 @@ function TableView({ head, rows }: StepTable): React.JSX.Element {
 function partView(part: StepPart, index: number): React.JSX.Element {
   if (typeof part === 'string') return <p key={index}>{part}</p>
   if ('rows' in part) return <TableView key={index} {...part} />
-  if (!('warning' in part)) return <CommandBlock key={index} {...part} />
+  if (!('warning' in part)) return <CommandBlock key={index} {...part} foldsIfLong />
   return (
     <p key={index} className={styles['warning']}>
       {part.warning}
@@ -97,9 +116,12 @@ function partView(part: StepPart, index: number): React.JSX.Element {
 export function CommandSteps({ steps }: { readonly steps: readonly CommandStep[] }): React.JSX.Element {
   return (
     <ol className={styles['steps']}>
-      {steps.map(({ title, parts }, index) => (
+      {steps.map(({ title, aside, parts }, index) => (
         <li key={`${index} ${title}`}>
-          <h2>{title}</h2>
+          <div className={styles['head']}>
+            <h2>{title}</h2>
+            {aside}
+          </div>
           {parts.map(partView)}
         </li>
       ))}

@@ -20,7 +20,7 @@ import { delivered } from '../../../src/wizard/delivery/deliver.fixture.ts'
 import { allPresets } from '../../../src/wizard/steps/start/presets.ts'
 import { writeStartingPoint } from '../../../src/wizard/steps/start/write.ts'
 import { waitFor } from '../programs.ts'
-import { assertSynced, commitAll, installTeams, reader, runningState } from './argo-user.ts'
+import { assertSynced, commitAll, followApply, installTeams, reader, runningState } from './argo-user.ts'
 import { type Checkout, followSteps, gitPlaceholder, type InstallerScenarios } from './checkout.ts'
 import {
   exactVersion,
@@ -200,6 +200,27 @@ export const argoScenarios: InstallerScenarios = {
     await paste(sections.find(({ id }) => id === 'scale'))
     deepStrictEqual(await runningState(checkout, name), [older, '20Gi'])
     await assertOthersUnchanged()
+  },
+
+  /** Three teams from our download get a larger disk for one, and then an upgrade for all, as Apply says. */
+  async 'second-change'(checkout) {
+    const teams = ['a', 'b', 'c'].map(checkout.newName)
+    const [first = ''] = teams
+    const states = () =>
+      Promise.all(teams.map(async (team) => (await runningState(checkout, team)).join(' ')))
+    await installTeams(checkout, small, teams)
+    const size = 'controlPlane.statefulSet.persistence.volumeClaim.size'
+    equal(
+      await followApply(checkout, first, (config) => typed(config, size, '20Gi'), false),
+      `6\t1\tvclusters/clusters/${first}.yaml`,
+    )
+    deepStrictEqual(await states(), [`${older} 20Gi`, `${older} 6Gi`, `${older} 6Gi`])
+    equal(
+      await followApply(checkout, first, (config) => apply(config, { chart: newerChart }), true),
+      teams.map((team) => `1\t1\tvclusters/clusters/${team}.yaml`).join('\n'),
+    )
+    deepStrictEqual(await states(), [`${newer} 20Gi`, `${newer} 6Gi`, `${newer} 6Gi`])
+    for (const team of teams) await assertSynced(checkout, fleetNamespace(team))
   },
 
   /** The old file still has selfHeal when the way back applies it. */

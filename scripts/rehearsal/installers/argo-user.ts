@@ -1,7 +1,9 @@
 import { deepStrictEqual } from 'node:assert/strict'
 import { type Config, fleetNamespace } from '../../../src/core/index.ts'
+import { isWayBack } from '../../../src/core/operate/plan/plan.ts'
 import type { RunbookSection } from '../../../src/core/operate/runbook/runbook.ts'
 import { commandsIn } from '../../../src/core/operate/runbook/stores/stand-ins.fixture.ts'
+import { changeInFiles } from '../../../src/repositories/edit/file-change.setup.ts'
 import { messageOf, retry } from '../programs.ts'
 import { type Checkout, followSteps } from './checkout.ts'
 import { filesForTeams, printedCommands } from './form.ts'
@@ -66,4 +68,20 @@ export async function installTeams(
   await checkout.sh(
     `${printedCommands(delivery, ['sync'])}\nargocd app wait ${applications} --health --timeout=120`,
   )
+}
+
+/** Opens the checkout, changes a virtual cluster, and follows the numbered steps of Apply. Returns the `--numstat` of the commit. */
+export async function followApply(
+  checkout: Checkout,
+  label: string,
+  change: (config: Config) => Config,
+  isForAll: boolean,
+): Promise<string> {
+  const names = (await checkout.sh('git ls-files')).trim().split('\n')
+  const files = names.map((name) => ({ name, text: checkout.read(name) }))
+  const { patches, steps } = await changeInFiles(files, label, change, isForAll)
+  checkout.write(patches)
+  const paste = reader(checkout)
+  for (const step of steps) if (!step.isOptional && !isWayBack(step)) await paste(step)
+  return (await checkout.sh('git diff --numstat HEAD~')).trim()
 }

@@ -41,12 +41,14 @@ import { go } from '../base/routing/route.ts'
 import { dispatch, dispatchEdit, useComingAnswer } from '../base/state/dispatch.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
-import { advisedChart, chartSupportText, upgradeCaveat } from '../base/state/support.ts'
+import { advisedChart, advisedUpgrade, chartSupportText, upgradeCaveat } from '../base/state/support.ts'
 import styles from './Changes.module.css'
 import { settingName } from '../base/text/setting-name.ts'
+import { ChangeScope } from './ChangeScope.tsx'
 import { messages } from './messages.ts'
 import { NewFindings } from './NewFindings.tsx'
 import { UnknownEffect } from './UnknownEffect.tsx'
+import { useFileChange } from './use-file-change.ts'
 
 const tones: Readonly<Record<EffectGroup, Tone>> = {
   'take-back': 'error',
@@ -63,6 +65,7 @@ export default function Changes(): React.JSX.Element {
   const heading = useStepTitle('start', messages.changesTo(release.name))
   const changes = useWizard(({ view }) => view.changes)
   const previous = useWizard(({ config }) => config.cluster.previous)
+  const change = useFileChange()
   const rows = changes ? rowsOf(changes.from, changes.to, changes.effects) : []
   return (
     <div className={styles['changes']}>
@@ -90,6 +93,7 @@ export default function Changes(): React.JSX.Element {
           ))}
         </Panel>
       )}
+      {rows.length > 0 && <ChangeScope change={change} />}
       {previous && rows.length > 0 && changes?.to.rejections.length === 0 && (
         <Suspense fallback={<p aria-busy="true">{messages.loading()}</p>}>
           <NewFindings previous={previous} />
@@ -184,7 +188,7 @@ function Versions(): React.JSX.Element | null {
   const own = isPackageId(chart) ? [{ value: chart, label: chartTitle(chart) }] : []
   const advised = advisedChart(config)
   const caveat = upgradeCaveat(config)
-  const isBehind = !isPackageId(chart) && compareMinors(advised, chart) > 0
+  const isBehind = !isPackageId(chart) && compareMinors(advisedUpgrade(config), chart) > 0
   const choose = (value: string): void => {
     const isPatched = value === latestPatch
     dispatch(

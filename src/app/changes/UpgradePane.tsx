@@ -1,51 +1,83 @@
-import { useId, useMemo } from 'react'
+import { useEffect, useId, useMemo } from 'react'
 import { useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
 import { type Changes, wayForward } from '../../core/cluster/changes/index.ts'
-import { type Config, type Installer, parseKubeVersion } from '../../core/index.ts'
-import { type Plan, planOf, type PlanStep } from '../../core/operate/plan/plan.ts'
+import { type Config, parseKubeVersion } from '../../core/index.ts'
+import { type Plan, planOf } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
+import { planByHand } from '../../repositories/edit/describe-edits.ts'
+import type { FileChange } from '../../repositories/edit/file-change.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
-import { CommandSteps, type CommandStep } from '../../ui/Commands.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
+import { openTab, shownTab } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
-import { settingName } from '../base/text/setting-name.ts'
+import { UseSecret } from '../export/UseSecret.tsx'
+import { AskForFiles } from './AskForFiles.tsx'
+import { ChangeScope } from './ChangeScope.tsx'
+import { PlanSteps } from './PlanSteps.tsx'
 import { messages } from './messages.ts'
 import { NotInPlace } from './NotInPlace.tsx'
 import { UnknownEffect } from './UnknownEffect.tsx'
 import { requestText, saveSteps } from './upgrade-files.ts'
+import { planInputOf, readsValuesFile, useFileChange } from './use-file-change.ts'
 import styles from './UpgradePane.module.css'
 
+interface UpgradePaneProps {
+  /** What the secrets need, if the commands read the values file of the page. */
+  readonly secrets: React.ReactNode
+}
+
 /** Steps from the running configuration to the current one: corrections first, then commands with the real names. */
-export default function UpgradePane(): React.JSX.Element {
+export default function UpgradePane({ secrets }: UpgradePaneProps): React.JSX.Element {
   const changes = useWizard(({ view }) => view.changes)
   const config = useWizard((state) => state.config)
+  const change = useFileChange()
+  useDifferenceTab(Boolean(change))
+  const { previous } = config.cluster
+  if (!changes || !previous || change === undefined) return <p aria-busy="true">{messages.loading()}</p>
+  if (changes.isUnknown) return <UnknownEffect />
   return (
     <div className={styles['pane']}>
-      {changes?.isUnknown ? (
-        <UnknownEffect />
-      ) : changes ? (
-        <UpgradePath changes={changes} config={config} />
-      ) : (
-        <p aria-busy="true">{messages.loading()}</p>
+      {!change && (readsValuesFile(config) ? secrets : <AskForFiles previous={previous} />)}
+      {change?.instructions.length !== 0 && <UseSecret />}
+      <ChangeScope change={change} />
+      {(change || previous.label === undefined) && (
+        <UpgradePath changes={changes} config={config} change={change} />
       )}
     </div>
   )
 }
 
+/** Shows the user's files instead of the values while Apply is open. */
+function useDifferenceTab(hasFiles: boolean): void {
+  useEffect(() => {
+    if (!hasFiles || shownTab() !== 'values') return undefined
+    openTab('tool')
+    return () => {
+      if (shownTab() === 'tool') openTab('values')
+    }
+  }, [hasFiles])
+}
+
 interface UpgradePathProps {
   readonly changes: Changes
   readonly config: Config
+  readonly change: FileChange | null
 }
 
-function UpgradePath({ changes, config }: UpgradePathProps): React.JSX.Element {
-  const plan = useMemo(() => planFor(changes, config), [changes, config])
+function planFor({ changes, config, change }: UpgradePathProps): Plan {
+  const [first] = change?.members ?? []
+  if (change && first) return { ...first.plan, shownSteps: change.steps }
+  return (readsValuesFile(config) ? planOf : planByHand)(planInputOf(changes, config))
+}
+
+function UpgradePath({ changes, config, change }: UpgradePathProps): React.JSX.Element {
+  const plan = useMemo(() => planFor({ changes, config, change }), [changes, config, change])
   const isOpen = changes.effects.some(({ effect }) => effect === 'store-perhaps-unchecked')
-  const optional = plan.shownSteps.filter(({ isOptional }) => isOptional)
   const isBlocked =
     changes.effects.some((effect) => wayForward(effect) === 'new-cluster') &&
     (plan.upgrades.length === 0 || plan.steps.some(({ edits }) => edits))
@@ -60,56 +92,43 @@ function UpgradePath({ changes, config }: UpgradePathProps): React.JSX.Element {
         <p className={styles['none']}>{messages.nothingToDo()}</p>
       ) : (
         <>
-          <p className={styles['copy']}>
+          <div className={styles['links']}>
             <CopyButton
               variant="plain"
               label={messages.copyRequest()}
-              text={() => requestText(changes, plan)}
+              text={() => requestText(changes, plan, change)}
             />
-          </p>
-          <CommandSteps steps={plan.shownSteps.filter(({ isOptional }) => !isOptional).map(shown)} />
-          {optional.length > 0 && (
-            <details className={styles['optional']}>
-              <summary>{t`Optional, afterwards`}</summary>
-              <CommandSteps steps={optional.map(shown)} />
-            </details>
-          )}
+            <ReleaseNotes plan={plan} />
+          </div>
+          <PlanSteps steps={plan.shownSteps} />
         </>
       )}
     </>
   )
 }
 
-const installerOf = ({ cluster, release }: Config): Installer =>
-  cluster.previous?.installer ?? { tool: 'helm', name: release.name, namespace: release.namespace }
-
-const planFor = ({ from, to, chart }: Changes, config: Config): Plan =>
-  planOf({
-    config,
-    from,
-    to,
-    chart,
-    hasOwnFile: config.cluster.previous?.file !== undefined,
-    saveFiles: (files) => [
-      { kind: 'text', text: messages.saveFiles(files.map(({ name }) => name).join(', ')) },
-    ],
-    installer: installerOf(config),
-    unknown: config.cluster.confirmed?.includes('name') ? [] : ['name', 'namespace'],
+/** Links to the notes of each version on the way. Those of a minor version are with its first release. */
+function ReleaseNotes({ plan }: { readonly plan: Plan }): React.JSX.Element | null {
+  const versions = plan.upgrades.flatMap(({ from: { catalog: from }, to: { catalog: to } }) => {
+    if (to.own || from.chartVersion === to.chartVersion) return []
+    return from.minor === to.minor ? [to.chartVersion] : [`${to.minor}.0`, to.chartVersion]
   })
-
-/** Converts a plan step for display. Corrections that edit settings get a button. */
-function shown({ title, blocks, edits }: PlanStep): CommandStep {
-  const parts = blocks.flatMap((block): CommandStep['parts'] => {
-    if (block.kind === 'text') return [block.text]
-    if (block.kind === 'warning') return [{ warning: block.text }]
-    if (block.kind === 'command' || block.kind === 'table') return [block]
-    return block.kind === 'list' && !edits ? block.items : []
-  })
-  const [first] = edits ?? []
-  return {
-    title: first ? `${title}: ${settingName(first.path)}` : title,
-    parts: edits ? [...parts, messages.onTheLeft()] : parts,
-  }
+  if (versions.length === 0) return null
+  return (
+    <p>
+      {t`Release notes:`}
+      {[...new Set(versions)].map((version) => (
+        <a
+          key={version}
+          href={`https://github.com/loft-sh/vcluster/releases/tag/v${encodeURIComponent(version)}`}
+          target="_blank"
+          rel="noreferrer"
+        >
+          {version}
+        </a>
+      ))}
+    </p>
+  )
 }
 
 interface StopsProps {

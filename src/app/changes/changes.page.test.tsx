@@ -44,45 +44,63 @@ test(
     await waitFor(() => expect(screen.queryByRole('region', { name: 'Revert' })).toBeNull())
     expect(get(config().overrides, etcd)).toBe(3)
     await step(/^Apply/)
-    await screen.findByText(/^Change your file to chart 0\.38\.0\./)
+    await screen.findByText(/^Replace the text that you pasted with helmrelease-2-0.38.yaml/)
     await user.click(screen.getByRole('button', { name: 'Copy for the pull request' }))
     const copied = await waitFor(() => navigator.clipboard.readText())
     expect(copied).toContain('\n-  chart: {spec: {chart: vcluster, version: 0.36.1}}\n+  chart:')
 
     const download = within(screen.getByRole('main')).getByRole('button', { name: 'Download the files' })
     const own = await savedBy(() => user.click(download))
-    expect(await own.text()).toBe(running.replace('0.36.1', '0.38.0'))
+    const files = unzipSync(new Uint8Array(await own.arrayBuffer()))
+    expect(strFromU8(files['helmrelease-2-0.38.yaml'] ?? new Uint8Array())).toBe(
+      running.replace('0.36.1', '0.38.0'),
+    )
   },
 )
 
-test('the file for changed values is the one from Flux, with its comments', { timeout: 60_000 }, async () => {
-  const { user, step } = await openPage()
-  const file = `# Ours.\n${running.replace('0.36.1', '0.31.1').replace(/backingStore: .*/, 'distro: {k3s: {enabled: true}}')}`
-  const installer = { tool: 'flux', name: 'team', namespace: 'tenants' } as const
-  const values = { controlPlane: { distro: { k3s: { enabled: true } } } }
-  const previous = { chart: '0.31', version: '0.31.1', values, installer, file }
-  dispatchEdit({
-    chart: '0.34',
-    overrides: {},
-    release: { name: 'team', isUpgrade: true },
-    cluster: { previous },
-  })
-  await screen.findByRole('heading', { name: 'Changes to "team"' })
-  await step(/^Apply/)
-  const save = await screen.findByRole('button', { name: 'Changed values (zip)' })
-  const zip = await savedBy(() => user.click(save))
-  const files = unzipSync(new Uint8Array(await zip.arrayBuffer()))
-  expect(Object.keys(files)).toEqual(['helmrelease-0.32.yaml'])
-  const text = strFromU8(files['helmrelease-0.32.yaml'] ?? new Uint8Array())
-  expect(text).toMatch(/^# Ours\.\n[^]*version: 0\.32\.3/)
-  expect(text).not.toContain('k3s')
-  expect(screen.getAllByRole('row').map((row) => row.textContent.slice(0, 6))).toEqual([
-    'Versio',
-    '0.32.3',
-    '0.33.4',
-    '0.34.7',
-  ])
-})
+test(
+  'a link gives instructions, and a patch once the reader has chosen the right files',
+  { timeout: 60_000 },
+  async () => {
+    const values = {
+      controlPlane: {
+        backingStore: {
+          etcd: { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } },
+        },
+      },
+    }
+    const release = { name: 'team', namespace: 'tenants' }
+    const previous = {
+      chart: '0.36',
+      version: '0.36.1',
+      values,
+      installer: { tool: 'flux', ...release },
+    } as const
+    const overrides = { ...values, logging: { encoding: 'json' } }
+    const { user, step } = await openPage({
+      config: apply(defaultConfig, { chart: '0.36', overrides, release, cluster: { previous } }),
+    })
+    await step(/^Apply/)
+    await screen.findByText('Set logging.encoding to "json".')
+    expect(within(screen.getByRole('main')).queryByRole('button', { name: /^Download/ })).toBeNull()
+
+    const choose = (text: string) =>
+      user.upload(screen.getByLabelText('Choose files'), new File([text], 'team.yaml'))
+    await choose(running.replace('replicas: 3', 'replicas: 5'))
+    await screen.findByText(/^These files do not have this virtual cluster/)
+    await choose(running.replaceAll('\n', '\r\n'))
+    const download = await within(screen.getByRole('main')).findByRole('button', {
+      name: 'Download the patch',
+    })
+    const patch = await (await savedBy(() => user.click(download))).text()
+    expect(patch.match(/^[+-][^\n]*/gm)).toEqual([
+      '--- a/team.yaml',
+      '+++ b/team.yaml',
+      '+    logging:\r',
+      '+      encoding: json\r',
+    ])
+  },
+)
 
 test('the name and the tool of a running cluster can be corrected', async () => {
   const previous = { chart: defaultConfig.chart, values: {} }

@@ -32,8 +32,6 @@ export const messages = {
   theirValues: () => t`Changed values (zip)`,
   saveFiles: (names: string) =>
     t`Download "Changed values" in the wizard, and unpack it in the current directory: ${names}.`,
-  onlyValues: () => t`Your file cannot be edited in place, so the zip file contains only the values.`,
-  versionElsewhere: () => t`The chart version is set in another file: change it there.`,
   copyRequest: () => t`Copy for the pull request`,
   otherDefaults: (version: string) => t`other changed defaults in ${version}`,
   installedBefore: () => t`Was it installed before 0.33?`,

@@ -1,50 +1,65 @@
 import type { Changes, State } from '../../core/cluster/changes/index.ts'
-import type { Config, ToolId } from '../../core/index.ts'
-import { type Plan, usualFileName } from '../../core/operate/plan/plan.ts'
-import type { TargetFile } from '../../core/exchange/installers/index.ts'
-import { fileStem } from '../base/text/describe-config.ts'
-import { notify } from '../base/state/notices.ts'
+import { isPrivate } from '../../core/exchange/installers/index.ts'
+import type { Plan } from '../../core/operate/plan/plan.ts'
+import type { FileChange } from '../../repositories/edit/file-change.ts'
+import { download } from '../../ui/CopyButton.tsx'
+import { whenReady } from '../base/state/store.ts'
 import { current } from '../base/state/store.ts'
+import { fileStem } from '../base/text/describe-config.ts'
 import { saveZip } from '../export/save-zip.ts'
-import { messages } from './messages.ts'
+import { currentFileChange } from './use-file-change.ts'
 
-const toolOf = ({ cluster }: Config): ToolId => cluster.previous?.installer?.tool ?? 'helm'
-
-/** The file that the user opened, or the values file with its comments. */
-const ownFile = ({ cluster, text }: Config): string | null =>
-  cluster.previous?.file ?? (text === '' ? null : text)
-
-/** Saves the file for each version whose values change: the user's own, in which only the needed lines differ. */
-export async function saveSteps(plan: Plan): Promise<void> {
-  const { config } = current()
+/** The values of a state, with the user's comments. */
+async function valuesAt({ catalog, overrides: values }: State): Promise<string> {
+  const { release, text, cluster } = current().config
   const { stepFile } = await import('../../repositories/upgrades/step-file.ts')
-  const wrapper = config.cluster.previous?.installer?.wrapper
-  const files: TargetFile[] = []
-  for (const { name, state, isOwn } of plan.files) {
-    const step = { release: config.release.name, catalog: state.catalog, values: state.overrides, wrapper }
-    // Helm needs the values alone, also if they were opened as part of another file.
-    const file = await stepFile(
-      isOwn ? ownFile(config) : wrapper === undefined ? config.text || null : null,
-      step,
-    )
-    files.push({ name, text: file.text, language: 'yaml' })
-    if (isOwn && file.kind === 'values') notify({ tone: 'error', text: messages.onlyValues() })
-    else if (isOwn && !file.hasVersion) notify({ tone: 'error', text: messages.versionElsewhere() })
-  }
+  const wrapper = cluster.previous?.installer?.wrapper
+  const file = await stepFile(wrapper === undefined ? text || null : null, {
+    release: release.name,
+    catalog,
+    values,
+    wrapper,
+  })
+  return file.text
+}
+
+/** Saves the values file for each version whose values change. */
+export async function saveSteps(plan: Plan): Promise<void> {
+  const files = await Promise.all(
+    plan.files.map(async ({ name, state }) => ({ name, text: await valuesAt(state) })),
+  )
   return saveZip(`${fileStem()}-upgrade.zip`, files)
 }
 
+/** Saves the patches, or the changed files under their own paths: in one folder for each patch, if there are several. */
+export async function saveChange(form: 'patches' | 'files'): Promise<void> {
+  // The page reports what fails to load.
+  const change = await whenReady().then(currentFileChange, () => null)
+  const patches = change?.patches ?? []
+  const folderOf = (patch: string): string => (patches.length > 1 ? patch.replace(/\.patch$/, '/') : '')
+  const files =
+    form === 'patches'
+      ? patches
+      : patches.flatMap((patch) =>
+          patch.files.map(({ name, after }) => ({ name: folderOf(patch.name) + name, text: after })),
+        )
+  const [first, second] = files
+  if (second || first?.name.includes('/')) await saveZip(`${fileStem()}-${form}.zip`, files)
+  else if (first) download(first.name, first.text, 'application/octet-stream')
+}
+
 /** The change as Markdown for a pull request: effects, changed lines and plan, without secrets. */
-export async function requestText({ from, to, effects }: Changes, plan: Plan): Promise<string> {
-  const { config } = current()
-  const [{ changeMarkdown }, { stepFile }] = await Promise.all([
-    import('../../repositories/upgrades/markdown.ts'),
-    import('../../repositories/upgrades/step-file.ts'),
-  ])
-  const { name } = config.release
-  const fileAt = ({ catalog, overrides: values }: State): ReturnType<typeof stepFile> =>
-    stepFile(ownFile(config), { release: name, catalog, values })
-  const [{ text: before }, { text: after, hasSecret }] = await Promise.all([fileAt(from), fileAt(to)])
-  const file = { name: usualFileName(toolOf(config)), before, after, hasSecret }
-  return changeMarkdown({ name, from, to, effects, plan, missing: [] }, file)
+export async function requestText(
+  { from, to, effects }: Changes,
+  plan: Plan,
+  change: FileChange | null,
+): Promise<string> {
+  const { changeMarkdown } = await import('../../repositories/upgrades/markdown.ts')
+  const hasSecret = change?.members.some(({ cluster }) => cluster.input.hasSecret) || undefined
+  const files = change
+    ? change.files.filter(({ name }) => !isPrivate(name)).map((file) => ({ ...file, hasSecret }))
+    : [{ name: 'values.yaml', before: await valuesAt(from), after: await valuesAt(to) }]
+  const name =
+    change?.members.map(({ input }) => input.config.release.name).join(', ') ?? current().config.release.name
+  return changeMarkdown({ name, from, to, effects, plan, missing: [] }, files)
 }

@@ -2,21 +2,22 @@ import { useEffect, useState } from 'react'
 import { effectSummary } from '../../core/cluster/changes/index.ts'
 import {
   changeOf,
-  type SurveyedCluster,
-  type ComparedCluster,
-  type ClusterChange,
   clusterMarkdown,
-  hunksOf,
+  type ComparedCluster,
+  instructionsFor,
   isUpgradable,
-  textOfCluster,
+  type SurveyedCluster,
   type Upgradable,
+  type WrittenBack,
 } from '../../repositories/index.ts'
 import { Button, ButtonLink } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Icon, type IconName } from '../../ui/Icon.tsx'
 import { go } from '../base/routing/route.ts'
-import { openText } from '../import/import-session.ts'
 import styles from './ClusterDetail.module.css'
+import { useClusters } from '../base/state/clusters.ts'
+import { FileDiffs, Instructions } from '../base/components/FileDiffs.tsx'
+import { openFromFiles } from '../import/import-session.ts'
 import { messages } from './messages.ts'
 
 interface Remark {
@@ -37,9 +38,9 @@ function remarksOf({ blockers, next, ahead }: SurveyedCluster): readonly Remark[
   return all.filter(({ text }, index) => all.findIndex((one) => one.text === text) === index)
 }
 
-/** Opens one of the clusters like a single file. */
-function openCluster(cluster: SurveyedCluster): void {
-  openText(textOfCluster(cluster).replaceAll(/\r\n?/g, '\n'), cluster.release)
+function nextFiles(cluster: Upgradable): Promise<WrittenBack> {
+  const { files, fleet } = useClusters.getState()
+  return changeOf(files, fleet.clusters, cluster)
 }
 
 /** The next step of a cluster: its effects, and the changed lines of its file. */
@@ -63,51 +64,38 @@ export function ClusterDetail({ cluster }: { readonly cluster: ComparedCluster }
               size="medium"
               variant="plain"
               label={messages.copyRequest()}
-              text={() => clusterMarkdown(cluster)}
+              text={async () => clusterMarkdown(cluster, await nextFiles(cluster))}
             />
           )}
-          <Button variant="link" onClick={() => (hasFile ? openCluster(cluster) : go('open'))}>
+          <Button
+            variant="link"
+            onClick={() => (hasFile ? openFromFiles(useClusters.getState().files, cluster) : go('open'))}
+          >
             {hasFile ? messages.openOne(cluster.name) : messages.openValues()}
           </Button>
         </div>
       </div>
-      {hasFile && isUpgradable(cluster) && <FileChange cluster={cluster} />}
+      {hasFile && isUpgradable(cluster) && <NextFiles cluster={cluster} />}
     </div>
   )
 }
 
-/** The changed lines, with those next to them. */
-function FileChange({ cluster }: { readonly cluster: Upgradable }): React.JSX.Element {
-  const [change, setChange] = useState<ClusterChange | null>(null)
+function NextFiles({ cluster }: { readonly cluster: Upgradable }): React.JSX.Element | null {
+  const [change, setChange] = useState<WrittenBack | null>(null)
   useEffect(() => {
     let isWanted = true
-    void changeOf(cluster).then((found) => isWanted && setChange(found))
+    void nextFiles(cluster).then((found) => isWanted && setChange(found))
     return () => {
       isWanted = false
     }
   }, [cluster])
   if (!change) return <div aria-busy="true" />
-  const { name, before, after, kind, hasVersion } = change
+  const sentences = [...new Set(change.unwritten.flatMap(instructionsFor))]
+  if (change.changed.length + sentences.length === 0) return null
   return (
-    <div className={styles['file']}>
-      {kind === 'values' && <p>{messages.onlyValues()}</p>}
-      {kind === 'file' && !hasVersion && <p>{messages.versionElsewhere(cluster.next.version)}</p>}
-      {/* Scrollable regions must be focusable with the keyboard. */}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
-      <section aria-label={messages.changedLines(name)} tabIndex={0}>
-        <bdi>{name}</bdi>
-        {hunksOf(before, after, 1).map(({ oldStart, lines }) => (
-          <pre key={oldStart}>
-            {lines.map((line, index) => (
-              // The same line can appear several times.
-              // oxlint-disable-next-line react/no-array-index-key
-              <span key={index} data-sign={line[0]}>
-                {`${line[0]}  ${line.slice(1)}\n`}
-              </span>
-            ))}
-          </pre>
-        ))}
-      </section>
+    <div className={styles['files']}>
+      <FileDiffs files={change.changed} />
+      {sentences.length > 0 && <Instructions sentences={sentences} />}
     </div>
   )
 }

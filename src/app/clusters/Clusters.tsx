@@ -120,10 +120,10 @@ function Download({ clusters, isReading }: DownloadProps): React.JSX.Element | n
   const count = inFiles.filter(({ next, needsDecision }) => next && !needsDecision).length
   if (count === 0 || isReading) return null
   const save = async (): Promise<void> => {
-    const { files, leftOut } = await changedFiles(inFiles)
+    const { files, leftOut } = await changedFiles(useClusters.getState().files, inFiles)
     await saveZip(
       'upgrades.zip',
-      files.map(({ name, after }) => ({ name: safePath(name), text: after, language: 'yaml' })),
+      files.map(({ name, after }) => ({ name: safePath(name), text: after })),
     )
     if (leftOut.length > 0) notify({ tone: 'info', text: messages.leftOut(leftOut.join(', ')) })
   }

@@ -55,8 +55,4 @@ export const messages = {
   leftOut: (names: string) => t`Not in the zip file, because a decision or another file is needed: ${names}`,
   copyRequest: () => t`Copy for the pull request`,
   openOne: (name: string) => t`Open ${name}`,
-  changedLines: (file: string) => t`Changes in ${file}`,
-  onlyValues: () => t`This file cannot be edited in place, so only the values are shown.`,
-  versionElsewhere: (version: string) =>
-    t`The chart version is set in another file: change it to ${version} there.`,
 }

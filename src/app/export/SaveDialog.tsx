@@ -9,6 +9,7 @@ import { NotASecret, secretsAt } from '../base/components/NotASecret.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
 import { describeReason } from '../base/text/secret-reason.ts'
+import { UseSecret } from './UseSecret.tsx'
 import { chooseExport, useChoices } from './choices.ts'
 import { chooseSecrets, useDelivery } from './delivery.ts'
 import { messages } from './messages.ts'
@@ -54,6 +55,7 @@ export function SecretsChoice({ delivery, isBrief = false }: SecretsChoiceProps)
     <fieldset className={styles['group']}>
       <legend>{messages.secretsFound(count + Number(found.isInText))}</legend>
       <Places {...found} />
+      <UseSecret />
       <div className={isBrief ? styles['row'] : undefined}>
         {choices.map((option) => (
           <div key={option} className={styles['option']}>
@@ -112,7 +114,7 @@ interface SaveDialogProps {
 export default function SaveDialog({ parcel, onClose }: SaveDialogProps): React.JSX.Element {
   const delivery = useDelivery(parcel)
   const { config } = delivery.request
-  const isZip = delivery.files.length > 1 && !delivery.own && parcel !== 'everything'
+  const isZip = delivery.files.length > 1 && parcel !== 'everything'
   const { state, title, detail, tone } = useReadiness()
   const isBroken = state === 'refused' || state === 'broken'
   const save = (): void => {

@@ -3,7 +3,6 @@ import { shallow } from 'zustand/shallow'
 import { type Config, defaultConfig, encodeAddress, onceFor } from '../../core/index.ts'
 import { deliver, type Delivery } from '../../wizard/delivery/deliver.ts'
 import type { BoundChart, DeliveryRequest, Parcel } from '../../wizard/delivery/request.ts'
-import { hasOwnFile, type OwnFiles, ownFiles } from '../../wizard/delivery/own-file.ts'
 import type { SecretChoice } from '../../wizard/delivery/secrets.ts'
 import { tryAction } from '../base/state/dispatch.ts'
 import { shownCluster } from '../base/state/shown-cluster.ts'
@@ -26,8 +25,6 @@ const chart: BoundChart = { derive: viewAt, perform: (config, action) => tryActi
 
 export interface PageDelivery extends Delivery {
   readonly request: DeliveryRequest
-  /** Takes the place of `files` if the user opened the file of a tool. */
-  readonly own: Promise<OwnFiles> | null
 }
 
 /** The step, its foot and the tab show the same delivery. */
@@ -36,14 +33,15 @@ const latest = new Map<Parcel, PageDelivery>()
 /** The result of `deliver` for the present state of the page. */
 export function currentDelivery(parcel: Parcel): PageDelivery {
   const { config, catalog, view } =
-    parcel === 'tool' ? current() : shownCluster(parcel === 'text' ? 'all' : 'first')
+    parcel === 'tool' || parcel === 'everything'
+      ? current()
+      : shownCluster(parcel === 'text' ? 'all' : 'first')
   const { isLinked, ...options } = exportChoices()
   const link = isLinked ? shareLink(current().config) : null
   const request = { ...options, config, catalog, view, parcel, link, answers: useSecretAnswers.getState() }
   const known = latest.get(parcel)
   if (known && shallow(known.request, request)) return known
-  const delivery = deliver(request, chart)
-  const next = { ...delivery, request, own: hasOwnFile(request) ? ownFiles(request, delivery, chart) : null }
+  const next = { ...deliver(request, chart), request }
   latest.set(parcel, next)
   return next
 }

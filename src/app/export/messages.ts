@@ -31,7 +31,7 @@ export const messages = {
   morePlaces: (count: number) => t`and ${count} more`,
   inText: () => t`in a comment, or in text that is not valid yet`,
   choiceTitle: {
-    hidden: () => t`Leave secrets out`,
+    hidden: () => t`Use placeholders`,
     apart: () => t`Keep secrets out of Git`,
     included: () => t`Include secrets`,
   },

@@ -2,7 +2,10 @@ import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { download } from '../../ui/CopyButton.tsx'
 
 /** Saves files as a zip. The zip library is loaded on first use. */
-export async function saveZip(name: string, files: readonly TargetFile[]): Promise<void> {
+export async function saveZip(
+  name: string,
+  files: readonly Pick<TargetFile, 'name' | 'text'>[],
+): Promise<void> {
   const { zipFiles } = await import('./zip-files.ts')
   download(name, zipFiles(files), 'application/zip')
 }

@@ -79,7 +79,7 @@ test('asks about secrets once, names the files that it saves, and Install shows 
   ])
   expect(await unzipped(await savedBy(download))).toEqual(files)
 
-  await user.click(main.getByRole('radio', { name: 'Leave secrets out' }))
+  await user.click(main.getByRole('radio', { name: 'Use placeholders' }))
   main.getByRole('heading', { name: 'Fill in the secrets' })
   expect(await (await savedBy(download)).text()).toContain('REPLACE-ME')
   await user.click(main.getByRole('button', { name: /^Not a secret/ }))
@@ -92,7 +92,7 @@ test('asks before saving all manifests, and hides passwords in their Secrets', a
   const page = await openSteps(withSecret)
   await fromMenu(page, 'All manifests in one file')
   const question = within(await screen.findByRole('dialog', { name: 'Save all manifests' }))
-  await page.user.click(question.getByRole('radio', { name: 'Leave secrets out' }))
+  await page.user.click(question.getByRole('radio', { name: 'Use placeholders' }))
   const save = question.getByRole('button', { name: /^(Save|Download anyway)$/ })
   const text = await (await savedBy(() => page.user.click(save))).text()
   expect(text).toContain('kind: Secret')

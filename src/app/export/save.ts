@@ -4,6 +4,7 @@ import { download } from '../../ui/CopyButton.tsx'
 import type { DeliveryRequest, Parcel } from '../../wizard/delivery/request.ts'
 import { notify } from '../base/state/notices.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
+import { clusterNames } from '../base/state/shown-cluster.ts'
 import { current, whenReady } from '../base/state/store.ts'
 import { storedSpelling } from '../base/state/support.ts'
 import { fileStem } from '../base/text/describe-config.ts'
@@ -28,20 +29,17 @@ export async function save(parcel: Parcel, { isChoiceShown = false } = {}): Prom
 /** Saves a single file directly, and several as a zip. */
 export async function saveDelivery(parcel: Parcel): Promise<void> {
   const delivery = currentDelivery(parcel)
-  const { request, problem } = delivery
+  const { request, problem, files } = delivery
   if (problem !== null) return notify({ tone: 'error', text: problem })
   chooseSecrets(delivery, delivery.choice)
-  const { files, todo } = (await delivery.own) ?? { files: delivery.files, todo: [] }
-  if (todo.length > 0) notify({ tone: 'error', text: todo.join(' ') })
   const [first, second] = files
-  if (parcel === 'everything') return saveZip(`${stemOf(request)}.zip`, await withRunbook(request, files))
-  if (!first || second) return saveZip(`${stemOf(request)}.zip`, files)
+  if (!first || second) return saveZip(`${stemOf(request)}.zip`, [...files, ...(await runbooksFor(request))])
   download(parcel === 'manifests' ? `${stemOf(request)}.yaml` : first.name, first.text)
 }
 
 function stemOf(request: DeliveryRequest): string {
   const { config, parcel, target } = request
-  if (parcel === 'tool' && fleetOf(config.cluster)) return 'vclusters'
+  if ((parcel === 'tool' || parcel === 'everything') && fleetOf(config.cluster)) return 'vclusters'
   return (
     fileStem(request) +
     { tool: `-${storedSpelling(target)}`, text: '-values', manifests: '-manifests', everything: '' }[parcel]
@@ -49,10 +47,12 @@ function stemOf(request: DeliveryRequest): string {
 }
 
 /** The code of the runbook loads on demand. */
-async function withRunbook(
-  request: DeliveryRequest,
-  files: readonly TargetFile[],
-): Promise<readonly TargetFile[]> {
-  const { runbookFiles } = await import('../runbook/runbook-files.ts')
-  return [...files, ...runbookFiles(request)]
+async function runbooksFor(request: DeliveryRequest): Promise<readonly TargetFile[]> {
+  const { parcel, config } = request
+  const fleet = fleetOf(config.cluster)
+  if (parcel !== 'everything' && !(parcel === 'tool' && fleet?.kind === 'several')) return []
+  const { runbookFiles, runbooksForEach } = await import('../runbook/runbook-files.ts')
+  return fleet
+    ? runbooksForEach(clusterNames(config), parcel === 'tool' ? 'vclusters/' : '')
+    : runbookFiles(request)
 }

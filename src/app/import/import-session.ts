@@ -1,11 +1,14 @@
 import { create } from 'zustand'
 import type { ImportedRelease, ImportFailure, LegacyDistro } from '../../core/exchange/import/index.ts'
+import { fragmentYaml } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import type { NamedFile, OpenedCluster } from '../../repositories/index.ts'
 import { showClusters } from '../base/state/clusters.ts'
 import { go } from '../base/routing/route.ts'
 import { current } from '../base/state/store.ts'
 import { bestMinor } from './best-minor.ts'
 import { type ListedRelease, listedReleases } from './helm-list.ts'
+import type { ParsedSource } from './open-release.ts'
 
 export const messages = {
   dropHere: () => t`Drop it here`,
@@ -29,15 +32,11 @@ interface Answers {
   readonly release: string | null
 }
 
-/** The parsed text for one chart version. */
-export interface ParsedSource {
-  readonly imported: ImportedRelease
-  readonly minor: string
-}
-
 /** A text and its parsed content, which is not part of the configuration yet. */
 interface Reading extends Answers {
   readonly text: string
+  /** The file with that text, as it is on the disk. */
+  readonly file: NamedFile | null
   /** Error message if there is no text to read. */
   readonly rejection: string | null
   readonly failure: ImportFailure | null
@@ -47,12 +46,13 @@ interface Reading extends Answers {
 }
 
 const unasked: Answers = { chart: null, distro: null, release: null }
-const nothing = { rejection: null, failure: null, found: null }
+const nothing = { file: null, rejection: null, failure: null, found: null }
 
 /** The text being imported. It is kept while the user looks at other views. */
 export const useReading = create<Reading>()(() => ({ text: '', listed: [], ...unasked, ...nothing }))
 
-async function outcomeOf({ text, chart, distro, release }: Reading): Promise<Partial<Reading>> {
+async function outcomeOf({ text, file, found, chart, distro, release }: Reading): Promise<Partial<Reading>> {
+  if (found?.label !== undefined) return { found: { ...found, minor: chart ?? found.minor } }
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = {
     ...(chart === null ? {} : { chart }),
@@ -63,7 +63,9 @@ async function outcomeOf({ text, chart, distro, release }: Reading): Promise<Par
   if (!first.ok) return { failure: first, found: null }
   const minor = chart ?? bestMinor(first, current().config.chart)
   const imported = minor === first.target ? first : await importText(text, { ...options, chart: minor })
-  return imported.ok ? { failure: null, found: { imported, minor } } : { failure: imported, found: null }
+  return imported.ok
+    ? { failure: null, found: { imported, minor, files: file ? [file] : [] } }
+    : { failure: imported, found: null }
 }
 
 /** The running minor version, if the text states it. A range of versions does not. */
@@ -93,10 +95,10 @@ async function read(opens = false): Promise<void> {
   const { found, failure } = outcome
   if (opens && found && isComplete(found.imported)) {
     readText('')
-    openRunning(found.imported, found.minor)
+    openRunning(found)
   } else if (opens && failure?.reason === 'several' && /^kind: (?:HelmRelease|Application)$/m.test(text)) {
     readText('')
-    await showClusters('', [{ name: 'clusters.yaml', text, encoding: 'utf-8' }])
+    await showClusters('', [asked.file ?? { name: 'clusters.yaml', text, encoding: 'utf-8' }])
   } else useReading.setState(outcome)
 }
 
@@ -106,10 +108,18 @@ export function readText(text: string): void {
   if (text.trim() !== '') void read()
 }
 
-/** Opens a whole text, or shows what must be asked first. `release` selects one of several in it. */
-export function openText(text: string, release: string | null = null): void {
+/** Opens a virtual cluster of the table with the result of all its files, or shows what must be asked first. */
+export function openFromFiles(files: readonly NamedFile[], { input, label }: OpenedCluster): void {
+  const found = { imported: input, minor: bestMinor(input, current().config.chart), files, label }
+  useReading.setState({ text: input.text ?? fragmentYaml(input.values), ...unasked, ...nothing, found })
+  if (!isComplete(input)) go('open')
+  void read(true)
+}
+
+/** Opens a whole text, or shows what must be asked first. */
+export function openText(text: string, file: NamedFile | null = null): void {
   const listed = listedReleases(text)
-  useReading.setState({ text, ...unasked, ...nothing, release })
+  useReading.setState({ text, ...unasked, ...nothing, file })
   go('open')
   // The text area is left empty for the output of the next commands.
   if (listed.length > 0) useReading.setState({ text: '', listed })
@@ -123,12 +133,12 @@ export function answerImport(answers: Partial<Answers>): void {
 
 /** A text to import, or an error message. */
 export type ImportSource =
-  | { readonly ok: true; readonly text: string }
+  | { readonly ok: true; readonly text: string; readonly file?: NamedFile }
   | { readonly ok: false; readonly message: string }
 
 /** Reads a file, drop or paste. On error, the current text is kept. */
 export function readImportSource(source: ImportSource): void {
-  if (source.ok) return openText(source.text)
+  if (source.ok) return openText(source.text, source.file)
   useReading.setState({ rejection: source.message })
   go('open')
 }

@@ -83,26 +83,47 @@ async function readEach(chosen: readonly File[]): Promise<readonly NamedFile[]> 
     }
     if (file.size > zipLimits.packed)
       throw new Rejection(messages.zipTooLarge(file.name, zipLimits.packed >> 20))
-    const packed = await unzip(new Uint8Array(await file.arrayBuffer()))
+    const bytes = new Uint8Array(await file.arrayBuffer())
+    const packed = await unzip(bytes)
     if (!packed.ok) throw new Rejection(packed.message)
-    for (const one of packed.files) files.push(one)
+    for (const entry of chosen.length === 1 ? asInRepository(packed.files, bytes) : packed.files)
+      files.push(entry)
     if (files.length > zipLimits.entries) throw new Rejection(messages.tooMany(zipLimits.unpacked >> 20))
   }
   return files
 }
 
-/** Opens several virtual clusters. A single file is opened as usual. */
-async function open(source: string, reading: Promise<readonly NamedFile[]>): Promise<void> {
-  try {
-    const files = await reading
-    const [only, ...others] = files.filter(({ unread }) => unread !== 'other-kind')
-    if (!only || only.unread || others.length > 0) return await showClusters(source, files)
-    openText(only.text.replaceAll(/\r\n?/g, '\n'))
-  } catch (error) {
+/** An archive from GitHub or GitLab ends with its commit, and has everything in a folder that no checkout has, such as `fleet-main`. */
+function asInRepository(files: readonly NamedFile[], zip: Uint8Array): readonly NamedFile[] {
+  const top = `${files[0]?.name.split('/')[0]}/`
+  const hasCommit = /^[\da-f]{40}$/.test(String.fromCodePoint(...zip.subarray(-40)))
+  if (!hasCommit || !files.every(({ name }) => name.startsWith(top))) return files
+  return files.map((file) => ({
+    ...file,
+    name: file.name.slice(top.length),
+    target: file.target?.slice(top.length),
+  }))
+}
+
+/** Null after a failure, which the user is told about. */
+const orNotice = (reading: Promise<readonly NamedFile[]>): Promise<readonly NamedFile[] | null> =>
+  reading.catch((error: unknown) => {
     if (error instanceof Rejection) notify({ tone: 'error', text: error.message })
     else reportLoadFailure(error)
-  }
-  return undefined
+    return null
+  })
+
+/** The texts of a chosen folder, or of chosen files and zip files. */
+export const readPicked = (files: readonly File[]): Promise<readonly NamedFile[] | null> =>
+  orNotice(files[0]?.webkitRelativePath ? readChosen(files) : readEach(files))
+
+/** Opens several virtual clusters. A single file is opened as usual. */
+async function open(source: string, reading: Promise<readonly NamedFile[]>): Promise<void> {
+  const files = await orNotice(reading)
+  if (!files) return
+  const [only, ...others] = files.filter(({ unread }) => unread !== 'other-kind')
+  if (!only || only.unread || others.length > 0) await showClusters(source, files).catch(reportLoadFailure)
+  else openText(only.text.replaceAll(/\r\n?/g, '\n'), only)
 }
 
 export const importFiles = (files: readonly File[]): Promise<void> =>

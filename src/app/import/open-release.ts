@@ -11,12 +11,14 @@ import {
   settingsApart,
   type ToolId,
 } from '../../core/index.ts'
+import type { NamedFile } from '../../repositories/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { openFile } from '../../wizard/steps/start/open-file.ts'
 import { openTab } from '../base/state/output-view.ts'
 import { setReceivedLink } from '../base/routing/received-link.ts'
 import { go } from '../base/routing/route.ts'
 import { dispatch } from '../base/state/dispatch.ts'
+import { setOwnFiles } from '../base/state/own-files.ts'
 import { current } from '../base/state/store.ts'
 import { beginDraft } from '../drafts/keep-drafts.ts'
 
@@ -33,12 +35,26 @@ export interface StatedRelease {
 export function openWork(patch: Patch, ...then: readonly Action[]): void {
   beginDraft()
   setReceivedLink(null)
+  setOwnFiles([])
   openTab('values')
   dispatch([{ type: 'verbatim', patch: { notSecret: [], ...patch } }, ...then], { onDone: () => go('start') })
 }
 
+/** The parsed text for one chart version. */
+export interface ParsedSource {
+  readonly imported: ImportedRelease
+  readonly minor: string
+  /** The files that it comes from, unless it was pasted. */
+  readonly files?: readonly NamedFile[]
+  /** Its label in the table of virtual clusters. */
+  readonly label?: string
+}
+
 /** Opens a running release on its own minor version. Only what the text or the user said is confirmed. */
-export function openRunning(imported: ImportedRelease, minor: string, stated: StatedRelease = {}): void {
+export function openRunning(
+  { imported, minor, files = [], label }: ParsedSource,
+  stated: StatedRelease = {},
+): void {
   const { name = stated.name, namespace = stated.namespace } = imported.release
   const release = { ...releaseOf(imported, name, namespace), isUpgrade: true }
   const version = stated.version ?? imported.version
@@ -47,7 +63,11 @@ export function openRunning(imported: ImportedRelease, minor: string, stated: St
     ...(imported.installer || stated.tool ? (['installer'] as const) : []),
     'chart',
   ]
-  const previous = previousOf({ ...imported, version }, minor, release, stated.tool)
+  const file = label === undefined ? imported.file : null
+  const previous = {
+    ...previousOf({ ...imported, version, file }, minor, release, stated.tool),
+    ...(label !== undefined && { label }),
+  }
   // An upgrade with this file alone would drop the settings of the second one.
   const isPartial = settingsApart(imported.text ?? '', imported.values).length > 0
   openValues(imported, {
@@ -56,6 +76,7 @@ export function openRunning(imported: ImportedRelease, minor: string, stated: St
     cluster: { previous, confirmed },
     confirmedChecks: isPartial ? [partialRunningTick] : [],
   })
+  setOwnFiles(files)
 }
 
 /** Opens the values for a second cluster, which needs another name than the one in the text. */

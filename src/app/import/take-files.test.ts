@@ -4,7 +4,10 @@ import { readFile } from './take-files.ts'
 const maxBytes = 1_048_576
 
 test('reads a text file', async () => {
-  expect(await readFile(new File(['a: 1\r\n'], 'a.yaml'))).toEqual({ ok: true, text: 'a: 1\n' })
+  expect(await readFile(new File(['a: 1\r\n'], 'a.yaml'))).toMatchObject({
+    text: 'a: 1\n',
+    file: { name: 'a.yaml', text: 'a: 1\r\n' },
+  })
 })
 
 test.each([

@@ -9,10 +9,6 @@ import { areMany, importFiles, openFolders } from './many-files.ts'
 /** Size limit of an import: 1 MiB, as for drafts and in the core. */
 const maxBytes = 1_048_576
 
-/** The text of a file with normalised line endings. Null if the bytes are not text. */
-const decodeText = (bytes: Uint8Array): string | null =>
-  decodeFile(bytes)?.text.replaceAll(/\r\n?/g, '\n') ?? null
-
 /** Always one decimal, even if it is zero. */
 const tenths = { minimumFractionDigits: 1, maximumFractionDigits: 1, useGrouping: false } as const
 
@@ -25,8 +21,9 @@ export async function readFile(file: File): Promise<ImportSource> {
     return reject(messages.fileTooLarge(file.name, size))
   }
   try {
-    const text = decodeText(new Uint8Array(await file.arrayBuffer()))
-    return text === null ? reject(messages.noTextFile(file.name)) : { ok: true, text }
+    const decoded = decodeFile(new Uint8Array(await file.arrayBuffer()))
+    if (!decoded) return reject(messages.noTextFile(file.name))
+    return { ok: true, text: decoded.text.replaceAll(/\r\n?/g, '\n'), file: { name: file.name, ...decoded } }
   } catch {
     // A directory, or a file that was deleted or locked: the browser does not tell which.
     return reject(messages.unreadableFile(file.name))

@@ -58,9 +58,14 @@ export default function Install(): React.JSX.Element {
       {!isRunning && isReady && <Faults />}
       <OpenValues />
       {isRunning && <ClassesToCreate />}
-      {isRunning && isReady && <SecretsToApply target={target} />}
       {/* Without the chart's templates, the steps would be wrong. */}
-      {isRunning ? <UpgradePane /> : isReady ? <Guide target={target} /> : busy}
+      {isRunning ? (
+        <UpgradePane secrets={isReady && <SecretsToApply target={target} />} />
+      ) : isReady ? (
+        <Guide target={target} />
+      ) : (
+        busy
+      )}
       {isRunning && <SeeAlso />}
     </div>
   )
@@ -128,7 +133,7 @@ function SecretsToApply({ target }: { readonly target: TargetId }): React.JSX.El
   return (
     <>
       <SecretsChoice delivery={delivery} isBrief />
-      {delivery.steps.length > 0 && !delivery.own && <InstallSteps guide={delivery} target={target} />}
+      {delivery.steps.length > 0 && <InstallSteps guide={delivery} target={target} />}
     </>
   )
 }

@@ -1,21 +1,30 @@
 import { scriptText } from '../../core/exchange/installers/index.ts'
+import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
+import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
+import { useWizard } from '../base/state/store.ts'
 import { useDelivery } from '../export/delivery.ts'
 import { messages as exportMessages } from '../export/messages.ts'
 import { save } from '../export/save.ts'
 import { mainStep } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
 
-/** The action of the last step, at the foot of the page: copy the install command, or save what it needs. */
+const ApplyFoot = lazyWithPreload(() => import('../changes/ApplyFoot.tsx'), null)
+
+/** The action of the last step, at the foot of the page. */
 export default function InstallFoot(): React.JSX.Element {
+  return useWizard(({ config }) => config.cluster.previous !== null) ? <ApplyFoot /> : <InstallAction />
+}
+
+/** Copies the install command, or saves what it needs. */
+function InstallAction(): React.JSX.Element {
   const delivery = useDelivery('tool')
-  const { steps, files, own, problem, request } = delivery
-  const isRunning = request.config.cluster.previous !== null
-  const variant = useReadiness().isInstallable && !isRunning ? 'primary' : 'plain'
+  const { steps, files, problem } = delivery
+  const variant = useReadiness().isInstallable ? 'primary' : 'plain'
   // Commands that read files mean nothing without them.
-  if (isRunning || problem !== null || steps.some(({ readsFiles }) => readsFiles))
+  if (problem !== null || steps.some(({ readsFiles }) => readsFiles))
     return (
       <Button
         variant={variant}
@@ -23,15 +32,21 @@ export default function InstallFoot(): React.JSX.Element {
         disabled={problem !== null}
         onClick={() => void save('tool', { isChoiceShown: true })}
       >
-        {own || problem !== null ? messages.downloadFiles() : exportMessages.download(files)}
+        {problem !== null ? messages.downloadFiles() : exportMessages.download(files)}
       </Button>
     )
   const step = mainStep(delivery)
+  const preparation = steps.find(({ id }) => id === 'prepare')
+  // A note says what the reader must fill in or do first, so those commands cannot run unseen.
+  const isOneGo = !preparation || (preparation.note === '' && preparation.script.shell === step?.script.shell)
+  const copied = [isOneGo ? preparation : undefined, step].flatMap((part) =>
+    part ? [scriptText(part.script)] : [],
+  )
   return (
     <CopyButton
-      text={() => (step ? scriptText(step.script) : '')}
+      text={() => copied.join('\n')}
       variant={variant}
-      label={messages.copyCommand()}
+      label={isOneGo || !step ? messages.copyCommand() : t`Copy step ${steps.indexOf(step) + 1}`}
       disabled={!step}
       size="medium"
     />

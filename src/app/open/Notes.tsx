@@ -1,7 +1,7 @@
 import { formatPath } from '../../core/index.ts'
 import { PathCode } from '../../ui/Text.tsx'
-import type { ParsedSource } from '../import/import-session.ts'
 import styles from './Notes.module.css'
+import type { ParsedSource } from '../import/open-release.ts'
 import { groupNotes } from './note-groups.ts'
 
 /** Lists what was unknown, missing or changed, with locations. Settings that were only moved are collapsed. */

@@ -1,6 +1,7 @@
 import { useRef } from 'react'
 import type { ImportFailure } from '../../core/exchange/import/index.ts'
 import { Button } from '../../ui/Button.tsx'
+import { FileChooser } from '../../ui/FileChooser.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { diagnoseText } from '../base/state/dropped.ts'
@@ -47,8 +48,8 @@ export default function OpenExisting(): React.JSX.Element {
           onChange={({ target }) => (isTyping.current ? readText : openText)(target.value)}
         />
         <div className={styles['foot']}>
-          <Chooser title={messages.chooseFiles()} onChoose={takeFiles} />
-          <Chooser title={messages.chooseFolder()} onChoose={importFolder} isFolder />
+          <FileChooser title={messages.chooseFiles()} onChoose={takeFiles} />
+          <FileChooser title={messages.chooseFolder()} onChoose={importFolder} isFolder />
           <span>{messages.orDrop()}</span>
         </div>
       </Panel>
@@ -114,30 +115,5 @@ function OfferedFix({ failure, onShow }: OfferedFixProps): React.JSX.Element {
         </Button>
       ))}
     </fieldset>
-  )
-}
-
-interface ChooserProps {
-  readonly title: string
-  readonly onChoose: (files: readonly File[]) => Promise<void>
-  readonly isFolder?: true
-}
-
-function Chooser({ title, onChoose, isFolder }: ChooserProps): React.JSX.Element {
-  const input = useRef<HTMLInputElement>(null)
-  const take = ({ target }: React.ChangeEvent<HTMLInputElement>): void => {
-    const files = [...(target.files ?? [])]
-    if (files.length > 0) void onChoose(files)
-    // Allows the same file to be selected again after it was edited.
-    target.value = ''
-  }
-  const folder = isFolder && { webkitdirectory: '' }
-  return (
-    <>
-      <input ref={input} type="file" multiple hidden aria-label={title} onChange={take} {...folder} />
-      <Button size="small" onClick={() => input.current?.click()}>
-        {title}
-      </Button>
-    </>
   )
 }

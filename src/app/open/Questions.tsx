@@ -10,8 +10,8 @@ import { downloadFacts } from '../../wizard/steps/start/open-file.ts'
 import { firstIssue, parsedBy } from '../base/form/field.ts'
 import { schemaResolver } from '../base/form/schema-resolver.ts'
 import { countSettings } from '../base/text/describe-config.ts'
-import { answerImport, type ParsedSource, readText, runningMinor } from '../import/import-session.ts'
-import { openAsNew, openRunning } from '../import/open-release.ts'
+import { answerImport, readText, runningMinor } from '../import/import-session.ts'
+import { openAsNew, openRunning, type ParsedSource } from '../import/open-release.ts'
 import { listCommand } from './helm-commands.ts'
 import { messages } from './messages.ts'
 import { Notes } from './Notes.tsx'
@@ -87,7 +87,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
   const isReady = !errorOf('name') && !errorOf('namespace') && chart === minor
   const open = handleSubmit(() => {
     if (!isReady) return
-    openRunning(imported, minor, statedRelease)
+    openRunning(found, statedRelease)
     readText('')
   })
   const startAnew = (): void => {

@@ -8,14 +8,19 @@ import { actionMessages as messages } from './messages.ts'
 
 type Text = (() => string) | null
 
-const store = create<{ readonly text: Text }>()(() => ({ text: null }))
+const store = create<{ readonly text: Text; readonly onSave?: (() => void) | undefined }>()(() => ({
+  text: null,
+}))
 
-/** Offers the text of a pane to Copy and Download, which are on the page before any pane is loaded. Null if it has none. */
-export function useOffer(text: Text): void {
+/**
+ * Offers the text of a pane to Copy and Download, which are on the page before any pane is loaded. Null if it has none.
+ * @param onSave replaces the download of the parcel
+ */
+export function useOffer(text: Text, onSave?: () => void): void {
   useEffect(() => {
-    store.setState({ text })
+    store.setState({ text, onSave })
     return () => store.setState({ text: null })
-  }, [text])
+  }, [text, onSave])
 }
 
 interface FileActionsProps {
@@ -26,13 +31,18 @@ interface FileActionsProps {
 
 /** Copies or downloads the tab in sight. A download asks first if the file has secrets or errors. */
 export function FileActions({ name, parcel }: FileActionsProps): React.JSX.Element {
-  const { text } = store()
+  const { text, onSave } = store()
   const save = (): void =>
     void import('../export/save.ts').then((module) => module.save(parcel), reportLoadFailure)
   return (
     <>
       <CopyButton text={() => text?.() ?? ''} what={name} variant="plain" disabled={!text} />
-      <Button size="small" aria-label={messages.downloadNamed(name)} disabled={!text} onClick={save}>
+      <Button
+        size="small"
+        aria-label={messages.downloadNamed(name)}
+        disabled={!text}
+        onClick={onSave ?? save}
+      >
         {messages.download()}
       </Button>
     </>

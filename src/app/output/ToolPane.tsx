@@ -1,5 +1,4 @@
-import { use, useMemo } from 'react'
-import { useDeferredOutput } from '../../ui/pending-loads.ts'
+import { useMemo } from 'react'
 import { useDelivery } from '../export/delivery.ts'
 import styles from './ValuesPane.module.css'
 import { useOffer } from './FileActions.tsx'
@@ -8,9 +7,7 @@ import { TextPane } from './TextPane.tsx'
 /** The file for Argo CD, Flux or Terraform, read-only. */
 export default function ToolPane(): React.JSX.Element {
   const delivery = useDelivery('tool')
-  // The user's own file stays in sight while it is rewritten.
-  const own = useDeferredOutput(delivery.own)
-  const [file] = (own ? use(own) : delivery).files
+  const [file] = delivery.files
   const text = file?.text
   useOffer(useMemo(() => (text === undefined ? null : () => text), [text]))
   if (!file) return <p className={styles['note']}>{delivery.problem}</p>

@@ -3,8 +3,10 @@ import { type Runbook, runbook, runbookMarkdown } from '../../core/operate/runbo
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { ChoiceInput } from '../../wizard/form/step.ts'
+import { yieldToMain } from '../base/loading/first-paint.tsx'
+import { current } from '../base/state/store.ts'
 import { fileStem } from '../base/text/describe-config.ts'
-import { shownCluster } from '../base/state/shown-cluster.ts'
+import { memberState, shownCluster } from '../base/state/shown-cluster.ts'
 
 /** Messages around the runbook, whose own text comes from the core. */
 export const messages = {
@@ -34,11 +36,23 @@ export function runbookOf({ config, catalog, view }: ChoiceInput): Runbook {
 }
 
 /** `RUNBOOK.md` for a bundle; empty if there is no runbook. It never contains passwords. */
-export function runbookFiles(state: ChoiceInput): readonly TargetFile[] {
+export function runbookFiles(state: ChoiceInput, name = 'RUNBOOK.md'): readonly TargetFile[] {
   const book = runbookOf(state)
-  return missingReason(book) === null
-    ? [{ name: 'RUNBOOK.md', text: runbookMarkdown(book), language: 'markdown' }]
-    : []
+  return missingReason(book) === null ? [{ name, text: runbookMarkdown(book), language: 'markdown' }] : []
+}
+
+/** One runbook for each of several virtual clusters, because its commands have the names in them. */
+export async function runbooksForEach(
+  names: readonly string[],
+  folder: string,
+): Promise<readonly TargetFile[]> {
+  const state = current()
+  const files: TargetFile[] = []
+  for (const name of names) {
+    await yieldToMain()
+    files.push(...runbookFiles(memberState(state, name), `${folder}runbooks/${name}.md`))
+  }
+  return files
 }
 
 /** File name of the saved runbook. */

@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import { currentMarks, secretPlaceholder } from '../../core/exchange/share/index.ts'
-import { formatPath } from '../../core/index.ts'
+import { formatPath, variableAt } from '../../core/index.ts'
 import { PathCode } from '../../ui/Text.tsx'
 import { NotASecret } from '../base/components/NotASecret.tsx'
 import { useWizard } from '../base/state/store.ts'
@@ -32,11 +32,17 @@ export function LinkText({
   omitted,
 }: Pick<LinkPreview, 'freeText' | 'omitted'>): React.JSX.Element {
   const reasons = new Map(omitted.map(({ path, reason }) => [formatPath(path), reason]))
-  const marks = currentMarks(useWizard((state) => state.config))
+  const config = useWizard((state) => state.config)
+  const marks = currentMarks(config)
   const marked = new Set(marks.map(({ path }) => formatPath(path)))
   const places = new Set(freeText.map(({ path }) => formatPath(path)))
+  // A variable is one row, which has its name as the title.
+  const isTitle = ({ path, text }: LinkPreview['freeText'][number]): boolean =>
+    path.at(-1) === 'name' &&
+    text === variableAt(config.overrides, path) &&
+    places.has(formatPath([...path.slice(0, -1), 'value']))
   const rows = [
-    ...freeText,
+    ...freeText.filter((row) => !isTitle(row)),
     ...[...new Map([...omitted, ...marks].map((place) => [formatPath(place.path), place])).values()]
       .filter(({ path }) => !places.has(formatPath(path)))
       .map(({ path }) => ({ path, text: '' })),
@@ -50,7 +56,7 @@ export function LinkText({
           const reason = reasons.get(formatPath(path))
           return (
             <li key={index}>
-              <PathCode path={formatPath(path)} />
+              <PathCode path={variableAt(config.overrides, path) ?? formatPath(path)} />
               <MarkedText text={text} />
               {reason && <small>{messages.replaced(describeReason(reason))}</small>}
               {(reason || marked.has(formatPath(path))) && <NotASecret path={path} />}

@@ -1,8 +1,10 @@
 import { Suspense } from 'react'
+import { t } from '../../i18n/index.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
 import { lazyAfterPaint, busy, lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { useFirstVerdict } from '../base/loading/first-verdict.ts'
+import { mayEditFiles, useOwnFiles } from '../base/state/own-files.ts'
 import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { isNarrow, type OutputSize, openTab, useOutputTab } from '../base/state/output-view.ts'
@@ -17,6 +19,7 @@ import { FirstValues } from '../output/FirstValues.tsx'
 const ValuesPane = lazyAfterPaint(() => import('../output/ValuesPane.tsx'), <FirstValues />)
 const ManifestsPane = lazyWithPreload(() => import('../output/ManifestsPane.tsx'))
 const ToolPane = lazyWithPreload(() => import('../output/ToolPane.tsx'))
+const YourFilesPane = lazyWithPreload(() => import('../changes/YourFilesPane.tsx'))
 const ComparePane = lazyWithPreload(() => import('../compare/ComparePane.tsx'))
 
 /** Shows the generated files, with Copy and Download for the one in sight. */
@@ -26,10 +29,13 @@ export function OutputPane({ size }: { readonly size: OutputSize }): React.JSX.E
   const first = useFirstVerdict()
   const objects = useWizard(({ ready, view }) => (ready ? view.manifests.length : (first?.manifests ?? null)))
   const toolFile = useWizard(({ config }) => toolFileName(config))
+  const { files } = useOwnFiles()
+  const hasOwnFiles = useWizard(({ config }) => mayEditFiles(config, files))
   const values = { id: 'values', title: 'values.yaml', Content: ValuesPane }
   const tabs = [
     values,
     ...(toolFile === null ? [] : [{ id: 'tool', title: toolFile, Content: ToolPane }]),
+    ...(hasOwnFiles ? [{ id: 'tool', title: t`Your files`, Content: YourFilesPane }] : []),
     ...(hasManifests
       ? [{ id: 'manifests', title: messages.manifests(), count: objects, Content: ManifestsPane }]
       : []),

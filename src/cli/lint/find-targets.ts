@@ -67,6 +67,15 @@ async function isBroken(io: InputIo, file: NamedFile): Promise<boolean> {
 const maxReadAlone = 20
 
 async function targetsIn(file: CommandInput, input: ImportResult): Promise<readonly LintTarget[]> {
+  // The reader of single files takes only one source of an Application.
+  if (
+    /\bsources"?:/.test(file.text) &&
+    file.text.split(/chart"?: *["']?vcluster|\/vcluster["']?\r?$/m).length > 2
+  ) {
+    const { targets, coverage } = await (await import('./targets-below.ts')).targetsBelow([file])
+    const count = !input.ok && input.reason === 'several' ? input.options.length : 1
+    if (coverage.gaps.length === 0 && targets.length > count) return targets
+  }
   if (input.ok || input.reason !== 'several') return [{ file: file.name, source: file }]
   if (input.options.length > maxReadAlone) {
     const { targets, coverage } = await (await import('./targets-below.ts')).targetsBelow([file])

@@ -57,7 +57,7 @@ async function fixEach(
     if (!fixable) continue
     const clusters = repositories.get(repository.files) ?? []
     const { applied } = applySafeFixes(fixable, options)
-    clusters.push({ label: cluster.label, found: repository.found, config: fixable.verdict.config, applied })
+    clusters.push({ label: cluster.label, config: fixable.verdict.config, applied })
     repositories.set(repository.files, clusters)
   }
   for (const [files, clusters] of repositories)

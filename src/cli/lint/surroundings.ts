@@ -1,5 +1,5 @@
 import { type ImportedRelease, objectsOf } from '../../core/exchange/import/index.ts'
-import { type DeriveEnvironment, type JsonObject, onceFor, settingsApart } from '../../core/index.ts'
+import { type DeriveEnvironment, type JsonObject, onceFor, unseenSettings } from '../../core/index.ts'
 import { memoize } from '../../repositories/index.ts'
 import type { CommandInput } from '../command.ts'
 
@@ -16,13 +16,10 @@ export interface FilesAround {
 
 /** What lies around the values of a release, and decides whether a fix is safe. */
 export const surroundingsOf = (
-  { notes, values }: ImportedRelease,
+  release: ImportedRelease,
   { files, folder = files, isPartial }: FilesAround,
 ): Required<Pick<DeriveEnvironment, 'unseen' | 'objectsBeside'>> => ({
-  unseen:
-    isPartial === true || notes.some(({ isOpen }) => isOpen)
-      ? [[]]
-      : files.flatMap(({ text }) => settingsApart(text, values)),
+  unseen: isPartial ? [[]] : unseenSettings(release, files),
   objectsBeside: objectsIn(folder),
 })
 

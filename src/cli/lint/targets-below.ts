@@ -2,16 +2,17 @@ import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   type Fault,
   type FileAccount,
-  type ValuesSource,
-  valuesSourcesIn,
   identify,
   type NamedFile,
   openClusters,
   type OpenedCluster,
+  valueSourcesOf,
+  type ValuesSource,
+  valuesSourcesIn,
 } from '../../repositories/index.ts'
 import type { CommandInput } from '../command.ts'
 import type { Coverage } from './coverage.ts'
-import { type EvaluatedCluster, valueSourcesOf, withTextChecks } from './value-sources.ts'
+import { type EvaluatedCluster, withTextChecks } from './value-sources.ts'
 
 /** One virtual cluster to check. */
 export interface LintTarget {

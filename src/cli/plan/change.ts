@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { operationsOf } from '../../core/exchange/installers/index.ts'
+import { isPrivate, operationsOf } from '../../core/exchange/installers/index.ts'
 import { loadBetween } from '../../core/chart/load-version.ts'
 import {
   carry,
@@ -41,14 +41,26 @@ function usableFile(
   return fits && inputs.length === 1 && typeof input === 'string' && input !== '-' ? input : undefined
 }
 
-function inputFilesOf({ options, running, written, wanted, installer }: LoadedChange): InputFiles {
+/** Our download has its secrets in a second file. The commands pass it after the first, so that no step copies them anywhere else. */
+function privateFileOf({ options: { to = [] }, installer }: LoadedChange): string | undefined {
+  const [, second] = to
+  const isPair = to.length === 2 && typeof second === 'string' && isPrivate(second.replaceAll('\\', '/'))
+  return isPair && operationsOf(installer).takesValuesFile ? second : undefined
+}
+
+function inputFilesOf(change: LoadedChange): InputFiles {
+  const { options, running, written, wanted, installer } = change
   const all = [options.from, options.to, options.cluster, options.config].flat()
   // A file lacks what --set adds.
   const isWhole = !operationsOf(installer).takesValuesFile || equals(written.values, wanted.values)
+  const [first] = options.to ?? []
+  const secrets = privateFileOf(change)
+  const isPair = secrets !== undefined && typeof first === 'string' && first !== '-'
   return {
+    secrets,
     all: all.filter((input) => typeof input === 'string'),
     running: usableFile(options.from, running, installer),
-    wanted: isWhole ? usableFile(options.to, written, installer) : undefined,
+    wanted: isWhole ? (isPair ? first : usableFile(options.to, written, installer)) : undefined,
   }
 }
 

@@ -27,6 +27,8 @@ const identityIn = (side: PlanSide): Identity =>
 const changedIdentity = ({ options, running, written }: LoadedChange): readonly IdentityChange[] =>
   identityChanges(identityIn(running), {
     ...identityIn(written),
+    // The names in the header of a values file are only comments.
+    ...(written.kind === 'values' && { name: undefined, namespace: undefined }),
     ...(isLiveText(running) && {
       name: options.name ?? written.release.name,
       namespace: options.namespace ?? written.release.namespace,

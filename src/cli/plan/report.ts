@@ -56,7 +56,7 @@ export function formatPlan({ details }: PlanOutcome, format: 'text' | 'markdown'
 }
 
 const asMarkdown = (change: ChangeDetails): string =>
-  changeMarkdown(change, change.file, [
+  changeMarkdown(change, change.file ? [change.file] : [], [
     ...assumptionsOf(change),
     ...change.warnings.map((one) => markdownText(warningText(one))),
     ...notesOf(change),

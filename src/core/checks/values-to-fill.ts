@@ -5,7 +5,7 @@ import { type JsonObject, type Path, isEmptyValue } from '../text/json.ts'
 import { todoCommentsIn } from '../text/values/todo-comments.ts'
 import { rememberedDocument } from '../text/values/read-document.ts'
 import { formatPath, get } from '../text/values/tree.ts'
-import { omittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
+import { omittedSecrets, secretPlaceholder, variableAt } from '../text/values/placeholders.ts'
 
 /** A value that only the user knows and that is still missing, such as the address of the API. */
 export interface ValueToFill {
@@ -46,15 +46,32 @@ function findLeftOut(text: string): readonly ValueToFill[] {
   }))
 }
 
+/** The addresses of the proxy are one field of the form, so they count once. */
+function secretsToFill(effective: JsonObject): readonly ValueToFill[] {
+  const paths = omittedSecrets(effective)
+  const ofProxy = paths.filter((path) => /^https?_proxy$/i.test(variableAt(effective, path) ?? ''))
+  return paths
+    .filter((path) => !ofProxy.slice(1).includes(path))
+    .map((path) =>
+      path === ofProxy[0]
+        ? {
+            path,
+            title: t`Password of the proxy`,
+            help: t`Replace ${secretPlaceholder} in the address of the HTTP proxy, on Start`,
+          }
+        : {
+            path,
+            title: t`Password, token or key`,
+            help: t`Replace ${secretPlaceholder} in ${variableAt(effective, path) ?? formatPath(path)}`,
+          },
+    )
+}
+
 /** Everything that the user still has to fill in: what other settings need, secrets that a link omitted, and what the file asks for. */
 export function findValuesToFill(effective: JsonObject, text: string): readonly ValueToFill[] {
   return [
     ...missingValues(effective).map(({ path, title, help }) => ({ path, title: title(), help: help() })),
-    ...omittedSecrets(effective).map((path) => ({
-      path,
-      title: t`Password, token or key`,
-      help: t`Replace ${secretPlaceholder} in ${formatPath(path)}`,
-    })),
+    ...secretsToFill(effective),
     ...findMarkedValues(effective, text),
   ]
 }

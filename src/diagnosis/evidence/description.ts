@@ -196,14 +196,15 @@ function silentLines(fields: Fields, lines: readonly string[], object: SeenObjec
   return data < 0 || events < data ? silent : [...silent, ...numbersFrom(data, events)]
 }
 
+const valueIn = (lines: readonly string[], key: string): string | undefined =>
+  lines
+    .find((line) => line.trimStart().startsWith(`${key}:`))
+    ?.split(':')[1]
+    ?.trim()
+
 /** An Application is in the namespace of Argo CD, and its release in that of its destination. */
 function installedBy(fields: Fields): SeenObject['installs'] {
   const spec = fields.get('Spec')?.lines ?? []
-  const valueIn = (lines: readonly string[], key: string): string | undefined =>
-    lines
-      .find((line) => line.trimStart().startsWith(`${key}:`))
-      ?.split(':')[1]
-      ?.trim()
   if (!spec.some((line) => /^\s*Chart:\s+vcluster$/.test(line))) return undefined
   return {
     name: valueIn(spec, 'Release Name') ?? fields.get('Name')?.value ?? '',

@@ -31,6 +31,10 @@ export interface FoundCluster {
   readonly computedVersionIn?: string
   /** The team's settings, merged, without chart defaults. */
   readonly values: TracedMap
+  /** The values files that a command or module names, in order, including those without values. */
+  readonly valuesFiles?: readonly string[]
+  /** The script or Helmfile that installs it, if that sets more than `valuesFiles` have. */
+  readonly script?: string | undefined
   readonly missing: readonly MissingValues[]
   /** What a script or module leaves open about the values. */
   readonly notes?: readonly ImportNote[]
@@ -92,4 +96,5 @@ export const clusterLeaves = ({ name, namespace, version, versionRange, values }
 export const clusterFiles = (cluster: FoundCluster): readonly string[] => [
   cluster.file,
   ...clusterLeaves(cluster).map(({ at }) => at.file),
+  ...(cluster.valuesFiles ?? []),
 ]

@@ -29,7 +29,7 @@ export {
   type TracedText,
 } from './traced.ts'
 import { folderOf } from '../../core/text/basics.ts'
-export { blockWith, repeatedKeysOf, replaceBlocks, type YamlBlock } from './yaml-blocks.ts'
+export { type BlockExtent, repeatedKeysOf, type YamlBlock } from './yaml-blocks.ts'
 
 /** The virtual clusters of a repository, evaluated as Flux, Argo CD, Kustomize and Helm do. */
 export interface EvaluatedRepository {

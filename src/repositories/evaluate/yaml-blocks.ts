@@ -29,10 +29,10 @@ interface Entry {
   readonly line: number
 }
 
-type Extent = Pick<YamlBlock, 'text' | 'indent' | 'start' | 'end'>
+export type BlockExtent = Pick<YamlBlock, 'text' | 'indent' | 'start' | 'end'>
 
 /** @param above the number of lines before the text */
-function addEntries(extent: Extent, above: number, entries: Entry[]): void {
+function addEntries(extent: BlockExtent, above: number, entries: Entry[]): void {
   const { text } = extent
   const [root] = rootsOf(text)
   if (!root) return
@@ -60,8 +60,7 @@ interface TextFile {
   readonly text: string
 }
 
-/** The entries of a file by their line and key. */
-const indexOf = onceFor((file: TextFile): ReadonlyMap<string, readonly Entry[]> => {
+const entriesOf = onceFor((file: TextFile): readonly Entry[] => {
   const entries: Entry[] = []
   let end = 0
   for (const { text, line } of splitDocuments(file.text)) {
@@ -69,7 +68,24 @@ const indexOf = onceFor((file: TextFile): ReadonlyMap<string, readonly Entry[]> 
     end = start + text.length
     addEntries({ text, indent: 0, start, end }, line, entries)
   }
-  return groupBy(entries, ({ line, path }) => `${line} ${path.at(-1)}`)
+  return entries
+})
+
+/** The entries of a file by their line and key. */
+const indexOf = onceFor((file: TextFile) =>
+  groupBy(entriesOf(file), ({ line, path }) => `${line} ${path.at(-1)}`),
+)
+
+/** The keys and list items that begin on a line, the outermost first. */
+export const entriesOnLine = (file: TextFile, line: number): readonly Entry[] =>
+  byLine(file).get(String(line)) ?? []
+
+const byLine = onceFor((file: TextFile) => groupBy(entriesOf(file), ({ line }) => String(line)))
+
+/** All blocks of a file that have entries, in order. A file without any is one empty block, to which values can be added. */
+export const blocksOf = onceFor((file: TextFile): readonly BlockExtent[] => {
+  const blocks = new Set(entriesOf(file).map(({ block }) => block))
+  return blocks.size > 0 ? [...blocks] : [{ text: file.text, indent: 0, start: 0, end: file.text.length }]
 })
 
 /** The block that has a key on this line whose path ends with `path`, and the keys above. */
@@ -94,7 +110,7 @@ export const repeatedKeysOf = ({ root, lineAt }: YamlBlock): readonly Pick<Entry
     .map(({ path, next }) => ({ path, line: lineAt(next.start) }))
 
 /** A file with new texts for some of its blocks. Of blocks that overlap, only the outer one is replaced. */
-export function replaceBlocks(file: string, texts: ReadonlyMap<YamlBlock, string>): string {
+export function replaceBlocks(file: string, texts: ReadonlyMap<BlockExtent, string>): string {
   let [result, done] = ['', 0]
   for (const [{ start, end, indent }, text] of [...texts].toSorted(([a], [b]) => a.start - b.start)) {
     if (start < done) continue

@@ -20,6 +20,7 @@ export interface NamedFile {
   readonly text: string
   /** Null if it is not text. */
   readonly encoding?: FileEncoding | null | undefined
+  readonly hasByteOrderMark?: true
   /** Why it has no text. `mayHideCluster` says whether a report names it, `unreadMessage` how. */
   readonly unread?: UnreadReason | undefined
   /** The name of the file or folder that a `link` points to. */

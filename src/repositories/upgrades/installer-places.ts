@@ -1,4 +1,5 @@
 import { type LineSpan, locateValues, type Installation } from '../../core/exchange/import/index.ts'
+import { versionComment } from '../../core/text/values/file-header.ts'
 import { type FileLine, type Traced, type TracedMap, traceJson } from '../evaluate/index.ts'
 import { isObject, type Json, type JsonObject, listOf, type Path } from '../../core/text/json.ts'
 import type { Locator } from '../../core/text/values/locate.ts'
@@ -12,11 +13,16 @@ export interface FileSpan extends LineSpan {
 
 export const startOfSpan = ({ file, line }: FileSpan): FileLine => ({ file, line: line + 1 })
 
-/** The lines, from 1, of each word of a text, without comments. */
+/** The lines, from 1, of each word of a text, without comments. Our own files for a loop have their version in one, which counts. */
 function wordLines(text: string): ReadonlyMap<string, readonly number[]> {
   const words = new Map<string, number[]>()
   for (const [index, line] of text.split('\n').entries())
-    for (const word of new Set(line.split(/(?:^|\s)#/, 1)[0]?.match(/[\w~^][\w.*+-]*/g))) {
+    for (const word of new Set(
+      line
+        .replace(versionComment, '')
+        .split(/(?:^|\s)#/, 1)[0]
+        ?.match(/[\w~^][\w.*+-]*/g),
+    )) {
       const lines = words.get(word) ?? []
       words.set(word, lines)
       lines.push(index + 1)

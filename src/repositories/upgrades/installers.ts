@@ -80,7 +80,13 @@ export function withInstallers(
       .filter((folder) => texts.has(joinPath(folder, 'Chart.yaml')))
       .slice(0, 1)
       .flatMap((folder) => repository.inChart(folder, cluster.values))
-      .map(({ version, versionRange, values }) => ({ ...cluster, version, versionRange, values }))
+      .map(({ version, versionRange, values }) => ({
+        ...cluster,
+        script: cluster.origin,
+        version,
+        versionRange,
+        values,
+      }))
     clusters.set(key, wrapped.length > 0 ? wrapped : [cluster])
   }
   return { ...repository, clusters: [repository.clusters, ...clusters.values()].flat(), covers }
@@ -159,7 +165,8 @@ function clusterOfInstallation(
       ? null
       : { kind: 'scalar', value, at: findWord(value, [call ?? own, own], variableFiles) ?? start }
   const name = traced(release.release.name)
-  const { tool, writtenName } = release.sources
+  const { tool, writtenName, layers, sets } = release.sources
+  const isPlainCommand = release.kind === 'command' && sets.length === 0 && layers.length === files.length
   return {
     tool,
     ...(release.installer?.isProtected && { installer: { isProtected: true } }),
@@ -172,6 +179,8 @@ function clusterOfInstallation(
     ...versionFields(traced(release.chart.version)),
     ...(isVersionComputed && { computedVersionIn: start.file }),
     values: traceValues(values, files, release, startOfSpan(own)),
+    valuesFiles: files.map(({ file }) => file),
+    script: isPlainCommand ? undefined : start.file,
     missing: [],
     notes,
     // Without a name, it is called after its values file.

@@ -93,21 +93,25 @@ const folded = (title: string, text: string): string =>
  */
 export function changeMarkdown(
   change: PlannedChange,
-  file: ChangedFile | null,
+  files: readonly ChangedFile[],
   notes: readonly string[] = [],
 ): string {
   const { from, to, effects, plan } = change
-  const isHidden = file?.hasSecret ?? false
+  const isHidden = files.some(({ hasSecret }) => hasSecret)
   const hidden = isHidden ? [t`The changed lines are left out, because some values come from a Secret.`] : []
   const head = withinComment(summary(change, rowsOf(from, to, effects), [...notes, ...hidden]), 1000)
   // Searching for secrets takes long, and is not needed for lines that are left out.
   const isTooLong =
-    file !== null && !isHidden && diffText(file.before, file.after).length > 2 * longestComment
+    !isHidden &&
+    files.map(({ before, after }) => diffText(before, after)).join('').length > 2 * longestComment
   const hide = (text: string): string => hideSecrets(text, [from.overrides, to.overrides])
-  const diff = file && !isHidden && !isTooLong ? diffText(hide(file.before), hide(file.after)) : ''
+  const diffs = (isHidden || isTooLong ? [] : files).map(({ name, before, after }) => {
+    const diff = diffText(hide(before), hide(after))
+    return diff === '' ? '' : folded(t`Changes in ${markdownText(name)}`, diffBlock(diff))
+  })
   const sections = plan.shownSteps.map((step, index) => ({ ...step, title: `${index + 1}. ${step.title}` }))
   const parts = [
-    diff === '' || !file ? '' : folded(t`Changes in ${markdownText(file.name)}`, diffBlock(diff)),
+    diffs.join(''),
     sections.length === 0 ? '' : folded(t`The plan`, runbookMarkdown({ title: t`Plan`, sections }, 3)),
   ]
   const left = [

@@ -1,4 +1,5 @@
 import { latestPatchOf } from '../../core/chart/catalog/later-patches.ts'
+import type { Installer } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { atPatch, minors } from '../../core/chart/catalog/catalog.ts'
@@ -66,6 +67,8 @@ export interface Outlook {
 interface Running {
   readonly input: ImportedRelease
   readonly minor: string
+  /** The user's files that the commands of the plan name. */
+  readonly commandFiles?: Partial<Installer>
   readonly release: Config['release']
 }
 
@@ -127,11 +130,14 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
     to: render(to, adapted.values),
     chart: kind === 'minor' ? { ...to, running: now } : to,
     codec,
-    installer: installerOf({
-      release,
-      cluster: { ...config.cluster, previous: previousOf(input, minor, release) },
-      overrides: input.values,
-    }),
+    installer: {
+      ...installerOf({
+        release,
+        cluster: { ...config.cluster, previous: previousOf(input, minor, release) },
+        overrides: input.values,
+      }),
+      ...running.commandFiles,
+    },
   })
   // With values from elsewhere, the rendered cluster is not the one that runs.
   const isPartial = input.notes.some(({ isOpen }) => isOpen)

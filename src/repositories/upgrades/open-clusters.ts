@@ -19,6 +19,7 @@ import {
 } from '../evaluate/index.ts'
 import { mentionsVcluster } from '../evaluate/about-vcluster.ts'
 import { accountsOf, type FileAccount } from './accounts.ts'
+import { withDownloads } from './downloads.ts'
 import { valuesSourcesIn, filesOfSources } from './values-sources.ts'
 import { identify, type NamedFile } from './identify.ts'
 import { importFound } from './import-found.ts'
@@ -109,7 +110,7 @@ function evaluateFiles(files: readonly NamedFile[]): OpenedRepository {
     return [[pathOf(file), value] as const]
   })
   return {
-    ...withInstallers(evaluateRepository(below, new Map(unread)), below),
+    ...withDownloads(withInstallers(evaluateRepository(below, new Map(unread)), below), below),
     fileAt: (path) => byPath.get(path) ?? { name: path, text: '', encoding: null },
     pathOf,
   }
@@ -356,3 +357,7 @@ const faultOf = (file: NamedFile, { line, column, message }: ImportFailure): Fau
   column,
   message,
 })
+
+/** The files that determine something about a virtual cluster. */
+export const filesOfCluster = ({ file, found }: OpenedCluster): readonly NamedFile[] =>
+  found ? [...new Set([file, ...clusterFiles(found).map(found.fileAt)])] : [file]

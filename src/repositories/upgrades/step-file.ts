@@ -1,5 +1,6 @@
 import type { State } from '../../core/cluster/changes/index.ts'
 import { rewriteFile } from '../../core/exchange/import/index.ts'
+import { withHeaderVersion } from '../../core/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { minimise } from '../../core/text/values/coalesce.ts'
 import { dumpYaml, valuesYaml } from '../../core/text/values/write-yaml.ts'
@@ -35,7 +36,7 @@ export async function stepFile(
   const own = file === null ? null : await rewriteFile(file, { release, values, version, around })
   const minimal = minimise(catalog.defaults, values)
   return own && !own.open.includes('values')
-    ? { text: own.text, kind: 'file', hasVersion: !own.open.includes('version') }
+    ? { text: withHeaderVersion(own.text, version), kind: 'file', hasVersion: !own.open.includes('version') }
     : {
         text: wrapper === undefined ? valuesYaml(catalog, minimal) : dumpYaml({ [wrapper]: minimal }),
         kind: 'values',

@@ -6,8 +6,8 @@ import {
   isUpgradable,
   stepFile,
   surveyClusters,
-  textOfCluster,
 } from '../index.ts'
+import { changeOf } from './cluster-change.ts'
 
 const today = '2026-09-01'
 
@@ -27,11 +27,10 @@ ${values}`
 const snapshots = '    deploy:\n      volumeSnapshotController:\n        enabled: true\n'
 const k3s = '    controlPlane:\n      distro:\n        k3s:\n          enabled: true\n'
 
-const survey = (files: Readonly<Record<string, string>>, chart?: string) =>
-  surveyClusters(
-    Object.entries(files).map(([name, text]) => ({ name, text })),
-    { today, chart },
-  )
+async function survey(texts: Readonly<Record<string, string>>, chart?: string) {
+  const opened = Object.entries(texts).map(([name, text]) => ({ name, text }))
+  return { ...(await surveyClusters(opened, { today, chart })), opened }
+}
 
 const summary = ({ name, state, version, next, needsDecision }: SurveyedCluster) => [
   name,
@@ -55,10 +54,13 @@ test.each<[string, Readonly<Record<string, string>>]>([
     { 'a/kustomization.yaml': generator, 'base/vcluster.yaml': 'deploy: {metallb: {enabled: true}}\n' },
   ],
 ])('includes values that are in %s', async (_, others) => {
-  const { clusters } = await survey({ 'a/release.yaml': referring, ...others }, '0.34')
+  const { clusters, opened } = await survey({ 'a/release.yaml': referring, ...others }, '0.34')
   expect(clusters.map(({ file }) => file.name)).toEqual(['a/release.yaml'])
   expect(clusters[0]?.blockers.map(({ title }) => title)).not.toContain('Values elsewhere')
-  const { files } = await changedFiles(clusters.map((one) => ({ ...one, needsDecision: false })))
+  const { files } = await changedFiles(
+    opened,
+    clusters.map((one) => ({ ...one, needsDecision: false })),
+  )
   expect(files[0]?.after).toBe(referring.replace('0.34.2', '0.35.3'))
 })
 
@@ -155,8 +157,11 @@ test('a step changes only the lines that must change', async () => {
 
 test('several clusters in one file get their steps together, without those that need a decision', async () => {
   const text = `${helmRelease('old', '0.30.1', '')}---\n${helmRelease('beside', '0.31.0', '')}`
-  const { clusters } = await survey({ 'a.yaml': text, 'b.yaml': helmRelease('b', '0.35.3', snapshots) })
-  const { files, leftOut } = await changedFiles(clusters)
+  const { clusters, opened } = await survey({
+    'a.yaml': text,
+    'b.yaml': helmRelease('b', '0.35.3', snapshots),
+  })
+  const { files, leftOut } = await changedFiles(opened, clusters)
   expect(files.map(({ after }) => after)).toEqual([
     text.replace('0.30.1', '0.31.3').replace('0.31.0', '0.32.3'),
   ])
@@ -168,9 +173,9 @@ test('leaves values that come from a Secret out of the text for a pull request',
   const values =
     'deploy: {volumeSnapshotController: {enabled: true}}\nexportKubeConfig: {context: project-x}\n'
   const secret = `apiVersion: v1\nkind: Secret\nmetadata: {name: hidden}\ndata:\n  values.yaml: ${btoa(values)}\n`
-  const { clusters } = await survey({ 'release.yaml': release, 'secret.yaml': secret })
+  const { clusters, opened } = await survey({ 'release.yaml': release, 'secret.yaml': secret })
   const [cluster] = clusters.filter(isUpgradable)
-  const text = cluster ? await clusterMarkdown(cluster) : ''
+  const text = cluster ? clusterMarkdown(cluster, await changeOf(opened, clusters, cluster)) : ''
   expect(text).toContain('some values come from a Secret')
   expect(text).not.toContain('project-x')
 })
@@ -234,23 +239,4 @@ test('leaves out vCluster Platform, apps of apps and commands in comments', asyn
   expect({ clusters, others }).toEqual({ clusters: [], others: 3 })
   // The Application installs a folder of another repository.
   expect(faults).toMatchObject([{ file: { name: 'apps.yaml' }, line: 4 }])
-})
-
-test('opens a cluster of several files with the result of all of them', async () => {
-  const { clusters } = await survey({
-    'a/release.yaml': helmRelease('team', '0.34.2', ''),
-    'a/kustomization.yaml': 'namespace: other\nresources: [release.yaml]\n',
-    'b.yaml': inConfigMap,
-  })
-  const [cluster] = clusters
-  if (!cluster) throw new Error('no cluster')
-  expect(textOfCluster(cluster)).toBe(cluster.file.text)
-  const patch = `patches: [{target: {kind: HelmRelease}, patch: '[{"op": "add", "path": "/spec/values/a", "value": 1}]'}]\n`
-  const [patched] = (
-    await survey({
-      'a/release.yaml': helmRelease('team', '0.34.2', ''),
-      'a/kustomization.yaml': `resources: [release.yaml]\n${patch}`,
-    })
-  ).clusters
-  expect(patched && textOfCluster(patched)).toContain('  values:\n    a: 1\n')
 })

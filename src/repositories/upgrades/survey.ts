@@ -6,17 +6,18 @@ import type { FastEncodings } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { clusterFiles } from '../evaluate/index.ts'
 import { isConnected } from '../../core/checks/rules/licence.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { countLeading } from '../../core/text/basics.ts'
 import type { FileAccount } from './accounts.ts'
+import { commandFilesOf } from './command-files.ts'
 import type { NamedFile } from './identify.ts'
 import { nameFromPath } from './labels.ts'
 import { versionFiles } from './installers.ts'
 import { type Blocker, type Outlook, outlookOf } from './next-step.ts'
 import {
   type Fault,
+  filesOfCluster,
   type FoundInRepository,
   gapIn,
   openClusters,
@@ -72,12 +73,12 @@ export async function surveyClusters(files: readonly NamedFile[], options: Surve
       const fault = one.isInstalled === false ? uninstalledFault(one) : null
       if (fault) {
         faults.push(fault)
-        for (const file of filesOf(one)) reasons.set(file, fault.message)
+        for (const file of filesOfCluster(one)) reasons.set(file, fault.message)
       } else if (gapFiles.has(one.file) && isTemplateOfSet(one)) {
         reasons.set(one.file, t`The virtual cluster in this template is not evaluated.`)
       } else {
         clusters = inOrder(clusters, await clusterOf(one, options, withVersions.get(one.file)))
-        for (const file of filesOf(one)) listedFiles.add(file)
+        for (const file of filesOfCluster(one)) listedFiles.add(file)
       }
     }
     const accounts = part.accounts.map((account): FileAccount => {
@@ -95,9 +96,6 @@ export async function surveyClusters(files: readonly NamedFile[], options: Surve
   }
   return fleet
 }
-
-const filesOf = ({ file, found }: OpenedCluster): readonly NamedFile[] =>
-  found ? [file, ...clusterFiles(found).map(found.fileAt)] : [file]
 
 /** What does not run needs no upgrade, so it is only named. */
 const uninstalledFault = ({ file, label, found }: OpenedCluster): Fault =>
@@ -159,6 +157,7 @@ export async function clusterOf(
           {
             input: { ...input, version: version === minor ? null : version },
             minor,
+            commandFiles: commandFilesOf({ file, found, input }),
             release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
           },
           adviseVersion(asker, false).minor,

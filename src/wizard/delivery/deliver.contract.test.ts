@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import { spawnSync } from '../../child-process.setup.ts'
-import { scriptText, type TargetId } from '../../core/exchange/installers/index.ts'
+import { isPrivate, scriptText, type TargetId } from '../../core/exchange/installers/index.ts'
 import { targets } from '../../core/exchange/targets/target-input.fixture.ts'
 import {
   apply,
@@ -202,12 +202,13 @@ test.each(['text', 'manifests', 'everything'] as const)(
   },
 )
 
-test('the file that the user opened keeps its secrets by default, but gets no new one', () => {
+test('a running virtual cluster gets no generated file for its tool', () => {
   const form = formWith(mark, 'a')
-  const choiceFor = (values: JsonObject) =>
-    delivered(apply(form, { cluster: { previous: { chart: form.chart, values, file: 'a: 1' } } }), 'flux')
-      .choice
-  expect([choiceFor(form.overrides), choiceFor({})]).toEqual(['included', 'hidden'])
+  const { files } = delivered(
+    apply(form, { cluster: { previous: { chart: form.chart, values: {} } } }),
+    'flux',
+  )
+  expect(files.filter(({ name }) => !isPrivate(name)).map(({ name }) => name)).toEqual(['values.yaml'])
 })
 
 test('closing a pull request removes its cluster without pull_request_target', () => {

@@ -2,10 +2,13 @@ import { secretPlaceholder } from '../../core/exchange/share/index.ts'
 import {
   bundle,
   fillInStep,
+  fleetSupportOf,
   type InstallStep,
   secretsStep,
   type TargetFile,
   targetFiles,
+  type TargetId,
+  targetIds,
   type TargetInput,
   targetOf,
 } from '../../core/exchange/installers/index.ts'
@@ -73,13 +76,22 @@ function contents(
   const { invalidText } = input.config
   if (parcel === 'text' && invalidText !== null)
     return onlyFiles([{ name: 'values.yaml', text: invalidText, language: 'yaml' }])
+  const fleet = fleetOf(config.cluster)
+  if (parcel === 'everything' && fleet) {
+    const filesFor = (id: TargetId) =>
+      fleetGuide(fleet, { ...request, target: id }, input, chart).files.map((file) => ({
+        ...file,
+        name: `${id}/${file.name}`,
+      }))
+    return onlyFiles(targetIds.filter((id) => fleetSupportOf(id)).flatMap(filesFor))
+  }
   if (parcel === 'everything')
     return onlyFiles(bundle(input).map((file) => finishReadme(withLink(file, link), { link, found, choice })))
-  if (parcel !== 'tool') {
-    const result = targetFiles(parcel === 'text' ? 'values' : 'manifests', input)
+  // A running virtual cluster has files in Git, which a generated one must not replace.
+  if (parcel !== 'tool' || (config.cluster.previous && isForGit(config, target))) {
+    const result = targetFiles(parcel === 'manifests' ? parcel : 'values', input)
     return result.ok ? onlyFiles(result.files) : noGuide(result.message)
   }
-  const fleet = fleetOf(config.cluster)
   const hasSecrets = found.inValues.length > 0 || (found.isInText && choice === 'included')
   const guide = fleet ? fleetGuide(fleet, request, input, chart) : singleGuide(request, input, hasSecrets)
   const installation = { target: targetOf(target), shell, kind: fleet?.kind ?? 'one', files: guide.files }

@@ -10,7 +10,7 @@ interface ReadmeEnd {
   readonly choice: SecretChoice
 }
 
-export const secretSentences: Readonly<Record<SecretChoice, () => string>> = {
+const secretSentences: Readonly<Record<SecretChoice, () => string>> = {
   hidden: () => t`Detected secrets were left out. Replace every ${secretPlaceholder} before you install.`,
   apart: () =>
     t`Files with secrets are in the folders ${privateFolder}, which Git ignores. Apply the Kubernetes objects in them yourself, before the other files.`,
@@ -39,14 +39,6 @@ export function finishReadme(file: TargetFile, end: ReadmeEnd): TargetFile {
   return rest === '' ? file : { ...file, text: file.text + rest }
 }
 
-/** For a running virtual cluster, whose existing main file must not lose its other content. */
-export function withWarning(files: readonly TargetFile[]): readonly TargetFile[] {
-  const [main, ...others] = files
-  if (!main || main.name === 'values.yaml') return files
-  const warning = t`If you already have this file, copy only the version and values: yours may contain more.`
-  return [{ ...main, text: `# ${warning}\n${main.text}` }, ...others]
-}
-
 /**
  * Header that an earlier export wrote into a values file, in any language: a sentence that ends with our name, one that ends with a colon,
  * and one of our links on the next line.
@@ -62,4 +54,15 @@ export function withLink(file: TargetFile, link: string | null): TargetFile {
   const body = file.text.slice(start.length).replace(earlier, '')
   const words = t`Made with vCluster Wizard. Open this configuration again:`
   return { ...file, text: `${start}# ${words}${end}# ${link}${end}${body}` }
+}
+
+/** For the colleague who finds the files of several virtual clusters. It is in their folder, because the repository has its own README. */
+export function fleetReadme(tool: string, notes: readonly string[]): TargetFile {
+  const paragraphs = [
+    `# ${t`Virtual clusters`}`,
+    t`${tool} installs one virtual cluster for each entry in the folder clusters. All share values.yaml; the version and the exceptions of each are in its own file.`,
+    t`To change one or all, open this folder in the vCluster Wizard: it gives you a patch and the steps. The folder runbooks says how to back up, restore and answer alerts.`,
+    ...notes,
+  ]
+  return { name: 'vclusters/README.md', text: `${paragraphs.join('\n\n')}\n`, language: 'markdown' }
 }

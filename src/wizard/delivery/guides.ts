@@ -16,7 +16,7 @@ import {
 import type { Fleet } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import type { BoundChart, DeliveryRequest } from './request.ts'
-import { withLink, withWarning } from './file-notes.ts'
+import { fleetReadme, withLink } from './file-notes.ts'
 
 /** Files, and how to install them. */
 export interface InstallGuide {
@@ -70,7 +70,11 @@ export function fleetGuide(
     ...installSteps(targetOf('helm'), wanted, shell),
     ...deployIntoStep(targetOf(target).deployInto, wanted, shell),
   ]
-  return { ...noGuide(null), ...output, steps: fleetSteps(fleet, output, around, shell) }
+  const files = [
+    ...output.files,
+    ...(fleet.kind === 'several' ? [fleetReadme(targetOf(target).title, output.notes)] : []),
+  ]
+  return { ...noGuide(null), ...output, files, steps: fleetSteps(fleet, output, around, shell) }
 }
 
 /** One virtual cluster. If it is running, its plan has the steps. */
@@ -85,7 +89,7 @@ export function singleGuide(
     .filter(({ language }) => language !== 'shell')
     .map((file) => withLink(file, link))
   const guide = { ...noGuide(null), files, notes: result.notes }
-  if (config.cluster.previous) return { ...guide, files: withWarning(files) }
+  if (config.cluster.previous) return guide
   const { pastedValues } = targetOf(target)
   const delivery = pastedValues && giveValues(pastedValues, targetValues(input), hasSecrets)
   const isSplit = input.secrets !== null && files.some(({ name }) => !isPrivate(name))

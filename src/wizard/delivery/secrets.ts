@@ -1,14 +1,6 @@
 import { type TargetId, targetOf } from '../../core/exchange/installers/index.ts'
 import { type Omission, redact, redactConfig } from '../../core/exchange/share/index.ts'
-import {
-  type Config,
-  deploymentModeOf,
-  equals,
-  fleetOf,
-  get,
-  reviseText,
-  type View,
-} from '../../core/index.ts'
+import { type Config, deploymentModeOf, fleetOf, reviseText, type View } from '../../core/index.ts'
 
 /** `apart`: in files that Git ignores. `hidden`: replaced by placeholders. `included`: left in place. */
 export type SecretChoice = 'apart' | 'hidden' | 'included'
@@ -47,13 +39,6 @@ export function secretChoices(
 ): readonly SecretChoice[] {
   const { previous } = config.cluster
   if (found.inValues.length === 0) return found.isInText ? ['hidden', 'included'] : []
-  // The user's own file keeps the secrets that it has, but a new one must not reach Git unasked.
-  if (previous?.file !== undefined && isForGit(config, target)) {
-    const hasNew = found.inValues.some(
-      ({ path }) => !equals(get(config.overrides, path), get(previous.values, path)),
-    )
-    return hasNew ? ['hidden', 'included'] : ['included', 'hidden']
-  }
   // The commands of a plan, Standalone and Docker read a single file, which no step commits.
   if (deploymentModeOf(config) || (previous && !isForGit(config, target))) return ['included', 'hidden']
   return targetOf(target).encodesValues ? ['apart', 'included'] : ['apart', 'hidden', 'included']

@@ -1,8 +1,9 @@
 import { create } from 'zustand'
-import type { Path } from '../../../core/index.ts'
+import { type Path, variableAt } from '../../../core/index.ts'
 import type { FieldPlace } from '../../../wizard/steps/pages.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import type { ValueToCorrect } from '../state/invalid-inputs.ts'
+import { current } from '../state/store.ts'
 import { go } from './route.ts'
 import { openSetting } from './setting-address.ts'
 import { whenRendered } from '../loading/when-rendered.ts'
@@ -26,18 +27,28 @@ export function setFold(id: string, open: boolean): void {
 }
 
 /** Opens and focuses the field of a value, or its entry under "All settings" if no step has it. */
-export const openField = (path: Path): void =>
+export function openField(path: Path): void {
+  const { overrides, cluster } = current().config
+  if (!cluster.previous && /^https?_proxy$/i.test(variableAt(overrides, path) ?? ''))
+    return openStartInput('start-proxy-url')
   // The first page does not need the contents of the steps.
   void import('../../../wizard/steps/pages.ts').then(
     ({ fieldPlaceOf }) => openPlace(path, fieldPlaceOf(path)),
     reportLoadFailure,
   )
+}
+
+function openStartInput(name: string): void {
+  go('start')
+  setFold(restrictionsFold, true)
+  requestAnimationFrame(() => document.getElementById(name)?.focus())
+}
 
 /** Opens the field that has an invalid text. */
 export function openInput({ name, path, step }: ValueToCorrect): void {
   if (path) return step === 'settings' ? openSetting(path, 'control') : openField(path)
+  if (name.startsWith('start-')) return openStartInput(name)
   go(step)
-  if (name.startsWith('start-')) setFold(restrictionsFold, true)
   requestAnimationFrame(() => document.getElementById(name)?.focus())
 }
 

@@ -26,7 +26,7 @@ function nameIn({ config, ready }: WizardState, chosen: string, until: UntilChos
 let last: { readonly from: Config; readonly member: WizardState } | undefined
 
 /** The state of one virtual cluster, with the values that its files give it. */
-function memberState(state: WizardState, name: string): WizardState {
+export function memberState(state: WizardState, name: string): WizardState {
   if (name === '') return state
   if (last?.from === state.config && last.member.config.release.name === name) return last.member
   const probed = tryAction({ type: 'edit', patch: { release: probe } }, state.config)

@@ -66,6 +66,9 @@ export function chartSupportText(minor: string, config: Config): string | null {
 /** The one version that the page recommends today. */
 export const advisedChart = (config: Config): string => adviseVersion(askerOf(config)).minor
 
+/** Where the upgrade of a running cluster should stop today, as in the table of virtual clusters. */
+export const advisedUpgrade = (config: Config): string => adviseVersion(askerOf(config), false).minor
+
 /** What to know before a running cluster is upgraded to the recommended version; empty if there is nothing. */
 export function upgradeCaveat(config: Config): string {
   const minor = advisedChart(config)

@@ -3,7 +3,7 @@ import type { Release } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
-import { type HostCheck, clusterObject, namespacedObject, preparation } from './check.ts'
+import { clusterObject, type HostCheck, namespacedObject, preparation, secretToCreate } from './check.ts'
 
 /** What the checks of references depend on. */
 export interface ReferenceInput {
@@ -26,6 +26,9 @@ const references: readonly { kind: string; source: Path; name: string }[] = [
   { kind: 'Secret', source: ['csi', 'nodePublishSecretRef'], name: 'name' },
 ]
 
+/** The Secrets to which the form moves passwords. Install creates them; any other one may belong to an operator. */
+export const passwordSecrets = { proxy: 'proxy-login', controlPlane: 'control-plane-env', etcd: 'etcd-env' }
+
 /** The objects and classes without which a pod is not created, or does not start. */
 export function podChecks(workload: Workload, ground: ReferenceInput): readonly HostCheck[] {
   const { pod } = workload
@@ -39,7 +42,15 @@ export function podChecks(workload: Workload, ground: ReferenceInput): readonly 
     ...(runtime === '' ? [] : [clusterObject('RuntimeClass', runtime)]),
     ...drivers.filter((name) => name !== '').map((name) => clusterObject('CSIDriver', name)),
     ...(account === '' ? [] : [namespacedObject('ServiceAccount', account, namespace)]),
-    ...referredBy(workload).map(({ kind, name, keys }) => namespacedObject(kind, name, namespace, keys)),
+    ...referredBy(workload).map(({ kind, name, keys }) =>
+      kind === 'Secret' && keys.length > 0 && Object.values(passwordSecrets).includes(name)
+        ? secretToCreate(
+            name,
+            namespace,
+            Object.fromEntries(keys.map((key) => [key, key === 'username' ? 'USER' : 'PASSWORD'])),
+          )
+        : namespacedObject(kind, name, namespace, keys),
+    ),
     ...pullChecks(pod, ground, namespace),
   ]
 }

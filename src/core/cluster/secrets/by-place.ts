@@ -96,7 +96,7 @@ function keepName(name: string, path: Path, otherwise: string, { freeText }: Wal
 
 /** The user's own file is in no link, so it is not listed as free text. */
 function keepPrevious(installed: Previous, walk: Walk): Previous {
-  const { file: _, installer, ...previous } = installed
+  const { file: _, label: __, installer, ...previous } = installed
   const path = ['cluster', 'previous']
   const values = keepValues(previous.values, [...path, 'values'], { ...walk, missing: new Set() })
   const names = installer

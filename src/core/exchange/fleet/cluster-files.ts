@@ -2,15 +2,13 @@ import { t } from '../../../i18n/index.ts'
 import { replaceName } from '../../cluster/assumptions/fleet.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { Installer } from '../../config.ts'
+import { versionComment } from '../../text/values/file-header.ts'
 import { equals, get } from '../../text/values/tree.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { startsWithOneMember } from '../targets/first-member.ts'
 import { privateFile, privateFolder, secretValuesFile } from '../targets/private-files.ts'
 import type { TargetFile } from '../targets/target.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetMember } from './writer.ts'
-
-/** The version is in a comment, because the chart rejects unknown keys and the file must remain a values file. */
-export const versionComment = '# Chart version: '
 
 /** The shared values, a values file for each name, and the secret values. Helm, the vCluster CLI and Terraform read the same files. */
 export function fleetValuesFiles(input: FleetInput): readonly TargetFile[] {

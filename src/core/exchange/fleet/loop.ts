@@ -1,15 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { fleetNamespace } from '../../cluster/assumptions/fleet.ts'
 import { commandText, expanded, inlineCommand, variable } from '../../text/shell/command.ts'
+import { versionComment } from '../../text/values/file-header.ts'
 import { valuesFiles } from '../targets/commands.ts'
 import { replicasOption, waitForMembers } from '../targets/first-member.ts'
-import {
-  addLaterNote,
-  fleetValuesFiles,
-  secretFilesFor,
-  sharesEtcdMembers,
-  versionComment,
-} from './cluster-files.ts'
+import { addLaterNote, fleetValuesFiles, secretFilesFor, sharesEtcdMembers } from './cluster-files.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetOutput, type ScriptedTool } from './writer.ts'
 
 const name = expanded('$name')

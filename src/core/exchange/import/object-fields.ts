@@ -10,6 +10,7 @@ export interface FieldText {
 export interface ObjectFields<Text extends FieldText = FieldText> {
   /** A scalar as text; null if it is missing or empty. */
   readonly text: (...path: readonly string[]) => Text | null
+  readonly has: (...path: readonly string[]) => boolean
   readonly items: (...path: readonly string[]) => readonly ObjectFields<Text>[]
 }
 
@@ -21,5 +22,6 @@ export const jsonFields = (root: Json): ObjectFields => ({
     if (typeof found === 'object' || found === '' || isLost) return null
     return { value: (path.at(-1) === 'version' ? versionAt(root, path) : null) ?? String(found) }
   },
+  has: (...path) => (get(root, path) ?? null) !== null,
   items: (...path) => read.list(root, path).map(jsonFields),
 })

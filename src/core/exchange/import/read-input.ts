@@ -1,9 +1,17 @@
 import { t } from '../../../i18n/index.ts'
+import { minors } from '../../chart/catalog/catalog.ts'
 import type { Damage } from '../../text/paste/step.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
+import { readFileHeader } from '../../text/values/file-header.ts'
 import { parseYaml, readValues } from '../../text/values/yaml.ts'
 import { importText } from './import-text.ts'
-import { fail, type ImportFailure, type ImportOptions, type ImportResult } from './result.ts'
+import {
+  fail,
+  type ImportedRelease,
+  type ImportFailure,
+  type ImportOptions,
+  type ImportResult,
+} from './result.ts'
 
 interface InputOptions extends ImportOptions {
   /** The encoding of the file; null if it is not text. */
@@ -20,8 +28,23 @@ export async function readInput(
   // Other text might be meant as one of the supported formats, but a list can only be a mistake in a values file.
   if (!imported.ok) return imported.reason === 'unrecognised' ? explainList(text, imported) : imported
   return imported.isFile
-    ? { ...imported, damage: [...encodingDamage(encoding), ...imported.damage] }
+    ? { ...withHeader(imported, text, options), damage: [...encodingDamage(encoding), ...imported.damage] }
     : imported
+}
+
+/** Our downloads name their version and release in their first comments. */
+function withHeader(imported: ImportedRelease, text: string, { chart }: ImportOptions): ImportedRelease {
+  const header = readFileHeader(text)
+  const minor = minors.find((known) => header?.version.startsWith(`${known}.`))
+  if (!header || !minor || imported.chart || imported.converted !== null) return imported
+  const { version, name, namespace } = header
+  return {
+    ...imported,
+    version,
+    release: { name, namespace },
+    chart: { minor, why: t`the first comments of the file` },
+    target: chart === undefined ? minor : imported.target,
+  }
 }
 
 function explainList(text: string, failure: ImportFailure): ImportFailure {

@@ -104,8 +104,8 @@ interface Wanted {
   readonly release: string
   /** The values file with its comments; or only the values, so that the comments in the file are kept. */
   readonly values: string | JsonObject
-  /** The chart version, `0.36.1`. */
-  readonly version: string
+  /** The chart version, `0.36.1`; null if it stays. */
+  readonly version: string | null
   /** Objects of other files, from which the file takes values. */
   readonly around?: readonly JsonObject[]
 }
@@ -138,8 +138,9 @@ export async function rewriteFile(
   const isWritten = now.text === null || text === null || now.text.trim() === text.trim()
   const found = isEqual && isWritten ? null : await withValues(file, now, text, wanted.values, read)
   const valued = found ?? file
-  const minor = version.split('.', 2).join('.')
-  const isThere = now.version === null ? now.chart?.minor === minor : now.version === version
+  const minor = version?.split('.', 2).join('.')
+  const isThere =
+    version === null || (now.version === null ? now.chart?.minor === minor : now.version === version)
   let versioned = isThere ? valued : null
   for (const candidate of isThere ? [] : withVersion(valued, version)) {
     const again = await read(candidate)

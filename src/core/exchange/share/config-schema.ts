@@ -118,7 +118,9 @@ const mark = z.strictObject({ path, value: z.union([text, z.number()]), part: z.
 
 /** Drafts include the user's own installation file; links never do, because their recipients do not own it. */
 const clusterWithFile = z.extend(cluster, {
-  previous: z.nullable(z.strictObject({ ...previous, values: draftValues, file: z.optional(text) })),
+  previous: z.nullable(
+    z.strictObject({ ...previous, values: draftValues, file: z.optional(text), label: z.optional(text) }),
+  ),
 })
 
 /** A draft: strict and bounded, with typed fields. Fields that the first drafts did not have are optional. */

@@ -216,7 +216,7 @@ export interface EncodedLink {
 
 /** The installed release without the user's own file, which is long and may contain anything. */
 function withoutFile(previous: Previous): Previous {
-  const { file: _, ...rest } = previous
+  const { file: _, label: __, ...rest } = previous
   return rest
 }
 

@@ -55,7 +55,7 @@ test.each(Object.keys(replicasIn))('%s starts with one member', async (id) => {
 
 test('every target installs one member first, and says so', async () => {
   for (const { id } of targets.filter((target) => !hostlessOf(targetOf(target.id)))) {
-    const { steps, result } = await stepsFor(id as TargetId)
+    const { steps, result } = await stepsFor(id)
     expect(steps.map((step) => step.id).slice(0, 4)).toEqual(['install', 'join', 'see', 'connect'])
     expect(steps[0]?.commands).toMatch(/replicas(?:=|" = |: )1/)
     expect(result.notes.join(' ')).toContain('Install with 1 replica first')

@@ -87,7 +87,13 @@ export function prepareStep(wanted: HostDemands, shell: Shell): readonly Install
           t`Copy where both the internet and your registry can be reached, after “docker login” and “helm registry login”.`,
         ]
       : []),
-    ...(commands.includes('PASSWORD') ? [t`Replace USER and PASSWORD.`] : []),
+    ...(commands.includes('PASSWORD')
+      ? [
+          commands.includes('USER')
+            ? t`Replace USER and PASSWORD.`
+            : t`Replace each PASSWORD with the value of its key.`,
+        ]
+      : []),
     ...(own.length > 0 ? [t`Create your own objects in the namespace before you install.`] : []),
   ]
   // If we know all commands, the user only has to run them.

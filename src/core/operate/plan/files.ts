@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { State } from '../../cluster/changes/state.ts'
 import { operationsOf } from '../../exchange/installers/tools.ts'
-import { baseName } from '../../text/basics.ts'
+import { baseName, folderOf } from '../../text/basics.ts'
 import { equals } from '../../text/values/tree.ts'
 import { objectFile, type ToolId } from '../../tool-names.ts'
 import { type RunbookBlock, write } from '../runbook/write.ts'
@@ -19,13 +19,15 @@ function freeName({ files }: PlanInput, stem: string, ending: string): string {
   const taken = new Set(files?.all.map((file) => baseName(file).toLowerCase()))
   let name = stem
   while (taken.has(`${name}.${ending}`)) name += '.new'
-  return `${name}.${ending}`
+  // The values of a new file include the secrets, so it belongs beside them.
+  return `${files?.secrets === undefined ? '' : `${folderOf(files.secrets)}/`}${name}.${ending}`
 }
 
 /** The file from which the new state is applied. */
 export function wantedFile(input: PlanInput): string {
   const { files, installer } = input
-  if (files?.wanted !== undefined) return files.wanted
+  const known = files?.wanted ?? installer.fileName
+  if (known !== undefined) return known
   const { fileInFolder } = operationsOf(installer)
   if (fileInFolder === 'kustomization.yaml') return fileInFolder
   return takesValues(input) || fileInFolder
@@ -49,6 +51,7 @@ export interface StateFiles {
  */
 export function filesOf(input: PlanInput, states: readonly State[], isCorrected: boolean): StateFiles {
   const { from, files, installer, isOld = false } = input
+  if (input.patches) return { each: states.map(() => ({ file: wantedFile(input) })), added: [] }
   const last = states.at(-1)
   const isMigrated = states.length > 1 && (input.migrated ?? []).length > 0
   const known: (readonly [name: string, state: State])[] = []
@@ -81,6 +84,8 @@ export function filesOf(input: PlanInput, states: readonly State[], isCorrected:
 /** Tells the reader under which name the commands expect a file of the user, if they cannot use its own. */
 export function nameFileBlocks(input: PlanInput): readonly RunbookBlock[] {
   const { files, installer } = input
+  if (installer.script !== undefined || installer.chartFolder !== undefined) return []
+  if (installer.fileName !== undefined || installer.valuesFiles) return []
   if (files?.wanted !== undefined || operationsOf(installer).ownFile?.isFoundByTool) return []
   return [
     write.text(

@@ -35,6 +35,17 @@ export interface InputFiles {
   /** The files with the running and the new state, if the tool can take them as they are. */
   readonly running?: string | undefined
   readonly wanted?: string | undefined
+  /** The file with the secret values, which commands pass after `wanted`. */
+  readonly secrets?: string | undefined
+}
+
+/** How the user's own files get to the state of one upgrade. */
+export interface FilePatch {
+  /** The file for `git apply`; null if the reader has to follow `instructions`. */
+  readonly name: string | null
+  /** The files that change. */
+  readonly files: readonly string[]
+  readonly instructions: readonly string[]
 }
 
 export interface PlanInput {
@@ -55,6 +66,8 @@ export interface PlanInput {
   /** The user's own file with the object of the tool is known. */
   readonly hasOwnFile?: boolean
   readonly files?: InputFiles
+  /** Set if each upgrade edits the user's files in place, by the ID of that upgrade. */
+  readonly patches?: ReadonlyMap<string, FilePatch>
   /** What was changed in `to`, because its chart rejects the user's file. */
   readonly migrated?: readonly string[]
   /** Damage that the new files cause beside the release. With any, the plan has no commands. */
@@ -121,7 +134,7 @@ export function shownInstaller(input: PlanInput): Installer {
   const { name, namespace } = shownRelease(input)
   return {
     ...installer,
-    fileName: input.files?.wanted,
+    fileName: input.files?.wanted ?? installer.fileName,
     ...(installer.name === config.release.name && { name }),
     ...(installer.namespace === config.release.namespace && { namespace }),
   }

@@ -44,8 +44,10 @@ import { asOptional, type UpgradeStep, upgradeSteps } from './upgrade-steps.ts'
 
 export { stateAt } from '../../cluster/running-changes.ts'
 export { usualFileName } from './files.ts'
+export { isWayBack } from './way-back.ts'
+export { changeVersion } from './upgrade-steps.ts'
 export { newFindings, type NewWarning } from './findings.ts'
-export type { InputFiles, PlanFile, PlanInput, PlanStep } from './input.ts'
+export type { FilePatch, InputFiles, PlanFile, PlanInput, PlanStep } from './input.ts'
 
 /** The steps from the running to the new configuration. */
 export interface Plan {
@@ -136,7 +138,7 @@ export function planOf(input: PlanInput): Plan {
     ...(isUnchanged ? [] : corrections),
   ]
   const all = [...first, ...preparations(input, upgrades, conditions), ...clusterSteps(input, upgrades)]
-  const [steps = [], shownSteps = []] = [all, withTables(input, all)].map((some) =>
+  const [steps = [], shownSteps = []] = [all, input.patches ? all : withTables(input, all)].map((some) =>
     withoutRepeats(withGuards(input, some)),
   )
   return { ...found, upgrades, files: files.added, conditions, steps, shownSteps }

@@ -32,6 +32,7 @@ import {
   withValues,
 } from './input.ts'
 import { knownDefects } from './known-defects.ts'
+import { checkPatch } from './patch-steps.ts'
 import { permissionsStep } from './permissions.ts'
 import { checkWithoutHost } from './without-host.ts'
 
@@ -79,6 +80,7 @@ function checkStep(input: PlanInput): PlanStep {
     blocks: [
       ...placeholderBlocks(input),
       ...nameFileBlocks(input),
+      ...checkPatch(input),
       ...(running ? releaseBlocks(input, running, version) : checkWithoutHost(input, version)),
       ...(timeoutAdvice ? [write.text(timeoutAdvice())] : []),
       ...knownDefects(input),
@@ -112,6 +114,14 @@ const checkHost = (conditions: readonly HostCheck[]): PlanStep => ({
       t`The new values need the following. If something is missing, the feature that needs it will not work, and the upgrade may fail.`,
     ),
     ...checkBlocks(conditions),
+    ...conditions.flatMap(({ needs, help }) =>
+      needs.kind === 'Secret' && help?.kind === 'preparation'
+        ? [
+            write.lead(t`If the Secret ${needs.name} is missing, fill in its values and create it:`),
+            write.command(verbatim(help.text, 'cluster')),
+          ]
+        : [],
+    ),
   ],
 })
 

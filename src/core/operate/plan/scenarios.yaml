@@ -55,7 +55,7 @@ Flux is paused once, and only the StatefulSet of etcd is deleted:
     back-up:
     pause: flux suspend
     expand-claims: volumes kubectl patch pvc/data-shop-etcd-0 … patch pvc/data-shop-etcd-2
-    orphan-statefulset: its pods kubectl delete statefulset/shop-etcd
+    orphan-statefulset: at once. kubectl delete statefulset/shop-etcd
     upgrade: Change your file to chart 0.36.1. Use the new values … flux resume
     finish-or-roll-back: already recreated … Revert the commit … The chart was 0.36.1.
 

@@ -24,6 +24,7 @@ import {
   shownInstaller,
   shownRelease,
 } from './input.ts'
+import { editFilesStep } from './patch-steps.ts'
 import { editText, upgradesKubernetes } from './upgrades.ts'
 import { pointOfNoReturn, rollbackBlocks } from './way-back.ts'
 import { applyWithoutHost } from './without-host.ts'
@@ -49,6 +50,15 @@ const unlikeGit: ReadonlySet<StepName> = new Set([
   'orphan-statefulset',
   'orphan-service',
   'stop-first',
+])
+
+/** After these steps, something is stopped or missing until the upgrade. The new files must be ready before. */
+const needsNewFiles: ReadonlySet<StepName> = new Set([
+  'move-data-first',
+  'orphan-statefulset',
+  'orphan-service',
+  'stop-first',
+  'upgrade',
 ])
 
 /** The steps of all upgrades in order, each from what must be prepared to what is cleaned up. */
@@ -124,18 +134,18 @@ function upgradeStep(
   return {
     id,
     title:
-      name === '' || (isOnly && !takesValues(input))
+      name === '' || (isOnly && !takesValues(input) && !input.patches)
         ? title
         : upgrade.edit
           ? t`Upgrade Kubernetes to ${id.slice('kubernetes-'.length)}`
           : t`Upgrade to ${name}`,
     blocks: [
-      ...pointOfNoReturn(upgrade),
+      ...(input.patches?.has(id) ? [] : pointOfNoReturn(upgrade)),
       ...(!isOnly && upgradesKubernetes(upgrade) && !upgrade.edit
         ? [write.text(t`Kubernetes goes from ${kubernetesTagOf(from)} to ${kubernetesTagOf(to)}.`)]
         : []),
       ...notes.map(write.text),
-      ...(changes.length > 0
+      ...(changes.length > 0 && !input.patches
         ? [write.lead(t`${added ?? file} has these changes:`), ...write.list(changes)]
         : []),
       ...editBlocks(input, upgrade),
@@ -158,6 +168,7 @@ function editBlocks(
   input: PlanInput,
   { from, to, file, added, edit }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
+  if (input.patches) return []
   const own = takesValues(input) || input.files?.wanted !== undefined ? file : t`your file`
   if (edit) return [write.lead(t`In ${own}, set ${editText(input, edit)}`)]
   if (takesValues(input)) return []
@@ -172,9 +183,14 @@ function changeSteps(
   upgrade: PlannedUpgrade,
 ): readonly (PlanStep & { readonly commands?: Commands })[] {
   const { from, to, effects, file, back } = upgrade
+  // A commit may be all that a tool needs to upgrade.
+  const edit = editFilesStep(input, upgrade).map((step) => ({
+    ...step,
+    blocks: [...pointOfNoReturn(upgrade), ...step.blocks],
+  }))
   if (input.from.deploymentMode) {
     const commands: Commands = (variables) => applyWithoutHost(input, from, to, { file, ...variables })
-    return [{ id: 'upgrade', title: t`Apply the new values`, blocks: commands({}), commands }]
+    return [...edit, { id: 'upgrade', title: t`Apply the new values`, blocks: commands({}), commands }]
   }
   const [before, after] = [planFacts(input, from), planFacts(input, to)]
   if (!before || !after) return []
@@ -194,6 +210,8 @@ function changeSteps(
     effects,
     installer,
     file,
+    laterFiles:
+      input.files?.secrets !== undefined && file === input.files.wanted ? [input.files.secrets] : [],
     rollback,
     obsolete: obsoleteObjects(before.view.manifests, after.view.manifests),
     isPaused: firstByHand !== undefined,
@@ -202,17 +220,27 @@ function changeSteps(
     const writer = planSteps[name]
     if (!writer) return []
     const commands: Commands = (variables) => writer.blocks({ ...context, ...variables })
+    const isFirstGap = name === names.find((other) => needsNewFiles.has(other))
     const step = {
       id: name,
-      title: writer.title(context),
-      blocks: commands({}),
+      title: name === 'upgrade' && input.patches ? t`Apply the change` : writer.title(context),
+      blocks: [...(isFirstGap && name !== 'upgrade' ? prepareFiles(input) : []), ...commands({})],
       ...(name === 'upgrade' && { commands }),
     }
-    return pause && name === firstByHand
-      ? [{ id: 'pause', title: pause.text, blocks: [write.command(pause.commands, pause.note)] }, step]
-      : [step]
+    return [
+      ...(pause && name === firstByHand
+        ? [{ id: 'pause', title: pause.text, blocks: [write.command(pause.commands, pause.note)] }]
+        : []),
+      ...(isFirstGap ? edit : []),
+      step,
+    ]
   })
 }
+
+const prepareFiles = (input: PlanInput): readonly RunbookBlock[] =>
+  input.patches || input.files?.wanted !== undefined || takesValues(input)
+    ? []
+    : [write.warning(t`Have the changed files ready first: the upgrade must follow at once.`)]
 
 /** Provides the licence if the upgrade needs one for features that did not need it before. */
 function licenceStep(input: PlanInput, { from, to }: PlannedUpgrade): readonly PlanStep[] {

@@ -21,6 +21,7 @@ import {
   shownRelease,
   shownState,
 } from './input.ts'
+import { reversePatches } from './patch-steps.ts'
 import { applyWithoutHost, restoreWithoutHost } from './without-host.ts'
 import { helmForRelease, type RunbookBlock, write } from '../runbook/write.ts'
 import { hasBackup, matchingCli, usesCli } from './backups.ts'
@@ -76,13 +77,15 @@ function applyPrevious(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
   howTo: string,
+  reversal: readonly RunbookBlock[] | null,
   needsCli = false,
 ): readonly RunbookBlock[] {
   const [first] = upgrades
   if (!first) return []
   const { from, to } = first
   const version = versionBefore(upgrades)
-  const file = takesValues(input) ? variable('VALUES') : runningFile(input)
+  const asksForValues = takesValues(input) && !input.patches
+  const file = asksForValues ? variable('VALUES') : runningFile(input)
   const after = planFacts(input, from)
   const obsolete =
     operationsOf(input.installer).prune &&
@@ -95,8 +98,9 @@ function applyPrevious(
   const cli = needsCli || usesCli(commands) ? matchingCli(from, version) : []
   const versions = t`The chart was ${versionsBefore(upgrades)}.`
   return [
+    ...(reversal ?? []),
     write.lead(
-      takesValues(input)
+      asksForValues || reversal
         ? versions
         : cli.length > 0 || upgrades.length === 1
           ? `${howTo} ${versions}`
@@ -105,7 +109,7 @@ function applyPrevious(
     ...(version && (takesValues(input) || cli.length > 0)
       ? [write.command(fillIn('VERSION', 'CHART'), t`Replace CHART with that version.`)]
       : []),
-    ...(takesValues(input) ? [chooseValues()] : []),
+    ...(asksForValues ? [chooseValues()] : []),
     ...cli,
     ...commands,
   ]
@@ -120,10 +124,11 @@ function revert(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly
   const howTo = isGitOps(input.installer)
     ? t`Revert the commit of the upgrade, in Git and in your copy. A manual rollback would be undone.`
     : t`Undo the last change of your file, which brings back the previous chart and values.`
-  if (!before) return applyPrevious(input, upgrades, howTo)
+  const reversal = reversePatches(input, t`Replace FILE with the patch of the upgrade that failed:`)
+  if (!before) return applyPrevious(input, upgrades, howTo, reversal)
   const { wrapper, isRendered } = input.installer
   const helm = [
-    ...(wrapper === undefined ? [] : [write.text(howTo)]),
+    ...(reversal ?? (wrapper === undefined && !input.patches ? [] : [write.text(howTo)])),
     // Helm calls the new revision "deployed" as well, because it does not wait for the pods.
     write.command(
       helmForRelease(before, 'history'),
@@ -137,7 +142,7 @@ function revert(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly
   return [
     ...(!isRendered && operationsOf(input.installer).isPlainHelm
       ? helm
-      : applyPrevious(input, upgrades, howTo)),
+      : applyPrevious(input, upgrades, howTo, reversal)),
     write.command(rollout(before)),
   ]
 }
@@ -192,7 +197,13 @@ function restoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[]): r
       t`First return to the chart and values of the last backup. Continue even if the pods do not become ready.`,
     ),
     ...recreated({ effects: upgrades.flatMap(({ effects }) => effects) }),
-    ...applyPrevious(input, upgrades, howTo, usesCli(restores)),
+    ...applyPrevious(
+      input,
+      upgrades,
+      howTo,
+      reversePatches(input, t`Repeat this for each patch that you applied since that backup, in this order:`),
+      usesCli(restores),
+    ),
     write.warning(t`Then restore that backup at once. This replaces all data of the virtual cluster.`),
     ...restores,
   ]
@@ -272,3 +283,7 @@ export function waysBack(input: PlanInput, upgrades: readonly PlannedUpgrade[]):
   }
   return [...(harmless.length > 0 ? [rollback] : []), ...(restore.blocks.length > 0 ? [restore] : [])]
 }
+
+/** Whether a step is only for the case that the change fails. */
+export const isWayBack = ({ id }: PlanStep): boolean =>
+  /^(?:roll-back$|restore$|finish-or-roll-back)/.test(id)

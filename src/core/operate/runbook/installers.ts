@@ -19,6 +19,8 @@ export interface AppliedChange {
   readonly isPaused: boolean
   /** The values file, or the tool's own file; by default, the usual one. */
   readonly file?: Word | undefined
+  /** Further values files, which win over it. */
+  readonly laterFiles?: readonly string[] | undefined
   /** The chart version, if a variable has it. */
   readonly version?: Word | undefined
   /** The objects that are no longer rendered. */
@@ -44,8 +46,15 @@ export function toolCommands({
   after,
   file,
   version,
+  laterFiles = [],
   obsolete = [],
 }: AppliedChange): readonly RunbookBlock[] {
+  if (installer.script !== undefined)
+    return [
+      write.lead(
+        t`Upgrade ${after.config.release.name} as ${installer.script} does, with all of its options.`,
+      ),
+    ]
   const chart = placed(after.config, after.catalog)
   const steps = operationsOf(installer).apply({
     installer,
@@ -53,6 +62,7 @@ export function toolCommands({
     chart: { ...chart, chartVersion: version ?? chart.chartVersion },
     file: file ?? 'values.yaml',
     objectFile: file,
+    laterFiles,
     isPaused,
     purpose: 'upgrade',
   })

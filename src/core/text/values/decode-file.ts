@@ -6,6 +6,8 @@ export type FileEncoding = 'utf-8' | 'utf-16' | 'windows-1252'
 export interface DecodedFile {
   readonly text: string
   readonly encoding: FileEncoding
+  /** The text does not have it, but a patch for the first lines must. */
+  readonly hasByteOrderMark?: true
 }
 
 /** The characters 0x80 to 0x9f of Windows-1252; 0 for those that it does not have. All others are the same as in Unicode. */
@@ -30,7 +32,9 @@ export function decodeFile(bytes: Uint8Array): DecodedFile | null {
     : decodeBytes(bytes)
   const text = decoded.text.replace(/^\ufeff/, '')
   const isCut = byteOrder !== null && bytes.length % 2 === 1
-  return isCut || binary[decoded.encoding].test(text) ? null : { ...decoded, text }
+  if (isCut || binary[decoded.encoding].test(text)) return null
+  const isMarked = decoded.encoding === 'utf-8' && bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf
+  return { ...decoded, text, ...(isMarked && { hasByteOrderMark: true }) }
 }
 
 /** Redirected output of Windows PowerShell has a byte order mark. Without one, the zero bytes of plain letters show the order. */

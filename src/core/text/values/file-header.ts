@@ -60,3 +60,12 @@ export function withFileHeader(text: string, header: FileHeader): string {
   const rest = text.slice(title.length)
   return newTitle + (headerLines.test(rest) ? rest.replace(headerLines, lines) : lines + rest)
 }
+
+/** Begins the file of one of several virtual clusters. The version is in a comment, because the chart rejects unknown keys. */
+export const versionComment = '# Chart version: '
+
+/** A download with another version in its header and title. Any other text stays as it is. */
+export function withHeaderVersion(text: string, version: string): string {
+  const header = readFileHeader(text)
+  return header ? withFileHeader(text, { ...header, version }) : text
+}

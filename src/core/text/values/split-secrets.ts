@@ -63,3 +63,18 @@ export const askForSettingsApart = (text: string, values: JsonObject): string =>
       (marked, path) => addTodoComment(marked, path, 'a value from the second file'),
       text.replace(apartComment, ''),
     )
+
+/**
+ * The settings of a release that may be in a source that we cannot read. The empty path stands for all settings.
+ * @param files those with its values. Our own downloads list there what their private file has
+ */
+export function unseenSettings(
+  {
+    notes,
+    values,
+  }: { readonly notes: readonly { readonly isOpen?: boolean }[]; readonly values: JsonObject },
+  files: readonly { readonly text: string }[],
+): readonly Path[] {
+  const listed = files.flatMap(({ text }) => settingsApart(text, values))
+  return listed.length === 0 && notes.some(({ isOpen }) => isOpen) ? [[]] : listed
+}

@@ -226,6 +226,8 @@ function lockedVersion(
     .filter((entry) => textIn(entry, ['name'])?.value === name)
   const locked = textIn(entries[index], ['version'])
   const wanted = textIn(dependency, ['version'])
+  // An exact version is decided in Chart.yaml. The lock file only repeats it.
+  if (locked?.value === wanted?.value) return wanted
   if (!locked || !wanted || isAllowed(locked.value, wanted.value)) return locked
   repository.report({
     ...wanted.at,

@@ -128,7 +128,7 @@ function withProxyUrl(config: Config, url: string): Config {
 }
 
 /** Takes the login of every address from a Secret, instead of one in the address. An empty name removes it. */
-function withLoginSecret(config: Config, secret: string): Config {
+export function withLoginSecret(config: Config, secret: string): Config {
   const addresses = envVariables(config.overrides).filter((one) => isAddress(one) && one.value)
   const next = rewritten(config, addresses, secret === '' ? withoutLogin : withLogin)
   return withList(next, controlPlaneEnv, withLoginVariables(listAt(next, controlPlaneEnv), secret))

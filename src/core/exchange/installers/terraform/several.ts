@@ -2,12 +2,12 @@ import { t } from '../../../../i18n/index.ts'
 import { fleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { commandText, inlineCommand } from '../../../text/shell/command.ts'
+import { versionComment } from '../../../text/values/file-header.ts'
 import {
   addLaterNote,
   fleetValuesFiles,
   secretFilesFor,
   sharesEtcdMembers,
-  versionComment,
 } from '../../fleet/cluster-files.ts'
 import { fleetFile, fleetFolder, type FleetInput, type FleetWriter } from '../../fleet/writer.ts'
 import { chartSource } from '../../targets/commands.ts'

@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { faultsIn } from './looks.ts'
+import { expectFit } from './overflow.ts'
+import { expect, test } from './page.ts'
+
+async function downloadBy(page: Page, name: RegExp) {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('main').getByRole('button', { name }).last().click(),
+  ])
+  return { name: download.suggestedFilename(), mimeType: '', buffer: readFileSync(await download.path()) }
+}
+
+test('three teams get a larger disk, for one or for all, also after a reload', async ({ wizard, page }) => {
+  await wizard.open('install')
+  await page.getByRole('radio', { name: 'Argo CD' }).click()
+  await page.getByRole('radio', { name: 'Several' }).click()
+  await page.getByRole('textbox', { name: 'Names' }).fill('payments, search, mobile')
+  const zip = await downloadBy(page, /^Download/)
+  await page.getByRole('link', { name: 'Open existing' }).click()
+  await page.getByLabel('Choose files').setInputFiles(zip)
+  await page.getByRole('button', { name: 'payments' }).click()
+  await page.getByRole('button', { name: 'Open payments' }).click()
+  await expect(wizard.heading).toHaveText('Changes to "payments"')
+  await wizard.step('Persistence')
+  await wizard.fill('controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size', '20Gi')
+  await wizard.step('Apply')
+  await expect(
+    page.getByRole('region', { name: 'Changes in vclusters/clusters/payments.yaml' }),
+  ).toContainText('size: 20Gi')
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme })
+    expect(await faultsIn(page)).toEqual([])
+  }
+
+  await page.reload()
+  await expect(page.getByText('Choose your folder again')).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Back up' })).toHaveCount(0)
+  await page.getByLabel('Choose files').setInputFiles(zip)
+  await page.getByRole('radio', { name: 'All 3' }).click()
+  const patch = (await downloadBy(page, /^Download the patch/)).buffer.toString()
+  expect(patch.match(/^[+-].*/gm)).toEqual([
+    '--- a/vclusters/values.yaml',
+    '+++ b/vclusters/values.yaml',
+    expect.stringMatching(/^- +size: \d+Gi/),
+    expect.stringMatching(/^\+ +size: 20Gi/),
+  ])
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expectFit(page, 'Apply')
+})

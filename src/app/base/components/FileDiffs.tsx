@@ -1,0 +1,66 @@
+import { t } from '../../../i18n/index.ts'
+import { type ChangedFile, type Hunk, hunksOf } from '../../../repositories/upgrades/markdown.ts'
+import styles from './FileDiffs.module.css'
+
+/** The lines of a hunk, each with its sign or its number in the old file. */
+function numbered({ oldStart, lines }: Hunk): readonly { readonly margin: string; readonly text: string }[] {
+  let number = oldStart - 1
+  return lines
+    .filter((line) => !line.startsWith('\\'))
+    .map((line) => {
+      if (!line.startsWith('+')) number++
+      return {
+        margin: line.startsWith(' ') ? String(number) : line.slice(0, 1),
+        text: line.slice(1).trimEnd(),
+      }
+    })
+}
+
+/** The changed lines of files, with those next to them. */
+export const FileDiffs = ({ files }: { readonly files: readonly ChangedFile[] }): React.JSX.Element => (
+  <>
+    {files.map((file) => (
+      <FileDiff key={file.name} {...file} />
+    ))}
+  </>
+)
+
+function FileDiff({ name, before, after }: ChangedFile): React.JSX.Element {
+  const hunks = hunksOf(before, after)
+  const count = (sign: string): number =>
+    hunks.flatMap(({ lines }) => lines).filter((line) => line.startsWith(sign)).length
+  return (
+    // Scrollable regions must be focusable with the keyboard.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    <section className={styles['file']} aria-label={t`Changes in ${name}`} tabIndex={0}>
+      <p>
+        <bdi>{name}</bdi>
+        <small>{`+${count('+')} −${count('-')}`}</small>
+      </p>
+      {hunks.map((hunk) => (
+        <pre key={hunk.oldStart}>
+          {numbered(hunk).map(({ margin, text }, index) => (
+            // The same line can appear several times.
+            // oxlint-disable-next-line react/no-array-index-key
+            <span key={index} className={styles['line']} data-sign={margin}>
+              <span className={styles['margin']}>{margin}</span>
+              {`  ${text}\n`}
+            </span>
+          ))}
+        </pre>
+      ))}
+    </section>
+  )
+}
+
+/** What to change by hand, because no edit could be proved. */
+export const Instructions = ({ sentences }: { readonly sentences: readonly string[] }): React.JSX.Element => (
+  <div className={styles['instructions']}>
+    <p>{t`There is no patch for this change. Edit your files manually:`}</p>
+    <ul>
+      {sentences.map((sentence) => (
+        <li key={sentence}>{sentence}</li>
+      ))}
+    </ul>
+  </div>
+)

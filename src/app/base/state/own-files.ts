@@ -1,0 +1,19 @@
+import { create } from 'zustand'
+import type { Config } from '../../../core/index.ts'
+import type { NamedFile } from '../../../repositories/index.ts'
+
+/** The files from which the running virtual cluster was opened. They are never stored, and never part of a link. */
+export interface OwnFiles {
+  readonly files: readonly NamedFile[]
+  /** Whether a change is also for the virtual clusters that share a file with it. */
+  readonly isForAll: boolean
+}
+
+export const useOwnFiles = create<OwnFiles>()(() => ({ files: [], isForAll: false }))
+
+export const setOwnFiles = (files: readonly NamedFile[]): void =>
+  useOwnFiles.setState({ files, isForAll: false })
+
+/** Whether a change may be an edit of the user's files, which are here or can be asked for. */
+export const mayEditFiles = ({ cluster: { previous } }: Config, files: readonly NamedFile[]): boolean =>
+  previous !== null && (files.length > 0 || previous.label !== undefined || previous.file !== undefined)

@@ -1,0 +1,31 @@
+import { t } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { useDelivery } from '../export/delivery.ts'
+import { messages as exportMessages } from '../export/messages.ts'
+import { save } from '../export/save.ts'
+import { saveChange } from './upgrade-files.ts'
+import { readsValuesFile, useFileChange } from './use-file-change.ts'
+
+/** The action of Apply, at the foot of the page: save the patch, or the values file that the commands read. */
+export default function ApplyFoot(): React.JSX.Element | null {
+  const change = useFileChange()
+  const { files, problem, request } = useDelivery('tool')
+  if (change === null && readsValuesFile(request.config))
+    return (
+      <Button
+        icon="download"
+        disabled={problem !== null}
+        onClick={() => void save('tool', { isChoiceShown: true })}
+      >
+        {problem === null ? exportMessages.download(files) : t`Download the files`}
+      </Button>
+    )
+  const [first, second] = change?.patches ?? []
+  if (!change || !first) return null
+  const patchTitle = second ? t`Download ${change.patches.length} patches` : t`Download the patch`
+  return (
+    <Button variant="primary" icon="download" onClick={() => void saveChange('patches')}>
+      {change.isPasted ? t`Download the files` : patchTitle}
+    </Button>
+  )
+}

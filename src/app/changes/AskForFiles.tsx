@@ -1,0 +1,73 @@
+import { useState } from 'react'
+import { previousOf } from '../../core/cluster/changes/index.ts'
+import { installerOf, type Previous } from '../../core/index.ts'
+import { t } from '../../i18n/index.ts'
+import type { NamedFile } from '../../repositories/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { FileChooser } from '../../ui/FileChooser.tsx'
+import { Panel } from '../../ui/Panel.tsx'
+import { withOwnSecrets } from '../../wizard/summary/keep-secrets.ts'
+import { keepingFocus } from '../base/components/keep-focus.ts'
+import { reportLoadFailure } from '../base/loading/load-failure.ts'
+import { dispatch, dispatchEdit } from '../base/state/dispatch.ts'
+import { setOwnFiles } from '../base/state/own-files.ts'
+import { current } from '../base/state/store.ts'
+import { readPicked } from '../import/many-files.ts'
+import styles from './UpgradePane.module.css'
+
+/** Takes the chosen files as those of the running virtual cluster. False if they do not have it as it runs. */
+async function takeOwnFiles(files: readonly NamedFile[]): Promise<boolean> {
+  const { clusterOfConfig } = await import('../../repositories/edit/file-change.ts')
+  const cluster = await clusterOfConfig(files, current().config)
+  const { config } = current()
+  const { previous } = config.cluster
+  if (!cluster || !previous) return false
+  const { input, label } = cluster
+  const { installer, values } = previousOf(input, previous.chart, config.release, installerOf(config).tool)
+  // Links and drafts have placeholders for the secrets.
+  const { overrides } = withOwnSecrets(config, { ...config, overrides: values })
+  setOwnFiles(files)
+  dispatch({
+    type: 'verbatim',
+    patch: { overrides, cluster: { previous: { ...previous, installer, values, label } } },
+  })
+  return true
+}
+
+/** After a reload, and with a link, the page has the values but not the files. */
+export function AskForFiles({ previous }: { readonly previous: Previous }): React.JSX.Element {
+  const [isWrong, setWrong] = useState(false)
+  const choose = async (chosen: readonly File[]): Promise<void> => {
+    const files = await readPicked(chosen)
+    if (files) await takeOwnFiles(files).then((isFound) => setWrong(!isFound), reportLoadFailure)
+  }
+  return (
+    <Panel className={styles['ask']}>
+      <p>
+        {previous.label === undefined
+          ? t`Choose your files to get a patch. Without them, the steps say what to change manually.`
+          : t`Choose your folder again to get a patch. The page never stores your files.`}
+      </p>
+      <div>
+        <FileChooser title={t`Choose a folder`} onChoose={choose} isFolder />
+        <FileChooser title={t`Choose files`} onChoose={choose} />
+        {previous.label !== undefined && (
+          <Button
+            variant="link"
+            onClick={() =>
+              keepingFocus(() => dispatchEdit({ cluster: { previous: { ...previous, label: undefined } } }))
+            }
+          >
+            {t`Continue without them`}
+          </Button>
+        )}
+      </div>
+      {isWrong && (
+        <p role="alert">
+          {t`These files do not have this virtual cluster with its running version and values.`}{' '}
+          <a href="#open">{t`Open existing`}</a>
+        </p>
+      )}
+    </Panel>
+  )
+}

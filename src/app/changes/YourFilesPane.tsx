@@ -1,0 +1,55 @@
+import { useMemo } from 'react'
+import { isPrivate } from '../../core/exchange/installers/index.ts'
+import { t } from '../../i18n/index.ts'
+import type { FileChange } from '../../repositories/edit/file-change.ts'
+import { busy } from '../base/loading/first-paint.tsx'
+import { useOffer } from '../output/FileActions.tsx'
+import { FileDiffs, Instructions } from '../base/components/FileDiffs.tsx'
+import { saveChange } from './upgrade-files.ts'
+import { useFileChange } from './use-file-change.ts'
+import styles from './UpgradePane.module.css'
+
+const save = (): void => void saveChange('patches')
+
+/** What the change does to the user's files. */
+export default function YourFilesPane(): React.JSX.Element {
+  const change = useFileChange()
+  const [first] = change?.patches ?? []
+  useOffer(
+    useMemo(() => (first ? () => first.text : null), [first]),
+    save,
+  )
+  if (change === undefined) return busy
+  if (change === null)
+    return <p className={styles['empty']}>{t`Your files are not open. Apply asks for them.`}</p>
+  if (change.instructions.length > 0) return <Instructions sentences={change.instructions} />
+  if (change.files.length === 0)
+    return (
+      <p className={styles['empty']}>
+        {change.steps.length > 0 && change.members[0]?.plan.upgrades.length === 0
+          ? t`There is no patch for these values. Apply says why.`
+          : t`Your files stay as they are.`}
+      </p>
+    )
+  return (
+    <div className={styles['files']}>
+      <div>
+        <FileDiffs files={change.files} />
+      </div>
+      <p>{proofOf(change)}</p>
+    </div>
+  )
+}
+
+function proofOf({ steps, patches, files }: FileChange): string {
+  const isCorrected = steps.some(({ edits }) => edits)
+  return [
+    isCorrected
+      ? t`With this change, your files give the values of the form, and the corrections that Apply lists.`
+      : t`With this change, your files give exactly the values of the form.`,
+    patches.length > 1 && t`It takes ${patches.length} steps: Copy gives the first, and Download all.`,
+    files.some(({ name }) => isPrivate(name)) && t`The patch contains secrets: delete it afterwards.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}

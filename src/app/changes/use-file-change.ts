@@ -1,0 +1,83 @@
+import { useEffect, useState } from 'react'
+import type { Changes } from '../../core/cluster/changes/index.ts'
+import { operationsOf } from '../../core/exchange/installers/index.ts'
+import { type Config, installerOf } from '../../core/index.ts'
+import type { PlanInput } from '../../core/operate/plan/plan.ts'
+import { trackLoad } from '../../ui/pending-loads.ts'
+import { yieldToMain } from '../base/loading/first-paint.tsx'
+import { reportLoadFailure } from '../base/loading/load-failure.ts'
+import { mayEditFiles, type OwnFiles, useOwnFiles } from '../base/state/own-files.ts'
+import { useWizard } from '../base/state/store.ts'
+import { current } from '../base/state/store.ts'
+import { messages } from './messages.ts'
+import { shallow } from 'zustand/shallow'
+import type { FileChange } from '../../repositories/edit/file-change.ts'
+
+export const planInputOf = ({ from, to, chart }: Changes, config: Config): PlanInput => ({
+  config,
+  from,
+  to,
+  chart,
+  saveFiles: (files) => [
+    { kind: 'text', text: messages.saveFiles(files.map(({ name }) => name).join(', ')) },
+  ],
+  installer: installerOf(config),
+  unknown: config.cluster.confirmed?.includes('name') ? [] : ['name', 'namespace'],
+})
+
+interface Request extends OwnFiles {
+  readonly config: Config
+  readonly changes: Changes | null
+}
+
+/** Apply, its foot, Changes and the tab show the same result. */
+let latest: { readonly request: Request; readonly result: Promise<FileChange | null> } | null = null
+
+class Outdated extends Error {}
+
+async function compute(request: Request): Promise<FileChange | null> {
+  const { config, changes, files, isForAll } = request
+  if (!changes || changes.isUnknown || !mayEditFiles(config, files)) return null
+  const { findSource, planFileChange } = await import('../../repositories/edit/file-change.ts')
+  const pause = async (): Promise<void> => {
+    await yieldToMain()
+    if (latest?.request !== request) throw new Outdated()
+  }
+  const source = await findSource(files, config)
+  return source && planFileChange({ ...source, isForAll, pause, input: planInputOf(changes, config) })
+}
+
+/** The present change as an edit of the user's files; null if they are not here. Copy and Download wait for it. */
+export function currentFileChange(): Promise<FileChange | null> {
+  const { config, view } = current()
+  const request = { config, changes: view.changes, ...useOwnFiles.getState() }
+  if (latest && shallow(latest.request, request)) return latest.result
+  const result = compute(request).catch((error: unknown) => {
+    if (error instanceof Outdated) return currentFileChange()
+    reportLoadFailure(error)
+    return null
+  })
+  latest = { request, result: trackLoad(result) }
+  return latest.result
+}
+
+/** The same as a hook; undefined until the first result. The last one stays in sight while the next is computed. */
+export function useFileChange(): FileChange | null | undefined {
+  const config = useWizard((state) => state.config)
+  const changes = useWizard(({ view }) => view.changes)
+  const own = useOwnFiles()
+  const [change, setChange] = useState<FileChange | null>()
+  useEffect(() => {
+    let isWanted = true
+    if (changes && mayEditFiles(config, own.files))
+      void currentFileChange().then((next) => isWanted && setChange(next))
+    return () => {
+      isWanted = false
+    }
+  }, [config, changes, own])
+  return mayEditFiles(config, own.files) ? change : null
+}
+
+/** Whether the commands can do without the user's files, because they read the values file of the page. */
+export const readsValuesFile = (config: Config): boolean =>
+  config.cluster.previous?.label === undefined && operationsOf(installerOf(config)).takesValuesFile

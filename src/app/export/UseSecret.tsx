@@ -1,0 +1,23 @@
+import { useMemo } from 'react'
+import { t } from '../../i18n/index.ts'
+import { Button } from '../../ui/Button.tsx'
+import { withSecretReferences } from '../../wizard/delivery/secret-references.ts'
+import { keepingFocus } from '../base/components/keep-focus.ts'
+import { dispatchEdit } from '../base/state/dispatch.ts'
+import { useWizard } from '../base/state/store.ts'
+import styles from './SaveDialog.module.css'
+
+/** The first choice for a password with Argo CD or Flux. Unlike the others, it changes the form. */
+export function UseSecret(): React.JSX.Element | null {
+  const config = useWizard((state) => state.config)
+  const overrides = useMemo(() => withSecretReferences(config), [config])
+  if (!overrides) return null
+  return (
+    <p className={styles['reference']}>
+      <Button variant="primary" size="small" onClick={() => keepingFocus(() => dispatchEdit({ overrides }))}>
+        {t`Refer to a Secret`}
+      </Button>
+      {t`Recommended. The passwords of variables and of the proxy leave the form, and a step creates the Secret.`}
+    </p>
+  )
+}

@@ -1,0 +1,100 @@
+import { formatPatch } from 'diff'
+import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
+import { diff, equals, formatPath, get, type Path, type PathChange, set } from '../../core/index.ts'
+import {
+  changeVersion,
+  type FilePatch,
+  type Plan,
+  type PlanInput,
+  planOf,
+} from '../../core/operate/plan/plan.ts'
+import { t } from '../../i18n/index.ts'
+import { type FileLine, getTraced } from '../evaluate/traced.ts'
+import type { NamedFile } from '../upgrades/identify.ts'
+import { type ChangedFile, hunksOf } from '../upgrades/markdown.ts'
+import type { EditObstacle } from './choose-edits.ts'
+import { versionPlace } from './line-edits.ts'
+import type { UnwrittenCluster } from './write-back.ts'
+
+/**
+ * A patch for `git apply`. Without Git's own header, the paths are relative to the current directory, so it also works if the opened
+ * folder is not the root of the repository.
+ */
+export const patchOfFiles = (files: readonly ChangedFile[]): string =>
+  files
+    .map(({ name, before, after }) =>
+      formatPatch(
+        {
+          oldFileName: `a/${name}`,
+          newFileName: `b/${name}`,
+          oldHeader: undefined,
+          newHeader: undefined,
+          hunks: [...hunksOf(before, after)],
+        },
+        { includeIndex: false, includeUnderline: false, includeFileHeaders: true },
+      ),
+    )
+    .join('')
+
+/** What to do with a setting, without its secrets. */
+function changeInstruction({ path, after }: PathChange, wrapper?: string): string {
+  const name = formatPath(wrapper === undefined ? path : [wrapper, ...path])
+  if (after === undefined) return t`Remove ${name}.`
+  const value = JSON.stringify(get(redact(set({}, path, after)).values, path))
+  if (value.includes(secretPlaceholder)) return `${t`Set ${name} as in values.yaml.`} ${reasons.secret()}`
+  return value.length > 80 ? t`Set ${name} as in values.yaml.` : t`Set ${name} to ${value}.`
+}
+
+const reasons: Readonly<Record<EditObstacle, () => string>> = {
+  secret: () => t`It contains a secret, which must stay out of Git.`,
+  unseen: () => t`It may already be among values that are encrypted or not in these files.`,
+  shared: () => t`Other virtual clusters use the same line or file.`,
+  indirect: () => t`It comes from a variable, a template or a place that cannot be edited here.`,
+}
+
+/** Which settings to change by hand and where, one in each sentence. */
+export function instructionsFor({
+  cluster: { found, file, input },
+  changes,
+  version,
+  obstacles,
+}: UnwrittenCluster): readonly string[] {
+  const sentence = (path: Path | null, at: FileLine | null | undefined, text: string): string => {
+    const place = at && found ? `${found.fileAt(at.file).name}:${at.line}` : file.name
+    const obstacle = obstacles.find((other) => equals(other.path, path))?.obstacle
+    if (obstacle === 'secret') return text
+    if (at?.file.endsWith('.lock')) return `${text} ${t`Change Chart.yaml, and run helm dependency update.`}`
+    return `${place}: ${text}${obstacle ? ` ${reasons[obstacle]()}` : ''}`
+  }
+  const nearest = (path: Path): FileLine | undefined =>
+    path.length === 0 ? undefined : (getTraced(found?.values, path)?.at ?? nearest(path.slice(0, -1)))
+  return [
+    ...(version === null
+      ? []
+      : [sentence(null, found && versionPlace(found), t`Set the chart version to ${version}.`)]),
+    ...changes.map((change) =>
+      sentence(change.path, nearest(change.path), changeInstruction(change, input.wrapper)),
+    ),
+  ]
+}
+
+/** The plan for a tool whose files we have not seen. Each upgrade says which settings to change. */
+export function planByHand(input: PlanInput): Plan {
+  const patches = planOf(input).upgrades.map(({ id, from, to }): readonly [string, FilePatch] => {
+    const version = to.catalog.chartVersion
+    const instructions = [
+      ...(version === from.catalog.chartVersion ? [] : [changeVersion(input, t`your file`, version)]),
+      ...diff(from.overrides, to.overrides).map((change) =>
+        changeInstruction(change, input.installer.wrapper),
+      ),
+    ]
+    return [id, { name: null, files: [], instructions }]
+  })
+  return planOf({ ...input, patches: new Map(patches) })
+}
+
+/** A changed file with the byte order mark that it has on the disk. */
+export function asStored(changed: ChangedFile, files: readonly NamedFile[]): ChangedFile {
+  const mark = files.find(({ name }) => name === changed.name)?.hasByteOrderMark ? '\ufeff' : ''
+  return { ...changed, before: mark + changed.before, after: mark + changed.after }
+}

@@ -1,0 +1,57 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { execFileSync } from '../../child-process.setup.ts'
+import { loadVersion } from '../../core/chart/load-version.ts'
+import { previousOf } from '../../core/cluster/changes/index.ts'
+import { derive } from '../../core/derive.ts'
+import { apply, type Config, defaultConfig, noStart } from '../../core/index.ts'
+import type { NamedFile } from '../upgrades/identify.ts'
+import { planFileChange } from './file-change.ts'
+import { clustersIn } from './write-back.ts'
+/** Opens a virtual cluster of some files as the page does, changes it, and returns what Apply shows. */
+export async function changeInFiles(
+  files: readonly NamedFile[],
+  label: string,
+  change: (config: Config) => Config,
+  isForAll = false,
+) {
+  const imported = (await clustersIn(files)).find((cluster) => cluster.label === label)?.input
+  if (!imported) throw new Error(`no virtual cluster ${label}`)
+  const minor = imported.chart?.minor ?? imported.target
+  const release = { ...defaultConfig.release, ...imported.release, isUpgrade: true }
+  const previous = previousOf(imported, minor, release)
+  const config = change(
+    apply(defaultConfig, {
+      chart: minor,
+      release,
+      overrides: imported.values,
+      start: noStart,
+      cluster: { previous },
+    }),
+  )
+  const version = await loadVersion(config.chart, minor)
+  const changes = version && derive(config, version, { hasPlan: true }).changes
+  if (!changes) throw new Error(`no chart ${config.chart}`)
+  const input = { ...changes, config, installer: previous.installer }
+  return { config, ...(await planFileChange({ files, label, isForAll, input })) }
+}
+
+/** The files after the real `git apply`. */
+export function afterGitApply(
+  files: readonly NamedFile[],
+  patches: readonly { readonly text: string }[],
+): readonly NamedFile[] {
+  const cwd = mkdtempSync(join(tmpdir(), 'patched-'))
+  try {
+    for (const { name, text } of files) {
+      mkdirSync(dirname(join(cwd, name)), { recursive: true })
+      writeFileSync(join(cwd, name), text)
+    }
+    for (const { text } of patches)
+      execFileSync('git', ['apply', '--whitespace=nowarn'], { cwd, input: text })
+    return files.map((file) => ({ ...file, text: readFileSync(join(cwd, file.name), 'utf8') }))
+  } finally {
+    rmSync(cwd, { recursive: true })
+  }
+}

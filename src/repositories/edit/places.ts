@@ -1,0 +1,108 @@
+import { equals, get, type JsonObject, onceFor, type Path, readValues } from '../../core/index.ts'
+import { read } from '../../core/text/values/tree.ts'
+import { getTraced, type Traced } from '../evaluate/traced.ts'
+import {
+  type BlockExtent,
+  blocksOf,
+  blockWith,
+  entriesOnLine,
+  type YamlBlock,
+} from '../evaluate/yaml-blocks.ts'
+import type { NamedFile } from '../upgrades/identify.ts'
+import type { FoundInRepository } from '../upgrades/open-clusters.ts'
+
+/** YAML in a file that has some values of a virtual cluster below `at`. */
+export interface ValueBlock {
+  readonly file: NamedFile
+  readonly block: YamlBlock
+  readonly at: Path
+}
+
+/** Where a value is written; null if it is not written as a key, such as a parameter or a JSON patch. */
+export function sourceOf(found: FoundInRepository, path: Path): ValueBlock | null {
+  const node = path.length === 0 ? undefined : getTraced(found.values, path)
+  if (!node) return null
+  const file = found.fileAt(node.at.file)
+  const place = blockWith(file, node.at.line, path)
+  return place && { file, ...place }
+}
+
+function* pathsIn(node: Traced, path: Path): Generator<Path> {
+  yield path
+  if (node.kind === 'map') for (const [key, value] of node.entries) yield* pathsIn(value, [...path, key])
+}
+
+/** All places from which a virtual cluster takes values. */
+export function valueSourcesOf(found: FoundInRepository): readonly ValueBlock[] {
+  const sources = new Map<string, ValueBlock>()
+  for (const path of pathsIn(found.values, [])) {
+    const source = sourceOf(found, path)
+    if (source) sources.set(JSON.stringify([source.file.name, source.block.start, source.at]), source)
+  }
+  return [...sources.values()]
+}
+
+/** A place to which values can be written. Unlike a `ValueBlock`, it may have none yet. */
+export interface ValuesPlace extends Omit<ValueBlock, 'block'> {
+  readonly block: BlockExtent
+}
+
+export const placeKey = ({ file, block, at }: ValuesPlace): string =>
+  JSON.stringify([file.name, block.start, at])
+
+/** SOPS and Helm's lock files have a checksum, and another encoding would not survive the edit. */
+export const isWritable = ({ name, encoding = 'utf-8', text }: NamedFile): boolean =>
+  encoding === 'utf-8' && !name.endsWith('.lock') && !/^sops:/m.test(text)
+
+/** A zip file can have any name in it. Such a path would leave the folder, or read as an option or as another line of a patch. */
+export const isUnsafePath = (name: string): boolean => /^[-/:]|(?:^|\/)\.(?:\.|git)\/|[\p{Cc}\\]/iu.test(name)
+
+/** The content of a block; null if it is not a map. */
+export const contentOfBlock = onceFor(({ text }: BlockExtent): JsonObject | null => {
+  const content = readValues(text)
+  return content.ok ? content.values : null
+})
+
+/**
+ * All places from which a virtual cluster takes values, and then those where it probably would: beside its version or name, and in a
+ * values file that is still empty. The latter are guesses, which `writeBack` proves or drops.
+ */
+export const writablePlaces = onceFor((found: FoundInRepository): readonly ValuesPlace[] => {
+  const sources = valueSourcesOf(found)
+  const lines = [found.version, found.versionRange, found.name, found.namespace].flatMap(
+    (text) => text?.at ?? [],
+  )
+  const beside = lines.flatMap(({ file: path, line }) => {
+    const file = found.fileAt(path)
+    return entriesOnLine(file, line).flatMap(({ block, path: key }) =>
+      valuesKeysNear(contentOfBlock(block) ?? {}, key).map((at) => ({ file, block, at })),
+    )
+  })
+  const empty = (found.valuesFiles ?? [])
+    .map(found.fileAt)
+    .filter((file) => !sources.some((source) => source.file === file))
+    .flatMap((file) =>
+      blocksOf(file)
+        .slice(-1)
+        .map((block) => ({ file, block, at: [] })),
+    )
+  const all = new Map([...sources, ...beside, ...empty].map((place) => [placeKey(place), place]))
+  return [...all.values()].filter(({ file, block }) => isWritable(file) && contentOfBlock(block) !== null)
+})
+
+/**
+ * Where a document takes values, if it has the version or the name of a virtual cluster at `key`. For example, an Application with
+ * `spec.source.targetRevision` takes them at `spec.source.helm.valuesObject`.
+ */
+function valuesKeysNear(document: JsonObject, key: Path): readonly Path[] {
+  const parent = key.slice(0, -1)
+  if (document['kind'] === 'HelmRelease') return [['spec', 'values']]
+  // `valuesObject` would replace a text in `values`.
+  if (key.at(-1) === 'targetRevision')
+    return get(document, [...parent, 'helm', 'values']) ? [] : [[...parent, 'helm', 'valuesObject']]
+  if (parent[0] === 'helmCharts' && parent.length === 2) return [[...parent, 'valuesInline']]
+  // The parameters for an ApplicationSet, such as `overrides: {}`.
+  return Object.entries(read.map(document, parent)).flatMap(([name, value]) =>
+    equals(value, {}) ? [[...parent, name]] : [],
+  )
+}

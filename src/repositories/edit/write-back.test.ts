@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest'
+import { apply, type Config } from '../../core/index.ts'
+import { instructionsFor, patchOfFiles } from './describe-edits.ts'
+import { afterGitApply, changeInFiles } from './file-change.setup.ts'
+import { clustersIn, type WantedCluster, writeBack } from './write-back.ts'
+
+const filesOf = (texts: Readonly<Record<string, string>>) =>
+  Object.entries(texts).map(([name, text]) => ({ name, text }))
+const logs = (encoding: string) => ({ logging: { encoding } })
+
+const release = (name: string, rest: string) => `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: ${name}, namespace: ${name}}
+spec:
+  chart: {spec: {chart: vcluster, version: 0.35.3}} # pinned
+${rest}`
+const withLogs = '  values:\n    logging:\n      encoding: console # for people\n'
+
+/** The changed lines, or else the instructions. */
+async function outcome(
+  texts: Readonly<Record<string, string>>,
+  wanted: Omit<WantedCluster, 'label'>,
+  label = 'red',
+) {
+  const { changed, unwritten } = await writeBack(filesOf(texts), [{ label, ...wanted }])
+  return [...(patchOfFiles(changed).match(/^\+[^\n]*/gm) ?? []), ...unwritten.flatMap(instructionsFor)]
+}
+
+test('edits only the second of two releases in a file, and keeps its comments and line ends', async () => {
+  const text = `${release('blue', withLogs)}---\n${release('red', withLogs)}`.replaceAll('\n', '\r\n')
+  const { files } = await writeBack(filesOf({ 'all.yaml': text }), [
+    { label: 'red', values: logs('json'), version: '0.36.1' },
+  ])
+  expect(files[0]?.text).toBe(text.replace(/(name: red[^]*)0\.35\.3([^]*)console/, '$10.36.1$2json'))
+})
+
+test('values that two releases share are overridden for one', async () => {
+  const from = '  valuesFrom: [{kind: ConfigMap, name: all}]\n'
+  const texts = {
+    'map.yaml':
+      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: all, namespace: red}\ndata:\n  values.yaml: |\n    logging: {encoding: json}\n',
+    'red.yaml': release('red', from),
+    'blue.yaml': release('blue', from).replace('namespace: blue', 'namespace: red'),
+  }
+  expect(await outcome(texts, { values: {} })).toEqual([
+    '+++ b/red.yaml',
+    '+  values:',
+    '+    logging:',
+    '+      encoding: console',
+  ])
+})
+
+test('a new setting beside an unseen Secret is left to the user, together with the version', async () => {
+  const texts = { 'red.yaml': release('red', '  valuesFrom: [{kind: Secret, name: hidden}]\n') }
+  expect(await outcome(texts, { values: logs('json'), version: '0.36.1' })).toEqual([
+    'red.yaml:5: Set the chart version to 0.36.1.',
+    expect.stringMatching(/^red.yaml: Set logging.encoding to "json". It may already be/),
+  ])
+})
+
+test.each([
+  ['0.35.3', ['+++ b/red/Chart.yaml', expect.stringContaining('0.36.1')]],
+  ['">=0.30"', [expect.stringContaining('run helm dependency update')]],
+])('never edits the lock file of a chart that asks for %s', async (range, expected) => {
+  const dependency =
+    'dependencies:\n- {name: vcluster, repository: "https://charts.loft.sh", version: 0.35.3}\n'
+  const texts = {
+    'red/Chart.yaml': `apiVersion: v2\nname: red\nversion: 1.0.0\n${dependency.replace('0.35.3', range)}`,
+    'red/Chart.lock': dependency,
+    'red/values.yaml': 'vcluster: {logging: {encoding: json}}\n',
+  }
+  expect(await outcome(texts, { values: logs('json'), version: '0.36.1' })).toEqual(expected)
+})
+
+const toJson = (config: Config) => apply(config, { overrides: logs('json') })
+
+test('Git applies a patch to a file with a byte order mark, an umlaut and a space in its name', async () => {
+  const file = {
+    name: 'grün team/vcluster.yaml',
+    text: 'logging:\n  encoding: console\ncontrolPlane: {}',
+    hasByteOrderMark: true,
+  } as const
+  const [cluster] = await clustersIn([file])
+  const { patches } = await changeInFiles([file], cluster?.label ?? '', toJson)
+  const [after] = afterGitApply([{ ...file, text: `\ufeff${file.text}` }], patches)
+  expect(after?.text).toBe(`\ufeff${file.text.replace('console', 'json')}`)
+})
+
+test.each(['a/../../red.yaml', '-red.yaml', 'a\n+++ b/red.yaml'])(
+  'there is no patch for the path %j',
+  async (name) => {
+    const { patches, instructions } = await changeInFiles(
+      [{ name, text: release('red', withLogs) }],
+      'red',
+      toJson,
+    )
+    expect([patches.length, instructions.length]).toEqual([0, 1])
+  },
+)

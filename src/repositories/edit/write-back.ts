@@ -1,0 +1,236 @@
+import type { State } from '../../core/cluster/changes/index.ts'
+import { type ImportedRelease, readInput, rewriteFile } from '../../core/exchange/import/index.ts'
+import {
+  applyEdit,
+  coalesce,
+  diff,
+  equals,
+  get,
+  isObject,
+  type JsonObject,
+  loadCatalog,
+  onceFor,
+  patchText,
+  type Path,
+  toEdit,
+  withHeaderVersion,
+} from '../../core/index.ts'
+import type { NamedFile } from '../upgrades/identify.ts'
+import type { ChangedFile } from '../upgrades/markdown.ts'
+import { filesOfCluster, openClusters, type OpenedCluster } from '../upgrades/open-clusters.ts'
+import { editedText, type FileEdit } from './apply-edits.ts'
+import {
+  chooseEdit,
+  type ClusterTask,
+  type EditObstacle,
+  obstacleOfChange,
+  type Sharing,
+  sharingOf,
+} from './choose-edits.ts'
+import { versionEdit } from './line-edits.ts'
+import { isWritable } from './places.ts'
+
+/** The new state of one virtual cluster of the opened files. */
+export interface WantedCluster {
+  readonly label: string
+  readonly values: JsonObject
+  /** The new chart version, if it changes. */
+  readonly version?: string | undefined
+  /** Texts that the user has marked as no secrets. */
+  readonly released?: readonly string[]
+}
+
+/** A virtual cluster whose change was not written at all. */
+export interface UnwrittenCluster extends ClusterTask {
+  /** What is in the way, by setting; a null path stands for the version. Empty if all edits were possible, but gave another result. */
+  readonly obstacles: readonly { readonly path: Path | null; readonly obstacle: EditObstacle }[]
+}
+
+export interface WrittenBack {
+  /** All files, with their new texts. */
+  readonly files: readonly NamedFile[]
+  readonly changed: readonly ChangedFile[]
+  readonly unwritten: readonly UnwrittenCluster[]
+}
+
+/** The virtual clusters of some files. Each list of files is evaluated once. */
+export const clustersIn = onceFor(async (files: readonly NamedFile[]): Promise<readonly OpenedCluster[]> => {
+  const clusters: OpenedCluster[] = []
+  for await (const part of openClusters(files)) clusters.push(...part.clusters)
+  return clusters
+})
+
+/** Each attempt evaluates all files again. */
+const maxAttempts = 4
+
+/**
+ * Writes changes back to the user's files, for the page, `lint --fix` and the upgrade table. The result is proved by evaluating the files
+ * again: each changed virtual cluster has what was wanted, and all others have what they had. A virtual cluster gets all of its changes
+ * or none.
+ */
+export async function writeBack(
+  files: readonly NamedFile[],
+  wanted: readonly WantedCluster[],
+): Promise<WrittenBack> {
+  const clusters = await clustersIn(files)
+  const attempts = new Map((await tasksOf(clusters, wanted)).map((task) => [task, 0]))
+  const unwritten: UnwrittenCluster[] = []
+  while (attempts.size > 0) {
+    const { texts, blocked } = await draftTexts(clusters, attempts)
+    for (const [task, obstacles] of blocked) {
+      attempts.delete(task)
+      unwritten.push({ ...task, obstacles })
+    }
+    // Without these, a shared edit may no longer suit everybody.
+    if (blocked.size > 0) continue
+    const edited = files.map((file) => (texts.has(file) ? { ...file, text: texts.get(file) ?? '' } : file))
+    const suspects = suspectsOf(clusters, await clustersIn(edited), [...attempts.keys()])
+    if (suspects.length === 0) {
+      const changed = [...texts].map(([{ name, text }, after]) => ({ name, before: text, after }))
+      return { files: edited, changed: changed.filter(({ before, after }) => before !== after), unwritten }
+    }
+    for (const task of suspects) attempts.set(task, (attempts.get(task) ?? 0) + 1)
+  }
+  return { files, changed: [], unwritten }
+}
+
+const minorIn = (version: string): string => version.split('.', 2).join('.')
+
+/** What differs between the files and the wanted state, for each virtual cluster that changes. */
+export async function tasksOf(
+  clusters: readonly OpenedCluster[],
+  wanted: readonly WantedCluster[],
+): Promise<readonly ClusterTask[]> {
+  const byLabel = new Map(clusters.map((cluster) => [cluster.label, cluster]))
+  const tasks: ClusterTask[] = []
+  for (const { label, values: target, version: asked, released = [] } of wanted) {
+    const cluster = byLabel.get(label)
+    if (!cluster) throw new Error(`the files have no virtual cluster ${label}`)
+    const { input } = cluster
+    const version = asked === undefined || hasVersion(input, asked) ? null : asked
+    const defaults = (await loadCatalog(asked ? minorIn(asked) : input.target))?.defaults ?? {}
+    const changes = diff(input.values, target)
+    if (changes.length > 0 || version !== null)
+      tasks.push({ cluster, changes, values: target, version, defaults, released })
+  }
+  return tasks
+}
+
+/** A range has every patch release of its minor version. */
+const hasVersion = (input: ImportedRelease, version: string): boolean =>
+  input.version === null ? input.chart?.minor === minorIn(version) : input.version === version
+
+/** The new texts for the present attempt of each task, unless some tasks are blocked. */
+async function draftTexts(clusters: readonly OpenedCluster[], attempts: ReadonlyMap<ClusterTask, number>) {
+  const sharing = sharingOf(clusters, [...attempts.keys()])
+  const blocked = new Map<ClusterTask, UnwrittenCluster['obstacles']>()
+  const edits = new Map<NamedFile, FileEdit[]>()
+  for (const [task, attempt] of attempts) {
+    const chosen = editsOf(task, sharing, attempt)
+    const obstacles = chosen.flatMap(({ path, edit }) =>
+      typeof edit === 'string' ? [{ path, obstacle: edit }] : [],
+    )
+    if (attempt >= maxAttempts || obstacles.length > 0) blocked.set(task, attempt > 0 ? [] : obstacles)
+    else
+      for (const { edit } of chosen)
+        if (typeof edit !== 'string') edits.set(edit.file, [...(edits.get(edit.file) ?? []), edit])
+  }
+  const texts = new Map([...edits].map(([file, own]) => [file, editedText(file, own)]))
+  for (const [task, obstacles] of blocked) {
+    const { file } = task.cluster
+    const isIndirect = obstacles.length > 0 && obstacles.every(({ obstacle }) => obstacle === 'indirect')
+    const text =
+      isIndirect && isWritable(file) ? await rewriteAlone(task, texts.get(file) ?? file.text) : null
+    if (text === null) continue
+    texts.set(file, text)
+    blocked.delete(task)
+  }
+  return { texts, blocked }
+}
+
+function editsOf(
+  task: ClusterTask,
+  sharing: Sharing,
+  attempt: number,
+): readonly { readonly path: Path | null; readonly edit: FileEdit | EditObstacle }[] {
+  const {
+    cluster: { found },
+    changes,
+    version,
+  } = task
+  const ofValues = changes.map((change) => ({
+    path: change.path,
+    edit:
+      obstacleOfChange(task, change) ??
+      (found ? chooseEdit(found, task, change, sharing, attempt) : 'indirect'),
+  }))
+  if (version === null) return ofValues
+  const edit = found && versionEdit(found, version)
+  return [
+    ...ofValues,
+    { path: null, edit: !edit ? 'indirect' : sharing.allWantVersion(found, version) ? edit : 'shared' },
+  ]
+}
+
+/** For values that are no plain YAML in their file, such as a here-document of Terraform, and for files that are read by themselves. */
+async function rewriteAlone(
+  { cluster: { input, release, label }, values, version }: ClusterTask,
+  text: string,
+): Promise<string | null> {
+  if (input.isFile) return patchText(version === null ? text : withHeaderVersion(text, version), values)
+  const options = { release: release ?? input.release.name ?? label, around: input.taken }
+  const alone = await readInput(text, options)
+  // Otherwise, the file would get copies of what variables and other files set.
+  if (!alone.ok || !equals(alone.values, input.values)) return null
+  const rewritten = await rewriteFile(text, { ...options, values, version })
+  return rewritten?.open.length === 0 ? rewritten.text : null
+}
+
+/** The tasks that may be to blame for a virtual cluster that does not evaluate to what it should; empty if all do. */
+function suspectsOf(
+  before: readonly OpenedCluster[],
+  after: readonly OpenedCluster[],
+  tasks: readonly ClusterTask[],
+): readonly ClusterTask[] {
+  const results = new Map(after.map(({ label, input }) => [label, input]))
+  const taskOf = new Map(tasks.map((task) => [task.cluster, task]))
+  const wrong = before.filter(
+    (cluster) => !isAsWanted(cluster.input, results.get(cluster.label), taskOf.get(cluster)),
+  )
+  if (wrong.length === 0 && after.length === before.length) return []
+  const harmed = new Set(wrong.filter((cluster) => !taskOf.has(cluster)).flatMap(filesOfCluster))
+  const suspects = tasks.filter(
+    ({ cluster }) => wrong.includes(cluster) || filesOfCluster(cluster).some((file) => harmed.has(file)),
+  )
+  return suspects.length > 0 ? suspects : tasks
+}
+
+function isAsWanted(
+  before: ImportedRelease,
+  after: ImportedRelease | undefined,
+  task: ClusterTask | undefined,
+): boolean {
+  if (!after || !equals({ ...after.release }, { ...before.release })) return false
+  const { values = before.values, defaults = {}, version = null } = task ?? {}
+  const isVersionRight =
+    version === null
+      ? after.version === before.version && after.chart?.minor === before.chart?.minor
+      : hasVersion(after, version)
+  return (
+    isVersionRight &&
+    (equals(after.values, values) || equals(coalesce(defaults, after.values), coalesce(defaults, values)))
+  )
+}
+
+/** Plans and the form leave out settings that repeat a chart default. This puts those of the user's files back, so that their lines stay. */
+export const keepingDefaults = (
+  written: JsonObject,
+  { overrides, catalog }: Pick<State, 'overrides' | 'catalog'>,
+): JsonObject =>
+  diff(written, overrides)
+    .filter(({ path, before, after }) => {
+      const usual = get(catalog.defaults, path)
+      return after !== undefined || !(equals(before, usual) || (equals(before, {}) && isObject(usual)))
+    })
+    .map(toEdit)
+    .reduce(applyEdit, written)

@@ -1,0 +1,33 @@
+import { operationsOf } from '../../core/exchange/installers/index.ts'
+import type { Installer } from '../../core/index.ts'
+import { folderOf } from '../../core/text/basics.ts'
+import type { OpenedCluster } from './open-clusters.ts'
+
+/** The user's files that commands must name for a virtual cluster, and whether its tool acts by itself. */
+export function commandFilesOf({
+  file,
+  found,
+  input,
+}: Pick<OpenedCluster, 'file' | 'found' | 'input'>): Partial<Installer> {
+  if (!found && input.isFile) return { valuesFiles: [file.name], fileName: file.name }
+  if (!found)
+    return input.installer && !operationsOf(input.installer).takesValuesFile ? { fileName: file.name } : {}
+  const nameOf = (path: string): string => found.fileAt(path).name
+  const [own] = found.chain ?? []
+  const top = found.chain?.at(-1)?.file ?? found.origin ?? found.file
+  if (own) {
+    const automatic = [
+      ['syncPolicy', 'automated'],
+      ['upgrade', 'remediation'],
+    ]
+    return {
+      fileName: nameOf(top),
+      ...(automatic.some((path) => own.fields.has('spec', ...path)) && { isAutomatic: true }),
+    }
+  }
+  if (found.installer?.isRendered) return { chartFolder: folderOf(nameOf(found.file)) || '.' }
+  if (!operationsOf(found).takesValuesFile) return { fileName: nameOf(top) }
+  return found.script === undefined && found.valuesFiles
+    ? { valuesFiles: found.valuesFiles.map(nameOf) }
+    : { script: nameOf(found.script ?? found.file) }
+}

@@ -1,0 +1,27 @@
+import { useRef } from 'react'
+import { Button } from './Button.tsx'
+
+interface ChooserProps {
+  readonly title: string
+  readonly onChoose: (files: readonly File[]) => Promise<void>
+  readonly isFolder?: true
+}
+
+export function FileChooser({ title, onChoose, isFolder }: ChooserProps): React.JSX.Element {
+  const input = useRef<HTMLInputElement>(null)
+  const take = ({ target }: React.ChangeEvent<HTMLInputElement>): void => {
+    const files = [...(target.files ?? [])]
+    if (files.length > 0) void onChoose(files)
+    // Allows the same file to be selected again after it was edited.
+    target.value = ''
+  }
+  const folder = isFolder && { webkitdirectory: '' }
+  return (
+    <>
+      <input ref={input} type="file" multiple hidden aria-label={title} onChange={take} {...folder} />
+      <Button size="small" onClick={() => input.current?.click()}>
+        {title}
+      </Button>
+    </>
+  )
+}

@@ -1,0 +1,135 @@
+import { describe, expect, test } from 'vitest'
+import { hostlessOf, isPrivate, scriptText, targetOf } from '../../core/exchange/installers/index.ts'
+import {
+  apply,
+  coalesce,
+  type Config,
+  type JsonObject,
+  noStart,
+  toolIds,
+  toolNames,
+} from '../../core/index.ts'
+import { commandsIn } from '../../core/operate/runbook/stores/stand-ins.fixture.ts'
+import { callsIn } from '../../core/operate/runbook/write.ts'
+import { afterGitApply, changeInFiles } from '../../repositories/edit/file-change.setup.ts'
+import { clustersIn } from '../../repositories/index.ts'
+import { sampleOf } from '../../test-depth.setup.ts'
+import { acted, charts, clicked, firstVisit, typed } from '../actions/wander.fixture.ts'
+import { delivered } from './deliver.fixture.ts'
+import { withSecretReferences } from './secret-references.ts'
+
+const size = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size'
+const env = 'controlPlane.statefulSet.env'
+const password = (value: string) => [{ name: 'DB_PASSWORD', value }]
+const plain = acted(clicked(firstVisit(), 'chart: 0.35'), { type: 'name', name: 'red' })
+const several = { kind: 'several', names: ['red', 'blue', 'green'], repository: '' } as const
+
+const downloads = toolIds
+  .filter((tool) => !hostlessOf(targetOf(tool)))
+  .flatMap((tool) =>
+    [undefined, ...(toolNames[tool].hasFleet ? [several] : [])].map((fleet) => ({ tool, fleet })),
+  )
+  .flatMap((download) => [false, true].map((hasSecret) => ({ ...download, hasSecret })))
+
+const changes: readonly (readonly [string, (config: Config) => Config])[] = [
+  ['change', (config) => typed(config, size, '20Gi')],
+  ['add', (config) => typed(config, 'logging.encoding', 'json')],
+  ['remove', (config) => typed(config, 'controlPlane.statefulSet.resources.requests.cpu', undefined)],
+  ['upgrade', (config) => clicked(config, 'chart: 0.37')],
+]
+
+/** What Helm gets for each virtual cluster. */
+const stateOf = (label: string, chart: string, overrides: JsonObject) => [
+  label,
+  chart,
+  coalesce(charts.catalogOf(chart).defaults, overrides),
+]
+
+describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', ({ tool, fleet, hasSecret }) => {
+  const download = () =>
+    delivered(hasSecret ? typed(plain, env, password('Zq7hunter2x')) : plain, tool, fleet && { fleet }).files
+  const cases = changes.flatMap(([name, change]) =>
+    (fleet ? [false, true] : [false]).map((isForAll) => ({ name, change, isForAll })),
+  )
+
+  test.each(sampleOf(cases, 3, tool.length + Number(hasSecret)))(
+    '$name, for all: $isForAll',
+    async ({ name, change, isForAll }) => {
+      const files = download()
+      const result = await changeInFiles(files, 'red', change, isForAll)
+      expect(result.instructions).toEqual([])
+      const expected = (await clustersIn(files)).map(({ label, input }) => {
+        const before = { ...plain, start: noStart, overrides: input.values }
+        const { chart, overrides } = label === 'red' ? result.config : isForAll ? change(before) : before
+        return stateOf(label, chart, overrides)
+      })
+      const after = await clustersIn(afterGitApply(files, result.patches))
+      expect(after.map(({ label, input }) => stateOf(label, input.chart?.minor ?? '', input.values))).toEqual(
+        expected,
+      )
+      const names = result.files.map((file) => file.name)
+      const place = !fleet
+        ? /./
+        : !isForAll
+          ? /clusters\/red/
+          : name === 'upgrade'
+            ? /\/clusters\//
+            : /values.yaml$/
+      expect(names).toEqual(Array(isForAll && name === 'upgrade' ? 3 : 1).fill(expect.stringMatching(place)))
+      // Each command names files that the user has.
+      const read = result.steps
+        .flatMap(({ blocks }) => callsIn(blocks))
+        .filter(({ program }) => /^(?:kubectl|helm|vcluster)$/.test(program))
+      const missing = read
+        .flatMap(({ reads }) => reads)
+        .filter((file) => !file.startsWith('$work') && !files.some((own) => own.name === file))
+      expect(missing).toEqual([])
+    },
+  )
+
+  test('a new password never reaches a file in Git', async () => {
+    const { files, instructions, steps } = await changeInFiles(download(), 'red', (config) =>
+      typed(config, env, password('N3wPassw0rd')),
+    )
+    expect(files.length + instructions.length).toBeGreaterThan(0)
+    expect(JSON.stringify([files.filter(({ name }) => !isPrivate(name)), steps])).not.toContain('N3wPassw0rd')
+  })
+})
+
+test.each(['argo-cd', 'flux', 'helm', 'terraform'] as const)(
+  'a checkout without the private folder shows every cluster of %s',
+  async (tool) => {
+    const { files } = delivered(typed(plain, env, password('Zq7hunter2x')), tool, { fleet: several })
+    const clusters = await clustersIn(files.filter(({ name }) => !isPrivate(name)))
+    const rows = clusters.map(
+      ({ label, input }) => `${label} ${input.version} ${input.notes.some(({ isOpen }) => isOpen)}`,
+    )
+    expect(rows.toSorted()).toEqual(['blue 0.35.3 true', 'green 0.35.3 true', 'red 0.35.3 true'])
+  },
+)
+
+test('the files are changed once for all, after every backup and before anything is deleted', async () => {
+  const { files } = delivered(plain, 'flux', { fleet: several })
+  const { steps } = await changeInFiles(files, 'red', (config) => typed(config, size, '20Gi'), true)
+  const commands = steps.flatMap(({ blocks }) => commandsIn(blocks)).join('\n')
+  const events = commands
+    .match(/snapshot save|flux suspend|git apply \w|--cascade=orphan|flux resume/g)
+    ?.join()
+  expect(events).toMatch(
+    /^(snapshot save,){3}(flux suspend,){3}git apply v,(--cascade=orphan,){3}(flux resume,?){3}$/,
+  )
+})
+
+test('with references to Secrets, Git has all files of Argo CD, and Install creates the Secrets for each team', () => {
+  const proxy = { name: 'HTTPS_PROXY', value: 'http://me:Zq7hunter2x@proxy.example:3128' }
+  const form = apply(typed(plain, env, [...password('Zq7hunter2x'), proxy]), { cluster: { tool: 'argo-cd' } })
+  const { files, steps } = delivered(
+    apply(form, { overrides: withSecretReferences(form) ?? {} }),
+    'argo-cd',
+    { fleet: several },
+  )
+  expect(JSON.stringify([files, steps])).not.toMatch(/Zq7hunter2x|do-not-commit/)
+  const commands = steps.map(({ script }) => scriptText(script)).join('\n')
+  expect(commands).toMatch(/DB_PASSWORD=PASSWORD --namespace=vcluster-green[^]*git add/)
+  expect(commands).toMatch(/create secret generic proxy-login[^]*username=USER/)
+})
