@@ -10,7 +10,7 @@ import { benchTyping } from './bench/typing.ts'
 
 /**
  * `npm run bench` prints times, and builds what it needs. `npm run bench -- keystroke lighthouse` runs only
- * these parts. Charts (`.tgz` or folder) may follow `core`. Only `growth` can fail: if the time to read a text grows faster than its length.
+ * these parts. Charts (`.tgz` or folder) may follow `core` and `origins`. Only `growth` can fail: if the time to read a text grows faster than its length.
  * `--site dist --site OTHER` measures built sites side by side.
  */
 
@@ -26,6 +26,7 @@ const names = args.filter((text) => !isChart(text))
 const parts: Readonly<Record<string, () => Promise<unknown>>> = {
   core: () => benchCore(charts),
   commands: benchCommands,
+  origins: async () => (await import('./bench/origins.ts')).benchOrigins(charts),
   patch: async () => (await import('./bench/patch.ts')).benchPatch(),
   growth: async () => {
     if (!(await benchGrowth())) process.exitCode = 1

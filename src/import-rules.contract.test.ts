@@ -49,6 +49,12 @@ const layers: readonly {
     why: 'templates get only the values, as in Helm',
   },
   {
+    folder: 'core/chart/origins',
+    may: 'coreLayers',
+    packages: [],
+    why: 'origins are found by rendering, without knowing the templates',
+  },
+  {
     folder: 'core/chart/package',
     may: ['core/chart/render', 'core/chart/catalog'],
     packages: ['@noble/hashes', 'fflate'],
@@ -388,6 +394,7 @@ const entryPoints = new Set([
   'core/operate/plan/plan.ts',
   'core/operate/runbook/runbook.ts',
   'diagnosis/index.ts',
+  'core/chart/origins/index.ts',
   'repositories/index.ts',
   // The page loads these on demand. A dynamic import of their index would prevent tree shaking and create a cycle of chunks.
   'core/checks/team/comments.ts',

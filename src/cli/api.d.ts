@@ -62,6 +62,15 @@ export interface Rendered {
   readonly docs: readonly {
     readonly source: string
     readonly object: Readonly<Record<string, unknown>> | null
+    /** With `explain`: the settings behind the parts of the object. The longest matching `path` applies. */
+    readonly origins?: readonly {
+      readonly path: readonly string[]
+      readonly settings: readonly (readonly string[])[]
+      /** `presence`: the settings only cause this block or object, and the chart writes its content. */
+      readonly role: 'value' | 'presence'
+      /** Whether the first setting differs from the chart's default. */
+      readonly isYours: boolean
+    }[]
   }[]
   /** The configuration that vCluster reads. */
   readonly config: string
@@ -71,7 +80,7 @@ export interface Rendered {
 /** Renders the Kubernetes objects that Helm would create. */
 export declare function render(
   values: Values,
-  options?: Release & { readonly upgrade?: boolean },
+  options?: Release & { readonly upgrade?: boolean; readonly explain?: boolean },
 ): Promise<Rendered | Rejected>
 
 export interface Finding {

@@ -51,8 +51,11 @@ const rejected = ({ notes }: WithNotes, secrets: KnownSecrets): Api.Rejected => 
 
 export const render: typeof Api.render = (values, options) =>
   withSecrets(async (secrets) => {
-    const { renderObjects, renderOptions } = await import('./operations/render.ts')
-    const input = { ...checkOptions(renderOptions, options ?? {}), file: [inputOf('values', values)] }
+    const { renderObjects, explainedRenderOptions } = await import('./operations/render.ts')
+    const input = {
+      ...checkOptions(explainedRenderOptions, options ?? {}),
+      file: [inputOf('values', values)],
+    }
     const result = await renderObjects(input, { secrets })
     return result.ok ? { ok: true, ...copyOf(result.output) } : rejected(result, secrets)
   })

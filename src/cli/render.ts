@@ -6,7 +6,7 @@ import { UsageError } from './usage-error.ts'
 import { escapedJson } from './print.ts'
 import { loadRelease, renderRelease } from './inputs.ts'
 import { valuesOptions, outputOption, unknownFormat, batchOption } from './options/common.ts'
-import { renderObjects, renderOptions } from './operations/render.ts'
+import { explainedRenderOptions, renderObjects } from './operations/render.ts'
 import type { OptionTable, OptionValues } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 
@@ -15,7 +15,8 @@ const usage = `Prints the Kubernetes objects that Helm would create.
 Usage: vcluster-wizard render [options]
        vcluster-wizard render --batch < requests > answers`
 
-const details = `The JSON output is {"docs": [{"source", "object"}], "config", "configHash"}.
+const details = `The JSON output is {"docs": [{"source", "object"}], "config", "configHash"}. With --explain, each of the docs also has
+"origins": [{"path", "settings", "role", "isYours"}], of which the longest matching path applies.
 
 A Kubernetes version with two parts is completed as in Helm 3: 1.35 means 1.35.0. Helm 4 passes 1.35 to the chart as
 it is, which changes image tags in charts 0.21 to 0.24; with three parts, both render the same.
@@ -28,7 +29,7 @@ A line of a batch is {"id", "chart", "values"} and optionally "release": {"name"
 Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
 const options = {
-  ...renderOptions,
+  ...explainedRenderOptions,
   output: { ...outputOption(['yaml', 'json']), invalid: unknownFormat },
   hideSecrets: {
     type: 'flag',
@@ -55,9 +56,12 @@ async function renderOne(request: OptionValues<typeof options>, io: Io): Promise
   const result = await renderObjects(request, io)
   if (!result.ok) return 1
   const { docs } = result.output
+  const yamlOf = request.explain
+    ? (await import('../core/chart/origins/index.ts')).explainedYaml
+    : manifestsYaml
   if (output === 'json') await printExact(io, `${escapedJson(result.output, 2)}\n`)
-  else if (hideSecrets) await io.out(manifestsYaml(docs.map((one) => redactManifest(one, io))))
-  else await printExact(io, manifestsYaml(docs))
+  else if (hideSecrets) await io.out(yamlOf(docs.map((manifest) => redactManifest(manifest, io))))
+  else await printExact(io, yamlOf(docs))
   return 0
 }
 

@@ -1,4 +1,5 @@
-import { type Manifest, parseKubeVersion } from '../../core/index.ts'
+import type { ExplainedManifest } from '../../core/chart/origins/index.ts'
+import { parseKubeVersion } from '../../core/index.ts'
 import type { Rendered } from '../api.d.ts'
 import { renderDefaults } from '../command.ts'
 import { loadRelease, type ReleaseInput, renderRelease } from '../inputs.ts'
@@ -12,15 +13,25 @@ export const renderOptions = {
   kubeVersion: { ...hostOptions.kubeVersion, default: renderDefaults.kubeVersion },
 } as const satisfies OptionTable
 
+/** For the command and the library. An assistant asks for single objects instead. */
+export const explainedRenderOptions = {
+  ...renderOptions,
+  explain: {
+    type: 'flag',
+    help: 'name the settings that decide each line: as comments, or as "origins" in JSON',
+  },
+} as const satisfies OptionTable
+
 interface RenderInput extends ReleaseInput {
   readonly upgrade?: boolean | undefined
   readonly kubeVersion?: string | undefined
+  readonly explain?: boolean | undefined
 }
 
 interface RenderOutcome {
   readonly ok: true
   /** What `render --output json` prints, and the library returns. It is what gets installed, so it keeps its secrets. */
-  readonly output: Omit<Rendered, 'ok' | 'docs'> & { readonly docs: readonly Manifest[] }
+  readonly output: Omit<Rendered, 'ok' | 'docs'> & { readonly docs: readonly ExplainedManifest[] }
 }
 
 /** Not `ok`: the values cannot be read, or Helm would reject them. The notes say why. */
@@ -39,5 +50,19 @@ export const renderObjects = (
     const rendered = renderRelease(io, loaded, { isUpgrade, kubeVersion })
     if (!rendered) return { ok: false }
     const { manifests: docs, config, configHash } = rendered
-    return { ok: true, output: { docs, config, configHash } }
+    if (!input.explain) return { ok: true, output: { docs, config, configHash } }
+    const { originLimits, traceSettings, withOrigins } = await import('../../core/chart/origins/index.ts')
+    const steps = traceSettings(loaded.version, {
+      overrides: rendered.values,
+      release: { ...loaded.release, isUpgrade },
+      kubeVersion,
+    })
+    if (!steps)
+      throw new UsageError(
+        `--explain takes at most ${originLimits.characters} characters of values, and ${originLimits.settings} settings with the defaults`,
+      )
+    return {
+      ok: true,
+      output: { docs: withOrigins(docs, [...steps.yours, ...steps.defaults].flat()), config, configHash },
+    }
   })

@@ -9,6 +9,7 @@ import { compareMinors } from '../text/formats/minor.ts'
 import { codec } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
 import { coalesce } from '../text/values/coalesce.ts'
+import { trialTemplates } from './render/trial-templates.ts'
 
 /** One importer per minor version, so that a page loads only the templates of the chosen version and their dependencies. */
 const importers: Readonly<Record<string, () => Promise<{ chart: ChartTemplates }>>> = {
@@ -65,7 +66,10 @@ function ownChart(catalog: Catalog, chart: ChartTemplates): Chart {
   return {
     effective: (overrides) => coalesce(catalog.defaults, overrides),
     rejections: (values) => validateValues(catalog, values),
-    render: (input) => renderOnce({ ...input, chart, chartVersion: input.chartVersion ?? chartVersion }),
+    render(input) {
+      const whole = { ...input, chart, chartVersion: input.chartVersion ?? chartVersion }
+      return input.isTrial ? renderTemplates({ ...whole, chart: trialTemplates(chart) }) : renderOnce(whole)
+    },
     *warmUp(input) {
       prepareValidation(catalog)
       yield

@@ -22,6 +22,8 @@ export interface RenderInput {
   readonly chartVersion?: string | undefined
   /** Faster encodings provided by the host environment. */
   readonly codec?: FastEncodings | undefined
+  /** The result is only compared with other trials, so a chart may leave `config.yaml` and its hash empty. */
+  readonly isTrial?: true
 }
 
 export type RenderResult =

@@ -1,0 +1,2 @@
+export { type ExplainedManifest, explainedYaml, originFinder, pathsOfLines, withOrigins } from './origins.ts'
+export { originLimits, type SettingTrace, traceSettings } from './trace.ts'

@@ -1,0 +1,152 @@
+import type { Json, JsonObject, Path } from '../../text/json.ts'
+import { groupBy } from '../../text/values/group-by.ts'
+import { locator } from '../../text/values/locate.ts'
+import { equals, formatPath, get, isPrefix } from '../../text/values/tree.ts'
+import { manifestsYaml } from '../../text/values/write-yaml.ts'
+import { readValues } from '../../text/values/yaml.ts'
+import type { Manifest } from '../render/chart.ts'
+import type { SettingTrace } from './trace.ts'
+
+/** An image has four settings and an override. More than that would be a list of guesses. */
+const maxSettings = 6
+
+const sources: readonly SettingTrace['source'][] = ['yours', 'default', 'unset']
+const keyOf = (path: Path): string => JSON.stringify(path)
+
+/** The traces of one place, the most telling first. A list is left out beside its own item. */
+function ranked(traces: readonly SettingTrace[]): readonly SettingTrace[] {
+  const sorted = traces.toSorted(
+    (a, b) =>
+      sources.indexOf(a.source) - sources.indexOf(b.source) ||
+      Number(b.role === 'value') - Number(a.role === 'value'),
+  )
+  const chosen: SettingTrace[] = []
+  for (const trace of sorted)
+    if (chosen.length < maxSettings && !chosen.some(({ setting }) => isPrefix(trace.setting, setting)))
+      chosen.push(trace)
+  return chosen
+}
+
+/** Returns a function that gives the settings behind a place, or else those of the nearest block around it; none if it is from the chart. */
+export function originFinder(traces: readonly SettingTrace[]): (path: Path) => readonly SettingTrace[] {
+  const byPath = groupBy(
+    traces.filter(({ role }) => role === 'value' || role === 'presence'),
+    ({ path }) => keyOf(path),
+  )
+  const find = (path: Path): readonly SettingTrace[] => {
+    const own = byPath.get(keyOf(path))
+    return own ? ranked(own) : path.length > 1 ? find(path.slice(0, -1)) : []
+  }
+  return find
+}
+
+/** Returns a function that gives the line at which a path begins, from 1. */
+function lineFinder(text: string): (path: Path) => number {
+  const [locate, lines] = [locator(text), text.split('\n')]
+  return (path) => {
+    const line = locate(path)?.startLine ?? 0
+    // For a long text in a list, the locator gives the line below its dash.
+    return /^(?: *- )+\|[-+\d]*$/.test(lines[line - 2] ?? '') ? line - 1 : line
+  }
+}
+
+/** The path at each line of a YAML document; empty before its first key. The lines of a long text are numbered like list items. */
+export function pathsOfLines(text: string): readonly Path[] {
+  const lineOf = lineFinder(text)
+  const starts = new Map<number, Path>()
+  const visit = (node: Json, path: Path): void => {
+    if (path.length > 0) starts.set(lineOf(path), path)
+    if (typeof node === 'object' && node !== null)
+      for (const [key, child] of Object.entries(node as JsonObject)) visit(child, [...path, key])
+  }
+  const document = readValues(text)
+  visit(document.ok ? document.values : {}, [])
+  let start = 0
+  return text
+    .split('\n')
+    .slice(0, -1)
+    .map((_, index) => {
+      if (starts.has(index + 1)) start = index + 1
+      const path = starts.get(start) ?? []
+      return start === 0 || start > index ? path : [...path, String(index - start)]
+    })
+}
+
+/** A part of an object, and the settings behind it. The longest matching `path` applies, so a copied block needs one entry. */
+export interface FieldOrigin {
+  readonly path: Path
+  readonly settings: readonly Path[]
+  /** `presence`: the settings only cause this block or object, and the chart writes its content. */
+  readonly role: 'value' | 'presence'
+  /** Whether the first setting differs from the chart's default. */
+  readonly isYours: boolean
+}
+
+export interface ExplainedManifest extends Manifest {
+  readonly origins?: readonly FieldOrigin[]
+}
+
+/** The manifests with their origins, for `render --explain`. */
+export function withOrigins(
+  manifests: readonly Manifest[],
+  traces: readonly SettingTrace[],
+): readonly ExplainedManifest[] {
+  const byManifest = groupBy(traces, ({ path }) => path[0] ?? '')
+  return manifests.map((manifest, index) => {
+    // Programs address fields, not the lines of a long text.
+    const own = (byManifest.get(String(index)) ?? [])
+      .filter(({ role }) => role === 'value' || role === 'presence')
+      .map((trace) =>
+        typeof get(manifest.object, trace.path.slice(1, -1)) === 'string'
+          ? { ...trace, path: trace.path.slice(0, -1) }
+          : trace,
+      )
+    const find = originFinder(own)
+    const origins = [...new Map(own.map(({ path }) => [keyOf(path), path])).values()].flatMap(
+      (path): readonly FieldOrigin[] => {
+        const found = find(path)
+        const settings = found.map(({ setting }) => setting)
+        const inherited = find(path.slice(0, -1)).map((outer) => [
+          ...outer.setting,
+          ...path.slice(outer.path.length),
+        ])
+        if (equals(settings, inherited)) return []
+        return [
+          {
+            path: path.slice(1),
+            settings,
+            role: found[0]?.role === 'value' ? 'value' : 'presence',
+            isYours: found[0]?.source === 'yours',
+          },
+        ]
+      },
+    )
+    return { ...manifest, origins }
+  })
+}
+
+function commentOf({ settings, role, isYours }: FieldOrigin): string {
+  const [first = '', ...others] = settings.map(formatPath)
+  const names = [`${first} (${isYours ? 'yours' : 'default'})`, ...others].join(', ')
+  // YAML has more line breaks than JSON escapes.
+  return `${role === 'value' ? 'from' : 'because of'} ${names}`.replaceAll(/[^ -~\p{L}]/gu, '?')
+}
+
+/** The usual YAML, with each origin as a comment on its first line. That of a whole object is at its `kind`. */
+export const explainedYaml = (manifests: readonly ExplainedManifest[]): string =>
+  manifests
+    .map((manifest) => {
+      const text = manifestsYaml([manifest])
+      const lineOf = lineFinder(text)
+      const byLine = groupBy(manifest.origins ?? [], ({ path }) =>
+        String(lineOf(path.length > 0 ? path : ['kind'])),
+      )
+      return text
+        .split('\n')
+        .map((line, index) => {
+          const comments = byLine.get(String(index + 1))?.map(commentOf)
+          return comments ? `${line} # ${comments.join('; ')}` : line
+        })
+        .join('\n')
+    })
+    .join('')
