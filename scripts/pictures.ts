@@ -14,6 +14,12 @@ await withSite(async (browser, url) => {
     await page.mouse.move(0, 0)
     await page.waitForTimeout(9000)
     await page.screenshot({ path: `docs/wizard-${colorScheme}.png` })
+    await page.getByRole('link', { name: /^High availability/ }).click()
+    await page.getByRole('tab', { name: /^Manifests/ }).click()
+    await page.getByRole('radio', { name: 'From your values' }).click()
+    await page.getByRole('spinbutton', { name: 'etcd members' }).fill('4')
+    await page.getByRole('region', { name: 'Where this line comes from' }).getByText('Even number').waitFor()
+    await page.screenshot({ path: `docs/manifests-${colorScheme}.png` })
     await page.close()
   }
 })

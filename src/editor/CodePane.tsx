@@ -33,6 +33,14 @@ export interface CodePaneProps {
   readonly problems?: readonly EditorMarker[]
   /** Highlighted lines, starting at 1. */
   readonly markedLines?: readonly number[]
+  /** Lines with a bar in the margin. */
+  readonly barredLines?: readonly number[]
+  /** The number to show for each line, if some are left out; null for a line that stands for those. */
+  readonly lineNumbers?: readonly (number | null)[]
+  /** Called when the user moves the cursor to a line. */
+  readonly onCursor?: (line: number, isClick: boolean) => void
+  /** The block that begins in the last line of a match starts folded. The first group is its name. */
+  readonly foldedBlocks?: RegExp
   readonly theme: 'light' | 'dark'
   readonly reveal?: LineRequest | null
   /** Unset if the text is read-only. */
@@ -65,6 +73,7 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   const typed = useEffectEvent((text: string) => {
     if (!showing.current) props.writing?.onEdit(fromEditor(text, props.text))
   })
+  const moved = useEffectEvent((line: number, isClick: boolean) => props.onCursor?.(line, isClick))
   const undo = useEffectEvent(() => props.writing?.onUndo())
   const redo = useEffectEvent(() => props.writing?.onRedo())
   useEffect(() => {
@@ -75,6 +84,15 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
       ? bindKeys(created, { onUndo: () => undo(), onRedo: () => redo() }, () => !showing.current)
       : undefined
     model?.onDidChangeContent(() => typed(model.getValue()))
+    created.onDidChangeCursorPosition(({ position, source }) => {
+      if (!showing.current && source !== 'api' && source !== 'mouse') moved(position.lineNumber, false)
+    })
+    created.onMouseUp(
+      ({ target }) =>
+        target.position &&
+        target.type !== monaco.editor.MouseTargetType.SCROLLBAR &&
+        moved(target.position.lineNumber, true),
+    )
     setEditor(created)
     return () => {
       unbind?.()
@@ -91,7 +109,12 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   useEffect(() => showMarkers(editor, 'findings', markers), [editor, markers])
   useEffect(() => showMarkers(editor, 'problems', problems), [editor, problems])
   useEffect(() => (editor && service ? registerLanguage(editor, service) : undefined), [editor, service])
-  useEffect(() => markLines(editor, props.markedLines), [editor, props.markedLines])
+  useEffect(() => markLines(editor, mark, props.markedLines), [editor, props.markedLines])
+  useEffect(() => markLines(editor, bar, props.barredLines), [editor, props.barredLines])
+  useEffect(() => showNumbers(editor, props.lineNumbers), [editor, props.lineNumbers])
+  useEffect(() => {
+    if (editor && props.foldedBlocks) foldNewBlocks(editor, toEditor(props.text), props.foldedBlocks)
+  }, [editor, props.text, props.foldedBlocks])
   useEffect(() => monaco.editor.setTheme(`wizard-${props.theme}`), [props.theme])
   useEffect(() => {
     if (editor && props.reveal) showLine(editor, props.reveal)
@@ -126,7 +149,8 @@ function showLine(editor: Editor, { line, place }: LineRequest): void {
   if (!place) {
     editor.setSelection(new monaco.Range(line, 1, line, model.getLineMaxColumn(line)))
     editor.focus()
-  }
+  } else if (editor.getOption(monaco.editor.EditorOption.readOnly))
+    editor.setPosition({ lineNumber: line, column: 1 })
 }
 
 /** Underlines errors and warnings. */
@@ -138,10 +162,41 @@ function showMarkers(editor: Editor | null, owner: string, markers: readonly Edi
 
 const mark = { isWholeLine: true, className: 'wizard-marked-line', marginClassName: 'wizard-marked-line' }
 
+const bar = { isWholeLine: true, marginClassName: 'wizard-barred-line' }
+const gap = { isWholeLine: true, className: 'wizard-gap-line', marginClassName: 'wizard-gap-line' }
+
 /** Returns a function to remove the marks. */
-function markLines(editor: Editor | null, lines: readonly number[] = []): () => void {
+function markLines(
+  editor: Editor | null,
+  options: monaco.editor.IModelDecorationOptions,
+  lines: readonly number[] = [],
+): () => void {
   const marks = editor?.createDecorationsCollection(
-    lines.map((line) => ({ range: new monaco.Range(line, 1, line, 1), options: mark })),
+    lines.map((line) => ({ range: new monaco.Range(line, 1, line, 1), options })),
   )
   return () => marks?.clear()
+}
+
+function showNumbers(editor: Editor | null, numbers: CodePaneProps['lineNumbers']): (() => void) | undefined {
+  if (!numbers) return undefined
+  editor?.updateOptions({ lineNumbers: (line) => String(numbers[line - 1] ?? ''), lineNumbersMinChars: 5 })
+  return markLines(
+    editor,
+    gap,
+    numbers.flatMap((number, index) => (number === null ? index + 1 : [])),
+  )
+}
+
+/** The names of the blocks that each editor had in its last text. */
+const seenBlocks = new WeakMap<Editor, ReadonlySet<string | undefined>>()
+
+/** Folds a block when it appears, unless the user types or pastes it. */
+function foldNewBlocks(editor: Editor, text: string, pattern: RegExp): void {
+  const matches = [...text.matchAll(pattern)]
+  const selectionLines = matches
+    .filter(([, name]) => !seenBlocks.get(editor)?.has(name))
+    .map(({ 0: head, index }) => text.slice(0, index + head.length).split('\n').length - 1)
+  seenBlocks.set(editor, new Set(matches.map(([, name]) => name)))
+  if (selectionLines.length > 0 && !editor.hasTextFocus())
+    void editor.getAction('editor.fold')?.run({ selectionLines, levels: 1 })
 }

@@ -74,6 +74,8 @@ export interface QuickFix {
 export interface LanguageService {
   readonly complete: (text: string, offset: number, signal: AbortSignal) => Promise<readonly Completion[]>
   readonly hover: (text: string, offset: number, signal: AbortSignal) => Promise<Hover | null>
+  /** A link at the end of each hover; null for none. */
+  readonly hoverAction: (hover: Hover) => { readonly title: string; readonly run: () => void } | null
   readonly fixes: (
     text: string,
     lines: { readonly first: number; readonly last: number },
@@ -93,6 +95,11 @@ const runFix = 'wizard.runFix'
 monaco.editor.registerCommand(runFix, (_, run: unknown) => {
   if (typeof run === 'function') run()
 })
+
+/** A link in Markdown cannot carry a function. Only one hover is open at a time. */
+let runHoverAction: (() => void) | undefined
+const hoverCommand = 'wizard.hoverAction'
+monaco.editor.registerCommand(hoverCommand, () => runHoverAction?.())
 
 /** Registers language support for one editor. Other YAML editors are not affected. Returns a function to unregister. */
 export function registerLanguage(editor: Editor, service: LanguageService): () => void {
@@ -133,7 +140,18 @@ const hovers = (own: Model | null, service: LanguageService): monaco.languages.H
   provideHover: async (model, position, token) => {
     if (model !== own) return null
     const hover = await service.hover(model.getValue(), model.getOffsetAt(position), abortOn(token))
-    return hover && { range: toRange(hover.range), contents: [...hoverText(hover)] }
+    if (!hover) return null
+    const link = service.hoverAction(hover)
+    runHoverAction = link?.run
+    const links = link
+      ? [
+          {
+            value: `[${link.title}](command:${hoverCommand})`,
+            isTrusted: { enabledCommands: [hoverCommand] },
+          },
+        ]
+      : []
+    return { range: toRange(hover.range), contents: [...hoverText(hover), ...links] }
   },
 })
 

@@ -6,7 +6,7 @@ import {
   type LoadedChart,
   renderConfig,
 } from '../../core/index.ts'
-import { permissionText } from './permission-words.ts'
+import { permissionText } from '../base/text/permission-words.ts'
 
 /** What a setting adds to the roles, as a sentence. Empty if it adds nothing, or if the chart rejects the values with or without it. */
 export function permissionsOf(config: Config, version: LoadedChart, off: readonly Edit[]): string {

@@ -1,12 +1,13 @@
 import { useDeferredValue, useMemo, useState } from 'react'
-import { type Fix, readValues, type Finding } from '../../core/index.ts'
+import { deploymentModeOf, type Finding, type Fix, readValues } from '../../core/index.ts'
 import CodePane from '../../editor/CodePane.tsx'
 import type { CodePaneProps, EditorMarker } from '../../editor/CodePane.tsx'
 import type { LanguageService, QuickFix } from '../../editor/language-service.ts'
 import { toEditor } from '../../editor/text.ts'
+import { t } from '../../i18n/index.ts'
 import { settleValues, startStep } from '../base/state/edit-values.ts'
 import { needsPreview } from '../base/state/needs-preview.ts'
-import { findMarkers } from '../base/routing/place-finding.ts'
+import { findMarkers, revealInManifests } from '../base/routing/place-finding.ts'
 import { current, useStable, useWizard } from '../base/state/store.ts'
 import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { dispatch } from '../base/state/dispatch.ts'
@@ -32,6 +33,10 @@ const valuesLanguage = (onAsk: (fix: Fix) => void): LanguageService => ({
     const answer = await askLanguage(current().catalog, { kind: 'hover', text, offset }, signal)
     return answer?.kind === 'hover' ? answer.found : null
   },
+  hoverAction: ({ path }) =>
+    deploymentModeOf(current().config)
+      ? null
+      : { title: t`Show in the manifests`, run: () => revealInManifests(path) },
   fixes: async (text, lines, signal) => {
     const problems = (await problemsIn(text, current().catalog, signal)) ?? []
     const isHere = ({ startLine, endLine }: { startLine: number; endLine: number }): boolean =>
@@ -72,6 +77,10 @@ function quickFix(offered: OfferedFix, isFirst: boolean, onAsk: (fix: Fix) => vo
   return { title: asks ? `${fix.title}…` : fix.title, isPreferred: isFirst && fix.kind === 'safe', run }
 }
 
+/** The head of a manifest that a set-up writes, such as the backup job, up to its `spec`. Kind and name stay in sight. */
+const ourLongBlocks =
+  /^ +kind: (CronJob|PrometheusRule|ServiceMonitor)\n +metadata:\n +name: \{\{ \.Release\.Name(?:.*\n){1,12}? +spec:$/gm
+
 const FixDialog = lazyWithPreload(
   async () => ({ default: (await import('../base/components/FixDialog.tsx')).FixDialog }),
   null,
@@ -103,7 +112,13 @@ export default function ValuesEditor(
   const problems = useMemo(() => problemMarkers(known), [known])
   return (
     <>
-      <CodePane {...props} markers={markers} problems={problems} service={service} />
+      <CodePane
+        {...props}
+        markers={markers}
+        problems={problems}
+        service={service}
+        foldedBlocks={ourLongBlocks}
+      />
       {asking && (
         <FixDialog
           fix={asking}

@@ -1,9 +1,9 @@
 import { memo, useEffect, useRef } from 'react'
-import type { EditorMarker, LineRequest } from '../../editor/CodePane.tsx'
+import type { CodePaneProps, EditorMarker, LineRequest } from '../../editor/CodePane.tsx'
 import { hangingIndent } from '../../ui/hanging-indent.ts'
 import styles from './PlainText.module.css'
 
-interface PlainTextProps {
+interface PlainTextProps extends Pick<CodePaneProps, 'barredLines' | 'lineNumbers' | 'onCursor'> {
   readonly label: string
   readonly text: string
   readonly markers?: readonly EditorMarker[] | undefined
@@ -12,22 +12,37 @@ interface PlainTextProps {
 }
 
 /** Displays text like the editor does: immediately, and on screens too narrow for the editor. */
-export function PlainText({ label, text, markers, markedLines, reveal }: PlainTextProps): React.JSX.Element {
+export function PlainText(props: PlainTextProps): React.JSX.Element {
+  const { label, text, markers, markedLines, barredLines, lineNumbers, reveal, onCursor } = props
   const frame = useRef<HTMLElement>(null)
   useEffect(() => {
     if (frame.current && reveal) scrollToLine(frame.current, reveal)
   }, [reveal])
-  const marked = new Set(markedLines)
+  const [marked, barred] = [new Set(markedLines), new Set(barredLines)]
   const underlined = new Map(
     (['warning', 'error'] as const).flatMap((severity) =>
       (markers ?? []).filter((one) => one.severity === severity).map((one) => [one.startLine, severity]),
     ),
   )
   const lines = text.replace(/\r?\n$/, '').split(/\r?\n/)
+  const cursor = onCursor && {
+    onClick({ target }: React.MouseEvent) {
+      const line = (target as Element).closest<HTMLElement>('[data-line]')?.dataset['line']
+      if (line) onCursor(Number(line), true)
+    },
+    onKeyDown(event: React.KeyboardEvent<HTMLElement>) {
+      const step = Number(event.key === 'ArrowDown') - Number(event.key === 'ArrowUp')
+      const line = (markedLines?.[0] ?? 0) + step
+      if (step === 0 || line < 1 || line > lines.length) return
+      event.preventDefault()
+      onCursor(line, false)
+      scrollToLine(event.currentTarget, { line })
+    },
+  }
   return (
     // Scrollable text must be focusable with the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <section ref={frame} className={styles['frame']} aria-label={label} tabIndex={0}>
+    <section ref={frame} className={styles['frame']} aria-label={label} tabIndex={0} {...cursor}>
       <pre className={styles['text']} data-testid="plain-text">
         {lines.map((line, index) => (
           <Line
@@ -36,6 +51,8 @@ export function PlainText({ label, text, markers, markedLines, reveal }: PlainTe
             key={index}
             number={index + 1}
             text={line}
+            shownNumber={lineNumbers && (lineNumbers[index] ?? '')}
+            isBarred={barred.has(index + 1)}
             isMarked={marked.has(index + 1)}
             severity={underlined.get(index + 1)}
           />
@@ -60,19 +77,24 @@ interface LineProps {
   readonly number: number
   readonly text: string
   readonly isMarked: boolean
+  readonly isBarred: boolean
+  readonly shownNumber: number | '' | undefined
   readonly severity: 'error' | 'warning' | undefined
 }
 
 /** The indentation, the key if there is one, and the rest of the line. */
 const parts = /^((?:\s|- )*)((?:"[^"]*"|'[^']*'|[\w./-]+):(?=\s|$))?(.*)$/s
 
-const Line = memo(function Line({ number, text, isMarked, severity }: LineProps): React.JSX.Element {
+const Line = memo(function Line(props: LineProps): React.JSX.Element {
+  const { number, shownNumber, text, isMarked, isBarred, severity } = props
   const [, indent, key, rest = ''] = parts.exec(text) ?? []
   const isComment = key === undefined && rest.startsWith('#')
   return (
     <span
       className={styles['line']}
       data-line={number}
+      data-number={shownNumber}
+      data-barred={isBarred || undefined}
       data-marked={isMarked || undefined}
       style={hangingIndent(text)}
     >

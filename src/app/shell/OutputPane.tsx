@@ -17,7 +17,7 @@ import { actionMessages } from '../output/messages.ts'
 import { FirstValues } from '../output/FirstValues.tsx'
 
 const ValuesPane = lazyAfterPaint(() => import('../output/ValuesPane.tsx'), <FirstValues />)
-const ManifestsPane = lazyWithPreload(() => import('../output/ManifestsPane.tsx'))
+const ManifestsPane = lazyWithPreload(() => import('../output/manifests/ManifestsPane.tsx'))
 const ToolPane = lazyWithPreload(() => import('../output/ToolPane.tsx'))
 const YourFilesPane = lazyWithPreload(() => import('../changes/YourFilesPane.tsx'))
 const ComparePane = lazyWithPreload(() => import('../compare/ComparePane.tsx'))

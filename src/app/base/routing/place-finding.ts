@@ -70,3 +70,11 @@ export function revealLine(at: Path | number): void {
 
 /** The last request; null before the first one. */
 export const useReveal = (): Wanted | null => store((state) => state.wanted)
+
+/** The setting at whose lines the manifests open; null for the usual place. */
+export const useAskedSetting = create<{ readonly path: Path | null }>()(() => ({ path: null }))
+
+export function revealInManifests(path: Path): void {
+  useAskedSetting.setState({ path })
+  openTab('manifests')
+}

@@ -4,7 +4,15 @@ import { earlyFile } from '../loading/first-start.ts'
 import { completeStore, current, engineStart, firstState, type WizardState, wizardStore } from './writer.ts'
 
 // Components read the state with this module, and change it with `dispatch.ts`.
-export { current, pageEnvironment, setTeam, startEngine, viewAt, type WizardState } from './writer.ts'
+export {
+  current,
+  loadedChart,
+  pageEnvironment,
+  setTeam,
+  startEngine,
+  viewAt,
+  type WizardState,
+} from './writer.ts'
 
 /**
  * Subscribes a component to a primitive value, or to an object that the state already contains. For a selector that builds its result, use

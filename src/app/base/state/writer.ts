@@ -102,6 +102,9 @@ export function manifestsAt(config: Config, chart = engine?.version): View['mani
   return engine && chart?.catalog.minor === config.chart ? engine.manifestsFor(config, chart) : []
 }
 
+/** The chart that rendered the present manifests; null until it is loaded. */
+export const loadedChart = (): LoadedChart | null => engine?.version ?? null
+
 export type UndoSteps = Pick<WizardState, 'past' | 'future'>
 
 /** The initial state. Parts of the prerendered page may hydrate later and must start from what they show. */

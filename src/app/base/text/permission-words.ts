@@ -1,6 +1,6 @@
-import type { Catalog, Permission } from '../../core/index.ts'
-import { languageId, t } from '../../i18n/index.ts'
-import { kindTitle, syncedKinds } from '../../wizard/steps/workloads/synced-kinds.ts'
+import type { Catalog, Permission } from '../../../core/index.ts'
+import { languageId, t } from '../../../i18n/index.ts'
+import { kindTitle, syncedKinds } from '../../../wizard/steps/workloads/synced-kinds.ts'
 
 /** Resources whose names do not explain them, by `resource.group`. */
 const plainNames: Readonly<Record<string, () => string>> = {

@@ -1,24 +1,31 @@
 import { useMemo, useState } from 'react'
-import { defaultKubeVersion, isAtLeast, type View } from '../../core/index.ts'
-import { Button, IconButton } from '../../ui/Button.tsx'
-import { Combobox } from '../../ui/Combobox.tsx'
-import { RichText } from '../../ui/Text.tsx'
-import { openDialog } from '../base/state/open-dialog.ts'
-import { useWizard } from '../base/state/store.ts'
-import { useOffer } from './FileActions.tsx'
+import { defaultKubeVersion, isAtLeast, manifestsYaml, type View } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { Button, IconButton } from '../../../ui/Button.tsx'
+import { Segments } from '../../../ui/Choices.tsx'
+import { Combobox } from '../../../ui/Combobox.tsx'
+import { RichText } from '../../../ui/Text.tsx'
+import { keepingFocus } from '../../base/components/keep-focus.ts'
+import { openDialog } from '../../base/state/open-dialog.ts'
+import { useWizard } from '../../base/state/store.ts'
+import { useOffer } from '../FileActions.tsx'
+import { ManifestLines } from './ManifestLines.tsx'
+import { Outline } from './Outline.tsx'
+import { findingsAtLines } from './explain-lines.ts'
 import {
-  groupObjects,
-  isControlPlane,
+  headLine,
   type ListedObject,
   listObjects,
   type ManifestChange,
   manifestChanges,
 } from './manifest-objects.ts'
 import styles from './ManifestsPane.module.css'
-import { messages } from './messages.ts'
-import { TextPane } from './TextPane.tsx'
-import { useShownCluster } from '../base/state/shown-cluster.ts'
-import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
+import { messages } from '../messages.ts'
+import { useShownCluster } from '../../base/state/shown-cluster.ts'
+import { ClusterChoice } from '../../base/components/ClusterChoice.tsx'
+import { groupObjects } from './object-words.ts'
+import { useExplanation } from './use-explanation.ts'
+import { linesOfVisit, type ManifestVisit, useVisit } from './use-visit.ts'
 
 const marks = {
   link: (words: string) => (
@@ -28,42 +35,33 @@ const marks = {
   ),
 }
 
-/** Where the user went since the last edit: to one of its changes, or to an object. */
-interface Visit {
-  readonly since: readonly ManifestChange[]
-  readonly change: number
-  readonly object?: ListedObject | undefined
-}
-
-/** The objects that Helm would create, as YAML. It opens at the control plane, and follows the form to the lines that changed. */
+/** The objects that Helm would create, and where their lines come from. It opens at the control plane, and follows the form. */
 export default function ManifestsPane(): React.JSX.Element {
-  const { manifests, rejections } = useShownCluster('first', (state) => state.view)
-  const before = useShownCluster('first', (state) => state.before?.manifests)
+  const { manifests, rejections, findings } = useShownCluster('first', (state) => state.view)
+  const earlier = useShownCluster('first', (state) => state.before?.manifests)
   const objects = useMemo(() => listObjects(manifests), [manifests])
-  const text = useMemo(() => objects.map((object) => object.text).join(''), [objects])
+  const before = useMemo(() => listObjects(earlier ?? []), [earlier])
   const changes = useMemo(
-    () => (before?.length ? manifestChanges(listObjects(before), objects) : []),
+    () => (before.length > 0 ? manifestChanges(before, objects) : []),
     [before, objects],
   )
-  const [last, setVisit] = useState<Visit | null>(null)
-  const visit = last?.since === changes ? last : null
-  const index = visit?.change ?? 0
-  const change = changes[index]
-  const controlPlane = useMemo(() => objects.find(isControlPlane), [objects])
-  const target = visit?.object ?? (change ? undefined : controlPlane)
-  const shown = target ?? objects.find(({ id }) => id === change?.object)
-  const line = target?.line ?? change?.lines[0] ?? change?.gap
-  const reveal = useMemo(
-    () => (line === undefined ? null : { line, place: target ? ('top' as const) : ('middle' as const) }),
-    [line, target],
+  const latest = useExplanation(objects)
+  const explanation = latest !== 'too-large' && latest?.objects === objects ? latest : null
+  const placed = useMemo(
+    () => (explanation?.isComplete ? findingsAtLines(explanation, findings) : []),
+    [explanation, findings],
   )
-  const changed = useMemo(
-    () => (visit?.object ? [] : changes.flatMap(({ lines }) => lines)),
-    [changes, visit],
+  const [visit, go] = useVisit(objects, changes)
+  const { marked, line } = useMemo(
+    () => linesOfVisit(visit, changes, explanation),
+    [visit, changes, explanation],
   )
-  const move = (step: number): void =>
-    setVisit({ since: changes, change: (index + step + changes.length) % changes.length })
-  useOffer(useMemo(() => (text === '' ? null : () => text), [text]))
+  const [mode, setMode] = useState('all')
+  const goToLine = (target: number): void => {
+    if (mode === 'objects') keepingFocus(() => setMode('all'))
+    go({ kind: 'line', line: target })
+  }
+  useOffer(useMemo(() => (manifests.length === 0 ? null : () => manifestsYaml(manifests)), [manifests]))
   if (rejections.length > 0) return <RejectionNotice rejections={rejections} />
   return (
     <>
@@ -71,26 +69,81 @@ export default function ManifestsPane(): React.JSX.Element {
         <ClusterChoice until="first" />
         <ObjectList
           objects={objects}
-          shown={shown}
+          shown={mode === 'objects' ? undefined : objects.findLast((object) => object.line <= (line ?? 0))}
           changes={changes}
-          onSelect={(object) => setVisit({ since: changes, change: index, object })}
+          onSelect={(object) => object && goToLine(headLine(object))}
         />
-        <output className={styles['change']} title={change?.words}>
-          {change?.words}
-        </output>
-        {changes.length > 1 && (
-          <>
-            <IconButton icon="arrow-left" label={messages.previousChange()} onClick={() => move(-1)} />
-            <small>{`${index + 1}/${changes.length}`}</small>
-            <IconButton icon="arrow-right" label={messages.nextChange()} onClick={() => move(1)} />
-          </>
-        )}
+        <Segments
+          name="manifest-view"
+          label={t`Show`}
+          options={[
+            { value: 'objects', label: t`Objects` },
+            { value: 'all', label: t`All lines` },
+            { value: 'yours', label: t`From your values` },
+          ]}
+          value={mode}
+          onChange={(next) => {
+            setMode(next)
+            if (visit.kind === 'cursor') go({ ...visit, kind: 'line' })
+          }}
+        />
       </div>
-      <div className={styles['body']}>
-        <TextPane label={messages.manifests()} text={text} markedLines={changed} reveal={reveal} />
-        <KubeVersion />
-      </div>
+      {mode === 'objects' ? (
+        <Outline
+          objects={objects}
+          before={before}
+          explanation={explanation}
+          findings={placed}
+          onLine={goToLine}
+        />
+      ) : (
+        <div className={styles['body']}>
+          <LastChanges changes={changes} visit={visit} onVisit={go} />
+          <ManifestLines
+            objects={objects}
+            latest={latest}
+            findings={placed}
+            isFolded={mode === 'yours'}
+            visit={visit}
+            marked={marked}
+            line={line}
+            onVisit={go}
+          />
+          <KubeVersion />
+        </div>
+      )}
     </>
+  )
+}
+
+interface LastChangesProps {
+  readonly changes: readonly ManifestChange[]
+  readonly visit: ManifestVisit
+  readonly onVisit: (visit: ManifestVisit) => void
+}
+
+/** Leads through what the last answer changed. */
+function LastChanges({ changes, visit, onVisit }: LastChangesProps): React.JSX.Element {
+  const index = visit.kind === 'change' ? visit.index : 0
+  const words = changes[index]?.words
+  const move = (step: number): void =>
+    onVisit({
+      kind: 'change',
+      index: visit.kind === 'change' ? (index + step + changes.length) % changes.length : 0,
+    })
+  return (
+    <div className={styles['changes']}>
+      <output className={styles['change']} title={words}>
+        {words ?? t`Select a line to see where it comes from.`}
+      </output>
+      {changes.length > 1 && (
+        <>
+          <IconButton icon="arrow-left" label={messages.previousChange()} onClick={() => move(-1)} />
+          <small>{`${index + 1}/${changes.length}`}</small>
+          <IconButton icon="arrow-right" label={messages.nextChange()} onClick={() => move(1)} />
+        </>
+      )}
+    </div>
   )
 }
 

@@ -1,15 +1,18 @@
 import { expect, test } from 'vitest'
-import { derive } from '../../core/derive.ts'
-import { apply, defaultConfig, type JsonObject, manifestsYaml } from '../../core/index.ts'
-import { loadVersion } from '../../core/chart/load-version.ts'
-import { groupObjects, listObjects, manifestChanges } from './manifest-objects.ts'
+import { derive } from '../../../core/derive.ts'
+import { apply, defaultConfig, type JsonObject } from '../../../core/index.ts'
+import { loadVersion } from '../../../core/chart/load-version.ts'
+import { allRows } from './fold-lines.ts'
+import { listObjects, manifestChanges } from './manifest-objects.ts'
+import { groupObjects } from './object-words.ts'
 
 const version = await loadVersion(defaultConfig.chart)
 
 function rendered(overrides: JsonObject) {
   if (!version) throw new Error('No chart')
   const { manifests } = derive(apply(defaultConfig, { overrides }), version)
-  return { objects: listObjects(manifests), lines: manifestsYaml(manifests).split('\n') }
+  const objects = listObjects(manifests)
+  return { objects, lines: allRows(objects).map(({ text }) => text) }
 }
 
 const replicas = (count: number): JsonObject => ({
@@ -22,13 +25,16 @@ const replicas = (count: number): JsonObject => ({
 test('each object starts at its line, and workloads come first in the list', () => {
   const { objects, lines } = rendered(replicas(3))
   expect(objects.map(({ line }) => lines[line - 1])).toEqual(objects.map(() => '---'))
-  expect(groupObjects(objects).slice(0, 2)).toMatchObject([{ kind: 'Deployment' }, { kind: 'StatefulSet' }])
+  expect(groupObjects(objects)[0]).toMatchObject({ kind: 'Deployment', group: 'Control plane' })
 })
 
-test('a change names its old and new value, without the hash and the encoded configuration', () => {
+test('a change names its old and new value, without the hash', () => {
   const { objects, lines } = rendered(replicas(5))
   const changes = manifestChanges(rendered(replicas(3)).objects, objects)
-  expect(changes).toMatchObject([{ object: 'Deployment/my-vcluster/1', words: 'replicas: 3 → 5' }])
+  expect(changes).toMatchObject([
+    { object: 'Deployment/my-vcluster/1', words: 'replicas: 3 → 5' },
+    { object: 'Secret/vc-config-my-vcluster/1' },
+  ])
   expect(changes[0]?.lines.map((line) => lines[line - 1])).toEqual(['  replicas: 5'])
 })
 
@@ -44,12 +50,13 @@ test('new and removed objects are changes', () => {
 
 test('a setting that only the control plane reads leads to its configuration', () => {
   const changes = manifestChanges(rendered({}).objects, rendered({ telemetry: { enabled: false } }).objects)
-  expect(changes).toMatchObject([{ words: 'only the configuration changed' }])
+  expect(changes).toMatchObject([{ words: 'enabled: true → false' }])
 })
 
 test('marks no line that only stands beside removed ones', () => {
   const { objects } = rendered({ controlPlane: { statefulSet: { scheduling: { priorityClassName: 'a' } } } })
   expect(manifestChanges(objects, rendered({}).objects)).toMatchObject([
     { lines: [], gap: expect.any(Number) },
+    { words: 'priorityClassName: a → ""' },
   ])
 })

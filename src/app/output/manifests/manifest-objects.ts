@@ -1,9 +1,11 @@
 import { diffLines } from 'diff'
-import { get, type Manifest, manifestsYaml } from '../../core/index.ts'
-import { t } from '../../i18n/index.ts'
+import { configTexts, get, type Manifest, manifestsYaml, onceFor } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
 
 /** One object in the text of all manifests. */
-export interface ListedObject {
+export interface ListedObject extends Manifest {
+  /** Whether it has `config.yaml`, which `text` shows decoded. */
+  readonly isConfiguration: boolean
   /** Unique within one rendering, and the same in the next one. */
   readonly id: string
   readonly kind: string
@@ -37,6 +39,26 @@ function manifestKind({ object }: Manifest): string {
 
 const linesOf = (text: string): readonly string[] => text.split('\n').slice(0, -1)
 
+/** The YAML of an object, with the values of `config.yaml` instead of their base64. */
+const readableYaml = onceFor((manifest: Manifest): string => {
+  const config = manifest.object && configTexts.get(manifest.object)
+  const text = manifestsYaml([manifest])
+  if (!config) return text
+  const note = t`decoded here; Copy and Download have base64`
+  return text.replace(
+    /^ {2}config\.yaml: .*/m,
+    () => `  config.yaml: # ${note}\n${config.replaceAll(/(?<=^|\n)/g, '    ')}`,
+  )
+})
+
+/** The line with `kind`, which stands for the whole object. */
+export const headLine = ({ text, line }: ListedObject): number =>
+  line +
+  Math.max(
+    0,
+    linesOf(text).findIndex((own) => own.startsWith('kind:')),
+  )
+
 /** The objects in the order of their text. */
 export function listObjects(manifests: readonly Manifest[]): readonly ListedObject[] {
   const seen = new Map<string, number>()
@@ -45,37 +67,19 @@ export function listObjects(manifests: readonly Manifest[]): readonly ListedObje
     const [kind, name, text, line] = [
       manifestKind(manifest),
       manifestName(manifest),
-      manifestsYaml([manifest]),
+      readableYaml(manifest),
       next,
     ]
     const key = `${kind}/${name}`
     seen.set(key, (seen.get(key) ?? 0) + 1)
     next += linesOf(text).length
-    return { id: `${key}/${seen.get(key)}`, kind, name, text, line }
+    const isConfiguration = manifest.object !== null && configTexts.has(manifest.object)
+    return { ...manifest, isConfiguration, id: `${key}/${seen.get(key)}`, kind, name, text, line }
   })
 }
 
 export const isControlPlane = ({ kind, text }: ListedObject): boolean =>
   (kind === 'StatefulSet' || kind === 'Deployment') && text.includes('name: syncer')
-
-const groups: readonly (readonly [kinds: RegExp, title: () => string])[] = [
-  [/^(Deployment|StatefulSet|DaemonSet|Job|CronJob|Pod)$/, () => t`Pods`],
-  [/^(Service|Ingress|NetworkPolicy|\w+Route)$/, () => t`Network`],
-  [/^(Secret|ConfigMap)$/, () => t`Configuration`],
-  [/^(PodDisruptionBudget|ResourceQuota|LimitRange)$/, () => t`Protection`],
-  [/^(ServiceAccount|(Cluster)?Role(Binding)?)$/, () => t`Accounts and roles`],
-  [/^/, () => t`Other objects`],
-]
-
-const rankOf = ({ kind }: ListedObject): number => groups.findIndex(([kinds]) => kinds.test(kind))
-
-/** The objects with a heading each, workloads first. */
-export const groupObjects = (
-  objects: readonly ListedObject[],
-): readonly (ListedObject & { group: string })[] =>
-  objects
-    .toSorted((one, other) => rankOf(one) - rankOf(other))
-    .map((object) => ({ ...object, group: groups[rankOf(object)]?.[1]() ?? '' }))
 
 /** The hash of the configuration changes with every setting. */
 const withoutHash = (text: string): string => text.replace(/^( +vClusterConfigHash:).*/m, '$1')
@@ -83,8 +87,9 @@ const withoutHash = (text: string): string => text.replace(/^( +vClusterConfigHa
 /** With more changed lines, an object counts as changed as a whole. Comparing them would take quadratic time. */
 const maxEdits = 200
 
-/** The encoded configuration changes with every setting as well, so it counts only if nothing else changed. */
-const isConfiguration = ({ object }: ManifestChange): boolean => object.startsWith('Secret/vc-config-')
+/** What most readers look for comes first. The configuration repeats every setting, so it is last. */
+export const rankOfObject = ({ kind, isConfiguration }: ListedObject): number =>
+  isConfiguration ? 2 : Number(!/^(?:Deployment|StatefulSet|CronJob)$/.test(kind))
 
 /** What differs between two renderings, workloads first. */
 export function manifestChanges(
@@ -93,16 +98,14 @@ export function manifestChanges(
 ): readonly ManifestChange[] {
   const old = new Map(before.map(({ id, text }) => [id, text]))
   const kept = new Set(after.map(({ id }) => id))
-  const all = [
-    ...groupObjects(after).flatMap((object) => changesIn(object, old.get(object.id))),
+  return [
+    ...after
+      .toSorted((a, b) => rankOfObject(a) - rankOfObject(b))
+      .flatMap((object) => changesIn(object, old.get(object.id))),
     ...before
       .filter(({ id }) => !kept.has(id))
       .map(({ id, kind, name }) => ({ object: id, lines: [], words: t`${kind} ${name} removed` })),
   ]
-  const others = all.filter((change) => !isConfiguration(change))
-  return others.length > 0
-    ? others
-    : all.map((change) => ({ ...change, words: t`only the configuration changed` }))
 }
 
 function changesIn(

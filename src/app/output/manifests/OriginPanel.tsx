@@ -1,0 +1,148 @@
+import { useState } from 'react'
+import type { SettingTrace } from '../../../core/chart/origins/index.ts'
+import {
+  equals,
+  type Finding,
+  formatPath,
+  get,
+  installedCatalog,
+  isEmptyValue,
+  isPrefix,
+  type Json,
+  type Path,
+} from '../../../core/index.ts'
+
+import { t } from '../../../i18n/index.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { VerdictLine } from '../../../ui/Panel.tsx'
+import { titleAt } from '../../../wizard/help/title-at.ts'
+import { valueWords, withComponent } from '../../../wizard/summary/settings.ts'
+import { openField } from '../../base/routing/open-field.ts'
+import { useShownCluster } from '../../base/state/shown-cluster.ts'
+import { useWizard } from '../../base/state/store.ts'
+import { configuredAt, type ExplainedLine, type Explanation, placesOfSetting } from './explain-lines.ts'
+import { purposeOfObject } from './object-words.ts'
+import styles from './OriginPanel.module.css'
+
+/** The name of a setting in the form, or that of the nearest list or map around it. */
+export function originTitle(setting: Path): string {
+  const named = setting
+    .map((_, cut) => setting.slice(0, setting.length - cut))
+    .find((path) => titleAt(path) !== undefined)
+  const key = named && setting.slice(named.length).findLast((inner) => !/^(?:\d+|enabled)$/.test(inner))
+  return named
+    ? withComponent([titleAt(named), key].filter(Boolean).join(' › '), setting)
+    : formatPath(setting.slice(-2))
+}
+
+/** Null for a value that does not fit into a line. */
+function shortValue(value: Json | undefined): string | null {
+  if (value === undefined || isEmptyValue(value)) return t`not set`
+  return typeof value === 'object' || String(value).includes('\n') ? null : valueWords(value)
+}
+
+/** It keeps its height, whatever it says. */
+export const PanelFrame = ({ children }: React.PropsWithChildren): React.JSX.Element => (
+  <section className={styles['panel']} aria-label={t`Where this line comes from`} aria-live="polite">
+    {children}
+  </section>
+)
+
+function remarkOn(line: ExplainedLine, { role, path }: SettingTrace): string {
+  if (configuredAt(line))
+    return t`vCluster reads this file when it starts. It has all values with their defaults.`
+  if (role === 'absence') return t`Another value would add lines to this object.`
+  if (role === 'extension') return t`This block is from the chart. The setting adds to it.`
+  if (role === 'presence')
+    return path.length === 1 ? t`This object exists because of it.` : t`This part is there because of it.`
+  return line.path[1] === 'kind' ? purposeOfObject(line.object) : ''
+}
+
+/** For a line without an origin. Two of them change with every setting. */
+function chartRemark({ object, path }: ExplainedLine): string {
+  if (path.at(-1) === 'vClusterConfigHash')
+    return t`A checksum of the configuration, so that the pods restart when a value changes.`
+  return path.length === 1 || path[1] === 'kind' || object.isConfiguration
+    ? purposeOfObject(object)
+    : t`No setting was found that decides this line.`
+}
+
+interface OriginPanelProps {
+  readonly explanation: Explanation
+  readonly line: ExplainedLine
+  /** The setting whose lines are shown, if the user came from one. */
+  readonly setting: Path | undefined
+  readonly finding: Finding | undefined
+  /** Goes to one of the places of a setting. */
+  readonly onPlace: (setting: Path, place: number) => void
+}
+
+/** The settings to name for a line: the one that was asked for, its origins, or else those that extend its block. */
+function settingsFor({ explanation: { traces }, line, setting }: OriginPanelProps): readonly SettingTrace[] {
+  const isAsked = (trace: SettingTrace): boolean => setting !== undefined && isPrefix(setting, trace.setting)
+  if (setting && !line.origins.some(isAsked))
+    return [{ setting, path: line.path, role: 'absence', source: 'unset' }]
+  if (line.origins.length > 0) return line.origins.toSorted((a, b) => Number(isAsked(b)) - Number(isAsked(a)))
+  return traces.filter(({ role, path }) => role === 'extension' && equals(path, line.path))
+}
+
+/** Says where the line under the cursor comes from, and leads to its control. */
+export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
+  const { explanation, line, finding, onPlace } = props
+  const { effective, minimal } = useShownCluster('first', ({ view }) => view)
+  const defaults = useWizard(({ config, catalog }) => installedCatalog(config, catalog).defaults)
+  const [chosen, setChosen] = useState({ line, index: 0 })
+  const origins = settingsFor(props)
+  const index = chosen.line === line ? chosen.index % origins.length : 0
+  const origin = origins[index]
+  const warning = finding && (
+    <VerdictLine tone={finding.severity === 'error' ? 'error' : 'warning'}>{finding.title}</VerdictLine>
+  )
+  if (!origin)
+    return (
+      <>
+        <p>
+          <b>{t`From the chart`}</b>
+        </p>
+        <p>
+          <code>{line.object.source}</code>
+        </p>
+        <p className={styles['remark']}>{warning ?? chartRemark(line)}</p>
+      </>
+    )
+  const { setting } = origin
+  const [value, usual] = [effective, defaults].map((values) => shortValue(get(values, setting)))
+  const yours = usual ? t`yours; the default is ${usual}` : t`yours`
+  const followed = index === 0 ? (props.setting ?? setting) : setting
+  const places = placesOfSetting(explanation, followed)
+  const place = places.findIndex((lines) => lines.includes(line.number))
+  return (
+    <>
+      <p>
+        <span>
+          <b>{[originTitle(setting), value].filter(Boolean).join(': ')}</b>{' '}
+          {get(minimal, setting) === undefined ? t`the chart’s default` : yours}
+        </span>
+        <Button variant="link" onClick={() => openField(setting)}>{t`Change`}</Button>
+      </p>
+      <p>
+        <code className={styles['path']} title={formatPath(setting)}>
+          <bdi>{formatPath(setting)}</bdi>
+        </code>
+        {places.length > 1 && place >= 0 && (
+          <Button variant="link" onClick={() => onPlace(followed, (place + 1) % places.length)}>
+            {t`${place + 1} of ${places.length} places`} ›
+          </Button>
+        )}
+      </p>
+      <p className={styles['remark']}>
+        <span>{warning ?? remarkOn(line, origin)}</span>
+        {origins.length > 1 && (
+          <Button variant="link" onClick={() => setChosen({ line, index: index + 1 })}>
+            {t`${index + 1} of ${origins.length} settings`} ›
+          </Button>
+        )}
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,113 @@
+import { Fragment } from 'react'
+import { get, groupBy, listOf, permissionsIn } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import { VerdictLine } from '../../../ui/Panel.tsx'
+import { useWizard } from '../../base/state/store.ts'
+import { permissionText } from '../../base/text/permission-words.ts'
+import { originTitle } from './OriginPanel.tsx'
+import type { Explanation, FindingAtLine } from './explain-lines.ts'
+import { headLine, type ListedObject } from './manifest-objects.ts'
+import { groupObjects, purposeOfObject } from './object-words.ts'
+import styles from './Outline.module.css'
+
+interface OutlineProps {
+  readonly objects: readonly ListedObject[]
+  /** Those before the last answer; empty if there was none. */
+  readonly before: readonly ListedObject[]
+  readonly explanation: Explanation | null
+  readonly findings: readonly FindingAtLine[]
+  readonly onLine: (line: number) => void
+}
+
+const isClusterRole = ({ kind }: ListedObject): boolean => kind === 'ClusterRole'
+
+/** The list of objects: what each is for, and what the last answer did to it. */
+export function Outline({ objects, before, explanation, findings, onLine }: OutlineProps): React.JSX.Element {
+  const old = new Map(before.map(({ id, text }) => [id, text]))
+  const added = before.length > 0 ? objects.filter(({ id }) => !old.has(id)).map(({ id }) => id) : []
+  const changed = objects.filter(({ id, text }) => (old.get(id) ?? text) !== text).map(({ id }) => id)
+  const removed = before.filter(({ id }) => !objects.some((object) => object.id === id))
+  const findingsOf = ({ id }: ListedObject) =>
+    findings.filter(({ line }) => explanation?.lines[line - 1]?.object.id === id)
+  return (
+    <div className={styles['outline']}>
+      {before.length > 0 && (
+        <p>{t`Your last answer changed ${changed.length}, added ${added.length}, removed ${removed.length}.`}</p>
+      )}
+      {removed.length > 0 && (
+        <p>{t`Removed: ${removed.map(({ kind, name }) => `${kind} ${name}`).join(', ')}`}</p>
+      )}
+      {[...groupBy(groupObjects(objects), ({ group }) => group)].map(([group, members]) => (
+        <Fragment key={group}>
+          <h2>{group}</h2>
+          <ul>
+            {members.map((object) => (
+              <li key={object.id}>
+                <button type="button" onClick={() => onLine(findingsOf(object)[0]?.line ?? headLine(object))}>
+                  <span>{`${object.kind} ${object.name}`}</span>{' '}
+                  {added.includes(object.id) && <mark>{t`new`}</mark>}
+                  {changed.includes(object.id) && <mark>{t`changed`}</mark>}{' '}
+                  <small>{purposeOfObject(object)}</small>
+                  {findingsOf(object).map(({ finding }) => (
+                    <small key={finding.message}>
+                      <VerdictLine tone={finding.severity === 'error' ? 'error' : 'warning'}>
+                        {finding.title}
+                      </VerdictLine>
+                    </small>
+                  ))}
+                </button>
+                {isClusterRole(object) && (
+                  <ClusterRules object={object} explanation={explanation} onLine={onLine} />
+                )}
+              </li>
+            ))}
+          </ul>
+        </Fragment>
+      ))}
+      <p>{t`The pods of CoreDNS are not among them: vCluster creates those after its start.`}</p>
+    </div>
+  )
+}
+
+/** What each rule allows, with the switches that cause it. */
+function ClusterRules({
+  object,
+  explanation,
+  onLine,
+}: Pick<OutlineProps, 'explanation' | 'onLine'> & { readonly object: ListedObject }): React.JSX.Element {
+  const catalog = useWizard((state) => state.catalog)
+  const lines = explanation?.lines.filter((line) => line.object.id === object.id && line.path[1] === 'rules')
+  const rules = listOf(get(object.object, ['rules'])).map((rule, index) => {
+    const permissions = permissionsIn([
+      { source: object.source, object: { kind: object.kind, rules: [rule] } },
+    ])
+    return {
+      index,
+      text: permissionText(permissions, catalog),
+      line: lines?.find(({ path }) => path[2] === String(index)),
+    }
+  })
+  return (
+    <>
+      {rules
+        .filter(({ text }) => text !== '')
+        .map(({ index, text, line }) => (
+          <button
+            key={index}
+            type="button"
+            className={styles['rule']}
+            onClick={() => onLine(line?.number ?? headLine(object))}
+          >
+            <span>{text}</span>{' '}
+            <small>
+              {line?.origins.length
+                ? t`Because of: ${line.origins.map(({ setting }) => originTitle(setting)).join('; ')}`
+                : explanation?.isComplete
+                  ? t`From the chart`
+                  : '…'}
+            </small>
+          </button>
+        ))}
+    </>
+  )
+}

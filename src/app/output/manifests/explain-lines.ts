@@ -1,0 +1,118 @@
+import { originFinder, type SettingTrace } from '../../../core/chart/origins/index.ts'
+import { type Finding, get, isPrefix, type JsonObject, type Path, type View } from '../../../core/index.ts'
+import { headLine, type ListedObject, rankOfObject } from './manifest-objects.ts'
+
+/** A line of the shown manifests, and where it comes from. */
+export interface ExplainedLine {
+  /** From 1, in the text of all objects. */
+  readonly number: number
+  readonly object: ListedObject
+  /** Begins with the index of the object, as in a `SettingTrace`. */
+  readonly path: Path
+  /** The most telling first; none if the line is from the chart. */
+  readonly origins: readonly SettingTrace[]
+  readonly isYours: boolean
+}
+
+export interface Explanation {
+  readonly objects: readonly ListedObject[]
+  readonly lines: readonly ExplainedLine[]
+  readonly traces: readonly SettingTrace[]
+  /** False while only the user's own values are traced. */
+  readonly isComplete: boolean
+}
+
+/** The setting that a line of the decoded `config.yaml` is; null for any other line. */
+export const configuredAt = ({ object, path }: Pick<ExplainedLine, 'object' | 'path'>): Path | null =>
+  object.isConfiguration && path[2] === 'config.yaml' && path.length > 3 ? path.slice(3) : null
+
+/** The part of a path that the values have. The rest counts the lines of a long text, or is written by the chart. */
+const existing = (values: JsonObject, path: Path): Path =>
+  get(values, path) === undefined ? existing(values, path.slice(0, -1)) : path
+
+/**
+ * Gives each line its origins.
+ * @param paths for each object, the path at each of its lines
+ */
+export function explainLines(
+  objects: readonly ListedObject[],
+  paths: readonly (readonly Path[])[],
+  traces: readonly SettingTrace[],
+  { effective, minimal }: Pick<View, 'effective' | 'minimal'>,
+): readonly ExplainedLine[] {
+  const find = originFinder(traces)
+  const originsAt = (object: ListedObject, path: Path): readonly SettingTrace[] => {
+    const configured = configuredAt({ object, path })
+    if (configured) {
+      const setting = existing(effective, configured)
+      return [
+        { setting, path, role: 'value', source: get(minimal, setting) === undefined ? 'default' : 'yours' },
+      ]
+    }
+    const found = find(path).map((trace) =>
+      trace.role === 'value' && trace.path.length < path.length
+        ? { ...trace, setting: existing(effective, [...trace.setting, ...path.slice(trace.path.length)]) }
+        : trace,
+    )
+    // The switch for a whole object is named once, at its kind.
+    if (path[1] !== 'kind') return found.filter((trace) => trace.path.length > 1 || trace.role === 'value')
+    return found[0]?.path.length === 1 ? found : [...find(path.slice(0, 1)), ...found]
+  }
+  return objects.flatMap((object, index) =>
+    (paths[index] ?? []).map((inner, offset) => {
+      const path = [String(index), ...inner]
+      const origins = originsAt(object, path)
+      return {
+        number: object.line + offset,
+        object,
+        path,
+        origins,
+        isYours: origins.some(({ source }) => source === 'yours'),
+      }
+    }),
+  )
+}
+
+/** Whether a trace is about a setting, a part of it, or the list or map that it is in. */
+const concerns =
+  (setting: Path) =>
+  (trace: SettingTrace): boolean =>
+    isPrefix(setting, trace.setting) || isPrefix(trace.setting, setting)
+
+/** The runs of lines that a setting decides, workloads first. Where it writes nothing yet, the object to which it would write counts. */
+export function placesOfSetting(
+  { lines, objects, traces }: Explanation,
+  setting: Path,
+): readonly (readonly number[])[] {
+  const own = lines.filter(({ origins }) => origins.some((trace) => isPrefix(setting, trace.setting)))
+  const missing = own.some(({ object }) => !object.isConfiguration) ? [] : traces.filter(concerns(setting))
+  const heads = [...new Set(missing.flatMap(({ path }) => objects[Number(path[0])] ?? []))].flatMap(
+    (object) => lines[headLine(object) - 1] ?? [],
+  )
+  const places: number[][] = []
+  for (const { number } of [...heads, ...own].toSorted(
+    (a, b) => rankOfObject(a.object) - rankOfObject(b.object),
+  ))
+    if (places.at(-1)?.at(-1) === number - 1) places.at(-1)?.push(number)
+    else places.push([number])
+  return places
+}
+
+export interface FindingAtLine {
+  readonly finding: Finding
+  readonly line: number
+}
+
+/** Each error and warning at the first line of its setting, or at its object if that line is missing. */
+export const findingsAtLines = (
+  explanation: Explanation,
+  findings: readonly Finding[],
+): readonly FindingAtLine[] =>
+  findings
+    .filter(({ severity }) => severity !== 'info')
+    .flatMap((finding) => {
+      const [line] = finding.paths.flatMap((path) =>
+        path.length > 0 ? (placesOfSetting(explanation, path)[0] ?? []) : [],
+      )
+      return line === undefined ? [] : [{ finding, line }]
+    })

@@ -1,0 +1,74 @@
+import { get } from '../../../core/index.ts'
+import { t } from '../../../i18n/index.ts'
+import type { ListedObject } from './manifest-objects.ts'
+
+const replicasOf = ({ object }: ListedObject): string => {
+  const count = Number(get(object, ['spec', 'replicas']) ?? 1)
+  return count === 1 ? t`1 pod` : t`${count} pods`
+}
+
+/** By the name of the template. */
+const purposes: Readonly<Record<string, (object: ListedObject) => string>> = {
+  statefulset: (object) =>
+    object.kind === 'Deployment'
+      ? t`Runs the API in ${replicasOf(object)}. Not a StatefulSet, because no pod gets its own volume.`
+      : t`Runs the API in ${replicasOf(object)}. A StatefulSet, so that each pod keeps its name and volume.`,
+  'config-secret': () => t`All values with their defaults. vCluster reads them when it starts.`,
+  service: () => t`The address of the API.`,
+  'headless-service': () => t`A DNS name for each pod.`,
+  'coredns-configmap': () => t`The manifests from which vCluster creates CoreDNS.`,
+  'etcd-statefulset': (object) => t`Stores the data of the virtual cluster in ${replicasOf(object)}.`,
+  'etcd-service': () => t`The address at which the control plane reaches etcd.`,
+  'etcd-headless-service': () => t`The DNS names by which the members find each other.`,
+  serviceaccount: () => t`The identity of the control plane on the host cluster.`,
+  'workload-serviceaccount': () => t`The identity of the tenants’ pods on the host cluster.`,
+  'platform-rbac': () => t`Lets the control plane read its key for vCluster Platform.`,
+}
+
+/** For all other templates, and for the user's manifests. */
+const purposesOfKinds: readonly (readonly [kinds: RegExp, purpose: () => string])[] = [
+  [/^ClusterRole$/, () => t`What is allowed on the whole host cluster.`],
+  [/^Role$/, () => t`What is allowed in this namespace.`],
+  [/RoleBinding$/, () => t`Gives a role to a service account.`],
+  [/^(?:Ingress|\w*Route)$/, () => t`Lets clients connect from outside the host cluster.`],
+  [/^PodDisruptionBudget$/, () => t`Limits how many pods a drain stops at once.`],
+  [/^NetworkPolicy$/, () => t`Limits the connections of pods.`],
+  [/^ResourceQuota$/, () => t`Limits what the whole namespace may use.`],
+  [/^LimitRange$/, () => t`Requests and limits for containers that have none.`],
+  [/^ServiceMonitor$/, () => t`Lets Prometheus collect metrics.`],
+  [/^PrometheusRule$/, () => t`Alerts for Prometheus.`],
+  [/^CronJob$/, () => t`Runs a job on a schedule.`],
+]
+
+/** What an object is for, in one line; empty if it is not known. */
+export function purposeOfObject(object: ListedObject): string {
+  const template = /^templates\/(.+)\.yaml$/.exec(object.source)?.[1] ?? ''
+  const purpose = Object.hasOwn(purposes, template)
+    ? purposes[template]
+    : purposesOfKinds.find(([kinds]) => kinds.test(object.kind))?.[1]
+  return purpose?.(object) ?? ''
+}
+
+const groups: readonly (readonly [templates: RegExp, title: () => string])[] = [
+  [/^templates\/(?:statefulset|co|(?:headless-)?service\b|ingress|tlsroute|pod-)/, () => t`Control plane`],
+  [/^templates\/etcd-/, () => 'etcd'],
+  [/^templates\/.*(?:role|rbac|serviceaccount)/, () => t`Permissions`],
+  [/^templates\/(?:networkpolicy|resourcequota|limitrange)/, () => t`Isolation`],
+  [/^templates\/manifests/, () => t`Your host manifests`],
+  [/^/, () => t`Other objects`],
+]
+
+const groupOf = ({ source }: ListedObject): number =>
+  groups.findIndex(([templates]) => templates.test(source))
+
+/** The objects with a heading each. Workloads and roles lead their groups. */
+export function groupObjects(
+  objects: readonly ListedObject[],
+): readonly (ListedObject & { readonly group: string })[] {
+  return objects
+    .toSorted((a, b) => groupOf(a) - groupOf(b) || Number(isLeading(b)) - Number(isLeading(a)))
+    .map((object) => ({ ...object, group: groups[groupOf(object)]?.[1]() ?? '' }))
+}
+
+const isLeading = ({ kind }: ListedObject): boolean =>
+  /^(?:Deployment|StatefulSet|ClusterRole|Role)$/.test(kind)

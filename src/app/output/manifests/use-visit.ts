@@ -1,0 +1,58 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { Path } from '../../../core/index.ts'
+import { useAskedSetting } from '../../base/routing/place-finding.ts'
+import { useFieldInUse } from '../../base/state/field-in-use.ts'
+import { type Explanation, placesOfSetting } from './explain-lines.ts'
+import { headLine, isControlPlane, type ListedObject, type ManifestChange } from './manifest-objects.ts'
+
+/** Where the user went since the last edit. The editor scrolls to all of them, except to its own cursor. */
+export type ManifestVisit =
+  | { readonly kind: 'change'; readonly index: number }
+  | { readonly kind: 'setting'; readonly setting: Path; readonly place: number }
+  | { readonly kind: 'line' | 'cursor'; readonly line: number }
+
+/** The last visit, and how to make another. An edit leads to its first change, and a field in use to its lines. */
+export function useVisit(
+  objects: readonly ListedObject[],
+  changes: readonly ManifestChange[],
+): readonly [ManifestVisit, (visit: ManifestVisit) => void] {
+  const [last, setLast] = useState(
+    (): { readonly objects: typeof objects; readonly visit: ManifestVisit } | null => {
+      const { path } = useAskedSetting.getState()
+      return path && { objects, visit: { kind: 'setting', setting: path, place: 0 } }
+    },
+  )
+  useEffect(() => {
+    useAskedSetting.setState({ path: null })
+    // A clicked control may be reported as in use after its edit, which must stay in view.
+    let editedIn = document.activeElement
+    return useFieldInUse.subscribe(({ path }) => {
+      if (!path || document.activeElement === editedIn) return
+      editedIn = null
+      setLast({ objects, visit: { kind: 'setting', setting: path, place: 0 } })
+    })
+  }, [objects])
+  const first = useMemo((): ManifestVisit => {
+    const controlPlane = objects.find(isControlPlane)
+    return changes.length > 0
+      ? { kind: 'change', index: 0 }
+      : { kind: 'line', line: controlPlane ? headLine(controlPlane) : 1 }
+  }, [objects, changes])
+  return [last?.objects === objects ? last.visit : first, (visit) => setLast({ objects, visit })]
+}
+
+/** The lines to highlight, and the one to explain; undefined if a setting has none, or an object was removed. */
+export function linesOfVisit(
+  visit: ManifestVisit,
+  changes: readonly ManifestChange[],
+  explanation: Explanation | null,
+): { readonly marked: readonly number[]; readonly line: number | undefined } {
+  if (visit.kind === 'setting') {
+    const places = explanation ? placesOfSetting(explanation, visit.setting) : []
+    return { marked: places.flat(), line: places[visit.place]?.[0] }
+  }
+  if (visit.kind !== 'change') return { marked: [visit.line], line: visit.line }
+  const { lines = [], gap } = changes[visit.index] ?? {}
+  const explained = lines.find((line) => explanation?.lines[line - 1]?.origins.length)
+  return { marked: changes.flatMap((change) => change.lines), line: explained ?? lines[0] ?? gap }
+}
