@@ -37,6 +37,10 @@ test('a setting that only a dropped chart has can be found, set and rendered', a
   await page.getByRole('switch').click()
   await expect(page.getByRole('tab', { name: /^Manifests/ })).toContainText('2')
   expect(await manifests(wizard)).toMatch(/name: courage\ndata:\n {2}level: ['"]7['"]/)
+  await page.locator('.view-line', { hasText: 'level:' }).click()
+  await expect(page.getByRole('region', { name: 'Where this line comes from' })).toContainText(
+    'courage.level: 7 yours',
+  )
 })
 
 test('a wrapping chart is edited below its key, with its own defaults and objects', async ({

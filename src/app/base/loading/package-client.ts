@@ -1,3 +1,4 @@
+import type { TraceInput, TraceProgress } from '../../../core/chart/origins/index.ts'
 import {
   type Catalog,
   type Chart,
@@ -26,13 +27,15 @@ interface OpenRequest {
 }
 
 interface RenderRequest extends Omit<RenderInput, 'values'> {
-  readonly kind: 'render'
+  /** `trace` asks for the next step of the search for origins that has this key. */
+  readonly kind: 'render' | 'trace'
   readonly key: string
   readonly overrides: JsonObject
 }
 
 export type PackageReply =
   | { readonly kind: 'started' }
+  | { readonly kind: 'traced'; readonly progress: TraceProgress | undefined }
   | { readonly kind: 'opened'; readonly catalog: Catalog }
   | { readonly kind: 'refused'; readonly message: string }
   | ({ readonly kind: 'rendered'; readonly key: string } & Answer)
@@ -95,7 +98,31 @@ export async function openInWorker(
   const askChart = chartClient(start, source)
   const reply = await askChart(null)
   if (reply?.kind !== 'opened') throw new Error(reply?.kind === 'refused' ? reply.message : tooLong())
-  return { catalog: reply.catalog, chart: remoteChart(reply.catalog, askChart, onAnswer) }
+  const chart = remoteChart(reply.catalog, askChart, onAnswer)
+  remoteTracers.set(chart, remoteTracer(chartClient(start, source)))
+  return { catalog: reply.catalog, chart }
+}
+
+type Tracer = (input: TraceInput) => AsyncIterable<TraceProgress>
+
+/** The origins for a chart that renders in a worker. They take seconds, so they have a worker of their own, which starts on demand. */
+export const remoteTracers = new WeakMap<Chart, Tracer>()
+
+function remoteTracer(askChart: AskChart): Tracer {
+  let searches = 0
+  let last: Promise<PackageReply | null> = Promise.resolve(null)
+  return async function* (input) {
+    const request = { ...input, kind: 'trace', key: String(++searches) } as const
+    for (;;) {
+      // An abandoned search may still wait for its answer.
+      last = last.then(() => askChart(request))
+      const reply = await last
+      const progress = reply?.kind === 'traced' ? reply.progress : 'too-large'
+      if (progress === undefined) return
+      yield progress
+      if (progress === 'too-large') return
+    }
+  }
 }
 
 /** Result until the chart has rendered once. Later, the previous manifests are shown while it renders. */

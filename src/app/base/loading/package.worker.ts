@@ -1,3 +1,4 @@
+import { traceInSteps } from '../../../core/chart/origins/index.ts'
 import { ChartRejection, openPackage, type PackageVersion } from '../../../core/chart/package/open-package.ts'
 import { t } from '../../../i18n/index.ts'
 import { loadLocale } from '../../../i18n/languages.ts'
@@ -12,6 +13,8 @@ const reason = (error: unknown): string => (error instanceof Error ? error.messa
 const largest = 4_000_000
 
 let opened: PackageVersion | null = null
+
+let search: { readonly key: string; readonly steps: ReturnType<typeof traceInSteps> } | undefined
 
 async function answer(request: PackageRequest): Promise<void> {
   if (request.kind === 'open') {
@@ -30,6 +33,11 @@ async function answer(request: PackageRequest): Promise<void> {
   }
   const { key, overrides, ...input } = request
   if (!opened) return
+  if (request.kind === 'trace') {
+    if (search?.key !== key) search = { key, steps: traceInSteps(opened, request) }
+    send({ kind: 'traced', progress: search.steps.next().value })
+    return
+  }
   const { chart } = opened
   const values = chart.effective(overrides)
   const rejections = chart.rejections(values)

@@ -78,7 +78,7 @@ export function ManifestLines({
           >{t`Show ${row.folded} lines from the chart`}</Button>
         </p>
       )
-    if (!explanation || !(explanation.isComplete || explained?.isYours)) return <p aria-busy="true" />
+    if (!explanation || !(explanation.isComplete || explained?.isYours)) return <p aria-busy="true">…</p>
     if (!explained)
       return (
         <p>

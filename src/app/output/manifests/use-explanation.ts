@@ -1,51 +1,77 @@
 import { useEffect, useState } from 'react'
-import { pathsOfLines, type SettingTrace, traceSettings } from '../../../core/chart/origins/index.ts'
+import {
+  pathsOfLines,
+  type SettingTrace,
+  traceInSteps,
+  type TraceProgress,
+} from '../../../core/chart/origins/index.ts'
 import { defaultKubeVersion, installedCatalog, type Path, withoutPlaceholders } from '../../../core/index.ts'
-import { runTimeSliced } from '../../base/loading/first-paint.tsx'
+import { yieldToMain } from '../../base/loading/first-paint.tsx'
+import { remoteTracers } from '../../base/loading/package-client.ts'
 import { shownCluster } from '../../base/state/shown-cluster.ts'
-import { loadedChart, type WizardState } from '../../base/state/store.ts'
+import { loadedChart, whenReady, type WizardState } from '../../base/state/store.ts'
 import { type Explanation, explainLines } from './explain-lines.ts'
 import type { ListedObject } from './manifest-objects.ts'
 
 /** The search waits until the user stops typing. */
 const delayMs = 60
 
-/** Yields after each small piece of work, and reports twice: with the user's values, and with the defaults too. */
-function* explain(
-  { config, catalog, view }: Pick<WizardState, 'config' | 'catalog' | 'view'>,
-  objects: readonly ListedObject[],
-  report: (explanation: Explanation | 'too-large') => void,
-): Generator {
+/** Input and painting get their turn after this time. */
+const sliceMs = 5
+
+function stepsFor({
+  config,
+  catalog,
+  view,
+}: WizardState): Iterable<TraceProgress> | AsyncIterable<TraceProgress> {
   const loaded = loadedChart()
-  if (!loaded) return
-  const version = { ...loaded, catalog: installedCatalog(config, catalog) }
+  if (!loaded) return []
   // As in `renderConfig`: a placeholder for a number is left out.
   const overrides =
     loaded.chart.rejections(view.effective).length > 0 ? withoutPlaceholders(view.minimal) : view.minimal
-  const steps = traceSettings(version, {
+  const input = {
     overrides,
     release: config.release,
     kubeVersion: config.cluster.kubeVersion ?? defaultKubeVersion,
-  })
-  if (!steps) {
-    report('too-large')
-    return
   }
+  return (
+    remoteTracers.get(loaded.chart)?.(input) ??
+    traceInSteps({ ...loaded, catalog: installedCatalog(config, catalog) }, input)
+  )
+}
+
+/** Reports twice: with the user's values, and with the defaults too. */
+async function explain(
+  objects: readonly ListedObject[],
+  signal: AbortSignal,
+  report: (explanation: Explanation | 'too-large') => void,
+): Promise<void> {
+  // Until then, the values may be ahead of the manifests. The page reports what fails to load.
+  await whenReady().catch(() => {})
+  const state = shownCluster('first')
   const paths: (readonly Path[])[] = []
   for (const { text } of objects) {
-    yield
+    if (signal.aborted) return
     paths.push(pathsOfLines(text))
+    await yieldToMain()
   }
   const traces: SettingTrace[] = []
-  for (const part of [steps.yours, steps.defaults]) {
-    yield
-    for (const found of part) yield traces.push(...found)
-    report({
-      objects,
-      traces: [...traces],
-      lines: explainLines(objects, paths, traces, view),
-      isComplete: part === steps.defaults,
-    })
+  let since = performance.now()
+  for await (const progress of stepsFor(state)) {
+    if (performance.now() - since > sliceMs) {
+      await yieldToMain()
+      since = performance.now()
+    }
+    if (signal.aborted) return
+    if (progress === 'too-large') report(progress)
+    else if (typeof progress !== 'string') traces.push(...progress)
+    else
+      report({
+        objects,
+        traces: [...traces],
+        lines: explainLines(objects, paths, traces, state.view),
+        isComplete: progress === 'all',
+      })
   }
 }
 
@@ -53,13 +79,14 @@ function* explain(
 export function useExplanation(objects: readonly ListedObject[]): Explanation | 'too-large' | null {
   const [latest, setLatest] = useState<Explanation | 'too-large' | null>(null)
   useEffect(() => {
-    const state = shownCluster('first')
-    // After a key, the file is ahead of the manifests for a moment.
-    const work = explain({ ...state, ...state.complete }, objects, setLatest)
-    const timer = setTimeout(() => objects.length > 0 && void runTimeSliced(work), delayMs)
+    const search = new AbortController()
+    const timer = setTimeout(
+      () => objects.length > 0 && void explain(objects, search.signal, setLatest),
+      delayMs,
+    )
     return () => {
       clearTimeout(timer)
-      work.return(undefined)
+      search.abort()
     }
   }, [objects])
   return latest

@@ -179,3 +179,19 @@ function* bySwitchAlone(
     yield open.filter(isThere).map((path) => ({ setting, path, role: 'presence', source: 'yours' }))
   }
 }
+
+/** The traces of one step, or the end of a part: that of the user's values, that of all, or of the attempt. */
+export type TraceProgress = readonly SettingTrace[] | 'yours' | 'all' | 'too-large'
+
+/** `traceSettings` as one sequence of plain data, which a worker can send. */
+export function* traceInSteps(version: LoadedChart, input: TraceInput): Generator<TraceProgress, undefined> {
+  const steps = traceSettings(version, input)
+  if (!steps) yield 'too-large'
+  else {
+    yield []
+    yield* steps.yours
+    yield 'yours'
+    yield* steps.defaults
+    yield 'all'
+  }
+}
