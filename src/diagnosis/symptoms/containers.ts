@@ -224,7 +224,7 @@ export const containerSymptoms: readonly Symptom[] = [
       /CrashLoopBackOff/,
       /Back-off restarting failed container/,
       /^ *(?:\S+\s+)?\S+\s+\d+\/\d+\s+Error\b(?!\s+0\s)/m,
-      /^ *(?:\S+\s+)?\S+\s+\d+\/\d+\s+(?:Run|Create)ContainerError\b/m,
+      /^ *(?:\S+\s+)?\S+\s+\d+\/\d+\s+RunContainerError\b/m,
     ],
     means: 'The container starts and stops again and again. The log of its last run shows why.',
     causes: [
@@ -238,6 +238,21 @@ export const containerSymptoms: readonly Symptom[] = [
         title: '$POD keeps restarting',
         of: ['etcd', 'coredns', 'workload', 'other'],
         check: 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS',
+      },
+    ],
+  },
+  // Source: kubelet.
+  {
+    id: 'container-not-created',
+    stage: 'waiting',
+    isGeneral: true,
+    seen: [/^ *(?:\S+\s+)?\S+\s+\d+\/\d+\s+(?:Init:)?CreateContainerError\b/m],
+    means: 'The node cannot create the container, so it has no new log. The events of the pod show why.',
+    causes: [
+      {
+        title: 'A container of $POD is not created',
+        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        check: 'kubectl describe pod/$POD --namespace=$NS',
       },
     ],
   },

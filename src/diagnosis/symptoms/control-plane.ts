@@ -7,6 +7,27 @@ import type { Symptom } from './symptom.ts'
  * @checked 2026-12-23
  */
 export const controlPlaneSymptoms: readonly Symptom[] = [
+  // Source: pkg/certs/ensure.go@v0.31.0.
+  {
+    id: 'certs-secret-incomplete',
+    stage: 'startup',
+    seen: [/ensure certs: .{0,100}open \S{0,40}\/pki\/[\w/-]{1,40}\.(?:crt|key): no such file/],
+    means: 'The control plane lacks a certificate or its key. It generates none if their Secret exists.',
+    causes: [
+      {
+        title: 'The Secret $VC-certs is incomplete, or belongs to another tool',
+        check: 'kubectl describe secret/$VC-certs --namespace=$NS',
+        expected: 'The file in the message is not among its keys.',
+        never:
+          'Do not delete this Secret if the virtual cluster has run before: its kubeconfigs and tokens would stop working.',
+        steps: [
+          {
+            text: 'If another tool, such as cert-manager, writes this Secret, give its Secret another name. If the virtual cluster has run before, restore the Secret from a backup.',
+          },
+        ],
+      },
+    ],
+  },
   // Source: vcluster issues 1228, 2617.
   {
     id: 'host-api-unreachable',

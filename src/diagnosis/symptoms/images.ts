@@ -200,7 +200,21 @@ export const imageSymptoms: readonly Symptom[] = [
     means: 'The image was built for another processor.',
     causes: [
       {
+        // Source: loft-sh/vcluster#4167, and pkg/cli/oci/pull.go@v0.36.1.
+        title: 'The vCluster binary is for another processor than this machine',
+        deploymentModes: ['standalone', 'docker'],
+        also: [/vcluster\.service|\/var\/lib\/vcluster\//],
+        check: 'uname -m',
+        expected: 'It is not the architecture of the vCluster binary or CLI that you installed.',
+        steps: [
+          {
+            text: 'Install the binary for this architecture. The Docker driver takes that of the vCluster CLI, so replace the CLI.',
+          },
+        ],
+      },
+      {
         title: 'The node and the image have different architectures',
+        unless: [/vcluster\.service|\/var\/lib\/vcluster\/bin\//],
         check: 'kubectl get nodes --label-columns=kubernetes.io/arch',
         expected: 'ARCH is arm64, and the image is for amd64, or the other way round.',
         steps: [

@@ -166,13 +166,18 @@ export const schedulingSymptoms: readonly Symptom[] = [
         ],
       },
       {
-        title: 'The nodes for workloads are missing or full',
+        title: 'The nodes for workloads are tainted, missing or full',
         also: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
         of: ['workload', 'coredns'],
         when: [['sync.fromHost.nodes.selector.labels', 'set']],
         check: 'kubectl get nodes --show-labels',
         expected: 'No free node has the labels in sync.fromHost.nodes.selector.',
-        steps: [{ text: 'Add nodes with these labels.' }],
+        steps: [
+          {
+            text: 'If nodes have these labels and a taint, add its toleration to sync.toHost.pods.enforceTolerations.',
+          },
+          { text: 'Otherwise, add nodes with these labels.' },
+        ],
       },
       {
         title: 'The required node affinity matches no node',

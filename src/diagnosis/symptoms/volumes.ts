@@ -6,6 +6,27 @@ import type { Symptom } from './symptom.ts'
  * @checked 2026-12-23
  */
 export const volumeSymptoms: readonly Symptom[] = [
+  // Source: ESTALE in nfs(5), and the incident note of a home lab.
+  {
+    id: 'stale-mount',
+    stage: 'volume-in-use',
+    isGeneral: true,
+    seen: [/[Ss]tale (?:NFS )?file handle/],
+    means: 'The mount of a network volume is stale: the server no longer knows its files by these handles.',
+    causes: [
+      {
+        title: 'The file server was restarted, or its export has changed',
+        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        check: 'kubectl describe pod/$POD --namespace=$NS',
+        never: 'Do not delete the volume claim.',
+        steps: [
+          {
+            text: 'Check that the server still exports the folder with its data. Then delete the pod: only a new one mounts the volume again.',
+          },
+        ],
+      },
+    ],
+  },
   // Source: attachdetach reconciler.
   {
     id: 'multi-attach',
