@@ -18,6 +18,7 @@ import { isPathQuery } from '../wizard/search/query.ts'
 import { indexOf, type SearchIndex, searchSettings } from '../wizard/search/search.ts'
 import type { SettingDoc } from '../wizard/search/setting-docs.ts'
 import { defaultText, typeText, versionsText } from '../wizard/help/setting-words.ts'
+import { partFields } from '../wizard/steps/pages.ts'
 import { requireVersion } from './command.ts'
 import { documentedRules } from './documented-rules.ts'
 import { columns, logText } from './print.ts'
@@ -115,6 +116,9 @@ function resultText({ text, title, help, elsewhere, pro, deprecated }: SettingDo
   return `${heading.join('  ')}\n${help ? `  ${help}\n` : ''}`
 }
 
+/** The page also has fields for a part of a value, such as `affinity/SPOT`. Of those, only flags have a name in the values file. */
+const isSetting = ({ text }: SettingDoc): boolean => !partFields.has(text) || text.includes('/--')
+
 /** Explains the setting at a path, or lists the best results for words. @throws UsageError if there are none */
 export async function explainSettings(query: string, chart: string): Promise<string> {
   const { catalog } = await requireVersion(chart)
@@ -122,7 +126,7 @@ export async function explainSettings(query: string, chart: string): Promise<str
   const path = isPathQuery(query) || index.docs.has(query) ? readPath(query) : null
   const setting = path && (await settingText(path, catalog, index))
   if (setting) return logText(setting)
-  const found = searchSettings([index], query).slice(0, maxResults)
+  const found = searchSettings([index], query, isSetting).slice(0, maxResults)
   if (path) {
     const similar = found.slice(0, 3).map(({ text }) => text)
     throw new UsageError(

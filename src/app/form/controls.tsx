@@ -184,8 +184,16 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
       onBlur()
     },
   }
+  const advice = suggestions.find(({ value, isAdvice }) => isAdvice && value === content)?.note
   return (
-    <ValueField id={ids.control} entry={entry} facts={facts} error={error} onReset={reset} wide={isLong}>
+    <ValueField
+      id={ids.control}
+      entry={advice ? { ...entry, help: advice } : entry}
+      facts={facts}
+      error={error}
+      onReset={reset}
+      wide={isLong}
+    >
       <ToFillIn id={`${ids.control}-open`} label={isOpen && content === '' ? formMessages.toFillIn() : null}>
         {suggestions.length > 0 ? (
           <SuggestInput {...input} suggestions={suggestions} onChange={change} />

@@ -112,7 +112,12 @@ function renderingOf(result: RenderResult): Rendering {
   }
   const objects = objectsIn(result.manifests)
   const kinds = objects.map((object) => object['kind'])
-  return { rejection: null, kinds: kinds.filter((kind) => typeof kind === 'string'), objects }
+  return {
+    rejection: null,
+    kinds: kinds.filter((kind) => typeof kind === 'string'),
+    objects,
+    manifests: result.manifests,
+  }
 }
 
 const objectsIn = (manifests: readonly Manifest[]): readonly JsonObject[] =>

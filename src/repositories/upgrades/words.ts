@@ -38,8 +38,11 @@ export function nextText({ next, state }: SurveyedCluster): readonly [what: stri
 export function accountSentence({ accounts }: Pick<Survey, 'accounts'>): string | null {
   if (accounts.length === 0) return null
   const { cluster, alone, unchecked, uninstalled } = countAccounts(accounts)
-  const sentence = t`Files about vCluster: ${cluster} in listed clusters, ${alone} checked alone, ${unchecked} not checked.`
-  return uninstalled === 0 ? sentence : `${sentence} ${t`Not installed: ${uninstalled}.`}`
+  return [
+    t`Files about vCluster: ${cluster + alone} checked, ${unchecked} not checked.`,
+    ...(alone > 0 ? [t`Checked without the files around them: ${alone}.`] : []),
+    ...(uninstalled > 0 ? [t`Not installed: ${uninstalled}.`] : []),
+  ].join(' ')
 }
 
 /** Says that a virtual cluster may not run, or not under this name; null if the repository installs it as it is listed. */

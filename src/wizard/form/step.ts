@@ -92,6 +92,8 @@ export interface Suggestion {
   readonly note: string
   /** The note says why not to use it. */
   readonly isPoor?: boolean
+  /** The note stays in sight, as the help of the field, once the value is chosen. */
+  readonly isAdvice?: true
 }
 
 export type Suggest = (config: Config, catalog: Catalog) => readonly Suggestion[]

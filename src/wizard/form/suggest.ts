@@ -48,7 +48,11 @@ export const etcdTags: Suggest = (_, catalog) => {
 }
 
 const anywhere = (): readonly Suggestion[] => [
-  { value: 'longhorn', note: t`Longhorn. One storage replica is enough with 3 etcd members.` },
+  {
+    value: 'longhorn',
+    note: t`Longhorn. One storage replica is enough with 3 etcd members.`,
+    isAdvice: true,
+  },
   { value: 'rook-ceph-block', note: t`Ceph block storage through Rook; measure fsync latency first.` },
   { value: 'openebs-hostpath', note: t`Local disk: fast, but lost with its node.` },
   { value: 'local-path', note: t`Local disk: fast, but lost with its node.` },

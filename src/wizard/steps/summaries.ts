@@ -1,6 +1,8 @@
 import {
   asMap,
+  componentsOfView,
   type Config,
+  dataVolumesOf,
   deploymentModeOf,
   type JsonObject,
   poolLabels,
@@ -12,7 +14,7 @@ import { t } from '../../i18n/index.ts'
 import { accessText } from './access/methods.ts'
 import { valueAt } from '../form/conditions.ts'
 import { fieldsOf } from './pages.ts'
-import { claimsDisks, homes, replicasOf, spreadText } from '../form/components.ts'
+import { homes, spreadText } from '../form/components.ts'
 import { questions } from '../questions/index.ts'
 import { isolationSummary } from './isolation/step.ts'
 import { podsAndImageStep } from './pods/step.ts'
@@ -25,21 +27,15 @@ import { replicaCounts } from './high-availability/choice.ts'
 const partsOf = (effective: JsonObject, chart: string): readonly ('controlPlane' | 'etcd')[] =>
   topologyOf(effective, chart).etcd ? ['controlPlane', 'etcd'] : ['controlPlane']
 
-/** The component whose volumes store the state; null if none does. */
-function keeper(view: View, config: Config): 'etcd' | 'controlPlane' | null {
-  if (topologyOf(view.effective, config.chart).etcd)
-    return valueAt(view.effective, `${homes.etcd}.persistence.volumeClaim.enabled`) === false ? null : 'etcd'
-  return claimsDisks(config, view) ? 'controlPlane' : null
-}
-
 /** The volumes that store the state: `3 × 10 Gi, gp3`. */
 function disks(view: View, config: Config): string {
-  const part = keeper(view, config)
-  if (part === null) return t`No volumes`
-  const claim = `${homes[part]}.persistence.volumeClaim`
-  const size = quantityText(valueAt(view.effective, `${claim}.size`))
-  const count = replicasOf(view.effective, part)
-  const name = textWords(valueAt(view.effective, `${claim}.storageClass`), t`default class`)
+  const { location, count, ...claim } = dataVolumesOf(componentsOfView(config.chart, view))
+  if (location.kind === 'emptyDir') return t`No volumes`
+  if (location.kind === 'hostPath') return t`${location.path} on the node`
+  if (location.kind === 'claim') return `${t`Existing claim`} ${location.name}`
+  if (location.kind === 'other')
+    return 'persistentVolumeClaim' in location.volume ? t`Existing claim` : t`Your own volume`
+  const [size, name] = [quantityText(claim.size), claim.storageClass || t`default class`]
   return count === 1 ? `${size}, ${name}` : `${count} × ${size}, ${name}`
 }
 

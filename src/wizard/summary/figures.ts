@@ -1,21 +1,15 @@
-import { deploymentModeOf, type Edit, topologyOf } from '../../core/index.ts'
+import { componentsOfView, dataVolumesOf, deploymentModeOf, type Edit } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { homes, replicasPath } from '../form/components.ts'
 import { editAt, valueAt } from '../form/conditions.ts'
 import type { ChoiceInput } from '../form/step.ts'
-import { textWords } from '../form/words.ts'
-import { runsDnsPods } from '../steps/high-availability/step.ts'
-import { summaryOf } from '../steps/summaries.ts'
 
 function replicaCounts({ config, view }: ChoiceInput) {
-  const { effective } = view
-  return [
-    { title: t`Control plane`, path: replicasPath('controlPlane') },
-    ...(topologyOf(effective, config.chart).etcd ? [{ title: 'etcd', path: replicasPath('etcd') }] : []),
-    ...(runsDnsPods(config, view) ? [{ title: 'CoreDNS', path: replicasPath('coredns') }] : []),
-  ].flatMap((component) => {
-    const count = valueAt(effective, component.path)
-    return typeof count === 'number' ? { ...component, count } : []
+  const components = componentsOfView(config.chart, view)
+  const titles = { controlPlane: t`Control plane`, etcd: 'etcd', coredns: 'CoreDNS' }
+  return (['controlPlane', 'etcd', 'coredns'] as const).flatMap((part) => {
+    const count = components[part]?.replicas
+    return count === undefined ? [] : { title: titles[part], path: replicasPath(part), count }
   })
 }
 
@@ -27,14 +21,12 @@ export const replicaWords = (input: ChoiceInput): string =>
 
 /** Size and class of the store's volumes, if the row of Persistence has them letter for letter: `20Gi`, but not `20480Mi`. */
 function volumeEdits({ config, view }: ChoiceInput): readonly Edit[] {
-  const claim = `${topologyOf(view.effective, config.chart).etcd ? homes.etcd : homes.controlPlane}.persistence.volumeClaim`
-  const line = ` ${summaryOf('persistence', view, config)},`
-  return [`${claim}.size`, `${claim}.storageClass`].flatMap((path) => {
-    const text = textWords(valueAt(view.effective, path), '')
-    return /^[\w.-]+$/.test(text) && line.includes(` ${text.replace(/Gi$/, ' Gi')},`)
-      ? editAt(path, text)
-      : []
-  })
+  const components = componentsOfView(config.chart, view)
+  const { size, storageClass } = dataVolumesOf(components)
+  const claim = `${components.etcd ? homes.etcd : homes.controlPlane}.persistence.volumeClaim`
+  return Object.entries({ size: /^[1-9]\d{0,2}Gi$/.test(size) ? size : '', storageClass })
+    .filter(([key, text]) => /^[\w.-]+$/.test(text) && valueAt(view.effective, `${claim}.${key}`) === text)
+    .map(([key, text]) => editAt(`${claim}.${key}`, text))
 }
 
 /** The typed figures that the rows of High availability and Persistence state. */

@@ -47,6 +47,9 @@ export const proFeatures: readonly ProFeature[] = [
   feature('Embedded etcd', 'controlPlane.backingStore.etcd.embedded.enabled', 20, 'free', {
     instead: 'Deployed etcd needs none.',
   }),
+  feature('A database connector', 'controlPlane.backingStore.database.external.connector', 21, 'scale', {
+    isRejected: false,
+  }),
   feature('An external database', 'controlPlane.backingStore.database.external.enabled', 20, 'prod', {
     instead: 'Deployed etcd needs none.',
   }),
@@ -110,7 +113,8 @@ export const proFeatures: readonly ProFeature[] = [
   feature('The cert-manager integration', 'integrations.certManager.enabled', 22, 'dev'),
   feature('The Istio integration', 'integrations.istio.enabled', 25, 'prod'),
   feature('The KubeVirt integration', 'integrations.kubeVirt.enabled', 21, 'scale'),
-  // The open-source build has no check for it.
+  // The open-source build has no check for these.
+  feature('The Argo CD integration', 'integrations.argoCD.enabled', 35, 'dev', { isRejected: false }),
   feature('The Netris integration', 'integrations.netris.enabled', 30, 'scale', { isRejected: false }),
 ]
 

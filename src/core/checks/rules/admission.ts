@@ -6,7 +6,6 @@ import { nonRootUser, restrictedContexts } from '../../chart/facts/restricted-co
 import type { JsonObject, Path } from '../../text/json.ts'
 import { findPodSecurityFaults, isAboutContexts } from '../../cluster/needs/pod-security.ts'
 import { equals, get, pathOf, read } from '../../text/values/tree.ts'
-import { renderedFor } from './host-nodes.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 import { initContextOf } from './security-context.ts'
@@ -18,7 +17,7 @@ const pathMapper = pathOf('controlPlane.hostPathMapper.enabled')
 export function rejectedPods(context: RuleContext, level: string) {
   return workloadsOf(context).flatMap((workload) => {
     // The control plane creates CoreDNS with a security context that every level accepts.
-    const pod = workload.name === 'CoreDNS' ? null : renderedFor(context, workload)?.pod
+    const pod = workload.name === 'CoreDNS' || workload.containers.length === 0 ? null : workload.pod
     const faults = pod ? findPodSecurityFaults(level, pod, context.cluster.platform === 'openshift') : []
     return faults.length === 0 ? [] : [{ pods: workload.pods, faults }]
   })

@@ -1,5 +1,7 @@
 import { t } from '../../../i18n/index.ts'
+import type { NodeFit } from '../../cluster/needs/node-fit.ts'
 import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
+import { pinnedNodeOf } from '../../cluster/topology/placement.ts'
 import {
   type AffinityTerm,
   affinityTermsOf,
@@ -17,7 +19,7 @@ import type { Rule, RuleContext, Fix, Problem, Example } from './rule.ts'
 import { editList, fix, editFix } from './fixes.ts'
 import { keepApartFix, selectorToWrite } from './keep-apart.ts'
 import { selectorText } from './wording.ts'
-import { isHeldApart, pendingSeverity } from './worst-placement.ts'
+import { isHeldApart, nodeCountFor, pendingSeverity, zoneCountFor } from './worst-placement.ts'
 
 const hostname = 'kubernetes.io/hostname'
 const kubernetes = 'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'
@@ -90,13 +92,24 @@ const strict = (context: RuleContext, key = hostname): readonly AffinityTerm[] =
       term.kind === 'podAntiAffinity' && term.isRequired && term.topologyKey === key && selectsItself(term),
   )
 
+function needsNodesText(workload: WorkloadSettings, fit: NodeFit | null, nodes: number | null): string {
+  const { replicas, pods } = workload
+  const pinned = pinnedNodeOf(workload)
+  if (pinned !== null) return t`${replicas} ${pods} need a node each, but are pinned to ${pinned}.`
+  if (fit?.others.size)
+    return t`${replicas} ${pods} need a node each, but only ${nodeNames(fit.fitting)} can run them (${otherNodes(fit)}).`
+  return nodes === null
+    ? t`${replicas} ${pods} need ${replicas} nodes: with fewer, some stay Pending.`
+    : t`${replicas} ${pods} need a node each, but the host cluster has only ${nodes}.`
+}
+
 /** Terms that need more zones than the real nodes have. They have no effect on a node without a zone. */
 const lackingZones = (context: RuleContext): readonly Problem[] =>
   strict(context, 'topology.kubernetes.io/zone').flatMap(({ workload, path }) => {
-    const zones = zonesFor(context, workload) ?? []
-    if (zones.length === 0 || zones.length >= workload.replicas) return []
+    const [names, zones] = [zonesFor(context, workload), zoneCountFor(context, workload)]
+    if (zones === 0 || zones >= workload.replicas) return []
     if (nodesFor(context, workload)?.fitting.some(({ zone }) => !zone)) return []
-    const message = t`The ${workload.pods} need ${workload.replicas} zones, but the host cluster has ${`${zones.length} (${zones.join(', ')})`}.`
+    const message = t`The ${workload.pods} need ${workload.replicas} zones, but the host cluster has ${names ? `${zones} (${names.join(', ')})` : zones}.`
     return [{ paths: [path, workload.replicasPath], message }]
   })
 
@@ -177,22 +190,16 @@ export const affinity: readonly Rule[] = [
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [kubernetes],
     check(context) {
-      if (hasNodesOnDemand(context.host)) return []
       return (
         strict(context)
           .map((term) => ({ term, fit: nodesFor(context, term.workload) }))
-          .map((one) => ({ ...one, nodes: one.fit?.fitting.length ?? context.cluster.nodes }))
+          .map((one) => ({ ...one, nodes: nodeCountFor(context, one.term.workload) }))
+          .filter(({ nodes }) => nodes !== null || !hasNodesOnDemand(context.host))
           // Pods without any node have a finding of their own.
-          .filter(
-            ({ term, nodes, fit }) => term.workload.replicas > (nodes ?? 1) && fit?.fitting.length !== 0,
-          )
+          .filter(({ term, nodes }) => term.workload.replicas > (nodes ?? 1) && nodes !== 0)
           .map(({ term, fit, nodes }): Problem => {
             const { workload, path } = term
-            const message = fit?.others.size
-              ? t`${workload.replicas} ${workload.pods} need a node each, but only ${nodeNames(fit.fitting)} can run them (${otherNodes(fit)}).`
-              : nodes === null
-                ? t`${workload.replicas} ${workload.pods} need ${workload.replicas} nodes: with fewer, some stay Pending.`
-                : t`${workload.replicas} ${workload.pods} need a node each, but the host cluster has only ${nodes}.`
+            const message = needsNodesText(workload, fit, nodes)
             return {
               paths: [path, workload.replicasPath],
               message,

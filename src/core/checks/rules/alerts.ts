@@ -11,9 +11,10 @@ import { backupJobManifest, usualBackupJob } from '../../chart/generators/backup
 import { isSizeMonitor, sizeMonitorManifest } from '../../chart/generators/size-monitor.ts'
 import { backupPeriodOf } from '../../cluster/needs/alert-rules.ts'
 import { paths } from '../../cluster/topology/paths.ts'
+import type { JsonObject } from '../../text/json.ts'
 import { manifestTexts } from '../../text/values/manifest-text.ts'
-import { read } from '../../text/values/tree.ts'
-import { changeHostManifest, fix } from './fixes.ts'
+import { formatPath, read } from '../../text/values/tree.ts'
+import { changeHostManifest, editFix, fix } from './fixes.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 
 function check({ values, topology }: RuleContext): readonly Problem[] {
@@ -67,5 +68,42 @@ export const alertsOutdated: Rule = {
   examples: {
     bad: [scheduled('0 3 * * 0'), scheduled('@daily', dailyAlerts.replaceAll('EtcdSizeUnknown', 'Other'))],
     good: [scheduled('0 5 * * *'), scheduled('{{ print `@weekly` }}'), {}],
+  },
+}
+
+const withMonitor = (exportKubeConfig: JsonObject): Example => ({
+  overrides: {
+    ...scheduled('@daily', `${dailyAlerts}---\n${sizeMonitorManifest(usualAlertLabels)}`).overrides,
+    exportKubeConfig,
+  },
+})
+
+export const alertsWithoutCertificates: Rule = {
+  id: 'alerts-without-certificates',
+  severity: 'warning',
+  title: 'Prometheus cannot read the size of etcd',
+  why: 'The ServiceMonitor of the alerts signs in with the certificates in the Secret of the exported kubeconfig.',
+  docs: ['loft-sh/vcluster pkg/setup/controllers.go@v0.36.1'],
+  check({ values, topology: { store } }) {
+    const settings = [
+      ...(read.text(values, ['exportKubeConfig', 'serviceAccount', 'name']) === '' ? [] : ['serviceAccount']),
+      ...(read.flag(values, ['exportKubeConfig', 'insecure']) ? ['insecure'] : []),
+    ].map((key) => ['exportKubeConfig', key])
+    if (settings.length === 0 || (store !== 'deployed-etcd' && store !== 'embedded-etcd')) return []
+    if (!manifestTexts(read.text(values, paths.hostManifestsTemplate)).some(isSizeMonitor)) return []
+    return [
+      {
+        paths: [...settings, paths.hostManifestsTemplate],
+        message: t`With ${settings.map(formatPath).join(', ')}, the Secret lacks a certificate that the alerts need. Export such a kubeconfig as an additional Secret.`,
+        fix: fix.confirm(t`Keep the certificates`, ...settings.map((path) => editFix.unset(path))),
+      },
+    ]
+  },
+  examples: {
+    bad: [
+      withMonitor({ insecure: true }),
+      withMonitor({ serviceAccount: { name: 'ci', clusterRole: 'view' } }),
+    ],
+    good: [withMonitor({ context: 'shop' }), { overrides: { exportKubeConfig: { insecure: true } } }],
   },
 }

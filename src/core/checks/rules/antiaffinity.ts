@@ -1,12 +1,13 @@
 import { t } from '../../../i18n/index.ts'
 import { paths } from '../../cluster/topology/paths.ts'
+import { placementRules } from '../../cluster/topology/placement.ts'
 import { workloadsOf, type WorkloadSettings } from '../../cluster/topology/scheduling.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { exampleWith } from './example.ts'
 import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { keepApartFix } from './keep-apart.ts'
-import { isHeldApart, ownPlacementRules, sharingText } from './worst-placement.ts'
+import { isHeldApart, sharingText } from './worst-placement.ts'
 
 const hostname = 'kubernetes.io/hostname'
 
@@ -26,8 +27,8 @@ const nodeAffinity = {
 }
 
 /** A title that says why the rules for nodes are not enough. Without any, that of the rule applies. */
-export function sharingTitle(context: RuleContext, workload: WorkloadSettings): Pick<Problem, 'title'> {
-  const rules = ownPlacementRules(context, workload).filter(({ by }) => by === 'node')
+export function sharingTitle(workload: WorkloadSettings): Pick<Problem, 'title'> {
+  const rules = placementRules(workload).filter(({ by }) => by === 'node')
   if (rules.length === 0) return {}
   return {
     title: rules.some(({ isStrict }) => isStrict)
@@ -48,7 +49,7 @@ export const cpAntiaffinityMissing: Rule = {
     return [
       {
         paths: [[...workload.scheduling, 'affinity'], paths.replicas],
-        ...sharingTitle(context, workload),
+        ...sharingTitle(workload),
         message: sharingText(context, workload),
         fix: keepApartFix(context, workload),
       },
@@ -138,7 +139,7 @@ function looseMembers(
   if (!workload || topology.store !== 'deployed-etcd' || isHeldApart(context, workload)) return null
   const isDropped =
     Object.keys(read.map(values, etcdAffinityPath)).length > 0 &&
-    !ownPlacementRules(context, workload).some(({ kind }) => kind === 'apart')
+    !placementRules(workload).some(({ kind }) => kind === 'apart')
   return { workload, isDropped }
 }
 

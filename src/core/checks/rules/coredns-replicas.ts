@@ -51,7 +51,7 @@ export const corednsReplicas: readonly Rule[] = [
       return [
         {
           paths: [[...workload.scheduling, 'topologySpreadConstraints'], paths.dnsReplicas],
-          ...sharingTitle(context, workload),
+          ...sharingTitle(workload),
           message: sharingText(context, workload),
           fix: isSmall
             ? fix.confirm(t`Use 1 CoreDNS replica`, editFix.set(paths.dnsReplicas, 1))

@@ -3,6 +3,7 @@ import { hasHostBudget } from '../../cluster/topology/host-manifests.ts'
 import { readArgs } from '../../cluster/topology/args.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import { budgetManifest } from '../../chart/generators/disruption-budget.ts'
+import { hasDigest } from '../../text/formats/formats.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read, get } from '../../text/values/tree.ts'
@@ -214,6 +215,7 @@ export const etcdImage: readonly Rule[] = [
       const usual = read.text(catalog.defaults, tag)
       const registry = read.text(values, [...image, 'registry'])
       const configured = read.text(values, tag)
+      if (hasDigest(configured)) return []
       const isKubernetes = registry === 'registry.k8s.io'
       const isQuay = registry === 'quay.io' && read.text(values, [...image, 'repository']) === 'coreos/etcd'
       if (isKubernetes ? /^3\.\d+\.\d+-\d+$/.test(configured) : !isQuay || configured.startsWith('v'))
@@ -230,7 +232,11 @@ export const etcdImage: readonly Rule[] = [
         withImage({ tag: 'v3.6.4' }),
         withImage({ registry: 'quay.io', repository: 'coreos/etcd', tag: '3.6.4-0' }),
       ],
-      good: [withImage({ tag: '3.6.4-0' }), withImage({ registry: 'registry.example.com', tag: 'my-etcd' })],
+      good: [
+        withImage({ tag: `3.6.4-0@sha256:${'a'.repeat(64)}` }),
+        withImage({ tag: '3.6.4-0' }),
+        withImage({ registry: 'registry.example.com', tag: 'my-etcd' }),
+      ],
     },
   },
   {

@@ -1,34 +1,24 @@
 import { t } from '../../../i18n/index.ts'
 import { type WorkloadSettings, workloadsOf } from '../../cluster/topology/scheduling.ts'
-import { corednsIn, type Workload, workloadOf } from '../../cluster/topology/workloads.ts'
 import { hasNodesOnDemand, hostClusterOf } from '../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../cluster/host/host-facts.ts'
-import { findFittingNodes, type NodeFit } from '../../cluster/needs/node-fit.ts'
+import { findFittingNodes, isUnsatisfiable, type NodeFit } from '../../cluster/needs/node-fit.ts'
+import { dnsIn } from '../../cluster/topology/workloads.ts'
 import { get } from '../../text/values/tree.ts'
 import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
-/** The rendered workload that belongs to settings. */
-export function renderedFor(
-  { rendering, values, minor }: RuleContext,
-  { name, selector }: WorkloadSettings,
-): Workload | null {
-  if (name === 'CoreDNS') return corednsIn(values, minor)
-  return (
-    rendering?.objects
-      .map(workloadOf)
-      .find(({ kind, labels }) => kind !== 'Pod' && labels['app'] === selector['app']) ?? null
-  )
-}
+/** With private nodes, CoreDNS runs on those. */
+export const runsOnHost = ({ values }: RuleContext, { name }: WorkloadSettings): boolean =>
+  name !== 'CoreDNS' || dnsIn(values) === 'pods'
 
 /** The real nodes for the pods of a workload. Null if they are not known, created on demand, or the user stated another number. */
 export function nodesFor(context: RuleContext, workload: WorkloadSettings): NodeFit | null {
   const { host, cluster } = context
   if (!host?.nodes || hasNodesOnDemand(host)) return null
   const isStated = cluster.nodes !== null && cluster.nodes !== hostClusterOf(host).nodes
-  const pods = isStated ? null : renderedFor(context, workload)
-  return pods && findFittingNodes(host, pods)
+  return isStated || !runsOnHost(context, workload) ? null : findFittingNodes(host, workload)
 }
 
 /** Undefined if it was not read. On AKS, nodes without a zone have the label, too. */
@@ -96,12 +86,13 @@ export const hostNodes: readonly Rule[] = [
     check: (context) =>
       workloadsOf(context).flatMap((workload) => {
         const fit = nodesFor(context, workload)
-        if (!fit || fit.fitting.length > 0 || workload.replicas === 0) return []
+        if (!fit || fit.fitting.length > 0 || workload.replicas === 0 || isUnsatisfiable(workload)) return []
         const selector = [...workload.scheduling, 'nodeSelector']
-        const rendered = renderedFor(context, workload)
-        const { nodeSelector: _, ...pod } = rendered?.pod ?? {}
+        const { nodeSelector: _, ...pod } = workload.pod
         const isSelector =
-          context.host && rendered && findFittingNodes(context.host, { ...rendered, pod })?.fitting.length
+          context.host &&
+          get(context.overrides, selector) !== undefined &&
+          findFittingNodes(context.host, { ...workload, pod })?.fitting.length
         return [
           {
             paths: [get(context.overrides, selector) === undefined ? workload.scheduling : selector],

@@ -8,7 +8,7 @@ import { budgetEffect } from './budget.ts'
 import { certificate } from './certificate.ts'
 import { accessModeRules, claimSize } from './claims.ts'
 import { cloudDisks } from './cloud-disks.ts'
-import { alertsOutdated } from './alerts.ts'
+import { alertsOutdated, alertsWithoutCertificates } from './alerts.ts'
 import { backupJobBroken } from './backup-job.ts'
 import { cloudEgressRules } from './cloud-egress.ts'
 import { componentFlags } from './component-flags.ts'
@@ -181,6 +181,7 @@ export const rules: readonly Rule[] = [
   ...unreachableRules,
   backupJobBroken,
   alertsOutdated,
+  alertsWithoutCertificates,
   noProxyIncomplete,
   ...variableRules,
   ...fipsRules,

@@ -3,7 +3,7 @@ import { budgetManifest } from '../../chart/generators/disruption-budget.ts'
 import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
 import { affinityLists, nodeAntiAffinity } from '../../cluster/topology/anti-affinity.ts'
 import { hasHostBudget, hostBudgetNames } from '../../cluster/topology/host-manifests.ts'
-import type { PlacementRule } from '../../cluster/topology/placement.ts'
+import { type PlacementRule, placementRules } from '../../cluster/topology/placement.ts'
 import {
   affinityTermsOf,
   spreadConstraintsOf,
@@ -15,7 +15,7 @@ import type { Edit } from '../../config.ts'
 import { get, read } from '../../text/values/tree.ts'
 import { addHostManifest, editFix, fix, isNameUnknown } from './fixes.ts'
 import type { Fix, RuleContext } from './rule.ts'
-import { isHeldApart, ownPlacementRules, worstPlacement } from './worst-placement.ts'
+import { isHeldApart, worstPlacement } from './worst-placement.ts'
 import { onceFor } from '../../text/once-for.ts'
 
 const hostname = 'kubernetes.io/hostname'
@@ -44,7 +44,7 @@ function isSpreadEnough(context: RuleContext, workload: WorkloadSettings): boole
     minDomains: 1,
     weight: 1,
   }
-  const forZones = ownPlacementRules(context, workload).filter(({ by }) => by === 'zone')
+  const forZones = placementRules(workload).filter(({ by }) => by === 'zone')
   return worstPlacement(context, workload, [...forZones, even]).crowded.length === 0
 }
 

@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { distroOf } from '../../cluster/topology/distro.ts'
 import { paths } from '../../cluster/topology/paths.ts'
+import { hasDigest } from '../../text/formats/formats.ts'
 import { minorOf } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
 import { get, pathOf, read } from '../../text/values/tree.ts'
@@ -24,9 +25,9 @@ function isOwnImage({ values, catalog }: RuleContext, path: Path): boolean {
 
 function isPullable(context: RuleContext, path: Path, tag: string): boolean {
   const { minor, values } = context
-  const isFull = tag.endsWith('-full')
+  const isFull = tag.endsWith('-full') || hasDigest(tag)
   if (tag.includes('+') || (isFull && read.flag(values, pathOf('privateNodes.enabled')))) return false
-  if (patched.test(tag)) return true
+  if (patched.test(tag) || hasDigest(tag)) return true
   const suffix = minor >= 25 ? /^v1\.\d+\.\d+-(fips|full|fips-full)$/ : /^v1\.\d+\.\d+-(alpha|beta|rc)\.\d+$/
   if (suffix.test(tag)) return true
   const owner = path === version ? (minor >= 25 ? imageTag : serverTag) : path
@@ -51,9 +52,10 @@ function tagProblem(context: RuleContext, path: Path): readonly Problem[] {
   const better = repaired(context, tag)
   const hasImage = kubernetesTags(context.catalog).some(({ minor }) => better?.startsWith(`v${minor}.`))
   const offer = hasImage ? fix.safe : fix.confirm
-  const message = tag.endsWith('-full')
-    ? t`With private nodes, the chart appends "-full" itself: ${tag} becomes ${tag}-full.`
-    : t`The image tag ${tag} does not exist: tags look like v1.31.1.`
+  const message =
+    tag.endsWith('-full') || hasDigest(tag)
+      ? t`With private nodes, the chart appends "-full" itself: ${tag} becomes ${tag}-full.`
+      : t`The image tag ${tag} does not exist: tags look like v1.31.1.`
   return [
     {
       paths: [path],

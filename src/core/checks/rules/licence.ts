@@ -32,13 +32,16 @@ export const licence: readonly Rule[] = [
     id: 'image-oss-pro-feature',
     severity: 'error',
     title: 'Not supported by the open-source image',
-    why: 'It contains only stubs for these features, so the control plane exits at startup.',
+    why: 'It lacks these features. It ignores an integration, and exits at startup with any of the others.',
     docs: ['loft-sh/vcluster pkg/pro@v0.36.1'],
     check(context) {
       if (!read.text(context.values, repository).endsWith('vcluster-oss')) return []
       const features = proFeaturesInUse(context).filter(({ isRejected }) => isRejected)
       if (features.length === 0) return []
-      const message = t`Not supported by the image vcluster-oss: ${names(features)}.`
+      // pkg/integrations/integrations.go@v0.36.1 registers only the metrics server.
+      const message = features.every(({ path }) => path[0] === 'integrations')
+        ? t`Has no effect with the image vcluster-oss: ${names(features)}.`
+        : t`Not supported by the image vcluster-oss: ${names(features)}.`
       return [
         {
           paths: [repository, ...features.map(({ path }) => path)],

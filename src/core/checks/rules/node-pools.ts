@@ -1,13 +1,18 @@
 import { t } from '../../../i18n/index.ts'
 import { canNamePool, spotLabels } from '../../chart/facts/node-labels.ts'
 import type { LabelNeed } from '../../cluster/needs/check.ts'
-import { nodeNeedsOf, selectorNeeds } from '../../cluster/needs/nodes.ts'
+import { isUnsatisfiable } from '../../cluster/needs/node-fit.ts'
+import { labelSelectorText, nodeNeedsOf, selectorNeeds } from '../../cluster/needs/nodes.ts'
 import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
 import { paths } from '../../cluster/topology/paths.ts'
+import { type WorkloadSettings, workloadsOf } from '../../cluster/topology/scheduling.ts'
+import { tenantSelectorPath } from '../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { read } from '../../text/values/tree.ts'
+import { read, set } from '../../text/values/tree.ts'
 import { exampleWith } from './example.ts'
-import type { Example, Rule } from './rule.ts'
+import { editFix, fix } from './fixes.ts'
+import { runsOnHost } from './host-nodes.ts'
+import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 
 const controlPlane = [...paths.controlPlane, 'scheduling']
 const etcd = [...paths.etcd, 'scheduling']
@@ -43,7 +48,47 @@ function onCapacity(operator: string, ...values: readonly string[]): JsonObject 
   return { affinity: { nodeAffinity: { [affinityLists.required]: { nodeSelectorTerms } } } }
 }
 
-/** The nodes that the backing store runs on. */
+const spotCapacity = { 'karpenter.sh/capacity-type': 'spot' }
+
+const withTenantsOn = (labels: JsonObject, deployment: JsonObject): Example => ({
+  overrides: set({ controlPlane: { coredns: { deployment } } }, tenantSelectorPath, labels),
+})
+
+function conflictOf({ values }: RuleContext, workload: WorkloadSettings): readonly Problem[] {
+  const [selector, affinity] = [
+    [...workload.scheduling, 'nodeSelector'],
+    [...workload.scheduling, 'affinity', 'nodeAffinity'],
+  ]
+  const isDns = workload.name === 'CoreDNS'
+  const tenants = isDns ? selectorNeeds(read.map(values, tenantSelectorPath)).filter(isPool) : []
+  const ofTenants = t`CoreDNS also gets the tenants’ node selector, ${labelSelectorText(tenants)}.`
+  if (isUnsatisfiable(workload)) {
+    const message = t`No node can match both the selector and the affinity, so the ${workload.pods} stay Pending.`
+    return [
+      {
+        paths: [affinity, selector],
+        message: tenants.length > 0 ? `${ofTenants} ${message}` : message,
+        severity: isDns ? 'warning' : 'error',
+        fix: fix.confirm(t`Remove the node affinity`, editFix.unset(affinity)),
+      },
+    ]
+  }
+  // With the same key, the tenants' value replaces that of CoreDNS.
+  const own = selectorNeeds(read.map(values, selector)).filter(
+    (need) => isPool(need) && !tenants.some(({ key }) => key === need.key),
+  )
+  if (tenants.length === 0 || own.length === 0) return []
+  return [
+    {
+      paths: [selector, tenantSelectorPath],
+      title: t`CoreDNS needs a node of two pools`,
+      message: `${ofTenants} ${t`It stays Pending unless those nodes have ${labelSelectorText(own)} too.`}`,
+      fix: fix.confirm(t`Run CoreDNS on the tenants’ nodes`, editFix.unset(selector)),
+    },
+  ]
+}
+
+/** The nodes that the components run on. */
 export const nodePools: readonly Rule[] = [
   {
     id: 'etcd-outside-pool',
@@ -64,6 +109,30 @@ export const nodePools: readonly Rule[] = [
         placed(onPool, onPool),
         placed(onPool),
         placed({ nodeSelector: { 'kubernetes.io/os': 'linux' } }, {}),
+      ],
+    },
+  },
+  {
+    id: 'node-rules-conflict',
+    severity: 'warning',
+    title: 'The rules for nodes exclude each other',
+    why: 'A pod needs one node that matches its selector and its affinity. CoreDNS also gets the node selector of the tenants’ pods.',
+    docs: ['loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1'],
+    check: (context) =>
+      workloadsOf(context)
+        .filter((workload) => workload.replicas > 0 && runsOnHost(context, workload))
+        .flatMap((workload) => conflictOf(context, workload)),
+    examples: {
+      bad: [
+        placed({ ...onCapacity('NotIn', 'spot'), nodeSelector: spotCapacity }),
+        withTenantsOn(spotCapacity, onCapacity('NotIn', 'spot')),
+        withTenantsOn({ team: 'a' }, { nodeSelector: { 'karpenter.sh/nodepool': 'system' } }),
+      ],
+      good: [
+        placed({ ...onCapacity('In', 'spot', 'on-demand'), nodeSelector: spotCapacity }),
+        withTenantsOn({ team: 'a' }, onCapacity('NotIn', 'spot')),
+        withTenantsOn({ pool: 'tenants' }, onPool),
+        withTenantsOn({ 'kubernetes.io/os': 'linux' }, onPool),
       ],
     },
   },

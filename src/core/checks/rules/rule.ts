@@ -1,5 +1,6 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { validateValues } from '../../chart/catalog/validate.ts'
+import type { Manifest } from '../../chart/render/chart.ts'
 import type { WayForward } from '../../cluster/changes/corrections.ts'
 import type { Changes } from '../../cluster/changes/effects.ts'
 import type { Severity } from '../../cluster/topology/severity.ts'
@@ -23,6 +24,8 @@ export interface Rendering {
   readonly rejection: TemplateRejection | null
   /** The kind of every rendered object, with duplicates. */
   readonly kinds: readonly string[]
+  /** The objects with their templates. */
+  readonly manifests?: readonly Manifest[]
   /** The rendered objects; empty if the chart does not render. */
   readonly objects: readonly JsonObject[]
 }

@@ -9,7 +9,7 @@ import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 import { selectorToWrite } from './keep-apart.ts'
 import { selectorText } from './wording.ts'
-import { pendingSeverity } from './worst-placement.ts'
+import { nodeCountFor, pendingSeverity, zoneCountFor } from './worst-placement.ts'
 
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
 const zone = 'topology.kubernetes.io/zone'
@@ -40,12 +40,12 @@ function selectOwnPods(context: RuleContext, constraint: SpreadConstraint) {
 const skewOf = (item: Json): number => Math.max(1, read.number(item, ['maxSkew']) ?? 1)
 const minDomainsOf = (item: Json): number => read.number(item, ['minDomains']) ?? 1
 
-/** Constraints for nodes whose minDomains the real nodes do not reach. */
+/** Constraints for nodes whose minDomains the nodes do not reach. */
 const lackingNodes = (context: RuleContext) =>
   spreadConstraintsOf(context).flatMap((constraint) => {
     const { workload, item, topologyKey, path } = constraint
     if (!isStrict(constraint) || topologyKey !== 'kubernetes.io/hostname') return []
-    const nodes = nodesFor(context, workload)?.fitting.length ?? 0
+    const nodes = nodeCountFor(context, workload) ?? 0
     if (nodes === 0 || nodes >= minDomainsOf(item) || workload.replicas <= nodes * skewOf(item)) return []
     const message = t`The ${workload.pods} need ${minDomainsOf(item)} nodes, but only ${nodes} can run them.`
     return [{ paths: [path], message, fix: relax(context, constraint) }]
@@ -124,7 +124,7 @@ export const spreadConstraints: readonly Rule[] = [
       return spreadConstraintsOf(context)
         .filter((constraint) => isStrict(constraint) && constraint.topologyKey === zone)
         .map((constraint) => ({ constraint, names: zonesFor(context, constraint.workload) }))
-        .map((one) => ({ ...one, zones: one.names?.length ?? context.cluster.zones ?? 0 }))
+        .map((one) => ({ ...one, zones: zoneCountFor(context, one.constraint.workload) }))
         .filter(
           ({ constraint: { workload, item }, zones }) =>
             zones > 0 && zones < minDomainsOf(item) && workload.replicas > zones * skewOf(item),

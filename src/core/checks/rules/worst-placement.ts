@@ -1,36 +1,38 @@
 import { t } from '../../../i18n/index.ts'
-import { modelledPods, plannedHost } from '../../cluster/failures/planned-host.ts'
+import { allowedNodes, modelledPods, plannedHost } from '../../cluster/failures/planned-host.ts'
 import type { SchedulableNode } from '../../cluster/failures/placement.ts'
 import { type WorstSpread, worstSpread } from '../../cluster/failures/worst-case.ts'
-import { type PlacementRule, placementRules } from '../../cluster/topology/placement.ts'
+import { hasNodesOnDemand } from '../../cluster/host/host-cluster.ts'
+import { isUnsatisfiable } from '../../cluster/needs/node-fit.ts'
+import { pinnedNodeOf, placementRules } from '../../cluster/topology/placement.ts'
 import { type WorkloadSettings, workloadsOf } from '../../cluster/topology/scheduling.ts'
 import type { Severity } from '../../cluster/topology/severity.ts'
-import { read } from '../../text/values/tree.ts'
-import { nodesFor, zoneOfNode } from './host-nodes.ts'
+import { nodesFor, zonesFor } from './host-nodes.ts'
 import type { RuleContext } from './rule.ts'
 import { onceFor } from '../../text/once-for.ts'
 
-/** The anti-affinity terms and spread constraints in the values that are about a workload's own pods. */
-export const ownPlacementRules = (
-  { values }: RuleContext,
-  { scheduling, labels }: WorkloadSettings,
-): readonly PlacementRule[] => placementRules({ pod: read.map(values, scheduling), labels })
-
-/** The real nodes that can run the pods, or else those of the picture. */
+/** The nodes of the picture on which the pods of a workload can run. */
 function nodesOf(context: RuleContext, workload: WorkloadSettings): readonly SchedulableNode[] {
-  const { cluster, host = null } = context
-  const fit = nodesFor(context, workload)
-  if (fit) return fit.fitting.map((node) => ({ name: node.name, zone: zoneOfNode(context, node) ?? null }))
-  const all = [...workloadsOf(context), workload]
-  const rules = all.flatMap((one) => ownPlacementRules(context, one))
-  return plannedHost({ cluster, host }, { replicas: all.map(({ replicas }) => replicas), rules }).nodes
+  const known = { cluster: context.cluster, host: context.host ?? null }
+  const planned = plannedHost(known, [...workloadsOf(context), workload])
+  const { fitting } = allowedNodes(known, planned, workload)
+  return planned.nodes.filter(({ name }) => fitting?.has(name) !== false)
+}
+
+/** How many nodes can run the pods of a workload; null if nobody has said how many there are, or they are created on demand. */
+export function nodeCountFor(context: RuleContext, workload: WorkloadSettings): number | null {
+  if (isUnsatisfiable(workload)) return 0
+  const count =
+    nodesFor(context, workload)?.fitting.length ??
+    (hasNodesOnDemand(context.host) ? null : context.cluster.nodes)
+  return pinnedNodeOf(workload) === null ? count : Math.min(count ?? 1, 1)
 }
 
 /** The placement that the picture draws. A fix can try out other replicas in `workload`, or other `rules`. */
 export function worstPlacement(
   context: RuleContext,
   workload: WorkloadSettings,
-  rules = ownPlacementRules(context, workload),
+  rules = placementRules(workload),
 ): WorstSpread {
   const { name, replicas } = workload
   const holdsData =
@@ -64,3 +66,9 @@ export const pendingSeverity = onceFor((context: RuleContext): Severity => {
   )
   return isDown ? 'error' : 'warning'
 })
+
+/** The same for zones; 0 if there are none, or nobody has said how many. */
+export function zoneCountFor(context: RuleContext, workload: WorkloadSettings): number {
+  const zones = zonesFor(context, workload)?.length ?? context.cluster.zones ?? 0
+  return Math.min(zones, nodeCountFor(context, workload) ?? zones)
+}

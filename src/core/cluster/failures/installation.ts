@@ -1,4 +1,5 @@
 import type { Manifest } from '../../chart/render/chart.ts'
+import { componentsOfView } from '../topology/components.ts'
 import { dataLocationOf, isInControlPlane } from '../topology/data-location.ts'
 import { paths } from '../topology/paths.ts'
 import { budgetOf } from '../topology/disruption-budgets.ts'
@@ -9,20 +10,18 @@ import {
   tolerationOf,
 } from '../topology/placement.ts'
 import { topologyOf } from '../topology/topology.ts'
-import { controlPlaneIn, corednsIn, dnsIn, etcdIn, type Workload } from '../topology/workloads.ts'
+import { controlPlaneIn, dnsIn, type Workload } from '../topology/workloads.ts'
 import { type Config, defaultKubeVersion } from '../../config.ts'
 import { estimates } from '../../chart/facts/failure-times.ts'
 import { platformFacts } from '../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../chart/facts/storage-classes.ts'
 import { minorOf } from '../../text/formats/minor.ts'
-import { hasNodesOnDemand, realNodesOf } from '../host/host-cluster.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { findClass, isZoneRedundant } from '../needs/fitting-class.ts'
-import { findFittingNodes } from '../needs/node-fit.ts'
 import { read } from '../../text/values/tree.ts'
 import type { PlacedInstallation } from './losses.ts'
 import type { PlacedComponent, PlacedWorkload } from './placement.ts'
-import { modelledPods, type PlannedHost, plannedHost } from './planned-host.ts'
+import { allowedNodes, modelledPods, type PlannedHost, plannedHost } from './planned-host.ts'
 
 /** A configuration on the known nodes, or on as many as it needs. */
 export interface PlannedInstallation extends PlacedInstallation, PlannedHost {
@@ -46,15 +45,17 @@ export function installationOf(
   { manifests, effective }: { readonly manifests: readonly Manifest[]; readonly effective: JsonObject },
   { allNodes = false, tainted = null }: HostOptions = {},
 ): PlannedInstallation | null {
-  const [controlPlane, etcd] = [controlPlaneIn(manifests), etcdIn(manifests)]
-  if (!controlPlane) return null
+  if (!controlPlaneIn(manifests)) return null
   const { store } = topologyOf(effective, chart)
-  const coredns = corednsIn(effective, minorOf(chart) ?? 0)
-  const replicas = [controlPlane, etcd, coredns].map((one) => one?.replicas ?? 0)
+  const { controlPlane, etcd, coredns: anywhere } = componentsOfView(chart, { effective, manifests })
+  const coredns = dnsIn(effective) === 'pods' ? anywhere : null
+  const known = { cluster, host: host ?? null }
+  const planned = plannedHost(known, [controlPlane, etcd ?? [], coredns ?? []].flat(), allNodes)
   // The syncer adds this label to the pods that it creates on the host.
   const synced = { ...coredns?.labels, 'vcluster.loft.sh/managed-by': controlPlane.name }
   const placed = (part: PlacedComponent, workload: Workload, holdsData: boolean): PlacedWorkload => ({
-    ...placedAs(part, workload, { cluster, host: host ?? null }, tainted),
+    ...placedAs(part, workload, known, tainted),
+    ...allowedNodes(known, planned, workload),
     holdsData,
     budget: budgetOf(workload, manifests),
   })
@@ -64,11 +65,7 @@ export function installationOf(
     ...(coredns ? [placed('coredns', { ...coredns, labels: synced }, false)] : []),
   ]
   return {
-    ...plannedHost(
-      { cluster, host: host ?? null },
-      { replicas, rules: workloads.flatMap(({ rules }) => rules) },
-      allNodes,
-    ),
+    ...planned,
     kube: minorOf(cluster.kubeVersion ?? defaultKubeVersion) ?? 0,
     store,
     workloads,
@@ -104,21 +101,7 @@ function placedAs(
     rules: placementRules(workload).map((rule) => (isShort(rule) ? { ...rule, minDomains: Infinity } : rule)),
     isSpreadByDefault: read.list(workload.pod, ['topologySpreadConstraints']).length === 0,
     countsTainted,
-    ...fittingOf(workload, known),
   }
-}
-
-/** The real nodes that can run the pods, if these are only some of the usual ones. Tolerations may add others, which the model does not have. */
-function fittingOf(
-  workload: Workload,
-  { cluster, host }: Pick<Config, 'cluster' | 'host'>,
-): Pick<PlacedWorkload, 'fitting'> {
-  const usual = new Set(realNodesOf(cluster, host)?.map(({ name }) => name))
-  if (!host || usual.size === 0 || hasNodesOnDemand(host)) return {}
-  const names = findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? []
-  return names.length < usual.size && names.every((name) => usual.has(name))
-    ? { fitting: new Set(names) }
-    : {}
 }
 
 /** Cloud disks belong to a zone, directories and local disks to a node. Network storage can be reached from everywhere. */

@@ -1,7 +1,9 @@
 import type { Config } from '../../config.ts'
-import { hasNodesOnDemand, realNodesOf } from '../host/host-cluster.ts'
-import type { PlacementRule } from '../topology/placement.ts'
-import type { SchedulableNode } from './placement.ts'
+import { hasNodesOnDemand, hostClusterOf, realNodesOf } from '../host/host-cluster.ts'
+import { findFittingNodes, isUnsatisfiable } from '../needs/node-fit.ts'
+import { pinnedNodeOf, placementRules } from '../topology/placement.ts'
+import type { Workload } from '../topology/workloads.ts'
+import type { PodConstraints, SchedulableNode } from './placement.ts'
 
 /** The nodes on which pods are placed. */
 export interface PlannedHost {
@@ -21,10 +23,49 @@ const maxNodes = 1000
 /** The number of pods that are placed for a number of replicas. */
 export const modelledPods = (replicas: number): number => Math.min(maxPods, Math.max(0, Math.floor(replicas)))
 
-/** The replicas and the placement rules of all components. */
-interface Demand {
-  readonly replicas: readonly number[]
-  readonly rules: readonly PlacementRule[]
+type KnownHost = Pick<Config, 'cluster' | 'host'>
+
+/** Undefined if no nodes were read, or the user has stated other numbers. */
+function usualNodes({ cluster, host }: KnownHost): readonly SchedulableNode[] | undefined {
+  const read = host && hostClusterOf(host)
+  return read
+    ? realNodesOf({ nodes: cluster.nodes ?? read.nodes, zones: cluster.zones ?? read.zones }, host)
+    : undefined
+}
+
+/** The names of the real nodes that can run the pods of a workload; null if they are not known, or are created on demand. */
+function realFit({ cluster, host }: KnownHost, workload: Workload): readonly string[] | null {
+  if (!host || !usualNodes({ cluster, host }) || hasNodesOnDemand(host)) return null
+  return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
+}
+
+/** The nodes that the selectors, tolerations and requests of a workload allow, unless those are all. */
+export function allowedNodes(
+  known: KnownHost,
+  { nodes }: PlannedHost,
+  workload: Workload,
+): Pick<PodConstraints, 'fitting'> {
+  if (isUnsatisfiable(workload)) return { fitting: new Set() }
+  const names = realFit(known, workload) ?? nodes.map(({ name }) => name)
+  // If the pin names none of the nodes, the first stands for it.
+  const allowed = pinnedNodeOf(workload) === null ? names : names.slice(0, 1)
+  return allowed.length < nodes.length ? { fitting: new Set(allowed) } : {}
+}
+
+/** The usual real nodes, and the tainted ones that one of the workloads tolerates. */
+function realNodesFor(
+  known: KnownHost,
+  workloads: readonly Workload[],
+): readonly SchedulableNode[] | undefined {
+  const usual = usualNodes(known)
+  if (!usual) return undefined
+  const names = new Set([
+    ...usual.map(({ name }) => name),
+    ...workloads.flatMap((workload) => realFit(known, workload) ?? []),
+  ])
+  return known.host?.nodes
+    ?.filter(({ name }) => names.has(name))
+    .map(({ name, zone = null }) => ({ name, zone }))
 }
 
 /**
@@ -32,14 +73,16 @@ interface Demand {
  * includes the empty ones.
  */
 export function plannedHost(
-  { cluster, host }: Pick<Config, 'cluster' | 'host'>,
-  { replicas, rules }: Demand,
+  { cluster, host }: KnownHost,
+  workloads: readonly Workload[],
   allNodes = false,
 ): PlannedHost {
+  const replicas = workloads.map((workload) => workload.replicas)
+  const rules = workloads.flatMap(placementRules)
   // The real number, even if there are more pods than the model has.
-  const needed = Math.floor(Math.max(...replicas))
+  const needed = Math.floor(Math.max(0, ...replicas))
   const isGrowing = hasNodesOnDemand(host)
-  const real = realNodesOf(cluster, host)
+  const real = realNodesFor({ cluster, host }, workloads)
   if (real && (!isGrowing || real.length >= needed)) return knownHost(real)
   // Single-node clusters are rare, so assume at least 2 nodes.
   const stated = cluster.nodes ?? Math.max(2, needed, cluster.zones ?? 0)

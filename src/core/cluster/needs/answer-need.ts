@@ -48,7 +48,7 @@ function answerAny(host: HostFacts, { kind, labels }: HostNeed): boolean | null 
 /** Topology keys must be on all nodes; for everything else, `count` matching nodes are enough. */
 function answerLabels(
   { nodes }: HostFacts,
-  { labels = [], isForAll = false, count = 1 }: HostNeed,
+  { labels = [], isForAll = false, count = 1, isByZone }: HostNeed,
 ): boolean | null {
   if (!nodes) return null
   const answers = nodes.map((node) => {
@@ -57,6 +57,12 @@ function answerLabels(
   })
   if (isForAll)
     return answers.every((one) => one === true) || (answers.every((one) => one === false) ? false : null)
-  if (answers.filter((answer) => answer === true).length >= count) return true
-  return answers.filter((answer) => answer !== false).length >= count ? null : false
+  const countOf = (...counted: readonly (boolean | null)[]): number =>
+    new Set(
+      nodes
+        .filter((_, index) => counted.includes(answers[index] ?? null))
+        .map((node) => (isByZone && node.zone) || node),
+    ).size
+  if (countOf(true) >= count) return true
+  return countOf(true, null) >= count ? null : false
 }

@@ -26,6 +26,8 @@ export interface HostNeed {
   readonly isForAll?: boolean
   /** How many nodes must have the labels, if one is not enough. */
   readonly count?: number
+  /** Nodes in the same zone count once. */
+  readonly isByZone?: true
 }
 
 /** A requirement on the host cluster that no file can confirm: a driver, a class, a Secret. */

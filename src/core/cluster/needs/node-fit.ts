@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { pinnedNodeOf } from '../topology/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { podRequests } from '../footprint/footprint.ts'
 import { gibibyte, quantityOf } from '../../text/formats/quantity.ts'
@@ -6,7 +7,7 @@ import type { HostFacts, HostNode, Taint } from '../host/host-facts.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { groupBy } from '../../text/values/group-by.ts'
-import { labelOf, meetsLabels } from './node-labels.ts'
+import { contradictedLabel, labelOf, meetsLabels } from './node-labels.ts'
 import { nodeNeedsOf } from './nodes.ts'
 
 /** The nodes that can run the pods of a workload, and for each reason the nodes that cannot. */
@@ -24,8 +25,11 @@ export function findFittingNodes({ nodes }: HostFacts, pods: Pods): NodeFit | nu
   const hasWorkers = nodes.some(({ isControlPlane }) => !isControlPlane)
   const needs = nodeNeedsOf(pods.pod)
   const asked = podRequests(pods)
+  // The label with the host name is not read. It usually equals the node's name, but a pin to an unknown name proves nothing.
+  const pinned = nodes.find(({ name }) => name === pinnedNodeOf(pods))
   const reasonFor = (node: HostNode): string | null =>
     stateOf(node) ??
+    (pinned && node !== pinned ? t`pinned to ${pinned.name}` : null) ??
     repelledBy(node, read.maps(pods.pod, ['tolerations']), hasWorkers) ??
     (needs.length > 0 && needs.every((all) => meetsLabels(node, all) === false)
       ? labelsText(node, needs)
@@ -73,3 +77,7 @@ function lacking(node: HostNode, asked: Readonly<Record<'cpu' | 'memory', number
     ? t`less than ${memory} of memory`
     : null
 }
+
+/** Whether no node can ever match the selector together with the affinity. */
+export const isUnsatisfiable = ({ pod }: Pick<Workload, 'pod'>): boolean =>
+  nodeNeedsOf(pod).every((needs) => contradictedLabel(needs) !== undefined)

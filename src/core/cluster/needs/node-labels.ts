@@ -47,3 +47,12 @@ function meetsLabel(value: string | null | undefined, { operator, values }: Labe
       return null
   }
 }
+
+/** The label for which no value meets all requirements, as with `pool in (a)` beside `pool notin (a)`; undefined if there is none. */
+export const contradictedLabel = (needs: readonly LabelNeed[]): string | undefined =>
+  needs.find(
+    ({ key, operator, values }) =>
+      operator === 'In' &&
+      values.length > 0 &&
+      values.every((value) => needs.some((other) => other.key === key && !meetsLabel(value, other))),
+  )?.key

@@ -1,5 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { affinityLists } from '../topology/anti-affinity.ts'
+import { type PlacementRule, placementRules } from '../topology/placement.ts'
 import { selects } from '../topology/selector.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type Platform, platformFacts } from '../../chart/facts/platform.ts'
@@ -43,7 +44,46 @@ function checksOf(workload: Workload, platform: Platform | null): readonly HostC
   const topology = topologyKeys(pod).filter(
     (key) => !isAlwaysMet({ key, operator: 'Exists', values: [] }, platform),
   )
-  return [...(isOpen ? [matchingNodes(wanted, count)] : []), ...topology.map(labelledNodes)]
+  const zones = Math.max(
+    ...placementRules(workload).map((rule) =>
+      rule.isStrict && rule.by === 'zone' ? zonesNeeded(rule, replicas) : 1,
+    ),
+  )
+  return [
+    ...(isOpen ? [matchingNodes(wanted, count)] : []),
+    ...topology.filter((key) => key !== zoneLabel || zones <= 1).map(labelledNodes),
+    ...(zones > 1 ? [nodesInZones(wanted.length === 1 ? wanted.flat() : [], zones)] : []),
+  ]
+}
+
+const zoneLabel = 'topology.kubernetes.io/zone'
+
+/** With fewer zones than minDomains, each takes at most maxSkew pods. */
+const zonesNeeded = ({ kind, minDomains, skew }: PlacementRule, replicas: number): number =>
+  kind === 'apart' ? replicas : Math.min(minDomains, Math.ceil(replicas / skew))
+
+function nodesInZones(labels: readonly LabelNeed[], count: number): HostCheck {
+  const selector = labelSelectorText(labels)
+  return {
+    id: `zones/${selector}/${count}`,
+    needs: {
+      ...anyNode,
+      labels: [[...labels, { key: zoneLabel, operator: 'Exists', values: [] }]],
+      count,
+      isByZone: true,
+    },
+    title:
+      selector === ''
+        ? t`The nodes are in ${count} zones`
+        : t`The nodes with ${selector} are in ${count} zones`,
+    command: commandText(
+      'kubectl get',
+      'nodes',
+      ['--label-columns', zoneLabel],
+      ...(selector === '' ? [] : [['--selector', selector] as const]),
+    ),
+    expected: t`You should see ${count} different names under ZONE.`,
+  }
 }
 
 /** Whether a required anti-affinity keeps the replicas on different nodes. */

@@ -18,6 +18,7 @@ export function proFeaturesInUse({
 }: Pick<Settings, 'values' | 'minor'>): readonly FeatureInUse[] {
   const isExempt = (path: Path): boolean => {
     const key = path.join('.')
+    if (key.endsWith('.connector')) return !read.flag(values, [...path.slice(0, -1), 'enabled'])
     if (key.includes('database.external')) return distroOf(values, minor) === 'k3s'
     return (
       key === 'privateNodes.enabled' &&
@@ -29,7 +30,11 @@ export function proFeaturesInUse({
     .filter(({ since, until }) => since <= minor && minor <= until)
     .flatMap((feature) =>
       placesAt(values, feature.path)
-        .filter(([, value]) => isInUse(value) && !isExempt(feature.path))
+        .filter(
+          ([, value]) =>
+            (feature.path.at(-1) === 'connector' ? Boolean(value) : isInUse(value)) &&
+            !isExempt(feature.path),
+        )
         .map(([path]) => ({ ...feature, path })),
     )
     .concat(usesFips(values) ? [fipsFeature] : [])

@@ -2,21 +2,20 @@ import { t } from '../../../i18n/index.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { affinityLists } from './anti-affinity.ts'
+import { componentsIn } from './components.ts'
 import { paths } from './paths.ts'
 import type { Settings } from './topology.ts'
-import { dnsLabels, hasDnsPods, type Labels, labelsIn } from './workloads.ts'
+import { dnsLabels, type Labels, type Workload } from './workloads.ts'
 import { onceFor } from '../../text/once-for.ts'
 
-/** A workload whose pods can be configured in the values. */
-export interface WorkloadSettings {
+/** A component with the places of its settings, for findings and fixes. */
+export interface WorkloadSettings extends Workload {
   readonly name: 'control plane' | 'etcd' | 'CoreDNS'
   /** Plural for messages, translated: `control-plane pods`. */
   readonly pods: string
   readonly scheduling: Path
   /** Labels that the chart sets on these pods. Fixes use them in selectors. */
   readonly selector: Labels
-  readonly labels: Labels
-  readonly replicas: number
   readonly replicasPath: Path
 }
 
@@ -24,49 +23,38 @@ export interface WorkloadSettings {
 export const workloadsOf = onceFor(find)
 
 function find(context: Settings): readonly WorkloadSettings[] {
-  const { values, release, topology, minor } = context
-  const workloads: WorkloadSettings[] = []
-  const add = (workload: Omit<WorkloadSettings, 'labels'>, labels: Path): void => {
-    workloads.push({ ...workload, labels: { ...labelsIn(read.map(values, labels)), ...workload.selector } })
-  }
-  add(
-    {
+  const { release, minor, rendering } = context
+  const { controlPlane, etcd, coredns } = componentsIn(context, rendering?.manifests ?? [])
+  return [
+    ...withSettings(controlPlane, {
       name: 'control plane',
       pods: t`control-plane pods`,
       scheduling: [...paths.controlPlane, 'scheduling'],
       selector: { app: 'vcluster', release: release.name },
-      replicas: topology.replicas,
       replicasPath: paths.replicas,
-    },
-    [...paths.controlPlane, 'pods', 'labels'],
-  )
-  if (topology.etcd)
-    add(
-      {
-        name: 'etcd',
-        pods: t`etcd members`,
-        scheduling: [...paths.etcd, 'scheduling'],
-        selector: { app: 'vcluster-etcd', release: release.name },
-        replicas: topology.etcdReplicas,
-        replicasPath: paths.etcdReplicas,
-      },
-      [...paths.etcd, 'pods', 'labels'],
-    )
-  const deployment = [...paths.coredns, 'deployment']
-  if (hasDnsPods(values))
-    add(
-      {
-        name: 'CoreDNS',
-        pods: t`CoreDNS pods`,
-        scheduling: deployment,
-        selector: dnsLabels(minor),
-        replicas: read.number(values, paths.dnsReplicas) ?? 1,
-        replicasPath: paths.dnsReplicas,
-      },
-      [...deployment, 'pods', 'labels'],
-    )
-  return workloads
+    }),
+    ...withSettings(etcd, {
+      name: 'etcd',
+      pods: t`etcd members`,
+      scheduling: [...paths.etcd, 'scheduling'],
+      selector: { app: 'vcluster-etcd', release: release.name },
+      replicasPath: paths.etcdReplicas,
+    }),
+    ...withSettings(coredns, {
+      name: 'CoreDNS',
+      pods: t`CoreDNS pods`,
+      scheduling: [...paths.coredns, 'deployment'],
+      selector: dnsLabels(minor),
+      replicasPath: paths.dnsReplicas,
+    }),
+  ]
 }
+
+const withSettings = (
+  workload: Workload | null,
+  settings: Pick<WorkloadSettings, 'name' | 'pods' | 'scheduling' | 'selector' | 'replicasPath'>,
+): readonly WorkloadSettings[] =>
+  workload ? [{ ...workload, ...settings, labels: { ...settings.selector, ...workload.labels } }] : []
 
 /** A pod affinity or anti-affinity term of a workload. */
 export interface AffinityTerm {

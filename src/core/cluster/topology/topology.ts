@@ -1,3 +1,4 @@
+import type { Manifest } from '../../chart/render/chart.ts'
 import { readArgs } from './args.ts'
 import type { Release } from '../../config.ts'
 import { nameLimits } from '../../chart/facts/name-limits.ts'
@@ -39,6 +40,7 @@ export interface Settings {
   readonly minor: number
   readonly release: Release
   readonly topology: Topology
+  readonly rendering?: { readonly manifests?: readonly Manifest[] }
 }
 
 /** If several stores are enabled, the control plane uses the first one in this order. */

@@ -1,5 +1,5 @@
 import { type Manifest, renderedBy } from '../../chart/render/chart.ts'
-import type { JsonObject } from '../../text/json.ts'
+import type { Json, JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
 import { onceFor } from '../../text/once-for.ts'
@@ -90,20 +90,38 @@ export const dnsLabels = (minor: number): Labels => ({
   'k8s-app': minor < 22 ? 'kube-dns' : 'vcluster-kube-dns',
 })
 
+/** CoreDNS on the host cluster; null if it has no pods there. Without a minor version, it has the labels of the newest one. */
+export const corednsIn = (effective: JsonObject, minor = Infinity): Workload | null =>
+  dnsIn(effective) === 'pods' ? syncedCoredns(effective, minor) : null
+
+export const tenantSelectorPath = ['sync', 'fromHost', 'nodes', 'selector', 'labels']
+
+/** `key=value:effect` as a toleration; `*` tolerates everything. */
+function enforcedToleration(text: Json): JsonObject {
+  const [, key = '', value, effect = ''] =
+    /^(?:\*$|([^=:]*)(?:=([^:]*))?(?::(.*))?)/.exec(read.text(text, [])) ?? []
+  return { key, effect, ...(value === undefined ? { operator: 'Exists' } : { value }) }
+}
+
 /**
- * CoreDNS, which the chart does not render: the control plane creates it in the virtual cluster and syncs its pods to the host. Null if it
- * has no pods there. Without a minor version, it has the labels of the newest one.
+ * The chart does not render CoreDNS. The control plane creates it in the virtual cluster, and syncs it like any pod of a tenant: it gets the
+ * tenants' tolerations, and their node selector wins over its own (loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1).
  */
-export function corednsIn(effective: JsonObject, minor = Infinity): Workload | null {
-  if (dnsIn(effective) !== 'pods') return null
-  const pod = read.map(effective, [...paths.coredns, 'deployment'])
+export function syncedCoredns(effective: JsonObject, minor: number): Workload {
+  const own = read.map(effective, [...paths.coredns, 'deployment'])
+  const enforced = read.list(effective, ['sync', 'toHost', 'pods', 'enforceTolerations'])
+  const pod = {
+    ...own,
+    nodeSelector: { ...read.map(own, ['nodeSelector']), ...read.map(effective, tenantSelectorPath) },
+    tolerations: [...read.list(own, ['tolerations']), ...enforced.map(enforcedToleration)],
+  }
   return {
     kind: 'Deployment',
     name: 'coredns',
     replicas: read.number(pod, ['replicas']) ?? 1,
     object: {},
     matchLabels: dnsLabels(minor),
-    labels: dnsLabels(minor),
+    labels: { ...labelsIn(read.map(own, ['pods', 'labels'])), ...dnsLabels(minor) },
     pod,
     initContainers: [],
     containers: [{ name: 'coredns', resources: read.map(pod, ['resources']) }],

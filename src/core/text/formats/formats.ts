@@ -76,10 +76,11 @@ function parseImageRegistry(text: string): Parsed<string> {
 
 /** An image tag by the grammar of the distribution project (reference/regexp.go). */
 function parseImageTag(text: string): Parsed<string> {
+  if (hasDigest(text)) return accepted(text)
   if (text === '') return notParsed(t`Enter a tag, such as 1.2.3.`)
   if (text.length > 128)
     return notParsed(t`A tag can have at most 128 characters; this one has ${text.length}.`)
-  if (/[:@/]/.test(text)) return notParsed(t`Enter only the tag, without image name or digest.`)
+  if (/[:@/]/.test(text)) return notParsed(t`Enter only the tag, without the name of the image.`)
   if (!/^[A-Za-z0-9_.-]*$/.test(text))
     return notParsed(t`A tag can contain only letters, digits, underscores, dots and hyphens.`)
   if (/^[.-]/.test(text)) return notParsed(t`A tag must start with a letter, digit or underscore.`)
@@ -106,3 +107,6 @@ export const formats = {
 } satisfies Readonly<Record<string, (text: string) => Parsed<unknown>>>
 
 export type FormatName = keyof typeof formats
+
+/** Whether a tag is pinned, as in `v1@sha256:…`. The registry is then asked only for the digest. */
+export const hasDigest = (tag: string): boolean => /^\w[\w.-]{0,127}@sha256:[\da-f]{64}$/.test(tag)

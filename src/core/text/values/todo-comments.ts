@@ -93,9 +93,10 @@ export function addTodoComment(text: string, path: Path, words: string): string 
   if (!document || document.root?.isFlow === true) return text
   const { root, eol } = document
   const parents = root ? [root, ...entriesTo(root, path).map(({ value }) => value)] : []
-  const depth = parents.findLastIndex(
-    ({ isFlow, isOpaque, children }) => children.length > 0 && !isFlow && !isOpaque,
-  )
+  // The value may be a map that lacks only a part, such as a node selector without the name of the pool.
+  const depth = parents
+    .slice(0, path.length)
+    .findLastIndex(({ isFlow, isOpaque, children }) => children.length > 0 && !isFlow && !isOpaque)
   const place = placeIn(document, parents[depth], path[depth] ?? '')
   const comment = todoCommentFor(path.slice(Math.max(0, depth)).join('.'), words, place.column)
   const lines = comment.map((line) => ' '.repeat(place.column) + line + eol).join('')

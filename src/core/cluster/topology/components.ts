@@ -1,0 +1,91 @@
+import type { Manifest } from '../../chart/render/chart.ts'
+import { minorOf } from '../../text/formats/minor.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { read } from '../../text/values/tree.ts'
+import { type DataLocation, dataLocationOf } from './data-location.ts'
+import { paths } from './paths.ts'
+import { type Settings, topologyOf } from './topology.ts'
+import { controlPlaneIn, etcdIn, hasDnsPods, syncedCoredns, type Workload, workloadOf } from './workloads.ts'
+
+/** The pods of a virtual cluster. Rules, picture, What if, step list and summary all take them from here. */
+export interface ClusterComponents {
+  readonly controlPlane: Workload
+  /** Null without deployed etcd. */
+  readonly etcd: Workload | null
+  /** Null if CoreDNS has no pods of its own. With private nodes, they do not run on the host cluster. */
+  readonly coredns: Workload | null
+}
+
+/** Reads the components from the rendered objects, and adds CoreDNS as the syncer will create it. */
+export function componentsIn(
+  { values, minor, topology }: Omit<Settings, 'release'>,
+  manifests: readonly Manifest[],
+): ClusterComponents {
+  const coredns = hasDnsPods(values) ? syncedCoredns(values, minor) : null
+  const controlPlane = controlPlaneIn(manifests)
+  if (controlPlane) return { controlPlane, etcd: etcdIn(manifests), coredns }
+  return {
+    controlPlane: unrendered(read.map(values, paths.controlPlane), topology.data === 'claim'),
+    etcd: topology.etcd
+      ? unrendered(read.map(values, paths.etcd), read.flag(values, paths.etcdClaimEnabled))
+      : null,
+    coredns,
+  }
+}
+
+/** While Helm rejects the values, there are no objects. This stands in for one, so that the other findings and the step list stay. */
+function unrendered(settings: JsonObject, hasClaim: boolean): Workload {
+  const { size = null, storageClass = null } = read.map(settings, ['persistence', 'volumeClaim'])
+  const claim = {
+    metadata: { name: 'data' },
+    spec: { storageClassName: storageClass, resources: { requests: { storage: size } } },
+  }
+  const templates = read.list(settings, ['persistence', 'volumeClaimTemplates'])
+  return workloadOf({
+    spec: {
+      replicas: read.number(settings, ['highAvailability', 'replicas']) ?? 1,
+      template: {
+        metadata: { labels: read.map(settings, ['pods', 'labels']) },
+        spec: {
+          ...read.map(settings, ['scheduling']),
+          volumes: read.list(settings, ['persistence', 'dataVolume']),
+        },
+      },
+      volumeClaimTemplates: templates.length === 0 && hasClaim ? [claim] : templates,
+    },
+  })
+}
+
+/** The same for a view. */
+export const componentsOfView = (
+  chart: string,
+  { effective, manifests }: { readonly effective: JsonObject; readonly manifests: readonly Manifest[] },
+): ClusterComponents =>
+  componentsIn(
+    { values: effective, minor: minorOf(chart) ?? 0, topology: topologyOf(effective, chart) },
+    manifests,
+  )
+
+/** The volumes of etcd, or else those of the control plane. */
+export interface DataVolumes {
+  readonly location: DataLocation
+  readonly count: number
+  /** Empty unless each pod claims a volume. An empty class is the host's default. */
+  readonly size: string
+  readonly storageClass: string
+}
+
+export function dataVolumesOf({ controlPlane, etcd }: ClusterComponents): DataVolumes {
+  const workload = etcd ?? controlPlane
+  const location = dataLocationOf(workload)
+  const claim = workload.claimTemplates.find(
+    (template) =>
+      location.kind === 'claims' && read.scalar(template, ['metadata', 'name']) === location.template,
+  )
+  return {
+    location,
+    count: workload.replicas,
+    size: read.scalar(claim, ['spec', 'resources', 'requests', 'storage']),
+    storageClass: read.scalar(claim, ['spec', 'storageClassName']),
+  }
+}

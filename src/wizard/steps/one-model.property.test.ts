@@ -1,0 +1,107 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { installationOf, worstSpread } from '../../core/cluster/failures/index.ts'
+import { exampleConfig } from '../../core/derive.ts'
+import { apply, defaultConfig, type Json, type JsonObject, set } from '../../core/index.ts'
+import { isExhaustive } from '../../test-depth.setup.ts'
+import { homes, replicasPath } from '../form/components.ts'
+import { viewOf } from '../actions/wander.fixture.ts'
+import { nodesIn } from '../../core/checks/rules/host-nodes.ts'
+import { place } from '../../core/cluster/failures/placement.ts'
+import { summaryOf } from './summaries.ts'
+
+const [hostname, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']
+const required = 'requiredDuringSchedulingIgnoredDuringExecution'
+const labelSelector = { matchLabels: { tier: 'own' } }
+const notSpot = {
+  nodeAffinity: {
+    [required]: {
+      nodeSelectorTerms: [{ matchExpressions: [{ key: 'spot', operator: 'NotIn', values: ['yes'] }] }],
+    },
+  },
+}
+const apart = (topologyKey: string) => ({ podAntiAffinity: { [required]: [{ labelSelector, topologyKey }] } })
+const spread = (topologyKey: string, minDomains: number) => [
+  { labelSelector, topologyKey, minDomains, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' },
+]
+const among = (...values: Json[]) => fc.constantFrom(...values)
+
+const scheduling = fc.record({
+  affinity: among({}, apart(hostname), apart(zone), notSpot),
+  topologySpreadConstraints: among(
+    [],
+    spread(hostname, 1),
+    spread(hostname, 3),
+    spread(zone, 1),
+    spread(zone, 3),
+  ),
+  nodeSelector: among({}, {}, { [hostname]: 'worker-1' }, { spot: 'yes' }, { [zone]: 'a' }),
+})
+
+const hosts = fc
+  .tuple(fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 5 }), fc.boolean())
+  .map(([zones, isRead]) => ({
+    cluster: { nodes: zones.length, zones: new Set(zones).size },
+    host: isRead ? exampleConfig({}, { host: { nodes: nodesIn(...zones) } }).host : null,
+  }))
+
+const valuesWith = (settings: JsonObject) =>
+  Object.entries(settings).reduce((values, [path, value]) => set(values, path.split('.'), value), {})
+
+test('the rules and the picture agree on what stays Pending, and on what shares a node', () => {
+  const parts = fc.constantFrom('controlPlane', 'etcd', 'coredns')
+  const property = fc.property(
+    parts,
+    fc.constantFrom(3, 5),
+    scheduling,
+    hosts,
+    fc.boolean(),
+    (part, replicas, rules, host, isByTenants) => {
+      const overrides = valuesWith({
+        'controlPlane.backingStore.etcd.deploy.enabled': true,
+        [part === 'coredns' ? homes.coredns : `${homes[part]}.scheduling`]: { ...rules },
+        [`${homes[part]}.pods.labels`]: labelSelector.matchLabels,
+        [replicasPath(part)]: replicas,
+        ...(part === 'coredns' &&
+          isByTenants && {
+            [`${homes.coredns}.nodeSelector`]: {},
+            'sync.fromHost.nodes.selector.labels': rules.nodeSelector,
+          }),
+      })
+      const config = apply(defaultConfig, { ...host, overrides })
+      const view = viewOf(config)
+      const { nodes = [], workloads = [] } = installationOf(config, view) ?? {}
+      const says = (ids: RegExp) => view.findings.some(({ rule }) => ids.test(rule))
+      const isPending = place(nodes, workloads).some(({ node }) => node === null)
+      expect(workloads.find((workload) => workload.part === part)?.count).toBe(replicas)
+      expect(says(/needs-(?:nodes|zones)|no-node-fits|node-rules-conflict|pods-pending/)).toBe(isPending)
+      const isCrowded = workloads.some((workload) => worstSpread(workload, nodes).crowded.length > 0)
+      expect(isPending || says(/antiaffinity-missing|etcd-a\w*ffinity/)).toBe(isPending || isCrowded)
+    },
+  )
+  fc.assert(property, { numRuns: isExhaustive ? 2000 : 150 })
+}, 300_000)
+
+const template = { metadata: { name: 'data' }, spec: { resources: { requests: { storage: '100Gi' } } } }
+const ownVolume = (source: JsonObject) => ({
+  volumeClaim: { enabled: false },
+  dataVolume: [{ name: 'data', ...source }],
+})
+
+test.each<[JsonObject, string, boolean]>([
+  [{}, '5 Gi, default class', true],
+  [{ volumeClaimTemplates: [template] }, '100 Gi, default class', true],
+  [ownVolume({ persistentVolumeClaim: { claimName: 'kept' } }), 'Existing claim kept', true],
+  [ownVolume({ nfs: { server: 'a', path: '/' } }), 'Your own volume', true],
+  [ownVolume({ emptyDir: {} }), 'No volumes', false],
+  [{ volumeClaim: { enabled: false } }, 'No volumes', false],
+])('the step list, the rules and What if agree on where the data is: %j', (persistence, words, lasts) => {
+  const config = apply(defaultConfig, { overrides: { controlPlane: { statefulSet: { persistence } } } })
+  const view = viewOf(config)
+  expect([view, { ...view, manifests: [] }].map((shown) => summaryOf('persistence', shown, config))).toEqual([
+    words,
+    words,
+  ])
+  expect(installationOf(config, view)?.workloads[0]?.disk !== 'none').toBe(lasts)
+  expect(view.findings.some(({ rule }) => rule === 'persistence-off-sqlite')).toBe(!lasts)
+})
