@@ -37,7 +37,7 @@ export function Group({ title, hideTitle, note, aside, children }: GroupProps): 
   )
 }
 
-interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
+interface LabelledRowProps extends Omit<React.ComponentProps<'div'>, 'title'> {
   readonly title: string
   /** Id of the title, for `aria-labelledby`. */
   readonly titleId?: string | undefined
@@ -58,7 +58,7 @@ interface DecisionProps extends Omit<React.ComponentProps<'div'>, 'title'> {
 }
 
 /** A question and its control in one row, or below each other if they do not fit. */
-export function LabelledRow(props: DecisionProps): React.JSX.Element {
+export function LabelledRow(props: LabelledRowProps): React.JSX.Element {
   const { title, titleId, htmlFor, mark, actions, note, noteId, wide, below, children, ...rest } = props
   return (
     <PanelRow {...rest} className={classNames(styles['decision'], wide && styles['wide'])}>

@@ -118,7 +118,7 @@ function FailureHint({ installation: { nodes, zones }, onFailure }: FailureHintP
     onFailure({ nodes: nodes.filter((node) => node.zone === zone).map(({ name }) => name) })
   return (
     <>
-      {messages.clickZone()}
+      {`${messages.clickZone()}\u00a0`}
       {zones.map(({ name }) => (
         <Button key={name} variant="link" aria-label={messages.failZone(name)} onClick={() => fail(name)}>
           {name.split('-').at(-1)}

@@ -82,7 +82,7 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
   const isUnderQuota = useWizard(({ config, view }) => hasQuota(config, view))
   const others = useMemo(
     () =>
-      (group.decisions ?? [])
+      (group.rows ?? [])
         .flatMap(({ more = [] }) => more)
         .filter((entry) => 'path' in entry && !ownFields.test(entry.path)),
     [group],

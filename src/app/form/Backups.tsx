@@ -9,7 +9,7 @@ import { backupAdvice } from '../../wizard/steps/persistence/backups.ts'
 import { openChapter } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
 import { HasLicenceTag } from './LicenceTag.tsx'
-import { DecisionRows } from './Questions.tsx'
+import { FieldSetRows } from './Questions.tsx'
 import styles from './StepPage.module.css'
 
 const messages = {
@@ -24,12 +24,12 @@ export function Backups({ group }: { readonly group: FieldGroup }): React.JSX.El
   return (
     <div data-path="backups">
       <Panel className={styles['panel']}>
-        {group.decisions?.map((question) => (
+        {group.rows?.map((question) => (
           <HasLicenceTag
             key={question.entries.map(anchorOf).join(' ')}
             value={question.entries.every((entry) => 'path' in entry)}
           >
-            <DecisionRows question={question} />
+            <FieldSetRows question={question} />
           </HasLicenceTag>
         ))}
         <LabelledRow title={messages.title()} titleId={id} note={advice} noteId={`${id}-help`}>

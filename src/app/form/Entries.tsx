@@ -5,12 +5,12 @@ import { fieldIds, SelectInput } from '../../ui/Field.tsx'
 import { Switch } from '../../ui/ListInput.tsx'
 import { answersOf, entryChoice } from '../../wizard/actions/choice.ts'
 import { anchorOf } from '../../wizard/steps/pages.ts'
-import type { ChoiceEntry, StepEntry } from '../../wizard/form/step.ts'
+import type { QuestionEntry, StepEntry } from '../../wizard/form/step.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import { wasText } from '../base/state/running-values.ts'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { dispatchAnswer, useComingAnswer } from '../base/state/dispatch.ts'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { entrySummary } from './codecs.ts'
 import { StepContext, translatedEntry } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
@@ -18,12 +18,13 @@ import { FieldRow } from './FieldRow.tsx'
 import { defaultAnswer, FormFrame, shownEntries } from './shown.ts'
 
 /** A question with a few answers, each of which sets several values. */
-function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Element {
+function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.Element {
   const id = useId()
   const ids = fieldIds(id)
   const { cell } = use(FormFrame)
   const step = use(StepContext)
-  const { answers, given, usual, was, inUse } = useDeepSelector((state) => ({
+  const { answers, given, usual, was, inUse, obstacle } = useDeepSelector((state) => ({
+    obstacle: entry.obstacle?.(state.config, state.view) ?? null,
     answers: answersOf(entry, state),
     given: entryChoice(entry).read(state),
     inUse:
@@ -33,6 +34,8 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
     usual: defaultAnswer(entry, state),
     was: wasText(state, (one) => entrySummary(entry, one)),
   }))
+  // Until the chart has loaded, nothing is known about the obstacle.
+  const isReady = useWizard(({ ready }) => ready)
   const answer = useComingAnswer(entry) ?? given
   const isSelect = cell !== null && !cell.isInline
   // No answer is marked as the default: that of the chart is often the one that gets a warning.
@@ -44,7 +47,7 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
       anchors={[entry.choice]}
       path={entry.paths[0]?.split('.') ?? []}
       title={translate(entry.title)}
-      help={translate(entry.help)}
+      help={(isReady && obstacle) || translate(entry.help)}
       was={was}
       inUse={inUse}
       below={<ChoiceNote control={entry.choice} step={step} />}
@@ -54,6 +57,7 @@ function ChoiceField({ entry }: { readonly entry: ChoiceEntry }): React.JSX.Elem
         <Switch
           id={id}
           checked={answer === 'on'}
+          disabled={obstacle !== null}
           aria-labelledby={ids.title}
           aria-describedby={ids.describedBy(false)}
           onChange={({ target }) => choose(target.checked ? 'on' : 'off')}

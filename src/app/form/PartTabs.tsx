@@ -1,18 +1,18 @@
 import { useEffect, useId, useMemo } from 'react'
 import { equals } from '../../core/index.ts'
-import { translate } from '../../i18n/index.ts'
+import { t, translate } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
-import { Group } from '../../ui/Group.tsx'
-import { Panel, PanelRow } from '../../ui/Panel.tsx'
+import { Fold, LabelledRow } from '../../ui/Group.tsx'
+import { PanelRow } from '../../ui/Panel.tsx'
 import { valueAt } from '../../wizard/form/conditions.ts'
-import { anchorOf, questionId } from '../../wizard/steps/pages.ts'
+import { anchorOf, fieldSetId } from '../../wizard/steps/pages.ts'
 import type { ComponentTab, FieldEntry, FieldGroup } from '../../wizard/form/step.ts'
-import { openPartTab, useOpened } from '../base/routing/open-field.ts'
+import { openPartTab, setFold, useOpened } from '../base/routing/open-field.ts'
 import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
-import { FindingCards, useFindingsAt } from './FieldFindings.tsx'
+import { FieldFindings, FindingCards, useFindingsAt } from './FieldFindings.tsx'
 import { formMessages as messages } from './messages.ts'
-import { isEntryShown } from './shown.ts'
+import { isEntrySet, isEntryShown } from './shown.ts'
 
 /** The fields of the first component, each of which also writes the field with the same title in the others. */
 function forAll([first, ...others]: readonly ComponentTab[]): readonly FieldEntry[] {
@@ -32,14 +32,44 @@ interface PartTabsProps {
   readonly tabs: readonly ComponentTab[]
 }
 
-/** The same fields for each component. "All" writes to each of them. */
+/** A fold with the same fields for each component. It opens for a finding, and if one of its fields is asked for. */
 export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
+  const ids = tabs.map(({ title }) => fieldSetId(group, title))
+  const [first = ''] = ids
+  const entries = useMemo(() => tabs.flatMap((tab) => tab.entries), [tabs])
+  const anchors = useMemo(() => entries.map(anchorOf), [entries])
+  const count = useWizard(
+    (state) => new Set(entries.filter((entry) => isEntrySet(entry, state)).map(({ title }) => title)).size,
+  )
+  const open = useOpened(({ folds }) => ids.some((id) => folds.has(id)))
+  const isWrong = useFindingsAt(anchors).length > 0
+  useEffect(() => {
+    if (isWrong) setFold(first, true)
+  }, [isWrong, first])
+  return (
+    <Fold
+      title={t`Selectors, tolerations and priority`}
+      value={messages.changed(count)}
+      isSet={count > 0}
+      open={open}
+      onToggle={() => {
+        for (const id of ids) setFold(id, !open)
+      }}
+      whileClosed={isWrong && <FieldFindings anchors={anchors} />}
+    >
+      <TabbedFields group={group} tabs={tabs} />
+    </Fold>
+  )
+}
+
+/** "All" writes to each component. */
+function TabbedFields({ group, tabs }: PartTabsProps): React.JSX.Element {
   const name = useId()
   const all = useMemo(() => forAll(tabs), [tabs])
   const shown = useDeepSelector((state) =>
     tabs
       .filter(({ when }) => when?.(state.config, state.view) !== false)
-      .map(({ title }) => ({ value: questionId(group, title), label: translate(title) })),
+      .map(({ title }) => ({ value: fieldSetId(group, title), label: translate(title) })),
   )
   const isAlike = useWizard((state) => {
     const { config, view } = state
@@ -57,15 +87,14 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
   useEffect(() => {
     if (!isAlike) openPartTab(chosen)
   }, [isAlike, chosen])
-  const tab = tabs.find(({ title }) => questionId(group, title) === chosen)
+  const tab = tabs.find(({ title }) => fieldSetId(group, title) === chosen)
   const elsewhere = useFindingsAt(
     tabs.flatMap((other) => (tab && other !== tab ? other.entries.map(anchorOf) : [])),
   )
   return (
-    <Group
-      title={translate(group.title)}
-      aside={
-        options.length > 1 && (
+    <>
+      {options.length > 1 && (
+        <LabelledRow title={messages.component()}>
           <Segments
             name={name}
             label={messages.component()}
@@ -73,19 +102,16 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
             value={chosen}
             onChange={openPartTab}
           />
-        )
-      }
-    >
-      <Panel>
-        {!tab && !isAlike && <PanelRow>{messages.differ()}</PanelRow>}
-        {/* "All" has the fields of the first component, with their unfinished input. */}
-        <Entries key={(tab ?? tabs[0])?.title} entries={tab?.entries ?? all} />
-        {elsewhere.length > 0 && (
-          <PanelRow>
-            <FindingCards findings={elsewhere} />
-          </PanelRow>
-        )}
-      </Panel>
-    </Group>
+        </LabelledRow>
+      )}
+      {!tab && !isAlike && <PanelRow>{messages.differ()}</PanelRow>}
+      {/* "All" has the fields of the first component, with their unfinished input. */}
+      <Entries key={(tab ?? tabs[0])?.title} entries={tab?.entries ?? all} />
+      {elsewhere.length > 0 && (
+        <PanelRow>
+          <FindingCards findings={elsewhere} />
+        </PanelRow>
+      )}
+    </>
   )
 }

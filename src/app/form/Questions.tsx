@@ -3,8 +3,8 @@ import { type Path, proFeatureAround } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
-import { anchorOf, cellsOf, questionId } from '../../wizard/steps/pages.ts'
-import type { Decision, FieldGroup, FieldSet, FoldSet, StepEntry } from '../../wizard/form/step.ts'
+import { anchorOf, cellsOf, fieldSetId } from '../../wizard/steps/pages.ts'
+import type { FieldGroup, FieldSet, FoldSet, StepEntry } from '../../wizard/form/step.ts'
 import { differsFromStart } from '../../wizard/steps/start/origin.ts'
 import { setFold, useOpened } from '../base/routing/open-field.ts'
 import { withWas } from '../base/state/running-values.ts'
@@ -33,7 +33,7 @@ function InlineFields({ title, entries }: FieldSet): React.JSX.Element {
 }
 
 /** A question that is always visible, with a row for each of its fields. */
-export function DecisionRows({ question }: { readonly question: Decision }): React.JSX.Element | null {
+export function FieldSetRows({ question }: { readonly question: FieldSet }): React.JSX.Element | null {
   const asked = useWizard((state) => isAsked(question, state))
   const note = useWizard((state) => question.note?.(state.config, state.view) ?? null)
   const { title, entries, more = [], isInline } = question
@@ -93,7 +93,7 @@ export function FoldRow({
   className,
   opensIfSet = true,
 }: FoldRowProps): React.JSX.Element | null {
-  const id = questionId(group, fold.title)
+  const id = fieldSetId(group, fold.title)
   const entries = useMemo(() => [...cellsOf(fold.table), fold].flatMap((one) => one.entries), [fold])
   const anchors = useMemo(() => entries.map(anchorOf), [entries])
   const asked = useWizard((state) => isAsked({ ...fold, entries }, state))

@@ -24,7 +24,7 @@ import { NodesRow } from './NodesRow.tsx'
 import { useNews } from './page-warnings.ts'
 import { PartTable } from './PartTable.tsx'
 import { PartTabs } from './PartTabs.tsx'
-import { DecisionRows, FoldRow } from './Questions.tsx'
+import { FieldSetRows, FoldRow } from './Questions.tsx'
 import { hasRows, isGroupShown } from './shown.ts'
 import styles from './StepPage.module.css'
 import { StoreTable } from './StoreTable.tsx'
@@ -40,20 +40,20 @@ function IdentityInUse(): React.JSX.Element {
 
 interface Block {
   readonly View: React.ComponentType<{ readonly group: FieldGroup }>
-  /** Where it is shown: in place of the group or of its decisions, above them, or as the first or last of them. */
-  readonly place: 'group' | 'decisions' | 'above' | 'first' | 'last'
+  /** Where it is shown: in place of the group or of its rows, above them, or as the first or last of them. */
+  readonly place: 'group' | 'rows' | 'above' | 'first' | 'last'
 }
 
 /** Components for the parts of a step that are more than a list of fields. */
 const blocks: Readonly<Record<BlockName, Block>> = {
   'chart-version': { View: ChartVersion, place: 'first' },
   'own-chart': { View: OpenChart, place: 'last' },
-  distro: { View: DistroRows, place: 'decisions' },
-  access: { View: AccessMethods, place: 'decisions' },
+  distro: { View: DistroRows, place: 'rows' },
+  access: { View: AccessMethods, place: 'rows' },
   stores: { View: StoreTable, place: 'above' },
   failures: { View: FailureCards, place: 'group' },
   nodes: { View: NodesRow, place: 'group' },
-  backups: { View: Backups, place: 'decisions' },
+  backups: { View: Backups, place: 'rows' },
   'cloud-identity': { View: IdentityInUse, place: 'last' },
   synced: { View: SyncTable, place: 'last' },
   hardening: { View: Hardening, place: 'above' },
@@ -65,12 +65,11 @@ const GroupView = memo(function GroupView({
 }: {
   readonly group: FieldGroup
 }): React.JSX.Element | null {
-  const { title, block, decisions = [], table, tabs, folds = [], isPlain } = group
+  const { title, block, rows = [], table, tabs, folds = [], isPlain } = group
   const isShown = useWizard((state) => isGroupShown(group, state))
   const hasPanel = useWizard((state) => hasRows(group, state))
   const note = useWizard(({ config, view }) => group.note?.(config, view))
   if (!isShown) return null
-  if (tabs) return <PartTabs group={group} tabs={tabs} />
   const { View, place } = (block && blocks[block]) ?? {}
   const own = View && <View group={group} />
   if (own && place === 'group') return own
@@ -78,12 +77,13 @@ const GroupView = memo(function GroupView({
   return (
     <Group title={translate(title)} hideTitle={isPlain} note={note}>
       {!isInPanel && own}
-      {(isInPanel || (hasPanel && place !== 'decisions')) && (
+      {(isInPanel || (hasPanel && place !== 'rows')) && (
         <Panel className={styles['panel']}>
           {place === 'first' && own}
-          {decisions.map((question) => (
-            <DecisionRows key={question.entries.map(anchorOf).join(' ')} question={question} />
+          {rows.map((question) => (
+            <FieldSetRows key={question.entries.map(anchorOf).join(' ')} question={question} />
           ))}
+          {tabs && <PartTabs group={group} tabs={tabs} />}
           {folds.map((fold) => (
             <FoldRow key={fold.title} group={group} fold={fold} />
           ))}

@@ -160,6 +160,7 @@ const isChosen = (name: string): boolean => screen.getByRole<HTMLInputElement>('
 
 test('"All" writes each component, and says so if they differ', async () => {
   const { user, config } = await openPage({ at: 'scheduling', config: withEtcd(members(3)) })
+  await user.click(screen.getByText('Selectors, tolerations and priority'))
   await user.click(screen.getByRole('radio', { name: 'All' }))
   await user.type(screen.getByLabelText('Priority class'), 'high')
   expect(priorities(config())).toEqual(['high', 'high', 'high'])

@@ -1,7 +1,7 @@
 import { aboutNodes, type Finding, type Path } from '../../core/index.ts'
 import { namespacesPart } from '../../wizard/steps/isolation/network.ts'
 import { type FieldPlace, fieldPlacesOf, partFields } from '../../wizard/steps/pages.ts'
-import { stepOfSection } from '../base/routing/step-of-finding.ts'
+import { pathsOnPage, stepOfSection } from '../base/routing/step-of-finding.ts'
 import { useFieldInUse } from '../base/state/field-in-use.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { isPlaceShown } from './shown.ts'
@@ -45,7 +45,7 @@ export function placeFindings(
     if (!isForField(finding) || finding.isOpen) return []
     // Missing nodes have their own row.
     if (step === 'high-availability' && finding.rule === aboutNodes && shortage?.needed != null) return []
-    const places = finding.paths.flatMap(placesOf)
+    const places = pathsOnPage(finding).flatMap(placesOf)
     const anchors = places
       .filter((one) => one.step === step && isPlaceShown(one, state))
       .map((one) => one.anchor)

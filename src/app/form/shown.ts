@@ -5,7 +5,7 @@ import { isSyncing } from '../../wizard/form/field.ts'
 import type { FieldPlace } from '../../wizard/steps/pages.ts'
 import type {
   CellEntry,
-  ChoiceEntry,
+  QuestionEntry,
   ChoiceInput,
   StepEntry,
   FieldGroup,
@@ -45,8 +45,8 @@ export const isCellShown = (cell: CellEntry | undefined, state: WizardState): bo
   cell !== undefined && isAsked(cell, state)
 
 /** Whether any row or fold of a group applies. */
-export const hasRows = ({ decisions = [], folds = [] }: FieldGroup, state: WizardState): boolean =>
-  [...decisions, ...folds].some((one) => isAsked(one, state))
+export const hasRows = ({ rows = [], folds = [] }: FieldGroup, state: WizardState): boolean =>
+  [...rows, ...folds].some((one) => isAsked(one, state))
 
 export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
   if (group.when?.(state.config, state.view) === false) return false
@@ -55,7 +55,7 @@ export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
 }
 
 /** The answer that the chart defaults stand for. */
-export const defaultAnswer = (entry: ChoiceEntry, state: WizardState): string | null =>
+export const defaultAnswer = (entry: QuestionEntry, state: WizardState): string | null =>
   entry.read({ ...state, view: { ...state.view, effective: state.catalog.defaults, minimal: {} } })
 
 /** Whether an entry differs from the chart default. */

@@ -5,7 +5,7 @@ import type { Action } from '../../wizard/actions/action.ts'
 import { readField, writeField } from '../../wizard/form/field-value.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { steps } from '../../wizard/steps/index.ts'
-import { allQuestions } from '../../wizard/steps/pages.ts'
+import { allFieldSets } from '../../wizard/steps/pages.ts'
 import { firstIssue, type FormField, parsedBy } from '../base/form/field.ts'
 import { discardInput } from '../base/form/form.ts'
 import { useField } from '../base/form/use-field.ts'
@@ -27,7 +27,7 @@ export function printDefault(value: Json | undefined): string | undefined {
 
 const nameOf = (path: Path, { lens }: FieldEntry): string => fieldName(lens ? [...path, lens.name] : path)
 
-const places = allQuestions.flatMap(({ step, entries, when }) =>
+const places = allFieldSets.flatMap(({ step, entries, when }) =>
   entries.flatMap((entry) =>
     'path' in entry ? { step, name: nameOf(entry.path.split('.'), entry), entry, when } : [],
   ),

@@ -1,5 +1,8 @@
-import { t } from '../../i18n/index.ts'
+import { t, translate } from '../../i18n/index.ts'
+import { questions } from '../../wizard/questions/index.ts'
 import type { Guide } from '../../wizard/search/setting-docs.ts'
+import { steps } from '../../wizard/steps/index.ts'
+import { allFieldSets, anchorOf, choiceFor } from '../../wizard/steps/pages.ts'
 import { openChapter } from '../base/state/output-view.ts'
 import { openField, openRow, restrictionsFold } from '../base/routing/open-field.ts'
 import { go } from '../base/routing/route.ts'
@@ -35,12 +38,9 @@ const setUps = (): readonly Guide[] => [
   setUp('backups', t`Backups`, t`Persistence`, t`Scheduled or manual, depending on the backing store`, () =>
     openRow('persistence', 'backups'),
   ),
-  setUp(
-    'alerts',
-    t`Prometheus alerts`,
-    t`High availability`,
-    t`For the control plane, DNS, etcd, volumes and backups.`,
-    () => openRow('high-availability', 'alerts', 'Details/Alerts'),
+  setUp('tool', t`Install with`, t`Install`, 'Helm, Argo CD, Flux, Terraform', () => go('install')),
+  setUp('several', t`How many?`, t`Install`, t`One for each team, or for each pull request`, () =>
+    go('install'),
   ),
   setUp('proxy', t`HTTP proxy`, t`Start`, t`With the NO_PROXY that this configuration needs`, () =>
     openRow('start', 'option.proxy', restrictionsFold),
@@ -52,25 +52,27 @@ const setUps = (): readonly Guide[] => [
     t`With the exception in the network policy`,
     () => openField(['networking', 'advanced', 'clusterDomain']),
   ),
-  setUp('fips', t`FIPS images`, t`Distro`, t`Also for Standalone; needs a paid licence`, () =>
-    openRow('distro', 'fips', 'Rarely needed/FIPS images'),
-  ),
-  setUp('chart', t`vCluster version`, t`Distro`, t`The chart to install`, () => openRow('distro', 'chart')),
-  setUp('offline', t`No internet access`, t`Start`, t`Images and chart from your own registry`, () =>
-    openRow('start', 'option.offline', restrictionsFold),
-  ),
-  setUp(
-    'rootless',
-    t`Non-root pods only`,
-    t`Start`,
-    t`Security contexts for all components and workloads`,
-    () => openRow('start', 'option.rootless', restrictionsFold),
-  ),
 ]
+
+/** The questions that no setting of the chart stands for.  */
+const questionGuides = (): readonly Guide[] =>
+  questions
+    .filter(
+      ({ id, paths: [path = ''] }) =>
+        choiceFor(path) === undefined && !setUps().some((own) => own.id === `set-up/${id}`),
+    )
+    .filter(({ title }, index, all) => all.findLastIndex((other) => other.title === title) === index)
+    .map(({ id, title, step, help = '' }) => {
+      const set = allFieldSets.find(({ entries }) => entries.some((entry) => anchorOf(entry) === id))
+      const fold = set?.id ?? (id.startsWith('option.') ? restrictionsFold : null)
+      const place = translate(steps.find((other) => other.id === step)?.title ?? '')
+      return setUp(id, translate(title), place, translate(help), () => openRow(step, id, fold))
+    })
 
 /** Created when the search starts, because the language is known only then. */
 export const guides = (): readonly Guide[] => [
   ...setUps(),
+  ...questionGuides(),
   chapter(
     'back-up',
     t`Back up`,

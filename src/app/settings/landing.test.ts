@@ -2,7 +2,7 @@ import { describe as suite, expect, test } from 'vitest'
 import { type Config, describe, listLifetimes, loadCatalog, minors } from '../../core/index.ts'
 import { clicked, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { indexOf, searchSettings } from '../../wizard/search/search.ts'
-import { anchorOf, pages, questionsOf } from '../../wizard/steps/pages.ts'
+import { anchorOf, pages, fieldSetsOf } from '../../wizard/steps/pages.ts'
 import { isEntryShown } from '../form/shown.ts'
 import { guides } from './guides.ts'
 import { landingOf } from './landing.ts'
@@ -21,7 +21,7 @@ suite.each([minors[0], minors.at(-1)])('in chart %s', (minor) => {
     const { input, index } = await searchIn(clicked(firstVisit(), `chart: ${minor}`, `store: ${store}`))
     const shown = new Set(
       pages
-        .flatMap(({ groups }) => groups.flatMap((group) => [...questionsOf(group)]))
+        .flatMap(({ groups }) => groups.flatMap((group) => [...fieldSetsOf(group)]))
         .filter(({ when }) => when.every((holds) => holds?.(input.config, input.view) !== false))
         .flatMap(({ entries }) => entries.filter((entry) => isEntryShown(entry, input)).map(anchorOf)),
     )

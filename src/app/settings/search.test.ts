@@ -51,8 +51,8 @@ test.each([
   ['tls san', 'controlPlane.proxy.extraSANs'],
   ['backup', 'set-up/backups'],
   ['scheduled snapshots to s3', 'set-up/backups'],
-  ['air-gapped', 'set-up/offline'],
-  ['rootless', 'set-up/rootless'],
+  ['air-gapped', 'set-up/option.offline'],
+  ['rootless', 'set-up/option.rootless'],
   ['audit log', 'set-up/audit'],
   ['keycloak', 'set-up/oidc'],
   ['corporate proxy', 'set-up/proxy'],
@@ -97,7 +97,7 @@ test.each([
   ['use my own registry', 'controlPlane.advanced.defaultImageRegistry'],
   ['how much memory does the control plane need', 'controlPlane.statefulSet.resources.requests.memory'],
   ['what if a node fails', 'runbook/failures'],
-  ['run without root', 'set-up/rootless'],
+  ['run without root', 'set-up/option.rootless'],
   ['connect with kubectl from outside', 'runbook/connect'],
   ['use a postgres database', 'controlPlane.backingStore.database.external.dataSource'],
   ['which Kubernetes version', 'controlPlane.distro.k8s.version'],
@@ -108,6 +108,9 @@ test.each([
   ['keep the disk after uninstall', 'controlPlane.statefulSet.persistence.volumeClaim.retentionPolicy'],
   ['install a helm chart at start', 'experimental.deploy.vcluster.helm'],
   ['metrics for prometheus', 'controlPlane.serviceMonitor'],
+  ['argo cd', 'set-up/tool'],
+  ['teams', 'set-up/several'],
+  ['proxy', 'set-up/proxy'],
 ])('answers %j with %s', (question, path) => expect(texts(question)[0]).toBe(path))
 
 test('ranks removed and deprecated settings last', () => {

@@ -32,7 +32,8 @@ function summariesIn({ view, config, catalog }: WizardState): Readonly<Record<st
     const text = changes && changed.length > 0 ? changedText(changes, changed) : summaryOf(id, view, config)
     const isMarked =
       id === 'start' && startAnswer({ config, view }) === config.start.presetId && isEdited(config, catalog)
-    return isMarked ? t`Edited: ${text}` : text
+    // The word takes the place of the platform, so that the first edit adds no line to the list.
+    return isMarked ? t`Edited: ${text.split(', ', 1).join()}` : text
   }
   return Object.fromEntries(steps.map(({ id }) => [id, summary(id)]))
 }

@@ -12,13 +12,13 @@ import { pageCharts } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useDeferredSelector, useWizard } from '../base/state/store.ts'
 import { go } from '../base/routing/route.ts'
-import { allQuestions, anchorOf } from '../../wizard/steps/pages.ts'
+import { allFieldSets, anchorOf } from '../../wizard/steps/pages.ts'
 import { messages } from './messages.ts'
 import styles from './Summary.module.css'
 import { totalFigures } from './totals.ts'
 
 export function openControl({ id, step, path }: SummaryRow): void {
-  const place = allQuestions.find(({ entries }) => entries.some((entry) => anchorOf(entry) === id))
+  const place = allFieldSets.find(({ entries }) => entries.some((entry) => anchorOf(entry) === id))
   if (place) openRow(step, id, place.id)
   else if (path) openField(path)
   else if (step === 'host') openDialog({ name: 'host' })

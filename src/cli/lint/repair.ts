@@ -1,5 +1,6 @@
 import { type DeriveEnvironment, manifestsFor } from '../../core/derive.ts'
 import {
+  apply,
   type Config,
   diff,
   equals,
@@ -65,7 +66,11 @@ export function applySafeFixes(asked: Fixable, options: ListOptions): ReturnType
     verdict.config,
     (next) => deriveKnown(next, version, known, unknown),
     (finding) => printed.has(subjectOf(finding)),
-    (config, patch) => perform({ ...config, start: noStart }, { type: 'fix', patch }, charts),
+    // The next run has only the file, so a purpose that nobody stated must follow the values.
+    (config, patch) => ({
+      ...perform({ ...config, start: noStart }, { type: 'fix', patch }, charts),
+      cluster: apply(config, patch).cluster,
+    }),
   )
   const remaining = new Set(fixed.findings.map(identityOf))
   return { ...fixed, applied: fixed.applied.filter((finding) => !remaining.has(identityOf(finding))) }

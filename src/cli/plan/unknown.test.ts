@@ -77,5 +77,5 @@ test('namesakes have labels, and their shared version is named once', async () =
   expect(out.match(/^.*also that of.*$/gm)).toEqual([
     'oak (t0): The line with its version is also that of oak (t1), oak (t2).',
   ])
-  expect(out).toMatch(/Files about vCluster: \d in listed clusters, 0 checked alone, 0 not checked/)
+  expect(out).toMatch(/Files about vCluster: \d checked, 0 not checked/)
 })

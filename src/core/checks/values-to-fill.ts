@@ -5,7 +5,8 @@ import { type JsonObject, type Path, isEmptyValue } from '../text/json.ts'
 import { todoCommentsIn } from '../text/values/todo-comments.ts'
 import { rememberedDocument } from '../text/values/read-document.ts'
 import { formatPath, get } from '../text/values/tree.ts'
-import { omittedSecrets, secretPlaceholder, variableAt } from '../text/values/placeholders.ts'
+import { omittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
+import { variableAt } from '../text/values/variable-at.ts'
 
 /** A value that only the user knows and that is still missing, such as the address of the API. */
 export interface ValueToFill {

@@ -1,10 +1,10 @@
 import type { Config, Edit, JsonObject, Patch } from '../../core/index.ts'
-import type { ChoiceEntry, ChoiceInput } from '../form/step.ts'
+import type { QuestionEntry, ChoiceInput } from '../form/step.ts'
 
 export interface Answer {
   readonly type: 'answer'
   /** An entry of a step, or the ID of a question, whose code loads after the first paint. */
-  readonly control: string | ChoiceEntry
+  readonly control: string | QuestionEntry
   readonly answer: string
 }
 

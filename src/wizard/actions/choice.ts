@@ -9,7 +9,7 @@ import {
   partialView,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { ChoiceAnswer, ChoiceEntry, ChoiceInput } from '../form/step.ts'
+import type { ChoiceAnswer, QuestionEntry, ChoiceInput } from '../form/step.ts'
 import { earlierAnswers, hasValuesAside } from './aside.ts'
 
 /** What an action needs to know about charts. */
@@ -30,8 +30,8 @@ export function inputOf(config: Config, { catalogOf, manifestsOf }: Charts): Cho
   return { config, catalog, view }
 }
 
-/** A control that rewrites settings. Writing an answer needs no care for the way back: `choose` sets aside what that would lose. */
-export interface FormChoice {
+/** A control whose answers rewrite the config. Writing an answer needs no care for the way back: `choose` sets aside what that would lose. */
+export interface Question {
   /** Drafts store it with the answers, so both keep their names. */
   readonly id: string
   /** Null if no answer leads back to these values. */
@@ -39,6 +39,13 @@ export interface FormChoice {
   readonly write: (input: ChoiceInput, answer: string, charts: Charts) => Config
   /** The charts that must be loaded for an answer, if the present one is not enough. */
   readonly chartsFor?: (config: Config, answer: string) => readonly string[]
+  /** The question that remembers its answers, if they have other names there: the distribution `k3s` is the version `k3s@0.32`. */
+  readonly storedAs?: {
+    readonly choice: Question
+    readonly answerFor: (config: Config, answer: string) => string
+  }
+  /** Replaces the usual click, if that answers several questions: a platform also ends Standalone. */
+  readonly click?: (config: Config, answer: string, charts: Charts) => Config
 }
 
 /** Applies edits. A value that equals its default has no effect, so it is removed. */
@@ -55,14 +62,14 @@ export const withEdits = ({ config, catalog }: ChoiceInput, edits: readonly Edit
 const customAnswer = 'custom'
 
 /** A question of a step. */
-export const entryChoice = (entry: ChoiceEntry): FormChoice => ({
+export const entryChoice = (entry: QuestionEntry): Question => ({
   id: entry.choice,
   read: (input) => entry.read(input) ?? customAnswer,
   write: (input, answer) => withEdits(input, answer === customAnswer ? [] : entry.write(input, answer)),
 })
 
 /** The answers to offer. One that stands for values of the user is offered while it applies, or has them set aside. */
-export function answersOf(entry: ChoiceEntry, input: ChoiceInput): readonly ChoiceAnswer[] {
+export function answersOf(entry: QuestionEntry, input: ChoiceInput): readonly ChoiceAnswer[] {
   const chosen = entryChoice(entry).read(input)
   const isInUse = (answer: string): boolean =>
     answer === chosen ||

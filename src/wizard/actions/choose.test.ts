@@ -152,11 +152,16 @@ test('the address outlasts internal access', () => {
 })
 
 test.each(endsOf(['ha', 'ha-embedded', 'large', 'own-etcd', 'own-database', 'try-out']))(
-  'no store causes a fault for %s',
+  'no store causes a fault for %s, except SQLite in production',
   (presetId) => {
     const start = clicked(firstVisit(), 'platform: eks', `preset: ${presetId}`)
     for (const store of ['sqlite', 'deployed-etcd', 'embedded-etcd', 'external-etcd', 'external-database'])
-      expect([store, ...faultsOf(clicked(start, `store: ${store}`))]).toEqual([store])
+      expect([store, ...faultsOf(clicked(start, `store: ${store}`))]).toEqual([
+        store,
+        ...(store === 'sqlite' && presetId !== 'try-out'
+          ? ['ha-single-production', 'store-sqlite-production']
+          : []),
+      ])
   },
 )
 

@@ -1,21 +1,22 @@
 import {
   apply,
   applyEdit,
+  cameAfter,
   type Config,
   diff,
   equals,
   get,
+  isUneditedManifest,
   type JsonObject,
-  cameAfter,
   type PathChange,
   type SetAside,
   toEdit,
 } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
-import { withoutOwned } from '../set-ups/items.ts'
+import { itemsOf, withoutOwned } from '../set-ups/items.ts'
 import { mergeChanges, withItemsInOrder } from '../set-ups/merge.ts'
 import { earlierAnswers, hasValuesAside, rewriteAside, withEarlierAnswers } from './aside.ts'
-import { type Charts, type FormChoice, inputOf } from './choice.ts'
+import { type Charts, type Question, inputOf } from './choice.ts'
 import { followNeeds } from './consequences.ts'
 
 /** How many earlier answers a click keeps up to date, at two writes each. Values of older ones stay as they were saved. */
@@ -31,7 +32,7 @@ const recentLimit = 4
  */
 export function choose(
   oldConfig: Config,
-  choice: FormChoice,
+  choice: Question,
   newAnswer: string,
   charts: Charts,
   rebased?: Config,
@@ -70,7 +71,7 @@ export function choose(
 }
 
 /** Writes an answer and what the set-ups then need, but no saved values. */
-export function writeAnswer(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
+export function writeAnswer(config: Config, choice: Question, answer: string, charts: Charts): Config {
   const input = inputOf(config, charts)
   if (choice.read(input) === answer) return config
   const written = choice.write(input, answer, charts)
@@ -80,7 +81,7 @@ export function writeAnswer(config: Config, choice: FormChoice, answer: string, 
 
 function writeWithSaved(
   config: Config,
-  choice: FormChoice,
+  choice: Question,
   answer: string,
   earlier: readonly SetAside[],
   charts: Charts,
@@ -106,7 +107,7 @@ function writeWithSaved(
 function inheritedFrom(
   source: SetAside,
   config: Config,
-  choice: FormChoice,
+  choice: Question,
   answer: string,
   charts: Charts,
 ): Loss {
@@ -140,15 +141,23 @@ function lossOf(written: Config, expected: Config, charts: Charts): Loss {
 
 /** Brings saved values back into a written config, except where the user has set something else since. */
 function restore(written: Config, saved: Loss, oldConfig: Config, charts: Charts): Config {
-  const wasUnset = ({ path, after }: PathChange): boolean =>
-    after !== undefined && get(oldConfig.overrides, path) === undefined
+  // What the answer has just written is ours. Comparing it with `saved.plain` cannot tell that: an earlier release may have written that.
+  const isJustWritten = ({ path, after }: PathChange, key?: string): boolean => {
+    if (key === undefined) return after !== undefined && get(oldConfig.overrides, path) === undefined
+    const [old, now] = [oldConfig, written].map(
+      ({ overrides }) =>
+        itemsOf(path.join('.'), get(overrides, path)).find((item) => item.key === key)?.entries[0],
+    )
+    if (now === undefined) return get(oldConfig.overrides, path) === undefined
+    return old === undefined || (typeof now === 'string' && now !== old && isUneditedManifest(now))
+  }
   // They may have been saved under a later chart.
   const supported = diff(saved.wanted, {})
     .filter(({ path }) => written.chart === oldConfig.chart && cameAfter(written.chart, path))
     .map(toEdit)
     .reduce(applyEdit, saved.wanted)
   const restored = apply(written, {
-    overrides: mergeChanges(written.overrides, saved.plain, supported, wasUnset),
+    overrides: mergeChanges(written.overrides, saved.plain, supported, isJustWritten),
     ...(saved.facts && { cluster: saved.facts }),
   })
   return saved.isVerbatim ? restored : followNeeds(written, restored, charts)

@@ -16,16 +16,18 @@ import { acted, clicked, filled, viewOf } from './wander.fixture.ts'
 
 type Line = { id: string; draft: Json } & Record<'link' | 'address', { fragment: string; config: Config }>
 
-/** Written by each release, with what it read from each link. Never record them again. */
-const saved = ['1.1.0', '1.2.0'].flatMap((version) =>
-  gunzipSync(readFileSync(join(import.meta.dirname, `saved-${version}.jsonl.gz`)))
+/** The files were written by the releases themselves. Never record them again. */
+const recorded = (name: string): unknown[] =>
+  gunzipSync(readFileSync(join(import.meta.dirname, `${name}.jsonl.gz`)))
     .toString()
     .trimEnd()
     .split('\n')
-    .map((line) => JSON.parse(line) as Line),
-)
+    .map((line): unknown => JSON.parse(line))
 
-const draftOf = (id: string) => readConfig(saved.find((one) => one.id === id)?.draft) as Config
+/** With what each release read from its links. */
+const saved = ['1.1.0', '1.2.0'].flatMap((version) => recorded(`saved-${version}`) as Line[])
+
+const draftOf = (id: string) => readConfig(saved.find((line) => line.id === id)?.draft) as Config
 const findingsOf = (config: Config, id: string) => viewOf(config).findings.filter(({ rule }) => rule === id)
 
 test.each(saved)('the draft, link and address $id open whole', ({ id, draft, link, address }) => {
@@ -72,3 +74,12 @@ test.each([
   expect(findingsOf(fixed, rule)).toEqual([])
   expect(backupJobOf(fixed.overrides)).toEqual(backupJobOf(old.overrides))
 })
+
+test.each(recorded('set-aside') as { input: string; back: string[]; draft: Json }[])(
+  'what a draft of $version has set aside returns with $back (%#)',
+  ({ input, back, draft }) => {
+    const restored = clicked(readConfig(draft) as Config, ...back)
+    expect(JSON.stringify(restored.overrides)).toContain(input)
+    expect(viewOf(restored).rejections).toEqual([])
+  },
+)

@@ -1,13 +1,11 @@
-import { apply, type Config, deploymentModeOf, type Patch, topologyOf, get } from '../../core/index.ts'
-import { replicasPath } from '../form/components.ts'
-import { editAt } from '../form/conditions.ts'
+import { apply, type Config, type Patch, get } from '../../core/index.ts'
 import { isDependedOn, questionById } from '../questions/index.ts'
-import { backingStoreChoice } from '../steps/backing-store/choice.ts'
-import { failureChoice } from '../steps/high-availability/choice.ts'
-import { teamChoice } from '../steps/start/choices.ts'
+import { chooseStoreForFix } from '../steps/backing-store/prepare-fix.ts'
+import { presetChoice, teamChoice } from '../steps/start/choices.ts'
 import { namePatch, withCircumstances } from '../steps/start/circumstances.ts'
+import { keepPurpose, withStatedPurpose } from '../steps/start/purpose.ts'
 import type { Action, Answer } from './action.ts'
-import { type Charts, entryChoice, type FormChoice, inputOf, withEdits } from './choice.ts'
+import { type Charts, entryChoice, type Question, inputOf, withEdits } from './choice.ts'
 import { choose } from './choose.ts'
 import { followNeeds } from './consequences.ts'
 import { answerChoice, settingChoice } from './rebase.ts'
@@ -18,7 +16,7 @@ export { isEdited, ownVolumeSize } from '../steps/start/follow.ts'
 export { startAnswers } from '../steps/start/promises.ts'
 
 /** The choice that remembers an answer, and the name of the answer there. */
-function resolve(config: Config, control: Answer['control'], answer: string): readonly [FormChoice, string] {
+function resolve(config: Config, control: Answer['control'], answer: string): readonly [Question, string] {
   if (typeof control !== 'string') return [entryChoice(control), answer]
   const question = questionById(control)
   const { storedAs } = question
@@ -33,42 +31,13 @@ function giveAnswer(config: Config, control: Answer['control'], answer: string, 
 }
 
 /** A patch that names a chart also moves the settings that have other names there. */
-function edited(config: Config, { chart, ...patch }: Patch, charts: Charts): Config {
+function applyEdit(config: Config, { chart, ...patch }: Patch, charts: Charts): Config {
   const next = followNeeds(config, withCircumstances(config, patch), charts)
   return chart === undefined ? next : giveAnswer(next, 'chart', chart, charts)
 }
 
-/**
- * A fix that gives a new cluster another store first chooses it, so that the volume and the replicas go along. If it replaces SQLite to have
- * several replicas, it is the answer that one node may fail.
- */
-function fixed(config: Config, patch: Patch, charts: Charts): Config {
-  const topology = (one: Config) => topologyOf(inputOf(one, charts).view.effective, one.chart)
-  const [before, after] = [topology(config), topology(apply(config, { ...patch, chart: config.chart }))]
-  const isNew = config.cluster.previous === null && !config.release.isUpgrade
-  if (!isNew || before.stores.length > 1 || after.stores.length > 1) return edited(config, patch, charts)
-  const isScaled =
-    before.declared === 'sqlite' &&
-    after.declared !== 'sqlite' &&
-    after.replicas > 1 &&
-    !deploymentModeOf(config)
-  const from = isScaled
-    ? withEdits(inputOf(config, charts), [editAt(replicasPath('controlPlane'), undefined)])
-    : config
-  // "One" chooses deployed etcd by itself, and then remembers SQLite.
-  const stored =
-    isScaled && after.declared === 'deployed-etcd'
-      ? from
-      : choose(from, backingStoreChoice, after.declared, charts)
-  if (isScaled) return edited(choose(stored, failureChoice, 'one', charts), patch, charts)
-  // A fix provides for one failed node, but the new store may have members for two.
-  const hasMore = stored !== config && topology(stored).etcdReplicas > after.etcdReplicas
-  const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== replicasPath('etcd'))
-  return edited(stored, hasMore ? { ...patch, edits } : patch, charts)
-}
-
 /** The edits of a field. A switch that questions depend on is a choice, so that All settings gives the same results as the steps. */
-function entered(config: Config, action: Extract<Action, { type: 'field' }>, charts: Charts): Config {
+function applyFieldInput(config: Config, action: Extract<Action, { type: 'field' }>, charts: Charts): Config {
   const input = inputOf(config, charts)
   const edits = action.edits(input)
   const [edit, other] = edits
@@ -91,22 +60,34 @@ const patchOf = ({ patch }: Extract<Action, { patch: unknown }>, config: Config)
   typeof patch === 'function' ? patch(config) : patch
 
 /** The config after an action of the user, with all that follows from it. The page, the walks and `lint --fix` have no other way. */
-export function perform(config: Config, action: Action, charts: Charts): Config {
+export function perform(config: Config, given: Action, charts: Charts): Config {
+  const patch = 'patch' in given ? patchOf(given, config) : {}
+  const action = 'patch' in given ? { ...given, patch } : given
+  const next = applyAction(config, action, charts)
+  // Other work, the values of a team and the control for the purpose decide it themselves.
+  if (patch.start || patch.cluster?.intent || action.type === 'team') return withStatedPurpose(next)
+  const isNewStart =
+    (action.type === 'answer' && action.control === presetChoice.id) ||
+    next.start.presetId !== config.start.presetId
+  return keepPurpose(config, next, isNewStart)
+}
+
+function applyAction(config: Config, action: Action, charts: Charts): Config {
   switch (action.type) {
     case 'answer':
       return giveAnswer(config, action.control, action.answer, charts)
     case 'team':
       return choose(config, teamChoice(action), 'team', charts)
     case 'name':
-      return edited(config, namePatch(config, action.name), charts)
+      return applyEdit(config, namePatch(config, action.name), charts)
     case 'fix':
-      return fixed(config, action.patch, charts)
+      return applyEdit(...chooseStoreForFix(config, action.patch, charts), charts)
     case 'edit':
-      return edited(config, patchOf(action, config), charts)
+      return applyEdit(config, patchOf(action, config), charts)
     case 'verbatim':
       return apply(config, patchOf(action, config))
     case 'field':
-      return entered(config, action, charts)
+      return applyFieldInput(config, action, charts)
   }
 }
 

@@ -1,20 +1,18 @@
 import { type Config, get, type Path, toEdit } from '../../core/index.ts'
 import { isDependedOn, questions } from '../questions/index.ts'
-import type { ChoiceInput } from '../form/step.ts'
+import type { Listing } from '../questions/question.ts'
 import { answersLeftSince, earlierAnswers } from './aside.ts'
-import { type Charts, type FormChoice, inputOf, withEdits } from './choice.ts'
+import { type Charts, type Question, inputOf, withEdits } from './choice.ts'
 import { choose } from './choose.ts'
 
 /** A switch of the chart, as All settings shows it. */
-export const settingChoice = (path: Path): FormChoice => ({
+export const settingChoice = (path: Path): Question => ({
   id: `setting/${path.join('.')}`,
   read: ({ view }) => String(get(view.effective, path) === true),
   write: (input, answer) => withEdits(input, [toEdit({ path, after: answer === 'true' })]),
 })
 
-interface RelatedChoice extends FormChoice {
-  readonly isAsked?: (input: ChoiceInput) => boolean
-}
+type RelatedChoice = Question & Partial<Pick<Listing, 'isAsked'>>
 
 /** What each of these writes depends on the others. All other questions are independent. */
 const related: readonly RelatedChoice[] = questions
@@ -90,7 +88,7 @@ function rebase(config: Config, target: Given, later: readonly Given[], charts: 
  * Gives a choice the answer of the user. What an earlier answer has set aside knows nothing of the answers since, so on the way back they
  * are rebased, like commits: A, B and taking A back equals B alone.
  */
-export function answerChoice(config: Config, choice: FormChoice, answer: string, charts: Charts): Config {
+export function answerChoice(config: Config, choice: Question, answer: string, charts: Charts): Config {
   const target = { choice, answer }
   const rebased = rebase(config, target, answersSince(config, target), { ...charts, isTrial: true })
   return choose(config, choice, answer, charts, rebased)

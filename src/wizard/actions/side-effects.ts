@@ -1,12 +1,16 @@
 import { diff, topologyOf } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import type { ChoiceInput } from '../form/step.ts'
+import { setUps } from '../set-ups/index.ts'
 import { stores } from '../steps/backing-store/stores.ts'
 import { isClaimSetting } from '../steps/backing-store/with-store.ts'
+import { zoneSwitch } from '../steps/high-availability/zones.ts'
+import { steps } from '../steps/index.ts'
 import { fieldPlacesOf } from '../steps/pages.ts'
 import { differsFromStart } from '../steps/start/origin.ts'
 import { allPresets } from '../steps/start/presets.ts'
 import { summaryOf } from '../steps/summaries.ts'
+import { withComponent } from '../summary/settings.ts'
 
 function volumeSentence({ config, view }: ChoiceInput): string {
   const { etcd, data } = topologyOf(view.effective, config.chart)
@@ -39,6 +43,23 @@ function storeSentences(
   ]
 }
 
+const stepTitle = (id: string | undefined): string =>
+  translate(steps.find((step) => step.id === id)?.title ?? '')
+
+/** Names the protections that the user had turned on, and that do not fit the new answer. */
+function droppedSentence(control: string, before: ChoiceInput, after: ChoiceInput): readonly string[] {
+  const titles = [
+    zoneSwitch,
+    ...setUps.flatMap(({ question, requires }) => (question && requires ? question : [])),
+  ]
+    .filter(
+      ({ choice, read }) =>
+        choice !== control && read(before) !== read(after) && /^(?:off|none|)$/.test(read(after) ?? 'custom'),
+    )
+    .map(({ title }) => `“${translate(title)}”`)
+  return titles.length > 0 ? [t`This turns off ${titles.join(', ')}.`] : []
+}
+
 const named = 3
 
 /** Names the fields of other steps in which the answer has changed what the user typed. */
@@ -48,12 +69,14 @@ function typedSentence(step: string, { config }: ChoiceInput, after: ChoiceInput
     const isTyped = before !== undefined && !isClaimSetting(path) && differsFromStart(config, path)
     const { entry } = places[0] ?? {}
     const isField = entry && places.every((one) => one.step !== step && one.entry && 'path' in one.entry)
-    return isTyped && isField ? translate(entry.title) : []
+    return isTyped && isField
+      ? `“${withComponent(translate(entry.title), path)}” (${stepTitle(places[0]?.step)})`
+      : []
   })
   const all = [...new Set(titles)]
   const list = all.slice(0, named).join(', ')
-  if (all.length > named) return [t`This also changes what you entered for ${list} and other settings.`]
-  return list === '' ? [] : [t`This also changes what you entered for ${list}.`]
+  if (all.length > named) return [t`This also changes your entry in ${list} and other settings.`]
+  return list === '' ? [] : [t`This also changes your entry in ${list}.`]
 }
 
 /** What an answer has changed on other steps; empty if there is nothing to say. Figures are those of `now`. */
@@ -70,6 +93,7 @@ export function sideEffects(
   return [
     ...(isNews ? [t`The starting point is now ${translate(preset.title)}.`, translate(preset.summary)] : []),
     ...(control === 'store' || control === 'failures' ? storeSentences(control, before, after, now) : []),
+    ...droppedSentence(control, before, after),
     ...typedSentence(step, before, after),
   ].join(' ')
 }

@@ -9,8 +9,14 @@ import {
   get,
   isPrefix,
   type Json,
+  type Path,
+  purposeOf,
   topologyOf,
 } from '../../core/index.ts'
+import type { StepEntry } from '../form/step.ts'
+import { zoneSwitch } from '../steps/high-availability/zones.ts'
+import { allFieldSets } from '../steps/pages.ts'
+import { summarise } from '../summary/summarise.ts'
 import {
   anyMove,
   click,
@@ -24,12 +30,14 @@ import {
 } from './moves.fixture.ts'
 import {
   acted,
+  charts,
   type Control,
   controlsOf,
   faultsOf,
   firstVisit,
   inputOf,
   resultOf,
+  shownEntries,
   viewOf,
 } from './wander.fixture.ts'
 import { isExhaustive } from '../../test-depth.setup.ts'
@@ -239,3 +247,37 @@ const isStored = (config: Config): Trial => [
 
 test('a draft has everything, and a link nothing that was set aside', () =>
   expect(wander(anyMove, isStored)).toBeGreaterThan(numRuns))
+
+function keepsPurpose(config: Config, [step]: readonly [Move, Move]): Trial {
+  const [control, answer] = clickOf(config, step) ?? []
+  if (!control || answer === undefined) return null
+  const next = control.click(config, answer)
+  // Until the visitor chooses a starting point, the platform does.
+  const isNewStart = control.name === 'preset' || next.start.presetId !== config.start.presetId
+  return isNewStart ? null : [`${control.name}: ${answer}`, purposeOf(next), purposeOf(config)]
+}
+
+test('only a starting point changes the purpose', () =>
+  expect(wander(anyMove, keepsPurpose)).toBeGreaterThan(numRuns))
+
+/** The summary replays the controls that are shown, and lists whatever else is in the values. */
+const hidesNothing = (config: Config): Trial => [
+  'look for the controls',
+  [
+    shownEntries(inputOf(config)).includes(zoneSwitch),
+    summarise(config, charts).alsoSet.flatMap(({ path = [] }) =>
+      isShown(config, path) ? [] : path.join('.'),
+    ),
+  ],
+  [true, []],
+]
+
+/** Whether a setting has no control at all, or one that is on the page. */
+function isShown(config: Config, path: Path): boolean {
+  const isFor = (entry: StepEntry) =>
+    ('path' in entry ? [entry.path] : entry.paths).some((own) => isPrefix(own.split('.'), path))
+  return shownEntries(inputOf(config)).some(isFor) || !allFieldSets.some(({ entries }) => entries.some(isFor))
+}
+
+test('no click leaves values whose control is hidden', () =>
+  expect(wander(click, hidesNothing)).toBeGreaterThan(numRuns))

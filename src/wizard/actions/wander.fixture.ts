@@ -11,15 +11,15 @@ import {
   type View,
 } from '../../core/index.ts'
 import { editAt, valueAt } from '../form/conditions.ts'
-import { allQuestions } from '../steps/pages.ts'
+import { allFieldSets } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
 import type { ChoiceInput, StepEntry, TextEntry } from '../form/step.ts'
-import { type Question, questions } from '../questions/index.ts'
-import { entryQuestion } from '../questions/question.ts'
+import { questions } from '../questions/index.ts'
+import { entryQuestion, type Listing } from '../questions/question.ts'
 import { setUps } from '../set-ups/index.ts'
 import { syncedEntry, syncedKinds } from '../steps/workloads/synced-kinds.ts'
-import { type Action, type Answer } from './action.ts'
-import { type Charts, inputOf as choiceInputOf } from './choice.ts'
+import type { Action, Answer } from './action.ts'
+import { type Charts, inputOf as choiceInputOf, type Question } from './choice.ts'
 import { perform } from './perform.ts'
 
 const loaded = new Map<string, LoadedChart | null>()
@@ -88,7 +88,7 @@ export interface Control {
 }
 
 const controlFor = (
-  question: Question,
+  question: Question & Listing,
   input: ChoiceInput,
   control: Answer['control'] = question.id,
 ): Control => ({
@@ -99,7 +99,7 @@ const controlFor = (
 })
 
 export function shownEntries({ config, view }: ChoiceInput): readonly StepEntry[] {
-  return allQuestions
+  return allFieldSets
     .filter(({ when }) => when.every((holds) => holds?.(config, view) !== false))
     .flatMap(({ entries }) => entries)
     .filter(({ when }) => when?.(config, view) !== false)

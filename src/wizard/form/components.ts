@@ -2,7 +2,7 @@ import { asMap, get, type Json, type JsonObject, listOf, topologyOf } from '../.
 import { t } from '../../i18n/index.ts'
 import { nodeAnswer, onDifferentNodes, spreadOver } from '../steps/scheduling/anti-affinity.ts'
 import { valueAt } from './conditions.ts'
-import type { ChoiceEntry, ConfigTest, Lens } from './step.ts'
+import type { QuestionEntry, ConfigTest, Lens } from './step.ts'
 
 /** Components with their own pods. */
 export type PartId = 'controlPlane' | 'etcd' | 'coredns'
@@ -15,7 +15,7 @@ export const homes: Readonly<Record<PartId, string>> = {
 }
 
 /** The questions that keep the pods of each component on different nodes. */
-export const nodeRules: Readonly<Record<PartId, ChoiceEntry>> = {
+export const nodeRules: Readonly<Record<PartId, QuestionEntry>> = {
   controlPlane: onDifferentNodes({
     choice: 'nodes-control-plane',
     app: 'vcluster',

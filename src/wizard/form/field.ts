@@ -1,5 +1,5 @@
 import { get, deploymentModeOf } from '../../core/index.ts'
-import type { ConfigTest, Decision, FieldEntry, StepEntry } from './step.ts'
+import type { ConfigTest, FieldEntry, FieldSet, StepEntry } from './step.ts'
 
 /** A field that needs no format, options or suggestions. */
 export const field = (
@@ -17,7 +17,7 @@ export const field = (
 })
 
 /** A question that consists of one entry. */
-export const decisionFor = (entry: StepEntry): Decision => ({ title: entry.title, entries: [entry] })
+export const rowWith = (entry: StepEntry): FieldSet => ({ title: entry.title, entries: [entry] })
 
 /** Only workloads on the nodes of a host cluster are synced. */
 export const isSyncing: ConfigTest = (config, { effective }) =>

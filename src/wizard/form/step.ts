@@ -115,8 +115,28 @@ export interface ChoiceAnswer {
   readonly isOwn?: true
 }
 
-/** A question with a few answers that each set values: "always", "if possible", "no rule". */
-export interface ChoiceEntry {
+/** How the summary states a question, if its title and the title of its answer are not enough. */
+export interface SummaryRules {
+  /** A reviewer wants to know it even if it was left as it is. It is listed under "Operation". */
+  readonly isAlwaysStated?: true
+  /** Questions with the same word are stated together or not at all. */
+  readonly statedWith?: string
+  /** The line of its step already says it. */
+  readonly isInStepLine?: true
+  /** Replaces the title of the answer, unless it is null. */
+  readonly words?: (input: ChoiceInput) => string | null
+  /** The names of the lenses whose values are part of those words or of that line, so that they need no rows. */
+  readonly covers?: readonly string[]
+  /** Typed figures that its step states, as edits. */
+  readonly figures?: (input: ChoiceInput) => readonly Edit[]
+  /** Small print for the row of its step. */
+  readonly stepNote?: (input: ChoiceInput) => string
+  /** All other answers are given on top of this one. */
+  readonly isStart?: true
+}
+
+/** A `Question` as the table of a step declares it, if its answers only edit values: "always", "if possible", "no rule". */
+export interface QuestionEntry {
   /** Unique among all steps. */
   readonly choice: string
   /** Paths that it edits, most important first. Findings about them are shown here. */
@@ -132,6 +152,9 @@ export interface ChoiceEntry {
   readonly read: (input: ChoiceInput) => string | null
   readonly write: (input: ChoiceInput, value: string) => readonly Edit[]
   readonly when?: ConfigTest
+  /** Why other settings rule it out at the moment; null if they do not. It then stays in its place, disabled. */
+  readonly obstacle?: (config: Config, view: View) => string | null
+  readonly summary?: SummaryRules
   /** The answers are `on` and `off`, and are shown as a switch. */
   readonly isSwitch?: true
   /** What the host cluster must have, as a sentence. Shown below a switch that is on. */
@@ -151,7 +174,7 @@ export interface TextEntry {
   readonly write: (input: ChoiceInput, text: string) => readonly Edit[]
 }
 
-export type StepEntry = FieldEntry | ChoiceEntry
+export type StepEntry = FieldEntry | QuestionEntry
 
 /** Fields under one title: a row, a table cell, or a fold. */
 export interface FieldSet {
@@ -160,10 +183,6 @@ export interface FieldSet {
   /** The summary of a fold. By default, it counts the fields that are set. */
   readonly summarise?: Summariser
   readonly when?: ConfigTest
-}
-
-/** A question that is always open. */
-export interface Decision extends FieldSet {
   /** A consequence of the current answer, or null. */
   readonly note?: (config: Config, view: View) => string | null
   /** Fields for some answers only, shown below the question. */
@@ -213,23 +232,23 @@ export interface ComponentTab {
 
 /** Parts of a step that have their own component in the app. */
 export type BlockName =
-  | 'chart-version' // the vCluster version, before the other decisions
+  | 'chart-version' // the vCluster version, before the other rows
   | 'own-chart' // opens a chart package, after the folds
-  | 'distro' // the distributions, in place of the decisions
-  | 'access' // the ways to reach the API, in place of the decisions
+  | 'distro' // the distributions, in place of the rows
+  | 'access' // the ways to reach the API, in place of the rows
   | 'stores' // table of the backing stores
   | 'failures' // how many nodes may fail
   | 'nodes' // what to do about missing nodes
-  | 'backups' // the decisions, followed by a link to the runbook
-  | 'cloud-identity' // the host's name of a service account and what the cloud must trust, below the decisions
+  | 'backups' // the rows, followed by a link to the runbook
+  | 'cloud-identity' // the host's name of a service account and what the cloud must trust, below the rows
   | 'synced' // table of all kinds that can be synced, in a fold after the others
-  | 'hardening' // all limits at once, above the decisions
+  | 'hardening' // all limits at once, above the rows
 
 export interface FieldGroup {
   readonly title: string
   readonly when?: ConfigTest
   readonly block?: BlockName
-  readonly decisions?: readonly Decision[]
+  readonly rows?: readonly FieldSet[]
   readonly table?: ComponentTable
   readonly tabs?: readonly ComponentTab[]
   readonly folds?: readonly FoldSet[]

@@ -10,7 +10,7 @@ import {
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { editAt, isOn, valueAt } from './conditions.ts'
-import type { ChoiceAnswer, ChoiceEntry, ChoiceInput, ConfigTest } from './step.ts'
+import type { ChoiceAnswer, QuestionEntry, ChoiceInput, ConfigTest } from './step.ts'
 
 /** Values by dotted path; undefined removes one. */
 type Values = Readonly<Record<string, Json | undefined>>
@@ -23,11 +23,11 @@ export const editsTo = ({ config }: ChoiceInput, values: JsonObject): readonly E
   diff(config.overrides, values).map(toEdit)
 
 type SwitchTexts = Pick<
-  ChoiceEntry,
-  'choice' | 'paths' | 'title' | 'help' | 'needs' | 'when' | 'dependsOn' | 'brief'
+  QuestionEntry,
+  'choice' | 'paths' | 'title' | 'help' | 'needs' | 'when' | 'dependsOn' | 'brief' | 'obstacle' | 'summary'
 >
 
-export interface SwitchEntry extends ChoiceEntry {
+export interface SwitchEntry extends QuestionEntry {
   readonly isActive: ConfigTest
 }
 

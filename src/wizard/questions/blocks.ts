@@ -1,5 +1,6 @@
 import { chartTitle, deploymentModeOf, isAtLeast, minors } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
+import type { Question } from '../actions/choice.ts'
 import { homes, replicasPath } from '../form/components.ts'
 import { distroIn, distros, platforms } from '../form/conditions.ts'
 import { isSyncing } from '../form/field.ts'
@@ -12,13 +13,14 @@ import { backingStoreChoice, storeText } from '../steps/backing-store/choice.ts'
 import { stores } from '../steps/backing-store/stores.ts'
 import { distribution, distroText } from '../steps/distro/distribution.ts'
 import { answerForChart, answerForDistro, versionChoice } from '../steps/distro/version.ts'
+import { figureEdits, replicaWords } from '../steps/figures.ts'
 import { answerForFailures, availabilityText, failureChoice } from '../steps/high-availability/choice.ts'
 import { failureAnswer } from '../steps/high-availability/failures.ts'
 import { hardeningChoice } from '../steps/isolation/choice.ts'
 import { optionChoice, platformChoice, presetChoice, toMode, toPlatform } from '../steps/start/choices.ts'
 import { allPresets, presetOptions } from '../steps/start/presets.ts'
 import { startAnswer, startAnswers } from '../steps/start/promises.ts'
-import { defineQuestion, entryQuestion, type Question, storedAs } from './question.ts'
+import { defineQuestion, entryQuestion, type Listing, storedAs } from './question.ts'
 
 type Table = readonly { readonly id: string; readonly title: string; readonly from?: string }[]
 
@@ -45,7 +47,7 @@ const optionParts = {
 }
 
 /** The questions that have a component of their own in the page, which names them by their ID. */
-export const blockQuestions: readonly Question[] = [
+export const blockQuestions: readonly (Question & Listing)[] = [
   defineQuestion({
     id: 'mode',
     step: 'start',
@@ -65,6 +67,7 @@ export const blockQuestions: readonly Question[] = [
     ...presetChoice,
     step: 'start',
     title: 'Starting point',
+    summary: { isStart: true },
     paths: [],
     dependsOn: [...pods, 'privateNodes'],
     answers: (input) => {
@@ -138,11 +141,12 @@ export const blockQuestions: readonly Question[] = [
     id: 'failures',
     step: 'high-availability',
     title: 'Nodes that may fail',
+    summary: { figures: figureEdits, stepNote: replicaWords },
     paths: [replicasPath('controlPlane'), replicasPath('etcd'), replicasPath('coredns')],
     dependsOn: [...pods, 'controlPlane.advanced.podDisruptionBudget'],
     when: [hasHost],
     answers: () => [
-      { value: 'none', title: t`No node may fail` },
+      { value: 'none', title: t`Stops if a node fails` },
       { value: 'one', title: t`One node may fail` },
       { value: 'two', title: t`Two nodes may fail` },
     ],
@@ -167,7 +171,11 @@ export const blockQuestions: readonly Question[] = [
   }),
 ]
 
-export const schemeQuestion = entryQuestion('access', { ...schemeChoice, title: 'Load balancer' }, [
-  ({ cluster }, { effective }) =>
-    accessMethodIn(effective)?.id === 'load-balancer' && hasSchemes(cluster.platform),
-])
+export const schemeQuestion = entryQuestion(
+  'access',
+  { ...schemeChoice, title: 'Load balancer', summary: { isAlwaysStated: true } },
+  [
+    ({ cluster }, { effective }) =>
+      accessMethodIn(effective)?.id === 'load-balancer' && hasSchemes(cluster.platform),
+  ],
+)

@@ -1,11 +1,10 @@
+import type { Question } from '../actions/choice.ts'
 import { distribution } from '../steps/distro/distribution.ts'
-import { allQuestions } from '../steps/pages.ts'
+import { allFieldSets } from '../steps/pages.ts'
 import { blockQuestions, schemeQuestion } from './blocks.ts'
-import { entryQuestion, type Question } from './question.ts'
+import { entryQuestion, type Listing } from './question.ts'
 
-export type { Question } from './question.ts'
-
-const entryQuestions = allQuestions.flatMap(({ step, entries, when }) =>
+const entryQuestions = allFieldSets.flatMap(({ step, entries, when }) =>
   // The block `distro` asks for the distribution.
   entries.flatMap((entry) =>
     'choice' in entry && entry !== distribution ? entryQuestion(step, entry, when) : [],
@@ -13,10 +12,14 @@ const entryQuestions = allQuestions.flatMap(({ step, entries, when }) =>
 )
 
 /** All questions, in an order in which they can be answered. */
-export const questions: readonly Question[] = [...blockQuestions, ...entryQuestions, schemeQuestion]
+export const questions: readonly (Question & Listing)[] = [
+  ...blockQuestions,
+  ...entryQuestions,
+  schemeQuestion,
+]
 
 /** Throws for an unknown ID, which is a mistake in the code. */
-export function questionById(id: string): Question {
+export function questionById(id: string): Question & Listing {
   const found = questions.find((question) => question.id === id)
   if (!found) throw new Error(`No question ${id}`)
   return found

@@ -94,9 +94,9 @@ export const needPhrases: Readonly<Record<string, string>> = {
   'controlPlane.statefulSet.resources': 'oom|oomkilled, outofmemory',
   'controlPlane.statefulSet.persistence.volumeClaim.size': 'disk full, disk|volume bigger|larger',
   'controlPlane.statefulSet.persistence.dataVolume': `existing ${claim}|claim`,
-  'set-up/rootless controlPlane.statefulSet.security.containerSecurityContext':
+  'set-up/option.rootless controlPlane.statefulSet.security.containerSecurityContext':
     'nonroot|rootless, without|ohne root',
-  'set-up/offline controlPlane.advanced.defaultImageRegistry':
+  'set-up/option.offline controlPlane.advanced.defaultImageRegistry':
     'airgap|airgapped|offline|disconnected, no|without|ohne|kein internet',
   'controlPlane.advanced.defaultImageRegistry': 'registry private|own|mirror|internal|eigene',
   'controlPlane.advanced.serviceAccount.imagePullSecrets':
@@ -115,8 +115,11 @@ export const needPhrases: Readonly<Record<string, string>> = {
   'controlPlane.backingStore.etcd.deploy.statefulSet.image.tag': 'etcd image|version',
   'set-up/fips controlPlane.statefulSet.image.repository':
     'fips|fedramp, fips image|build|compliant|standalone|140',
+  'set-up/tool': 'argocd|argo|flux|fluxcd|terraform|opentofu|gitops',
+  'set-up/several': `team, applicationset|fleet|pullrequest, several|many|multiple|mehrere ${virtualCluster}`,
+  'set-up/which-nodes': 'spot|nodepool|autopilot|automode, spot node',
   'set-up/proxy controlPlane.statefulSet.env':
-    'httpproxy|httpsproxy|noproxy, proxy corporate|company|outbound|egress|forward|squid|server',
+    'proxy|httpproxy|httpsproxy|noproxy, proxy corporate|company|outbound|egress|forward|squid|server',
   'controlPlane.serviceMonitor': `prometheus, prometheus metric|scrape, monitor|monitoring ${controlPlane}|vcluster`,
 }
 

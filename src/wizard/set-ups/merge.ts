@@ -15,8 +15,8 @@ import { setUps } from './index.ts'
 import { itemsOf, joinItems, replaceItems } from './items.ts'
 import type { Item, SetUp } from './set-up.ts'
 
-/** Whether a value of the user gives way to a change. */
-type Yields = (change: PathChange) => boolean
+/** Whether a value of the user gives way to a change. `key`: that of the item, if the change is about one item of a shared list. */
+type Yields = (change: PathChange, key?: string) => boolean
 
 /** Whether a path can be set without replacing a value of the user by a map. */
 const hasRoom = (values: JsonObject, path: Path): boolean =>
@@ -47,11 +47,22 @@ export function withItemsInOrder(oldValues: JsonObject, values: JsonObject): Jso
   return ordered === items ? values : withValue(values, path, joinItems(path, ordered))
 }
 
-/** A manifest with the changes of both sides; undefined unless its set-up can repeat all those of `own`. */
-function mergeManifest({ carryOver }: SetUp, own?: Json, base?: Json, next?: Json): string | undefined {
+/**
+ * A manifest with the changes of both sides; undefined unless its set-up can repeat all those of `own`.
+ * @param isGenerated `own` was just written by us, so whatever else tells it from `base` is the work of a later release
+ */
+function mergeManifest(
+  { carryOver }: SetUp,
+  isGenerated: boolean,
+  own?: Json,
+  base?: Json,
+  next?: Json,
+): string | undefined {
   if (!carryOver || typeof own !== 'string' || typeof base !== 'string' || typeof next !== 'string')
     return undefined
-  return own !== base && carryOver(base, base, own) === own ? carryOver(next, base, own) : undefined
+  return own !== base && (isGenerated || carryOver(base, base, own) === own)
+    ? carryOver(next, base, own)
+    : undefined
 }
 
 /** The list of `values` with the items that a change adds, alters or removes. New ones go before those of later set-ups. */
@@ -66,9 +77,10 @@ function mergeItems(values: JsonObject, next: JsonObject, change: PathChange, yi
     if (equals(from, to)) return items
     const [first] = added ?? []
     const owner = first && setUps[rankOf(path, first, next)]
-    const manifest = owner && mergeManifest(owner, has, from, to)
+    const givesWay = yields({ ...change, before: from, after: to }, key)
+    const manifest = owner && mergeManifest(owner, givesWay, has, from, to)
     if (manifest) return replaceItems(items, key, itemsOf(path, manifest))
-    if (!equals(has, from) && !yields({ ...change, before: from, after: to })) return items
+    if (!equals(has, from) && !givesWay) return items
     const following = after.slice(first ? after.indexOf(first) : 0).map((one) => one.key)
     const isLater = (one: Item): boolean =>
       following.includes(one.key) ||

@@ -1,5 +1,5 @@
 import type { JsonArray, JsonObject, Platform, Prerequisites } from '../../core/index.ts'
-import type { ChoiceEntry, ChoiceInput, ConfigTest, TextEntry } from '../form/step.ts'
+import type { QuestionEntry, ChoiceInput, ConfigTest, TextEntry } from '../form/step.ts'
 
 /** An item of a list, or a document in a text of manifests. */
 export interface Item {
@@ -23,7 +23,7 @@ export interface Ownership {
  */
 export interface SetUp extends Ownership, Prerequisites {
   /** Reads and writes which form it has, if any. */
-  readonly question?: ChoiceEntry
+  readonly question?: QuestionEntry
   /** Read and write what only the user knows, if that goes into several settings. */
   readonly texts?: readonly TextEntry[]
   /** What it cannot work without. It is set aside when that goes, and returns with it. */
@@ -32,7 +32,7 @@ export interface SetUp extends Ownership, Prerequisites {
   readonly needs?: (before: ChoiceInput, after: ChoiceInput) => JsonObject
   /**
    * Repeats in one of its manifests the change from `base` to `present`, such as another schedule. Without this, a saved manifest returns
-   * only if `write` still gives the same text as when it was saved.
+   * exactly as it was saved.
    */
   readonly carryOver?: (manifest: string, base: string, present: string) => string
   /** The same values for another platform. It also gets the parts that are set aside. */

@@ -109,7 +109,7 @@ function ofPicture({ config, view, parts, failures }: Tried): readonly string[] 
   )
 }
 
-const mayFail = ['No node may fail', 'One node may fail', 'Two nodes may fail']
+const mayFail = ['Stops if a node fails', 'One node may fail', 'Two nodes may fail']
 
 function ofSummaries({ config, view, parts, failures }: Tried): readonly string[] {
   const [availability = '', scheduling] = ['high-availability', 'scheduling'].map((step) =>

@@ -18,8 +18,8 @@ async function inputOf({ minor, overrides = {} }: Setup) {
   const config: Config = { ...defaultConfig, chart: minor, overrides }
   const view = partialView(config, catalog)
   const holds = (part: { readonly when?: ConfigTest }): boolean => part.when?.(config, view) ?? true
-  const questionsOf = ({ decisions = [], table, tabs = [], folds = [] }: FieldGroup) => [
-    ...decisions.map((one) => ({ ...one, entries: [...one.entries, ...(one.more ?? [])] })),
+  const fieldSetsOf = ({ rows = [], table, tabs = [], folds = [] }: FieldGroup) => [
+    ...rows.map((one) => ({ ...one, entries: [...one.entries, ...(one.more ?? [])] })),
     ...[table, ...folds.map((one) => one.table)]
       .flatMap((one) => one?.rows ?? [])
       .filter(holds)
@@ -30,7 +30,7 @@ async function inputOf({ minor, overrides = {} }: Setup) {
   const shown = (step: Step): FieldEntry[] =>
     step.groups
       .filter(holds)
-      .flatMap(questionsOf)
+      .flatMap(fieldSetsOf)
       .filter(holds)
       .flatMap(({ entries }) => entries)
       .filter(holds)

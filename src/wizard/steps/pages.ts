@@ -1,6 +1,6 @@
 import type { Path } from '../../core/index.ts'
 import type {
-  ChoiceEntry,
+  QuestionEntry,
   ComponentTable,
   ConfigTest,
   StepEntry,
@@ -46,25 +46,25 @@ interface Placed {
 }
 
 /** The ID of a question, from its group and its title or its row and column. */
-export const questionId = (group: FieldGroup, ...place: readonly string[]): string =>
+export const fieldSetId = (group: FieldGroup, ...place: readonly string[]): string =>
   [group.title, ...place].join('/')
 
 /** The questions of a group in page order, including those that are hidden. */
-export function* questionsOf(group: FieldGroup): Generator<Placed> {
-  for (const { title, entries, more = [], when } of group.decisions ?? [])
+export function* fieldSetsOf(group: FieldGroup): Generator<Placed> {
+  for (const { title, entries, more = [], when } of group.rows ?? [])
     yield {
-      id: questionId(group, title),
+      id: fieldSetId(group, title),
       title,
       entries: [...entries, ...more],
       when: [group.when, when],
     }
   for (const { id, ...cell } of cellsOf(group.table))
-    yield { ...cell, id: questionId(group, id), when: [group.when, ...cell.when] }
+    yield { ...cell, id: fieldSetId(group, id), when: [group.when, ...cell.when] }
   for (const { title, entries, when, table } of [
     ...(group.tabs ?? []),
     ...(group.folds ?? []),
   ] as readonly FoldSet[]) {
-    const id = questionId(group, title)
+    const id = fieldSetId(group, title)
     for (const cell of cellsOf(table)) yield { ...cell, id, when: [group.when, when, ...cell.when] }
     yield { id, title, entries, when: [group.when, when] }
   }
@@ -84,7 +84,7 @@ export const cellsOf = (table: ComponentTable | undefined): readonly Placed[] =>
 /** All fields of a step in page order, including those that are hidden. */
 export const fieldsOf = ({ groups }: Step): readonly FieldEntry[] =>
   groups
-    .flatMap((group) => [...questionsOf(group)])
+    .flatMap((group) => [...fieldSetsOf(group)])
     .flatMap(({ entries }) => entries)
     .filter((entry) => 'path' in entry)
 
@@ -108,8 +108,8 @@ export const anchorOf = (entry: StepEntry): string => {
 }
 
 /** The questions of all steps in page order. */
-export const allQuestions = pages.flatMap(({ id: step, groups }) =>
-  groups.flatMap((group) => [...questionsOf(group)]).map((question) => ({ ...question, step })),
+export const allFieldSets = pages.flatMap(({ id: step, groups }) =>
+  groups.flatMap((group) => [...fieldSetsOf(group)]).map((question) => ({ ...question, step })),
 )
 
 /** The fields for a whole value, in page order. */
@@ -120,7 +120,7 @@ export const partFields: ReadonlyMap<
   string,
   { readonly titles: readonly string[]; readonly entry: FieldEntry }
 > = new Map(
-  allQuestions.flatMap(({ title, entries }) =>
+  allFieldSets.flatMap(({ title, entries }) =>
     entries.flatMap((entry) =>
       'path' in entry && entry.lens && title !== ''
         ? [[anchorOf(entry), { titles: [title, entry.title], entry }] as const]
@@ -143,7 +143,7 @@ function add(path: string, place: FieldPlace): void {
 
 for (const { enabled } of stores)
   add(enabled, { step: 'backing-store', question: null, anchor: 'stores', when: [] })
-for (const { step, id: question, entries, when } of allQuestions)
+for (const { step, id: question, entries, when } of allFieldSets)
   for (const entry of entries.toSorted((one, other) => rank(one) - rank(other))) {
     const anchor = anchorOf(entry)
     // A field for a part of a value is not the place of the whole value. The path of a flag or variable ends with its name.
@@ -153,12 +153,12 @@ for (const { step, id: question, entries, when } of allQuestions)
       add(path, { step, question, anchor, entry, when })
   }
 
-const choices: readonly ChoiceEntry[] = allQuestions
+const choices: readonly QuestionEntry[] = allFieldSets
   .flatMap(({ entries }) => entries)
   .filter((entry) => 'choice' in entry)
 
 /** The choice whose answers describe the value at a dotted path. */
-export const choiceFor = (path: string): ChoiceEntry | undefined =>
+export const choiceFor = (path: string): QuestionEntry | undefined =>
   isShared(path) ? undefined : choices.find(({ paths }) => paths[0] === path)
 
 /** The choices that may hide a field: those of its question, then those of its step that write the same setting. */
@@ -176,7 +176,7 @@ function syncedPlacesOf(path: Path): readonly FieldPlace[] {
   const group = workloadsStep.groups.find(({ block }) => block === 'synced')
   if (!kind || !group) return []
   const entry = syncedEntry(kind)
-  const question = questionId(group, syncedWords.title)
+  const question = fieldSetId(group, syncedWords.title)
   return [{ step: workloadsStep.id, question, anchor: anchorOf(entry), entry, when: [group.when] }]
 }
 

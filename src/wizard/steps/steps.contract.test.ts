@@ -40,9 +40,9 @@ test('steps are in order', () => {
 
 /** Titles of groups, questions, columns and rows. */
 const titlesOf = ({ groups }: Step): string[] =>
-  groups.flatMap(({ title, decisions = [], folds = [], tabs = [], table }) => [
+  groups.flatMap(({ title, rows = [], folds = [], tabs = [], table }) => [
     title,
-    ...[...decisions, ...folds, ...tabs, ...(table?.columns ?? []), ...(table?.rows ?? [])].map(
+    ...[...rows, ...folds, ...tabs, ...(table?.columns ?? []), ...(table?.rows ?? [])].map(
       (one) => one.title,
     ),
   ])

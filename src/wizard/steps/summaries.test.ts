@@ -84,7 +84,7 @@ test('says "One replica per node" only if that holds for CoreDNS, too', () => {
     scheduling: 'One replica per node',
   })
   expect(withDns({ replicas: 2, topologySpreadConstraints: [] })).toMatchObject({
-    'high-availability': 'No node may fail',
+    'high-availability': 'Stops if a node fails',
     scheduling: 'DNS may share a node',
   })
   expect(withDns({ replicas: 0 })).toMatchObject({ 'high-availability': 'DNS is down' })
@@ -107,6 +107,6 @@ const onNodes = (nodes: number) => {
 }
 
 test('only pods with a node count among those that can fail', () => {
-  expect(onNodes(3)).toEqual(['No node may fail', 0])
+  expect(onNodes(3)).toEqual(['Stops if a node fails', 0])
   expect(onNodes(2)).toEqual(['2 of 3 nodes', 0])
 })

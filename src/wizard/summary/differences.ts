@@ -30,8 +30,13 @@ export function compareSummaries(from: ConfigSummary, to: ConfigSummary): readon
     .filter(({ before, after }) => before.words !== after.words || before.note !== after.note)
   const settings = pairRows(ownRows(from, to), ownRows(to, from))
   const listed = byId([...from.alsoSet, ...to.alsoSet])
+  // A set-up that lost one of its settings reads as "Off", although the others still work. Only the changed settings tell the truth then.
+  const changed = new Set(settings.map(({ after }) => after.id))
+  const [old, now] = [byId(from.alsoSet), byId(to.alsoSet)]
+  const isPartial = [...listed.keys()].some((id) => old.has(id) !== now.has(id) && !changed.has(id))
   const isUnexplained = ({ after: { id, path = [] } }: RowChange): boolean =>
     answers.length === 0 ||
+    isPartial ||
     listed.has(id) ||
     path.some((_, index) => listed.has(partId({ path: path.slice(0, index + 1) })))
   return [...answers, ...settings.filter(isUnexplained)]

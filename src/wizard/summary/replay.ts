@@ -7,23 +7,22 @@ import { valueAt } from '../form/conditions.ts'
 import { writePart } from '../form/field-value.ts'
 import type { ChoiceInput } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
-import { allQuestions, anchorOf } from '../steps/pages.ts'
+import { allFieldSets, anchorOf } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
-import { figureEdits } from './figures.ts'
 import type { SummaryRow } from './row.ts'
 import { valueWords, withComponent } from './settings.ts'
 
 /** Something that the user has said, and the changes that say it again. A change returns the same config if it has nothing to do. */
 interface Statement {
-  readonly row: SummaryRow
+  /** Null if another row says it. */
+  readonly row: SummaryRow | null
   readonly changes: readonly ((input: ChoiceInput) => Config)[]
 }
 
 function answersIn(actual: ChoiceInput, charts: Charts): readonly Statement[] {
-  // The replay begins with the starting point.
-  const asked = questions.filter((question) => question.id !== 'preset' && question.isAsked(actual))
+  const asked = questions.filter((question) => !question.summary?.isStart && question.isAsked(actual))
   return asked.map((question) => {
-    const { id, step, title, paths, read, describe, texts = [] } = question
+    const { id, step, title, paths, read, describe, summary, texts = [] } = question
     const answer = read(actual)
     const typed = texts.filter(({ when }) => when?.(actual.config, actual.view) !== false)
     return {
@@ -31,14 +30,15 @@ function answersIn(actual: ChoiceInput, charts: Charts): readonly Statement[] {
         id,
         step,
         title: withComponent(translate(title), paths.length === 1 ? paths.join().split('.') : []),
-        words: describe(actual),
+        words: summary?.words?.(actual) ?? describe(actual),
+        rules: summary,
       },
       changes: [
         (input) =>
           answer === null || read(input) === answer
             ? input.config
             : writeAnswer(input.config, question, answer, charts),
-        ...(id === 'failures' ? [(input: ChoiceInput) => withEdits(input, figureEdits(actual))] : []),
+        (input) => withEdits(input, summary?.figures?.(actual) ?? []),
         ...typed.map((entry) => (input: ChoiceInput) => {
           const text = entry.read(actual)
           return text === null || entry.read(input) === text
@@ -50,13 +50,20 @@ function answersIn(actual: ChoiceInput, charts: Charts): readonly Statement[] {
   })
 }
 
-const fields = allQuestions.flatMap(({ step, entries, when }) =>
-  entries.flatMap((entry) => ('path' in entry ? { step, entry, when: [...when, entry.when] } : [])),
+const fields = allFieldSets.flatMap(({ step, entries, when }) =>
+  entries.flatMap((entry) => {
+    if (!('path' in entry)) return []
+    // A field belongs to the question beside it, or else to the one that writes its setting.
+    const question =
+      entries.find((other) => 'choice' in other) ??
+      questions.find((other) => other.step === step && other.paths.includes(entry.path))
+    return { step, entry, rules: question?.summary, when: [...when, entry.when] }
+  }),
 )
 
 /** The fields for a part of a value, such as one flag, or the schedule in the backup job. */
 const partsIn = ({ config, view }: ChoiceInput): readonly Statement[] =>
-  fields.flatMap(({ step, entry, when }) => {
+  fields.flatMap(({ step, entry, rules, when }) => {
     const { lens, path, title } = entry
     const part = lens?.read(valueAt(config.overrides, path))
     if (!lens || part === undefined || when.some((holds) => holds?.(config, view) === false)) return []
@@ -70,8 +77,9 @@ const partsIn = ({ config, view }: ChoiceInput): readonly Statement[] =>
       title: withComponent(translate(title), path.split('.')),
       words: valueWords(part),
       isCode: true,
+      rules,
     }
-    return { row, changes: [change] }
+    return { row: rules?.covers?.includes(lens.name) ? null : row, changes: [change] }
   })
 
 /**
@@ -92,7 +100,8 @@ export function replayAnswers(
       const next = followNeeds(result.config, change(result), charts)
       if (next !== result.config) result = inputOf(next, charts)
     }
-    rows.push({ ...row, isImplied: result === before })
+    if (row)
+      rows.push({ ...row, isImplied: result === before || (row.rules?.isInStepLine === true && !row.isCode) })
   }
   return { result, rows }
 }

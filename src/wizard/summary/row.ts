@@ -1,4 +1,5 @@
 import type { Path } from '../../core/index.ts'
+import type { SummaryRules } from '../form/step.ts'
 
 /** One statement of a summary, in the page's language. */
 export interface SummaryRow {
@@ -11,6 +12,8 @@ export interface SummaryRow {
   /** The step with its control; `settings` if only All settings has one. */
   readonly step: string
   readonly path?: Path
+  /** Those of its question, or of the question to which its field belongs. */
+  readonly rules?: SummaryRules | undefined
   /** The words are YAML. */
   readonly isCode?: boolean
   /** It follows from the rows before it, so only a comparison needs it. */

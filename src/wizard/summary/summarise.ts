@@ -8,16 +8,13 @@ import {
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { type Charts, inputOf } from '../actions/choice.ts'
-import { nodeRules } from '../form/components.ts'
 import type { ChoiceInput } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import { itemsOf } from '../set-ups/items.ts'
 import { steps } from '../steps/index.ts'
 import { nearestStart } from '../steps/start/recognise.ts'
 import { summaryOf } from '../steps/summaries.ts'
-import { withBackupSentence } from './backups.ts'
 import { releaseNames, factRows } from './facts.ts'
-import { replicaWords } from './figures.ts'
 import { replayAnswers } from './replay.ts'
 import type { SummaryRow } from './row.ts'
 import { differingParts, type SettingPart, settingRow } from './settings.ts'
@@ -35,12 +32,6 @@ export interface ConfigSummary {
   readonly defaults: JsonObject
 }
 
-/** A reviewer wants to know these even if they were left as they are. */
-const alwaysStated = new Set(['etcd-backups', 'alerts', 'scheme'])
-
-const isNodeRule = ({ id }: SummaryRow): boolean =>
-  Object.values(nodeRules).some(({ choice }) => choice === id)
-
 /** For each step, its line in the step list, followed by the answers that say more. */
 const withStepRows = (input: ChoiceInput, answers: readonly SummaryRow[]): readonly SummaryRow[] =>
   steps.flatMap(({ id: step, title, needsHost }) => {
@@ -49,7 +40,7 @@ const withStepRows = (input: ChoiceInput, answers: readonly SummaryRow[]): reado
       !['start', 'install', 'pods-and-image'].includes(step) && !(needsHost && deploymentModeOf(input.config))
     if (!hasLine) return own
     const words = summaryOf(step, input.view, input.config)
-    const note = step === 'high-availability' ? replicaWords(input) : ''
+    const note = own.map(({ rules }) => rules?.stepNote?.(input) ?? '').join('')
     return [
       { id: `step/${step}`, step, title: translate(title), words, note },
       ...own.map((row) => (row.words === words ? { ...row, isImplied: true } : row)),
@@ -88,12 +79,16 @@ export function summarise(given: Config, { catalogOf, manifestsOf }: Charts): Co
   const input = inputOf(asNewCluster(config), charts)
   const { result, rows } = replayAnswers(input, charts)
   const unexplained = differingParts(result.view.minimal, input.view.minimal)
-  // One component's anti-affinity alone would look like that of all.
-  const hasNodeRules = rows.some((row) => isNodeRule(row) && !row.isImplied)
-  const answers = withBackupSentence(rows, input.view.effective).map((row) => {
+  const statedGroups = new Set(
+    rows.flatMap(({ rules, isImplied }) => (isImplied ? [] : (rules?.statedWith ?? []))),
+  )
+  const answers = rows.map((row) => {
     if (isEdited(row.id, unexplained))
       return { ...row, isImplied: false, words: t`Your own manifest, under "Also set"`, note: row.words }
-    return alwaysStated.has(row.id) || (hasNodeRules && isNodeRule(row)) ? { ...row, isImplied: false } : row
+    const { isAlwaysStated, statedWith = '' } = row.rules ?? {}
+    return !row.isCode && (isAlwaysStated || statedGroups.has(statedWith))
+      ? { ...row, isImplied: false }
+      : row
   })
   const { defaults } = input.catalog
   const names = releaseNames(config)
@@ -107,12 +102,10 @@ export function summarise(given: Config, { catalogOf, manifestsOf }: Charts): Co
   }
 }
 
-function sectionOf({ id, step }: SummaryRow): string {
+function sectionOf({ step, rules }: SummaryRow): string {
   if (['start', 'host', 'install', 'findings'].includes(step)) return t`Installation`
   const isOptional = steps.find((other) => other.id === step)?.isOptional
-  return isOptional || alwaysStated.has(id) || id.includes('.manifestsTemplate/')
-    ? t`Operation`
-    : t`Control plane`
+  return isOptional || rules?.isAlwaysStated ? t`Operation` : t`Control plane`
 }
 
 /** The rows to show, under their headings. */

@@ -6,6 +6,7 @@ import { Button, classNames } from '../../../ui/Button.tsx'
 import { messages, severityNames } from '../../../ui/messages.ts'
 import { Icon } from '../../../ui/Icon.tsx'
 import { FactSources, Tag, VisuallyHidden } from '../../../ui/Text.tsx'
+import { choosePurpose } from './Purpose.tsx'
 import { keepingFocus } from './keep-focus.ts'
 import { go } from '../routing/route.ts'
 import { needsPreview } from '../state/needs-preview.ts'
@@ -116,7 +117,15 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
       onClick: () => (needsPreview(one, current().config) ? setAsking(one) : apply(one)),
     }))
   const onward = forward ? [{ title: forwardTitle(forward), onClick: () => go('install') }] : []
-  const fixes = forward === 'steps' ? [...onward, ...edits] : [...edits, ...onward]
+  const purpose = finding.dependsOnPurpose
+    ? [
+        {
+          title: t`This is not for production`,
+          onClick: () => keepingFocus(() => choosePurpose('development')),
+        },
+      ]
+    : []
+  const fixes = forward === 'steps' ? [...onward, ...edits] : [...edits, ...onward, ...purpose]
   return (
     <>
       <FindingNote {...{ severity, title, message, team, fixes, links }} {...(!isBrief && { why, docs })} />

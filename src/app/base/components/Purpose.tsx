@@ -11,7 +11,7 @@ export function choosePurpose(value: string): void {
   if (intent) dispatchEdit((config) => confirm(config, ['purpose'], { cluster: { intent } }))
 }
 
-/** Follows the values until somebody chooses. */
+/** Follows the starting point until somebody chooses. */
 export function Purpose(): React.JSX.Element {
   const id = 'release-purpose'
   return (

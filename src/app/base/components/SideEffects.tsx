@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
-import { partialView, type Finding } from '../../../core/index.ts'
+import type { Finding } from '../../../core/index.ts'
 import { sideEffects } from '../../../wizard/actions/side-effects.ts'
 import { fieldPlacesOf } from '../../../wizard/steps/pages.ts'
 import type { LastChoice } from '../state/last-choice.ts'
-import { useDeepSelector, useWizard } from '../state/store.ts'
+import { useDeepSelector, useWizard, viewAt } from '../state/store.ts'
 import { FindingCard, findingKey } from './FindingCard.tsx'
 import styles from './SideEffects.module.css'
 
@@ -19,10 +19,7 @@ export default function SideEffects({
 }): React.JSX.Element {
   const { control, before, after } = last
   const catalog = useWizard((state) => state.catalog)
-  const result = useMemo(
-    () => ({ config: after, catalog, view: partialView(after, catalog) }),
-    [after, catalog],
-  )
+  const result = useMemo(() => ({ config: after, catalog, view: viewAt(after, catalog) }), [after, catalog])
   const text = useWizard((now) => sideEffects(control, step, before, result, now))
   const caused = useDeepSelector(({ view }) =>
     view.findings.filter(

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../core/index.ts'
+import { type Finding, type Path, storeSwitch } from '../../../core/index.ts'
 import type { ChoiceInput } from '../../../wizard/form/step.ts'
 import { fieldPlacesOf, fieldsOf, pages } from '../../../wizard/steps/pages.ts'
 
@@ -6,7 +6,7 @@ import { fieldPlacesOf, fieldsOf, pages } from '../../../wizard/steps/pages.ts'
  * The step where a finding can be fixed: that of its field, the first step for release and cluster, or the installation if no step has the field.
  */
 export function stepOfFinding(finding: Finding, input: ChoiceInput): string {
-  const { paths, field } = finding
+  const [paths, { field }] = [pathsOnPage(finding), finding]
   if (paths.length === 0) return field === 'chart' ? 'distro' : 'start'
   for (const path of paths) {
     const places = fieldPlacesOf(path)
@@ -31,3 +31,7 @@ export function stepOfSection({ severity, paths: [path = []] }: Finding): string
   }
   return null
 }
+
+/** The default store has no line in the values, but a place in the form. */
+export const pathsOnPage = ({ paths, field, needs }: Finding): readonly Path[] =>
+  paths.length === 0 && !field && needs === 'store' ? [storeSwitch.sqlite] : paths

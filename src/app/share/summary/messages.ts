@@ -16,7 +16,8 @@ export const messages = {
   sameAsYours: () => t`It is the same as your draft.`,
   showEffects: () => t`Show the effects`,
 
-  secretsStay: () => t`Your secrets were not in the link. "Use this version" keeps them.`,
+  secretsStay: () =>
+    t`Your secrets were not in the link, nor any change to them. "Use this version" keeps yours.`,
   secretsGo: (paths: string) =>
     t`These secrets are not kept, because their address or a setting beside them has changed: ${paths}.`,
   keepMine: () => t`Keep mine`,

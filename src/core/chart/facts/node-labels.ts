@@ -8,6 +8,8 @@ interface NodeManager {
   readonly pool: string
   /** The labels of nodes that the cloud can reclaim at any time. */
   readonly spot: Readonly<Record<string, string>>
+  /** On this platform, it creates nodes on demand, and then rejects the labels of the other managers. */
+  readonly automaticOn?: Platform
 }
 
 /**
@@ -36,27 +38,39 @@ const managers: readonly NodeManager[] = [
     pool: 'kubernetes.azure.com/agentpool',
     spot: { 'kubernetes.azure.com/scalesetpriority': 'spot' },
   },
-  // karpenter.sh/docs/concepts/scheduling
+  // karpenter.sh/docs/concepts/scheduling. That Auto Mode rejects capacityType is one vendor's report: komodorio/helm-charts#640.
   {
     title: 'Karpenter, EKS Auto Mode',
     platforms: ['eks', 'aks'],
     pool: 'karpenter.sh/nodepool',
     spot: { 'karpenter.sh/capacity-type': 'spot' },
+    automaticOn: 'eks',
+  },
+  // Autopilot allows only a list of labels, without gke-nodepool: GoogleCloudPlatform/ai-on-gke#983.
+  {
+    title: 'GKE Autopilot',
+    platforms: ['gke'],
+    pool: 'cloud.google.com/compute-class',
+    spot: { 'cloud.google.com/gke-spot': 'true' },
+    automaticOn: 'gke',
   },
 ]
 
-const ownManagers = (platform: Platform | null): readonly NodeManager[] =>
-  managers.filter(({ platforms }) => platform !== null && platforms.includes(platform))
+const ownManagers = (platform: Platform | null, isAutomatic = false): readonly NodeManager[] =>
+  managers.filter(
+    ({ platforms, automaticOn }) =>
+      platform !== null && (isAutomatic ? automaticOn === platform : platforms.includes(platform)),
+  )
 
 export const hasKnownNodeLabels = (platform: Platform | null): boolean => ownManagers(platform).length > 0
 
 /** Any other platform may have any of them. */
-export const nodeManagersOf = (platform: Platform | null): readonly NodeManager[] =>
-  hasKnownNodeLabels(platform) ? ownManagers(platform) : managers
+export const nodeManagersOf = (platform: Platform | null, isAutomatic = false): readonly NodeManager[] =>
+  hasKnownNodeLabels(platform) ? ownManagers(platform, isAutomatic) : managers
 
 /** Elsewhere, only the user knows the label, so this is a placeholder. */
-export const poolLabelOf = (platform: Platform | null): string =>
-  ownManagers(platform)[0]?.pool ?? 'example.com/your-label'
+export const poolLabelOf = (platform: Platform | null, isAutomatic = false): string =>
+  ownManagers(platform, isAutomatic)[0]?.pool ?? 'example.com/your-label'
 
 export const poolLabels: readonly string[] = [...managers.map(({ pool }) => pool), poolLabelOf(null)]
 

@@ -127,16 +127,20 @@ function findingsOf(rule: Rule, context: RuleContext): readonly Finding[] {
     ...(team === undefined ? {} : { team }),
   }
   const severity = severityOf(rule, context)
-  const usual =
-    severity === 'warning' && context.assumed?.includes('purpose') === true
-      ? withoutPurpose(rule, context)
-      : null
-  return withComponents(problems).map((problem, index) => ({
-    ...(index < maxFixes ? problem : withFixes(problem, [])),
-    ...common,
-    ...(problem.title !== undefined && { title: problem.title }),
-    severity: usual ? (usual.get(JSON.stringify(problem.paths)) ?? 'info') : (problem.severity ?? severity),
-  }))
+  const isAssumed = context.assumed?.includes('purpose') === true
+  const isAsked = context.isPage === true && context.cluster.intent !== 'development' && team === undefined
+  const usual = severity === 'warning' && (isAssumed || isAsked) ? withoutPurpose(rule, context) : null
+  return withComponents(problems).map((problem, index) => {
+    const own = problem.severity ?? severity
+    const forDevelopment = usual ? (usual.get(JSON.stringify(problem.paths)) ?? 'info') : own
+    return {
+      ...(index < maxFixes ? problem : withFixes(problem, [])),
+      ...common,
+      ...(problem.title !== undefined && { title: problem.title }),
+      severity: isAssumed ? forDevelopment : own,
+      ...(!isAssumed && own === 'warning' && forDevelopment === 'info' && { dependsOnPurpose: true }),
+    }
+  })
 }
 
 /** Names the component in messages that would otherwise be the same for several of them. */

@@ -1,12 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { distroOf } from '../../cluster/topology/distro.ts'
-import {
-  fipsRepository,
-  fipsSwitch,
-  fipsTagsSince,
-  missingFipsImages,
-  usesFips,
-} from '../../cluster/topology/fips.ts'
+import { fipsTagsSince, missingFipsImages } from '../../cluster/topology/fips-images.ts'
+import { fipsRepository, fipsSwitch, usesFips } from '../../cluster/topology/fips.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { pathOf, read } from '../../text/values/tree.ts'

@@ -222,6 +222,8 @@ export interface Finding extends Problem {
   readonly team?: string
   /** The team does not allow to accept it. */
   readonly isBinding?: boolean
+  /** For development, it would be no warning. Only the page asks for this. */
+  readonly dependsOnPurpose?: true
   /** It says only that a value of the user is still to fill in, which is not a fault of the configuration. */
   readonly isOpen?: boolean
   /** The position, from 1, if the paths do not determine it. */

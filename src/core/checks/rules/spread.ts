@@ -1,4 +1,6 @@
 import { t } from '../../../i18n/index.ts'
+import { modelledPods } from '../../cluster/failures/planned-host.ts'
+import { placementRules } from '../../cluster/topology/placement.ts'
 import { type SpreadConstraint, spreadConstraintsOf } from '../../cluster/topology/scheduling.ts'
 import { selects } from '../../cluster/topology/selector.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
@@ -9,7 +11,7 @@ import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 import { selectorToWrite } from './keep-apart.ts'
 import { selectorText } from './wording.ts'
-import { nodeCountFor, pendingSeverity, zoneCountFor } from './worst-placement.ts'
+import { nodeCountFor, pendingSeverity, worstPlacement, zoneCountFor } from './worst-placement.ts'
 
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
 const zone = 'topology.kubernetes.io/zone'
@@ -67,6 +69,22 @@ export function withSpread(constraint: JsonObject, replicas = 3, etcd = 'deploy'
   )
 }
 
+/** Each rule alone fits, but not both: five pods with a node each cannot spread evenly over zones of 1, 1 and 3 nodes. */
+const unevenZones = (context: RuleContext) =>
+  spreadConstraintsOf(context)
+    .filter((constraint) => isStrict(constraint) && constraint.topologyKey === zone)
+    .filter(({ workload }) => {
+      const rules = placementRules(workload)
+      const fits = (some: typeof rules): boolean =>
+        worstPlacement(context, workload, some).running >= modelledPods(workload.replicas)
+      return !fits(rules) && rules.every((rule) => fits([rule]))
+    })
+    .map((constraint) => ({
+      paths: [constraint.path],
+      message: t`A zone has too few nodes for its share of the ${constraint.workload.pods}, so some stay Pending.`,
+      fix: relax(context, constraint),
+    }))
+
 /** Topology spread constraints without effect, or that keep pods Pending. */
 export const spreadConstraints: readonly Rule[] = [
   {
@@ -117,7 +135,7 @@ export const spreadConstraints: readonly Rule[] = [
   {
     id: 'spread-needs-zones',
     severity: pendingSeverity,
-    title: 'Too few zones or nodes for minDomains',
+    title: 'Too few zones or nodes for a required spread',
     why: 'With fewer zones than minDomains, each zone takes at most maxSkew pods. The other pods stay Pending.',
     docs,
     check(context) {
@@ -134,7 +152,7 @@ export const spreadConstraints: readonly Rule[] = [
           message: t`The ${constraint.workload.pods} need ${minDomainsOf(constraint.item)} zones, but the host cluster has ${names ? `${zones} (${names.join(', ')})` : zones}.`,
           fix: relax(context, constraint),
         }))
-        .concat(lackingNodes(context))
+        .concat(lackingNodes(context), unevenZones(context))
     },
     examples: {
       bad: [

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { parseDuration } from '../../text/formats/numbers.ts'
+import { parseDuration } from '../../text/formats/duration.ts'
 import { isObject, type Json } from '../../text/json.ts'
 import { isBase64 } from '../../text/go/encodings.ts'
 import { places, scalarText, type StartupRejection, type StartupInput } from './rejection.ts'

@@ -5,6 +5,7 @@ import { paths } from '../topology/paths.ts'
 import { budgetOf } from '../topology/disruption-budgets.ts'
 import {
   avoidsControlPlanes,
+  pinnedNodeOf,
   type PlacementRule,
   placementRules,
   tolerationOf,
@@ -56,6 +57,7 @@ export function installationOf(
   const placed = (part: PlacedComponent, workload: Workload, holdsData: boolean): PlacedWorkload => ({
     ...placedAs(part, workload, known, tainted),
     ...allowedNodes(known, planned, workload),
+    ...(pinnedNodeOf(workload) !== null && { isPinned: true }),
     holdsData,
     budget: budgetOf(workload, manifests),
   })

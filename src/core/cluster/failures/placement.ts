@@ -31,6 +31,8 @@ export interface PlacedWorkload {
   readonly rules: readonly PlacementRule[]
   /** The names of the nodes that its selectors and requests allow; missing if all do. */
   readonly fitting?: ReadonlySet<string>
+  /** Whether its selector names one node, so that no other can replace it. */
+  readonly isPinned?: true
   /** Whether Kubernetes spreads the pods over nodes and zones. It does so only for pods without a spread constraint of their own. */
   readonly isSpreadByDefault: boolean
   /** Whether strict spread constraints would count a tainted node as an empty one, on which the pods cannot run. */

@@ -157,8 +157,15 @@ function giveUp(gone: readonly string[], stuck: readonly Stuck[], zone: string |
         text: t`If it never comes back, the data on its disk is lost: restore a backup or repair the member as described in the runbook.`,
       },
     ]
-  const needsNode = stuck.some((one) => one.needsNode)
+  const needsNode = stuck.some((pod) => pod.needsNode && !pod.workload.isPinned)
   return [
+    ...(stuck.some(({ workload }) => workload.isPinned)
+      ? [
+          {
+            text: t`The values pin pods to this node. They can only move after you change that, and upgrade.`,
+          },
+        ]
+      : []),
     {
       text: giveUpText(gone.length > 1, needsNode, zone),
       command: inlineCommand('kubectl taint', 'node', 'NODE', outOfService),

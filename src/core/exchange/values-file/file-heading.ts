@@ -76,11 +76,11 @@ const claims = new Map<string, readonly Claim[]>([
   ['In Docker', [isInDocker]],
 ])
 
-const heading = /^# (.+?)(?: on [\w ]+)?, (vCluster \d+\.\d+)$/
+const heading = /^# (.+?)(?: on [\w ]+)?, (vCluster \d+\.\d+(?:\.\d+)?)$/
 
 /** Whether a line is the first one of a starting point, of this version or an earlier one. */
 export const isHeading = (line: string): boolean =>
-  claims.has(heading.exec(line)?.[1] ?? '') || /^# For vCluster \d+\.\d+$/.test(line)
+  claims.has(heading.exec(line)?.[1] ?? '') || /^# For vCluster \d+\.\d+(?:\.\d+)?$/.test(line)
 
 /** The first line of a starting point without its name, if that is false for these values; else null. */
 export function revisedHeading(line: string, values: JsonObject): string | null {

@@ -1,5 +1,5 @@
 import { cronRejection, cronValues } from './cron.ts'
-import { parseDuration } from './numbers.ts'
+import { parseDuration } from './duration.ts'
 
 const day = 86_400
 

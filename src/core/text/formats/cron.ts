@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { parseDuration } from './numbers.ts'
+import { parseDuration } from './duration.ts'
 
 interface CronField {
   readonly least: number

@@ -1,4 +1,5 @@
 import { t } from '../../../i18n/index.ts'
+import { parseDuration } from './duration.ts'
 import {
   parsePort,
   parseLabelKey,
@@ -7,7 +8,7 @@ import {
   parseDnsLabel,
   parseDnsSubdomain,
 } from './names.ts'
-import { accepted, notParsed, type Parsed, parseDuration, parseNatural, parsePositive } from './numbers.ts'
+import { accepted, notParsed, type Parsed, parseNatural, parsePositive } from './numbers.ts'
 import { parseIntOrPercent, parseQuantity } from './quantity.ts'
 
 const hostPattern = /^(?:\[[0-9A-Fa-f:]+\]|[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)*)$/

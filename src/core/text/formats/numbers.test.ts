@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseDuration } from './numbers.ts'
+import { parseDuration } from './duration.ts'
 
 it.each([
   ['0', 0],

@@ -30,7 +30,9 @@ const verbs: Readonly<Record<Exclude<Change, 'cluster'>, Readonly<Record<string,
     etcdctl: ['endpoint', 'member list'],
     docker: ['info', 'logs', 'manifest inspect', 'ps'],
     systemctl: ['is-active', 'status'],
-    ...all('awk cat curl date df grep journalctl ls nslookup openssl printf sed swapon tail vcluster-wizard'),
+    ...all(
+      'awk cat curl date df grep journalctl ls nslookup openssl printf sed swapon tail uname vcluster-wizard',
+    ),
   },
   machine: {
     kubectl: ['config'],

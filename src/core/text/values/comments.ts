@@ -57,7 +57,7 @@ export function commentsIn(text: string, known = ''): readonly SettingComment[] 
   const old = knownLines(known)
   return blocksIn(document).flatMap(({ start, end, lines, isAlone }) => {
     const words = lines
-      .filter((line) => !old.has(line.trim()))
+      .filter((line) => !old.has(line.trim()) && !/^For vCluster [\d.]{1,12}$/.test(line))
       .join('\n')
       .trim()
     const place = isAlone ? places.find(({ at }) => at > end) : places.findLast(({ at }) => at < start)

@@ -1,9 +1,10 @@
 /**
  * What a values file is for, which its values cannot say. Downloads contain these comments, so they are never translated or reworded:
  *
- *     # Chart 0.38.0, platform eks, zones 3.
- *     # Release shop, namespace vcluster-shop.
- *     # Started from ha, offline.
+ *     # Highly available on Amazon EKS, vCluster 0.38.0
+ *     # Name shop, namespace vcluster-shop, 3 zones.
+ *
+ * The second line also has the platform and the starting point, if the first does not name them.
  */
 export interface FileHeader {
   readonly version: string
@@ -15,6 +16,49 @@ export interface FileHeader {
   readonly origin: readonly string[]
 }
 
+const platformWords: Readonly<Record<string, string>> = {
+  eks: 'on Amazon EKS',
+  gke: 'on Google GKE',
+  aks: 'on Azure AKS',
+  openshift: 'on OpenShift',
+  'bare-metal': 'on premises',
+  k3s: 'on k3s',
+  rke2: 'on RKE2',
+  talos: 'on Talos',
+  kind: 'on kind',
+  other: 'on another platform',
+}
+
+const startWords: Readonly<Record<string, string>> = {
+  ha: 'Highly available',
+  'try-out': 'Small',
+  'throw-away': 'Throw-away',
+  'ha-embedded': 'HA with fewer pods',
+  large: 'Large',
+  'own-nodes': 'Private nodes',
+  'own-database': 'External database',
+  'own-etcd': 'External etcd',
+  'own-volume': 'Existing volume',
+  standalone: 'One control plane',
+  'standalone-ha': 'Three control planes',
+  docker: 'One node',
+  'docker-workers': 'Three nodes',
+}
+
+const optionWords: Readonly<Record<string, string>> = {
+  offline: 'no internet',
+  rootless: 'non-root',
+  untrusted: 'hardened',
+}
+
+const idsIn = (table: Readonly<Record<string, string>>, text: string): readonly string[] =>
+  Object.keys(table).filter((id) => text.includes(table[id] ?? id))
+
+/** The user may write comments between the two lines. */
+const versionLine = /^(#.{0,100}(?:,|For) vCluster )(\d+\.\d+)(\.[\w.+-]{1,60}) *(?=\r?$)/m
+const nameLine = /^# ?Name ([a-z\d.-]{1,63}), namespace ([a-z\d-]{1,63})((?:, [\w -]{1,40}){0,8})\. *\r?\n/m
+
+// Release 1.3 wrote three lines below the title: `# Chart 0.38.0, platform eks.`, `# Release a, namespace b.` and `# Started from ha.`
 const chartLine = /# ?Chart (\d[\w.+-]{2,60})(?:, platform ([a-z\d-]{1,20}))?(?:, zones ([1-9]\d?))?\./
 const releaseLine = /# ?Release ([a-z\d.-]{1,63}), namespace ([a-z\d-]{1,63})\./
 const originLine = /# ?Started from ([a-z\d, -]{1,100})\./
@@ -23,10 +67,27 @@ const headerLines = new RegExp(
   'm',
 )
 
-/** The line of a starting point, which stays the first: `# Small, vCluster 0.38`. */
-const titleLine = /^(#.*(?:,|For) vCluster )\d+\.\d+(\r?\n)/
+/** The first line of a starting point, which becomes that of the header: `# Small, vCluster 0.38`. */
+const titleLine = /^(#.{0,100}(?:,|For) vCluster )\d+\.\d+\r?\n/m
 
 export function readFileHeader(text: string): FileHeader | null {
+  const [, name, namespace = '', facts = ''] = nameLine.exec(text) ?? []
+  const [, title = '', minor, patch] = (name && versionLine.exec(text)) || []
+  if (!name || !minor) return readOldHeader(text)
+  const stated = (table: typeof startWords): readonly string[] =>
+    [...idsIn(table, facts), ...idsIn(table, title)].slice(0, 1)
+  const zones = Number(/\b([1-9]\d?) zone/.exec(facts)?.[1]) || null
+  return {
+    version: minor + patch,
+    platform: stated(platformWords)[0] ?? null,
+    zones,
+    name,
+    namespace,
+    origin: [...stated(startWords), ...idsIn(optionWords, facts)],
+  }
+}
+
+function readOldHeader(text: string): FileHeader | null {
   const [, version, platform = null, zones, name = '', namespace = '', origin] = headerLines.exec(text) ?? []
   return version
     ? {
@@ -40,25 +101,35 @@ export function readFileHeader(text: string): FileHeader | null {
     : null
 }
 
-export const withoutFileHeader = (text: string): string => text.replaceAll(new RegExp(headerLines, 'gm'), '')
+/** Of the header, only the title stays, as its starting point writes it. */
+export function withoutFileHeader(text: string): string {
+  const rest = nameLine.test(text) ? text.replace(nameLine, '').replace(versionLine, '$1$2') : text
+  return rest.replaceAll(new RegExp(headerLines, 'gm'), '')
+}
+
+const factsOf = ({ platform, zones, name, namespace, origin }: FileHeader): string =>
+  JSON.stringify([platform, zones || null, name, namespace, origin])
 
 /** Replaces or adds the header. There is none while a name is not valid, so a line break in one cannot add values. */
 export function withFileHeader(text: string, header: FileHeader): string {
   const { version, platform, zones, name, namespace, origin } = header
-  const eol = text.includes('\r\n') ? '\r\n' : '\n'
-  const chart = [`Chart ${version}`, platform && `platform ${platform}`, zones && `zones ${zones}`]
-  const lines = [
-    chart.filter(Boolean).join(', '),
-    `Release ${name}, namespace ${namespace}`,
-    ...(origin.length > 0 ? [`Started from ${origin.join(', ')}`] : []),
+  const old = readFileHeader(text)
+  if (old && factsOf(old) === factsOf(header)) return withHeaderVersion(text, version)
+  const rest = withoutFileHeader(text)
+  const [oldTitle = '', title = '# For vCluster '] = titleLine.exec(rest) ?? []
+  const unlessInTitle = (words = ''): string => (title.includes(words) ? '' : words)
+  const start = unlessInTitle(startWords[origin[0] ?? ''])
+  const facts = [
+    `# Name ${name}, namespace ${namespace}`,
+    unlessInTitle(platformWords[platform ?? '']),
+    zones && (zones === 1 ? '1 zone' : `${zones} zones`),
+    start && `from ${start}`,
+    ...origin.map((id) => optionWords[id]),
   ]
-    .map((line) => `# ${line}.${eol}`)
-    .join('')
-  if (withoutFileHeader(lines) !== '') return withoutFileHeader(text)
-  const [title = '', words, end] = titleLine.exec(text) ?? []
-  const newTitle = title && `${words}${version.split('.', 2).join('.')}${end}`
-  const rest = text.slice(title.length)
-  return newTitle + (headerLines.test(rest) ? rest.replace(headerLines, lines) : lines + rest)
+  const eol = text.includes('\r\n') ? '\r\n' : '\n'
+  const [first, second] = [title + version, `${facts.filter(Boolean).join(', ')}.${eol}`]
+  const isValid = versionLine.exec(first)?.[0] === first && nameLine.exec(second)?.[0] === second
+  return isValid ? rest.replace(oldTitle, () => first + eol + second) : rest
 }
 
 /** Begins the file of one of several virtual clusters. The version is in a comment, because the chart rejects unknown keys. */
@@ -67,5 +138,9 @@ export const versionComment = '# Chart version: '
 /** A download with another version in its header and title. Any other text stays as it is. */
 export function withHeaderVersion(text: string, version: string): string {
   const header = readFileHeader(text)
-  return header ? withFileHeader(text, { ...header, version }) : text
+  if (!header || !/^\d+\.\d+\.[\w.+-]+$/.test(version)) return text
+  if (!headerLines.test(text)) return text.replace(versionLine, (_, title: string) => title + version)
+  return text
+    .replace(headerLines, (lines) => lines.replace(header.version, version))
+    .replace(titleLine, (line) => line.replace(/[\d.]+(?=\s*$)/, version.split('.', 2).join('.')))
 }

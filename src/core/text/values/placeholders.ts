@@ -1,5 +1,5 @@
 import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
-import { put, read } from './tree.ts'
+import { put } from './tree.ts'
 
 /**
  * Placeholders that other tools replace before Helm reads the values: `${VAR}`, `${VAR:=default}` and `$VAR` (Flux postBuild, envsubst,
@@ -81,9 +81,3 @@ export function omittedSecrets(values: JsonObject): readonly Path[] {
   visit(values)
   return found
 }
-
-/** The name of the variable whose name or value is at a path, such as `env[0].value`; null for any other path. */
-export const variableAt = (values: JsonObject, path: Path): string | null =>
-  /^(?:env|extraEnv)$/.test(path.at(-3) ?? '')
-    ? read.text(values, [...path.slice(0, -1), 'name']) || null
-    : null

@@ -1,7 +1,7 @@
 import { apiFileCheck, apiFiles, apiFlag, deploymentModeOf, type JsonObject } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isOn, usesK8s, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceEntry, ChoiceInput, FieldGroup } from '../../form/step.ts'
+import type { QuestionEntry, ChoiceInput, FieldGroup } from '../../form/step.ts'
 import { editsTo } from '../../form/switch.ts'
 import { withoutOwned } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
@@ -63,7 +63,7 @@ function withAnswer(input: ChoiceInput, answer: string): JsonObject {
     : withValue(withApiFile(logged, file, fromAnnotation), annotation, metadataPolicy)
 }
 
-const question: ChoiceEntry = {
+const question: QuestionEntry = {
   choice: 'audit-log',
   paths: [`${apiServerArgs}.${file.flag}`, annotation],
   title: 'Audit log',
@@ -100,7 +100,7 @@ export const auditGroup: FieldGroup = {
   title: 'Audit log',
   isPlain: true,
   when: usesK8s,
-  decisions: [
+  rows: [
     {
       title: 'Audit log',
       entries: [question],

@@ -9,7 +9,7 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceEntry } from '../../form/step.ts'
+import type { QuestionEntry } from '../../form/step.ts'
 
 export type Scheme = 'public' | 'internal'
 
@@ -77,7 +77,7 @@ const changeScheme = (values: JsonObject, platform: Platform | null, scheme: Sch
 ]
 
 /** Public or internal. */
-export const schemeChoice: ChoiceEntry = {
+export const schemeChoice: QuestionEntry = {
   choice: 'scheme',
   paths: [dotted],
   title: '',

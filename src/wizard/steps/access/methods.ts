@@ -12,7 +12,7 @@ import { t } from '../../../i18n/index.ts'
 import { type Address, typedHost, isIp, joinAddress, serverOf } from './address.ts'
 import { editAt, valueAt } from '../../form/conditions.ts'
 import { clearScheme } from './load-balancer.ts'
-import type { ChoiceEntry } from '../../form/step.ts'
+import type { QuestionEntry } from '../../form/step.ts'
 
 const serviceType = 'controlPlane.service.spec.type'
 const nodePort = 'controlPlane.service.httpsNodePort'
@@ -174,7 +174,7 @@ export function accessText({ effective, openValues }: View): string {
 }
 
 /** How clients outside the host cluster reach the API. */
-export const accessQuestion: ChoiceEntry = {
+export const accessQuestion: QuestionEntry = {
   choice: 'api-access',
   paths: [serviceType, 'controlPlane.tlsRoute.enabled', 'controlPlane.ingress.enabled'],
   title: 'API access',

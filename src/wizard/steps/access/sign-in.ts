@@ -1,6 +1,6 @@
 import { apiFileCheck, apiFiles, apiFlag, type JsonObject, usersKubeconfig } from '../../../core/index.ts'
 import { allOf, usesK8s } from '../../form/conditions.ts'
-import type { ChoiceEntry, ConfigTest, FieldEntry, FieldGroup, Lens } from '../../form/step.ts'
+import type { QuestionEntry, ConfigTest, FieldEntry, FieldGroup, Lens } from '../../form/step.ts'
 import { editsTo, switchEntry } from '../../form/switch.ts'
 import { withoutOwned } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
@@ -24,7 +24,7 @@ const signsIn: ConfigTest = (_, { effective }) => usesOidc(effective)
 const withUsualFlags = (values: JsonObject): JsonObject =>
   usualFlags.reduce((all, [name, value]) => withFlag(all, name, value), values)
 
-const question: ChoiceEntry = switchEntry(
+const question: QuestionEntry = switchEntry(
   {
     choice: 'oidc',
     paths: [`${apiServerArgs}.--oidc-groups-prefix`],
@@ -90,7 +90,7 @@ export const signInGroup: FieldGroup = {
   title: 'Sign-in with OIDC',
   isPlain: true,
   when: allOf(usesK8s, hasNoConfigFile),
-  decisions: [
+  rows: [
     {
       title: 'Sign-in with OIDC',
       entries: [question],

@@ -73,7 +73,7 @@ export const accessStep: Step = {
       title: 'Access from outside',
       isPlain: true,
       block: 'access',
-      decisions: [{ title: 'API access', entries: [accessQuestion], more: accessFields }],
+      rows: [{ title: 'API access', entries: [accessQuestion], more: accessFields }],
     },
     signInGroup,
     auditGroup,

@@ -1,7 +1,7 @@
 import { apply, type Config, type Edit, get, isObject, type Store, topologyOf } from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
 import type { Outcome } from '../../form/step.ts'
-import type { FormChoice } from '../../actions/choice.ts'
+import type { Question } from '../../actions/choice.ts'
 import { failureAnswer } from '../high-availability/failures.ts'
 import { withPodsFor } from '../high-availability/pods.ts'
 import { follow } from '../start/follow.ts'
@@ -38,7 +38,7 @@ function migration({ cluster, overrides }: Config): readonly Edit[] {
   ]
 }
 
-export const backingStoreChoice: FormChoice = {
+export const backingStoreChoice: Question = {
   id: 'store',
   read: ({ view }) => storeIn(view.effective),
   write: (input, store, charts) => {

@@ -1,5 +1,5 @@
 import { hasEtcdPods, isOn } from '../../form/conditions.ts'
-import { decisionFor, field } from '../../form/field.ts'
+import { rowWith, field } from '../../form/field.ts'
 import type { FieldEntry, FieldSet, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { storeIn } from './stores.ts'
@@ -117,7 +117,7 @@ export const backingStoreStep: Step = {
     {
       title: 'External etcd',
       when: isOn(`${externalEtcd}.enabled`),
-      decisions: [
+      rows: [
         field(
           `${externalEtcd}.endpoint`,
           'Endpoint',
@@ -142,12 +142,12 @@ export const backingStoreStep: Step = {
           'The private key of the client certificate.',
           '/etc/etcd-client/tls.key',
         ),
-      ].map(decisionFor),
+      ].map(rowWith),
     },
     {
       title: 'External database',
       when: isOn(`${database}.enabled`),
-      decisions: [
+      rows: [
         field(
           `${database}.dataSource`,
           'Connection string',
@@ -167,7 +167,7 @@ export const backingStoreStep: Step = {
           options: ['', 'aws'],
           names: { '': 'password', aws: 'AWS IAM role' },
         },
-      ].map(decisionFor),
+      ].map(rowWith),
       folds: [
         {
           title: 'TLS',

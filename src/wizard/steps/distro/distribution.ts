@@ -1,10 +1,10 @@
 import { type Config, isAtLeast, deploymentModeOf } from '../../../core/index.ts'
 import { distroIn, distros, editAt, valueAt } from '../../form/conditions.ts'
-import type { ChoiceEntry, Outcome } from '../../form/step.ts'
+import type { QuestionEntry, Outcome } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 
 /** The distribution. All of them are answers, even if the chart lacks one. */
-export const distribution: ChoiceEntry = {
+export const distribution: QuestionEntry = {
   choice: 'distribution',
   paths: distros.map(({ enabled }) => enabled),
   title: 'Distribution',

@@ -3,10 +3,10 @@ import { t } from '../../../i18n/index.ts'
 import { allOf, before, editAt, isOn, since, usesK8s, valueAt } from '../../form/conditions.ts'
 import { distribution } from './distribution.ts'
 import { fipsFold, needsFipsTag } from './fips.ts'
-import { decisionFor, field } from '../../form/field.ts'
+import { rowWith, field } from '../../form/field.ts'
 import { imageEntries } from '../../form/images.ts'
 import { processFields } from './processes.ts'
-import type { ChoiceEntry, Decision, FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import type { QuestionEntry, FieldEntry, FieldSet, Step } from '../../form/step.ts'
 import { suggestKubernetesTags } from '../../form/suggest.ts'
 import { textWords } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
@@ -20,7 +20,7 @@ const tag = `${k8s}.image.tag`
 const shipped = suggestKubernetesTags('k8s')
 
 /** A Kubernetes minor version that the chart lists, or any other tag. */
-const minorChoice: ChoiceEntry = {
+const minorChoice: QuestionEntry = {
   choice: 'kubernetes-minor',
   paths: [tag],
   title: 'Kubernetes version',
@@ -55,7 +55,7 @@ const exactVersion: FieldSet = {
   ],
 }
 
-const versions: readonly Decision[] = [
+const versions: readonly FieldSet[] = [
   {
     title: 'Kubernetes version',
     entries: [minorChoice],
@@ -87,7 +87,7 @@ const versions: readonly Decision[] = [
       },
     ],
   },
-  ...['k3s', 'k0s'].map((distro): Decision => ({
+  ...['k3s', 'k0s'].map((distro): FieldSet => ({
     title: 'Kubernetes version',
     when: isOn(`controlPlane.distro.${distro}.enabled`),
     entries: [
@@ -159,15 +159,15 @@ export const kubernetesStep: Step = {
     {
       title: 'Distribution',
       block: 'distro',
-      decisions: [{ title: 'Distribution', entries: [distribution] }],
+      rows: [{ title: 'Distribution', entries: [distribution] }],
     },
-    { title: 'Versions', block: 'chart-version', decisions: versions },
+    { title: 'Versions', block: 'chart-version', rows: versions },
     {
       title: 'Access',
       when: (config, view) =>
         deploymentModeOf(config) === 'standalone' || valueAt(view.minimal, endpoint) !== undefined,
-      decisions: [
-        decisionFor(
+      rows: [
+        rowWith(
           field(
             endpoint,
             'Address of the API',

@@ -15,7 +15,7 @@ import { distroIn, distros } from '../../form/conditions.ts'
 import { distribution } from './distribution.ts'
 import { hasBudgets, withoutBudgets } from '../high-availability/budgets.ts'
 import { follow } from '../start/follow.ts'
-import type { FormChoice } from '../../actions/choice.ts'
+import type { Question } from '../../actions/choice.ts'
 import { earlierAnswers, rewriteAside } from '../../actions/aside.ts'
 
 const answerOf = (distro: string, chart: string): string => `${distro}@${chart}`
@@ -41,7 +41,7 @@ const withoutNewer = (values: JsonObject, from: Catalog, to: Catalog): JsonObjec
     .reduce(applyEdit, values)
 
 /** Distribution and chart version are one choice, because k3s and k0s need an older chart: `k3s@0.32`. */
-export const versionChoice: FormChoice = {
+export const versionChoice: Question = {
   id: 'version',
   read: ({ config }) => answerOf(distroIn(config.overrides), config.chart),
   chartsFor: (config, answer) => [

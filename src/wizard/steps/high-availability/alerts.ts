@@ -31,6 +31,7 @@ const owned: Ownership = { items: { [manifests]: isOwned } }
 const alertSwitch = switchEntry(
   {
     choice: 'alerts',
+    summary: { isAlwaysStated: true },
     paths: [manifests],
     title: 'Prometheus alerts',
     help: 'For the control plane, DNS, etcd, volumes and backups.',
@@ -85,10 +86,16 @@ export const alertsFold: FoldSet = {
 export const prometheusAlerts: SetUp = {
   question: alertSwitch,
   ...owned,
-  needs: (_, { config: { overrides } }) => {
+  needs: (before, { config: { overrides } }) => {
     const whole = valueAt(overrides, manifests)
+    const [old, { labels = '' } = {}] = [before.config.overrides, overrides].map(
+      (values) => alertSettingsOf(values) ?? undefined,
+    )
+    // Rules that were set aside before there was a monitor return with their labels, which the monitor needs too.
+    const followsRules = (text: string): boolean =>
+      old !== undefined && areAlertLabels(labels) && text === sizeMonitorManifest(old.labels)
     const next = withChangedManifests(whole, isForAlerts, (text) =>
-      withBackupPeriod(text, backupPeriodOf(overrides)),
+      followsRules(text) ? sizeMonitorManifest(labels) : withBackupPeriod(text, backupPeriodOf(overrides)),
     )
     return next === whole ? overrides : withValue(overrides, manifests, next)
   },

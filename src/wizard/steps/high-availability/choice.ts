@@ -3,7 +3,7 @@ import { installationOf, worstCaseOf } from '../../../core/cluster/failures/inde
 import { t } from '../../../i18n/index.ts'
 import type { Outcome } from '../../form/step.ts'
 import { earlierAnswers } from '../../actions/aside.ts'
-import { type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
+import { type Question, inputOf, withEdits } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
 import { homes, replicasOf } from '../../form/components.ts'
 import { withValue } from '../../form/conditions.ts'
@@ -22,7 +22,7 @@ const withClaimPerPod = (values: JsonObject): JsonObject =>
   withOwnVolume(withValue(values, `${homes.controlPlane}.persistence.dataVolume`, undefined))
 
 /** How many nodes may fail: the store, the replicas, their anti-affinity and the disruption budgets. */
-export const failureChoice: FormChoice = {
+export const failureChoice: Question = {
   id: 'failures',
   read: (input) => {
     const answer = failureAnswer(input)
@@ -74,7 +74,7 @@ export function availabilityText({ config, view }: Outcome): string {
     return worstCaseOf({ ...installation, workloads }).tone === 'error' ? t`The API is down` : t`DNS is down`
   }
   return (
-    [t`No node may fail`, t`One node may fail`, t`Two nodes may fail`][failures] ??
+    [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`][failures] ??
     t`${failures} nodes may fail`
   )
 }

@@ -2,7 +2,7 @@ import { takeOver } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { replicasOf } from '../../form/components.ts'
 import { editAt, valueAt } from '../../form/conditions.ts'
-import type { ChoiceAnswer, ChoiceEntry, ChoiceInput, FieldEntry, FoldSet } from '../../form/step.ts'
+import type { ChoiceAnswer, QuestionEntry, ChoiceInput, FieldEntry, FoldSet } from '../../form/step.ts'
 import { timeText } from '../../form/words.ts'
 
 const place = 'controlPlane.statefulSet.highAvailability'
@@ -39,7 +39,7 @@ const answer = (value: string, times: LeaseTimes): ChoiceAnswer => ({
 })
 
 /** How fast another replica takes over after the leader fails: with default or short timing. */
-const failover: ChoiceEntry = {
+const failover: QuestionEntry = {
   choice: 'take-over',
   paths: keys.map((key) => `${place}.${key}`),
   title: 'Failover time',

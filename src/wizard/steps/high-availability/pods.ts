@@ -13,7 +13,7 @@ import {
 import { type Charts, inputOf, withEdits } from '../../actions/choice.ts'
 import { homes, nodeRules, type PartId, replicasOf, replicasPath } from '../../form/components.ts'
 import { editAt, hasEtcdPods, isOn, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
+import type { QuestionEntry, ChoiceInput } from '../../form/step.ts'
 import { storeIn } from '../backing-store/stores.ts'
 import { deployedEtcd, dnsReplicas, fastClaim, productionResources, spreadOut } from '../start/parts.ts'
 import { presetInputOf } from '../start/write.ts'
@@ -68,7 +68,7 @@ const withOnePod = (values: JsonObject, part: PartId, usual: JsonObject): JsonOb
     )
     .reduce((all, path) => withValue(all, path, undefined), values)
 
-function answered(config: Config, entry: ChoiceEntry, answer: string, charts: Charts): Config {
+function answered(config: Config, entry: QuestionEntry, answer: string, charts: Charts): Config {
   const input = inputOf(config, charts)
   return entry.read(input) === answer ? config : withEdits(input, entry.write(input, answer))
 }

@@ -2,7 +2,7 @@ import { footprint, quorum, topologyOf } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { replicasOf } from '../../form/components.ts'
 import { allOf, always, hasEtcdPods, isOn, not, valueAt } from '../../form/conditions.ts'
-import type { ComponentRow, ConfigTest, Decision, FieldEntry, FoldSet, Step } from '../../form/step.ts'
+import type { ComponentRow, ConfigTest, FieldEntry, FieldSet, FoldSet, Step } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { alertsFold } from './alerts.ts'
@@ -18,7 +18,7 @@ const budget = 'controlPlane.advanced.podDisruptionBudget'
 /** Holds if CoreDNS runs in its own pods. */
 export const runsDnsPods: ConfigTest = allOf(isOn(`${coredns}.enabled`), not(isOn(`${coredns}.embedded`)))
 
-const counter = (field: FieldEntry, note?: Decision['note']): Decision => ({
+const counter = (field: FieldEntry, note?: FieldSet['note']): FieldSet => ({
   title: field.title,
   entries: [{ format: 'natural', hasStepper: true, ...field }],
   ...(note && { note }),
@@ -27,7 +27,7 @@ const counter = (field: FieldEntry, note?: Decision['note']): Decision => ({
 const quorumText = (members: number): string | null =>
   members > 1 ? t`${quorum(members)} of ${members} members must run.` : null
 
-const replicas: readonly Decision[] = [
+const replicas: readonly FieldSet[] = [
   counter(
     {
       path: `${statefulSet}.highAvailability.replicas`,
@@ -171,6 +171,12 @@ const budgets: FoldSet = {
 
 const hostManifests: FoldSet = {
   title: 'Host manifests as YAML',
+  summarise: (_, { manifests }) => {
+    const count = manifests.filter(
+      ({ source, object }) => object && source === 'templates/manifests.yaml',
+    ).length
+    return [t`none`, t`1 object`][count] ?? t`${count} objects`
+  },
   entries: [
     {
       path: 'experimental.deploy.host.manifestsTemplate',
@@ -209,8 +215,8 @@ export const highAvailabilityStep: Step = {
   id: 'high-availability',
   groups: [
     { title: 'Failed nodes', block: 'failures' },
-    { title: 'Zones', isPlain: true, decisions: [{ title: zoneSwitch.title, entries: [zoneSwitch] }] },
-    { title: 'Replicas', decisions: replicas },
+    { title: 'Zones', isPlain: true, rows: [{ title: zoneSwitch.title, entries: [zoneSwitch] }] },
+    { title: 'Replicas', rows: replicas },
     { title: 'Available nodes', block: 'nodes' },
     {
       title: 'Details',

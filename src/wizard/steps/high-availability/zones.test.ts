@@ -49,3 +49,16 @@ test('it is off with two zones, or if CoreDNS may share one', () => {
 test('None leaves no rule about zones behind', () => {
   expect(resultOf(clicked(on, 'failures: none'))).toEqual(resultOf(clicked(firstVisit(), 'failures: none')))
 })
+
+test('Small leaves no required spread behind', () => {
+  expect(JSON.stringify(clicked(on, 'preset: try-out').overrides)).not.toContain('minDomains')
+})
+
+test('Install then asks for three zones', () => {
+  const titles = [firstVisit(), on].map((config) =>
+    viewOf(config)
+      .checks.map(({ title }) => title)
+      .filter((title) => title.includes('zones')),
+  )
+  expect(titles).toEqual([[], ['The nodes are in 3 zones']])
+})

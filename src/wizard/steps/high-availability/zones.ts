@@ -4,10 +4,10 @@ import {
   survivesZone,
   vitalWorkloads,
 } from '../../../core/cluster/failures/index.ts'
-import { requiredZones } from '../../../core/index.ts'
+import { type Config, requiredZones, type View } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { homes, type PartId } from '../../form/components.ts'
-import type { ChoiceEntry, ConfigTest } from '../../form/step.ts'
+import type { QuestionEntry, ConfigTest } from '../../form/step.ts'
 import { switchEntry } from '../../form/switch.ts'
 import { spreadOver } from '../scheduling/anti-affinity.ts'
 
@@ -17,7 +17,7 @@ import { spreadOver } from '../scheduling/anti-affinity.ts'
  */
 const required = { maxSkew: 1, minDomains: requiredZones }
 
-const zoneRule = (app: string | null, home: string): ChoiceEntry =>
+const zoneRule = (app: string | null, home: string): QuestionEntry =>
   spreadOver({
     choice: 'zone-failure',
     app,
@@ -27,25 +27,31 @@ const zoneRule = (app: string | null, home: string): ChoiceEntry =>
     required,
   })
 
-const zoneRules: Readonly<Record<PartId, ChoiceEntry>> = {
+const zoneRules: Readonly<Record<PartId, QuestionEntry>> = {
   controlPlane: zoneRule('vcluster', `${homes.controlPlane}.scheduling`),
   etcd: zoneRule('vcluster-etcd', `${homes.etcd}.scheduling`),
   coredns: zoneRule(null, homes.coredns),
 }
 
-/** Holds if there may be three zones, and an even spread over them is enough. It is not for one replica, or for 4 etcd members. */
-const isPossible: ConfigTest = (config, view) => {
+/** Null if there may be three zones, and an even spread over them is enough. It is not for one replica, or for 4 etcd members. */
+function obstacle(config: Config, view: View): string | null {
   const installation = installationOf(config, view)
-  if (!installation || installation.store === 'sqlite') return false
-  if ((config.cluster.zones ?? requiredZones) < requiredZones) return false
-  return vitalWorkloads(installation).every(
-    (workload) => workload.count - Math.ceil(workload.count / requiredZones) >= podsNeeded(workload),
+  if (!installation) return t`Needs values that Helm accepts.`
+  if (installation.store === 'sqlite') return t`Needs several replicas, which SQLite cannot have.`
+  if ((config.cluster.zones ?? requiredZones) < requiredZones) return t`Needs a host cluster with 3 zones.`
+  const weak = vitalWorkloads(installation).find(
+    (workload) => workload.count - Math.ceil(workload.count / requiredZones) < podsNeeded(workload),
   )
+  if (!weak) return null
+  if (weak.holdsData) return t`Needs 3 or 5 etcd members, so that two zones have a majority.`
+  return weak.part === 'coredns'
+    ? t`Needs at least 2 CoreDNS replicas.`
+    : t`Needs at least 2 control-plane replicas.`
 }
 
 const isSurvived: ConfigTest = (config, view) => {
   const installation = installationOf(config, view)
-  return installation !== null && survivesZone(installation) && isPossible(config, view)
+  return installation !== null && survivesZone(installation) && obstacle(config, view) === null
 }
 
 export const zoneSwitch = switchEntry(
@@ -54,10 +60,8 @@ export const zoneSwitch = switchEntry(
     paths: [],
     dependsOn: ['controlPlane.backingStore'],
     title: 'Also survive the failure of a zone',
-    help: 'Spreads the control plane, etcd and CoreDNS over 3 zones.',
-    needs:
-      'Their nodes must be in 3 zones, or pods stay Pending. Existing volumes do not move, and an external store needs its own protection.',
-    when: isPossible,
+    help: 'Needs nodes in 3 zones. Existing volumes do not move.',
+    obstacle,
     brief: ({ config, view }) => (isSurvived(config, view) ? t`or a zone` : ''),
   },
   isSurvived,

@@ -1,7 +1,7 @@
 import type { Config } from '../../../core/index.ts'
-import { entryChoice, type FormChoice, inputOf, withEdits } from '../../actions/choice.ts'
+import { entryChoice, type Question, inputOf, withEdits } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
-import type { ChoiceEntry } from '../../form/step.ts'
+import type { QuestionEntry } from '../../form/step.ts'
 import { featureSwitch } from '../../form/switch.ts'
 import { kubeVirtSwitch, volumeSwitch } from '../workloads/features.ts'
 import {
@@ -27,7 +27,7 @@ const limits = [
 ] as const
 
 /** The switch of a section, so that its settings return with it. Kinds without one have theirs in the table of synced kinds. */
-function switchOf(section: string): ChoiceEntry {
+function switchOf(section: string): QuestionEntry {
   const path = `${section}.enabled`
   return (
     [volumeSwitch, kubeVirtSwitch].find(({ paths }) => paths.includes(path)) ??
@@ -36,11 +36,11 @@ function switchOf(section: string): ChoiceEntry {
 }
 
 /** All limits at once, without the features that bypass them. */
-export const hardeningChoice: FormChoice = {
+export const hardeningChoice: Question = {
   id: 'hardening',
   read: ({ config, view }) => (isHardened(config, view) ? 'on' : 'off'),
   write: ({ config, view }, answer, charts) => {
-    const give = (at: Config, entry: ChoiceEntry, value: string) =>
+    const give = (at: Config, entry: QuestionEntry, value: string) =>
       choose(at, entryChoice(entry), value, charts)
     if (answer === 'off') return limits.reduceRight((at, [entry, , usual]) => give(at, entry, usual), config)
     const closed = openBypasses(view).reduce((at, section) => give(at, switchOf(section), 'off'), config)

@@ -15,7 +15,7 @@ import {
   quotaSwitch,
   securityLevel,
 } from './policies.ts'
-import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, Step } from '../../form/step.ts'
+import type { ConfigTest, FieldEntry, FieldSet, QuestionEntry, Step } from '../../form/step.ts'
 import { isInFile, type SwitchEntry } from '../../form/switch.ts'
 import { internetSwitch, kubeletSwitch, tokenSwitch } from './hardening.ts'
 import { morePolicies } from './folds.ts'
@@ -28,7 +28,7 @@ const applies =
     isSyncing(config, view) || (deploymentModeOf(config) === null && isOn(config, view))
 
 /** A switch, and the fields that are shown beside each other while it is on. */
-const policyRow = (entry: SwitchEntry, more: readonly FieldEntry[]): Decision => ({
+const policyRow = (entry: SwitchEntry, more: readonly FieldEntry[]): FieldSet => ({
   title: entry.title,
   when: applies(entry.isActive),
   entries: [entry],
@@ -48,7 +48,7 @@ const amount = (key: QuotaKey, title: string, format: 'quantity' | 'natural'): F
 
 const rounded = (value: number): number => Math.round(value * 10) / 10
 
-const quota: Decision = {
+const quota: FieldSet = {
   ...policyRow(quotaSwitch, [
     amount('requests.cpu', 'CPU', 'quantity'),
     amount('requests.memory', 'Memory', 'quantity'),
@@ -91,7 +91,7 @@ const levelNotes = {
     t`Pods must run as non-root, drop all capabilities and set seccomp. Many charts need changes for that.`,
 }
 
-export const securityQuestion: ChoiceEntry = {
+export const securityQuestion: QuestionEntry = {
   choice: 'pod-security',
   paths: [podSecurity],
   title: 'Pod Security level',
@@ -109,7 +109,7 @@ export const securityQuestion: ChoiceEntry = {
   write: (_, level) => [editAt(podSecurity, level || undefined)],
 }
 
-const security: Decision = {
+const security: FieldSet = {
   title: 'Pod Security level',
   note: (_, view) => levelNotes[securityLevel(view) ?? 'none'](),
   entries: [securityQuestion],
@@ -151,14 +151,14 @@ function internetNote(config: Config, view: View): string | null {
     : t`Without it, downloads and cloud APIs fail. Nodes still pull images, and public names still resolve.`
 }
 
-const switchRow = (entry: SwitchEntry, note: NonNullable<Decision['note']>): Decision => ({
+const switchRow = (entry: SwitchEntry, note: NonNullable<FieldSet['note']>): FieldSet => ({
   title: entry.title,
   when: entry.when ?? isSyncing,
   entries: [entry],
   note,
 })
 
-const hardening: readonly Decision[] = [
+const hardening: readonly FieldSet[] = [
   switchRow(internetSwitch, internetNote),
   switchRow(kubeletSwitch, (config, view) =>
     kubeletSwitch.isActive(config, view)
@@ -175,7 +175,7 @@ const hardening: readonly Decision[] = [
 const poolLabels = 'sync.fromHost.nodes.selector.labels'
 const poolTolerations = 'sync.toHost.pods.enforceTolerations'
 
-const pool: Decision = {
+const pool: FieldSet = {
   title: 'Node pool',
   when: isSyncing,
   note: (config, view) =>
@@ -200,7 +200,7 @@ export const isolationStep: Step = {
     {
       title: 'Limits',
       isPlain: true,
-      decisions: [
+      rows: [
         quota,
         { ...limits, note: limitsNote },
         security,

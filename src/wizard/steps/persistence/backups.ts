@@ -16,10 +16,10 @@ import { t } from '../../../i18n/index.ts'
 import { earlierAnswers } from '../../actions/aside.ts'
 import { allOf, before, since, valueAt } from '../../form/conditions.ts'
 import { field } from '../../form/field.ts'
-import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, FieldGroup } from '../../form/step.ts'
+import type { ConfigTest, FieldEntry, FieldGroup, FieldSet, QuestionEntry } from '../../form/step.ts'
 import { editsFor } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
-import { etcdBackupDecisions } from './etcd-backups.ts'
+import { etcdBackupRows } from './etcd-backups.ts'
 
 /** Where some chart versions have the settings. */
 interface Layout {
@@ -87,7 +87,7 @@ const usualContainer = {
   'storage.container.volume.path': '/snapshots',
 }
 
-function choiceOf(layout: Layout): ChoiceEntry {
+function choiceOf(layout: Layout): QuestionEntry {
   const { root, isOlder } = layout
   const choice = `backups-in-${root}`
   const typePath = `${root}.storage.type`
@@ -194,7 +194,7 @@ function storageFields({ root, isOlder }: Layout): readonly FieldEntry[] {
   ]
 }
 
-function detailsOf(layout: Layout): Decision {
+function detailsOf(layout: Layout): FieldSet {
   const { root, isOlder } = layout
   // Without a schema, a format would turn the number into text.
   const count = isOlder ? {} : ({ format: 'positive' } as const)
@@ -225,8 +225,8 @@ export const scheduledSnapshots: readonly SetUp[] = layouts.map((layout) => ({
 export const backupsGroup: FieldGroup = {
   title: 'Backups',
   block: 'backups',
-  decisions: [
-    ...etcdBackupDecisions,
+  rows: [
+    ...etcdBackupRows,
     ...layouts.flatMap((layout) => [
       {
         title: 'Scheduled snapshots',
@@ -241,8 +241,8 @@ export const backupsGroup: FieldGroup = {
 }
 
 /** The question that schedules backups of this store, if there is one. */
-export const backupChoiceOf = (...given: Given): ChoiceEntry | undefined =>
-  backupsGroup.decisions
+export const backupChoiceOf = (...given: Given): QuestionEntry | undefined =>
+  backupsGroup.rows
     ?.flatMap(({ when, entries }) => (when?.(...given) === false ? [] : entries))
     .filter((entry) => 'choice' in entry)
     .find(({ when }) => when?.(...given))

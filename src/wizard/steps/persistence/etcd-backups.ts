@@ -21,10 +21,11 @@ import {
 import { t } from '../../../i18n/index.ts'
 import { hasEtcdPods, valueAt, withValue } from '../../form/conditions.ts'
 import { field } from '../../form/field.ts'
-import type { ChoiceEntry, ConfigTest, Decision, FieldEntry } from '../../form/step.ts'
+import type { ConfigTest, FieldEntry, FieldSet, QuestionEntry } from '../../form/step.ts'
 import { editsTo } from '../../form/switch.ts'
 import { withManifests, withoutOwned } from '../../set-ups/items.ts'
 import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
+import { backupWords } from './backup-words.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
@@ -33,8 +34,9 @@ const owned: Ownership = { items: { [manifests]: isJob } }
 
 const jobIn = (whole: Json | undefined): BackupJob | null => backupJobOf(withValue({}, manifests, whole))
 
-const storageChoice: ChoiceEntry = {
+const storageChoice: QuestionEntry = {
   choice: 'etcd-backups',
+  summary: { isAlwaysStated: true, words: backupWords, covers: ['SCHEDULE', 'BUCKET', 'KEEP'] },
   paths: [manifests],
   title: 'Scheduled backups',
   help: 'Of etcd, without the volumes of workloads.',
@@ -119,7 +121,7 @@ const s3Fields = [
   ),
 ]
 
-export const etcdBackupDecisions: readonly Decision[] = [
+export const etcdBackupRows: readonly FieldSet[] = [
   {
     title: 'Scheduled backups',
     entries: [storageChoice],

@@ -2,8 +2,8 @@ import { isObject, type JsonObject, listOf } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { editAt, hasEtcdPods, since, valueAt } from '../../form/conditions.ts'
 import { replicasOf, claimsDisks, existingClaim } from '../../form/components.ts'
-import { decisionFor } from '../../form/field.ts'
-import type { ChoiceEntry, ConfigTest, Decision, FieldEntry, FieldGroup, Step } from '../../form/step.ts'
+import { rowWith } from '../../form/field.ts'
+import type { ConfigTest, FieldEntry, FieldGroup, FieldSet, QuestionEntry, Step } from '../../form/step.ts'
 import { storageClasses } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { backupsGroup } from './backups.ts'
@@ -15,7 +15,7 @@ const enabled = `${controlPlane}.volumeClaim.enabled`
 const dataVolume = `${controlPlane}.dataVolume`
 
 /** The volumes that the pods of a component claim. */
-const claim = (persistence: string, when: ConfigTest): Decision => ({
+const claim = (persistence: string, when: ConfigTest): FieldSet => ({
   title: 'Volume claim',
   when,
   entries: [
@@ -65,7 +65,7 @@ function volumeAnswer(effective: JsonObject): string | null {
   return value === 'auto' ? 'auto' : null
 }
 
-const volume: ChoiceEntry = {
+const volume: QuestionEntry = {
   choice: 'volume',
   paths: [enabled, dataVolume],
   title: 'Persistent volume',
@@ -88,7 +88,7 @@ const volume: ChoiceEntry = {
 
 const usesClaim: ConfigTest = (_, { effective }) => hasClaim(effective)
 
-const volumeDecision: Decision = {
+const volumeRow: FieldSet = {
   title: 'Persistent volume',
   entries: [volume],
   note: (config, view) => {
@@ -172,8 +172,8 @@ export const persistenceStep: Step = {
       title: 'etcd',
       when: hasEtcdPods,
       note: volumeCount('etcd', hasEtcdDisks),
-      decisions: [
-        decisionFor({
+      rows: [
+        rowWith({
           path: `${etcd}.volumeClaim.enabled`,
           title: 'Persistent volume',
           help: 'Keeps the data, so that a recreated member can rejoin.',
@@ -184,7 +184,7 @@ export const persistenceStep: Step = {
     {
       title: 'Control plane',
       note: volumeCount('controlPlane', claimsDisks),
-      decisions: [volumeDecision, claim(controlPlane, claimsDisks)],
+      rows: [volumeRow, claim(controlPlane, claimsDisks)],
     },
     backupsGroup,
     {

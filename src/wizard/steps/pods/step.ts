@@ -302,7 +302,7 @@ export const podsAndImageStep: Step = {
   groups: [
     {
       title: 'Control-plane image',
-      decisions: [{ title: 'Control-plane image', entries: vclusterImageFields }],
+      rows: [{ title: 'Control-plane image', entries: vclusterImageFields }],
     },
     {
       title: 'Other images and registries',
@@ -360,7 +360,7 @@ export const podsAndImageStep: Step = {
     {
       title: 'Liveness probe',
       isPlain: true,
-      decisions: [{ title: 'Initial delay', entries: [initialDelay] }],
+      rows: [{ title: 'Initial delay', entries: [initialDelay] }],
     },
   ],
 }

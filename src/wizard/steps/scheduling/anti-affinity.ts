@@ -16,7 +16,7 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { editAt, valueAt } from '../../form/conditions.ts'
-import type { ChoiceAnswer, ChoiceEntry } from '../../form/step.ts'
+import type { ChoiceAnswer, QuestionEntry } from '../../form/step.ts'
 
 /** How strictly pods are kept apart: required, so that a pod may stay Pending, or preferred. */
 type Strength = 'always' | 'if-possible'
@@ -118,6 +118,9 @@ interface Workload {
   readonly help: string
 }
 
+/** In the summary, the anti-affinity of one component alone would look like that of all. */
+const withOtherComponents = { statedWith: 'anti-affinity' }
+
 /** The answer that an affinity stands for, or null if it has custom rules. */
 export function nodeAnswer(affinity: Json | undefined, app: string): string | null {
   const own = findTerm(affinity, app)
@@ -131,13 +134,14 @@ export function nodeAnswer(affinity: Json | undefined, app: string): string | nu
  * Asks whether pods of a workload can share a node, and stores the answer in one affinity term. "None" is not offered for etcd, because
  * the chart then adds its own.
  */
-export function onDifferentNodes({ choice, app, scheduling, help }: Workload): ChoiceEntry {
+export function onDifferentNodes({ choice, app, scheduling, help }: Workload): QuestionEntry {
   const path = `${scheduling}.affinity`
   const isPreferred = app === preferring
   return {
     choice,
     paths: [path],
     title: 'Anti-affinity',
+    summary: withOtherComponents,
     help,
     answers: () => [answers.always(), answers['if-possible'](), ...(isPreferred ? [] : [answers.none()])],
     read: ({ view }) => nodeAnswer(valueAt(view.effective, path), app),
@@ -192,12 +196,13 @@ interface Spread {
 }
 
 /** Asks how pods of a workload spread across nodes or zones, and stores the answer in one constraint. */
-export function spreadOver({ choice, app, path, over, help, required }: Spread): ChoiceEntry {
+export function spreadOver({ choice, app, path, over, help, required }: Spread): QuestionEntry {
   const topologyKey = over === 'nodes' ? host : zone
   return {
     choice,
     paths: [path],
     title: over === 'nodes' ? 'Anti-affinity' : 'Topology spread',
+    ...(over === 'nodes' && { summary: withOtherComponents }),
     help,
     answers: () => [answers.always(), answers['if-possible'](), answers.none()],
     read: ({ config, view }) => {

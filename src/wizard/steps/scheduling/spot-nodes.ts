@@ -60,10 +60,14 @@ export const avoidsSpot = (affinity: Json | undefined): boolean =>
 
 export const onAnyNode = (affinity: Json | undefined): Json | undefined => withExpressions(affinity, () => [])
 
-export const withoutSpot = (affinity: Json | undefined, platform: Platform | null): Json | undefined =>
+export const withoutSpot = (
+  affinity: Json | undefined,
+  platform: Platform | null,
+  isAutomatic = false,
+): Json | undefined =>
   withExpressions(affinity, (old) => [
-    ...nodeManagersOf(platform).flatMap(({ spot }) =>
-      Object.entries(spot).map(([key, value]) => notIn(key, value)),
+    ...[...new Map(nodeManagersOf(platform, isAutomatic).flatMap(({ spot }) => Object.entries(spot)))].map(
+      ([key, value]) => notIn(key, value),
     ),
     ...old.filter((expression) => !isKnown(expression)),
   ])

@@ -1,7 +1,7 @@
 import { isObject, type Json } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { spreadOver } from './anti-affinity.ts'
-import { nodesDecision } from './which-nodes.ts'
+import { nodesRow } from './which-nodes.ts'
 import { always, hasEtcdPods, valueAt } from '../../form/conditions.ts'
 import { classesOfHost } from '../../form/host-classes.ts'
 import { nodeRules, type PartId } from '../../form/components.ts'
@@ -139,7 +139,7 @@ const ruleWords: Summariser = (config, view) => {
 export const schedulingStep: Step = {
   id: 'scheduling',
   groups: [
-    { title: 'Nodes', isPlain: true, decisions: [nodesDecision] },
+    { title: 'Nodes', isPlain: true, rows: [nodesRow] },
     {
       title: 'Keep replicas apart',
       table: {
@@ -151,10 +151,10 @@ export const schedulingStep: Step = {
         rows: parts.map(apart),
       },
     },
-    { title: 'Choose nodes', tabs: parts.map(placement) },
     {
       title: 'Rarely needed',
       isPlain: true,
+      tabs: parts.map(placement),
       folds: [{ title: 'Affinity and spread as YAML', summarise: ruleWords, entries: rules }],
     },
   ],

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { type Config, get } from '../../../core/index.ts'
-import { acted, charts, clicked, faultsOf, firstVisit, viewOf } from '../../actions/wander.fixture.ts'
+import { acted, charts, clicked, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { writePart } from '../../form/field-value.ts'
 import type { FieldEntry } from '../../form/step.ts'
 import { summarise } from '../../summary/summarise.ts'
-import { nodesDecision } from './which-nodes.ts'
+import { nodesRow } from './which-nodes.ts'
 
 function enter(config: Config, title: string, text: string): Config {
-  const entry = nodesDecision.more?.find((field) => field.title === title) as FieldEntry
+  const entry = nodesRow.more?.find((field) => field.title === title) as FieldEntry
   return acted(config, { type: 'field', edits: (input) => writePart(entry, input, text) })
 }
 
@@ -71,4 +71,25 @@ test('without a known platform, the label is a value to fill in, and then stays'
     'etcd-backups: volume',
   )
   expect(ofPods(config, 'nodeSelector')).toEqual(inAllFour({ 'node-pool': 'system' }))
+})
+
+test.each([
+  ['eks', 'no-spot', 'eks.amazonaws.com/capacityType', 'karpenter.sh/capacity-type'],
+  ['eks', 'pool', 'eks.amazonaws.com/nodegroup', 'karpenter.sh/nodepool'],
+  ['gke', 'pool', 'gke-nodepool', 'cloud.google.com/compute-class'],
+])('automatic nodes of %s get no label that they reject for %s', (platform, answer, rejected, accepted) => {
+  const usual = clicked(small, `platform: ${platform}`, `which-nodes: ${answer}`)
+  const automatic = clicked(usual, 'node-manager: automatic', 'store: deployed-etcd')
+  expect(JSON.stringify(usual.overrides)).toContain(rejected)
+  expect(JSON.stringify(automatic.overrides)).not.toContain(rejected)
+  expect(JSON.stringify(automatic.overrides).split(accepted)).toHaveLength(4)
+})
+
+test('CoreDNS leaves the pool while the tenants have their own', () => {
+  const labels = 'sync.fromHost.nodes.selector.labels'
+  const pooled = enter(clicked(firstVisit(), 'platform: eks', 'which-nodes: pool'), 'Node pool', 'system')
+  const both = typed(pooled, labels, { 'eks.amazonaws.com/nodegroup': 'tenants' })
+  expect(ofPods(both, 'nodeSelector').at(-1)).toEqual({})
+  expect(faultsOf(both)).toEqual([])
+  expect(typed(both, labels, undefined).overrides).toEqual(pooled.overrides)
 })

@@ -1,6 +1,8 @@
 import {
+  type Config,
   equals,
   hasKnownNodeLabels,
+  hasNodesOnDemand,
   isAtLeast,
   isBackupJob,
   type Json,
@@ -15,7 +17,14 @@ import {
 import { t } from '../../../i18n/index.ts'
 import { homes } from '../../form/components.ts'
 import { hasEtcdPods, valueAt, withValue } from '../../form/conditions.ts'
-import type { ChoiceEntry, ChoiceInput, ConfigTest, Decision, FieldEntry, Outcome } from '../../form/step.ts'
+import type {
+  ChoiceInput,
+  ConfigTest,
+  FieldEntry,
+  FieldSet,
+  Outcome,
+  QuestionEntry,
+} from '../../form/step.ts'
 import { editsTo } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { runsDnsPods } from '../high-availability/step.ts'
@@ -27,11 +36,17 @@ const controlPlane = `${homes.controlPlane}.scheduling`
 const etcd = `${homes.etcd}.scheduling`
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
+/** The syncer puts CoreDNS on the tenants' nodes. With a second pool, it would find no node. */
+const hasTenantPool = ({ overrides }: Config): boolean =>
+  poolIn(valueAt(overrides, 'sync.fromHost.nodes.selector.labels')) !== undefined
+
 /** The scheduling settings of the components that have pods. CoreDNS has no affinity or tolerations before 0.21. */
 const sectionsOf = ({ config, view }: Outcome): readonly string[] => [
   controlPlane,
   ...(hasEtcdPods(config, view) ? [etcd] : []),
-  ...(runsDnsPods(config, view) && isAtLeast(config.chart, '0.21') ? [homes.coredns] : []),
+  ...(runsDnsPods(config, view) && isAtLeast(config.chart, '0.21') && !hasTenantPool(config)
+    ? [homes.coredns]
+    : []),
 ]
 
 function update(
@@ -58,6 +73,19 @@ function read(outcome: Outcome): string | null {
   return new Set(sectionsOf(outcome).map(nodesAt)).size === 1 ? answerAt(overrides, controlPlane) : null
 }
 
+const automaticNames: Readonly<Partial<Record<Platform, string>>> = { eks: 'Auto Mode', gke: 'Autopilot' }
+
+/** Whether the labels in the values are those of Auto Mode or Autopilot. Without any, the facts about the host cluster decide. */
+function isAutomatic({ overrides, host, cluster: { platform } }: Config): boolean {
+  if (platform === null || !automaticNames[platform]) return false
+  const [label] = poolIn(valueAt(overrides, `${controlPlane}.nodeSelector`)) ?? []
+  if (label !== undefined) return label === poolLabelOf(platform, true)
+  const affinity = valueAt(overrides, `${controlPlane}.affinity`)
+  return avoidsSpot(affinity)
+    ? equals(affinity, withoutSpot(affinity, platform, true))
+    : hasNodesOnDemand(host)
+}
+
 /** Gives one component an answer. What the user typed for it is taken from the control plane. */
 function place(values: JsonObject, section: string, answer: string, { config }: Outcome): JsonObject {
   const { overrides, cluster, release } = config
@@ -65,7 +93,7 @@ function place(values: JsonObject, section: string, answer: string, { config }: 
     answerAt(overrides, controlPlane) === answer ? valueAt(overrides, `${controlPlane}.${key}`) : undefined
   const pool =
     answer === 'pool'
-      ? (poolIn(typed('nodeSelector')) ?? ([poolLabelOf(cluster.platform), ''] as const))
+      ? (poolIn(typed('nodeSelector')) ?? ([poolLabelOf(cluster.platform, isAutomatic(config)), ''] as const))
       : undefined
   const selected = update(values, `${section}.nodeSelector`, (selector) => withPool(selector, pool))
   const taint = pool && poolTaint.read(typed('tolerations'))
@@ -77,15 +105,19 @@ function place(values: JsonObject, section: string, answer: string, { config }: 
     const free = onAnyNode(old)
     const next =
       answer === 'no-spot'
-        ? ownSpotLabel.write(withoutSpot(free, cluster.platform), ownSpotLabel.read(typed('affinity')))
+        ? ownSpotLabel.write(
+            withoutSpot(free, cluster.platform, isAutomatic(config)),
+            ownSpotLabel.read(typed('affinity')),
+          )
         : free
     return section === etcd && !equals(old, next) ? keepingEtcdApart(next, release.name) : next
   })
 }
 
-const question: ChoiceEntry = {
+const question: QuestionEntry = {
   choice: 'which-nodes',
   paths: [],
+  summary: { isInStepLine: true, covers: [poolName.name] },
   title: 'Nodes',
   help: 'For the control plane, etcd, CoreDNS and backups.',
   answers: () => [
@@ -103,6 +135,33 @@ const question: ChoiceEntry = {
       ),
     ),
   brief: (outcome) => (read(outcome) === 'no-spot' ? t`no spot nodes` : ''),
+}
+
+/** Asked only where the labels depend on it. */
+const managerQuestion: QuestionEntry = {
+  choice: 'node-manager',
+  paths: [],
+  dependsOn: ['controlPlane.backingStore'],
+  title: 'Nodes are managed by',
+  help: 'Each accepts other labels.',
+  when: (config, view) =>
+    ['pool', 'no-spot'].includes(read({ config, view }) ?? '') &&
+    (config.cluster.platform ?? '') in automaticNames,
+  answers: ({ config: { cluster } }) => [
+    { value: 'usual', title: cluster.platform === 'eks' ? t`Node groups` : t`Node pools` },
+    { value: 'automatic', title: automaticNames[cluster.platform ?? 'other'] ?? '' },
+  ],
+  read: ({ config }) => (isAutomatic(config) ? 'automatic' : 'usual'),
+  write(input, answer) {
+    const manager = [input.config.cluster.platform, answer === 'automatic'] as const
+    const relabel = (values: JsonObject, section: string): JsonObject =>
+      read(input) === 'pool'
+        ? update(values, `${section}.nodeSelector`, (selector) =>
+            poolLabel.write(selector, poolLabelOf(...manager)),
+          )
+        : update(values, `${section}.affinity`, (rules) => withoutSpot(rules, ...manager))
+    return editsTo(input, sectionsOf(input).reduce(relabel, input.config.overrides))
+  },
 }
 
 const isNamed = ({ config }: Outcome): boolean =>
@@ -151,7 +210,10 @@ export const whichNodes: SetUp = {
     [controlPlane, etcd, homes.coredns].reduce((values, section) => {
       const moved = update(values, `${section}.nodeSelector`, (selector) => movePool(selector, from, to))
       return update(moved, `${section}.affinity`, (rules) =>
-        equals(rules, withoutSpot(rules, from)) ? withoutSpot(rules, to) : rules,
+        avoidsSpot(rules) &&
+        [false, true].some((automatic) => equals(rules, withoutSpot(rules, from, automatic)))
+          ? withoutSpot(rules, to)
+          : rules,
       )
     }, given),
 }
@@ -166,11 +228,15 @@ const ofAll = (key: string): Pick<FieldEntry, 'path' | 'mirrors'> => ({
       .map((section) => `${section}.${key}`),
 })
 
-export const nodesDecision: Decision = {
+export const nodesRow: FieldSet = {
   title: 'Nodes',
   entries: [question],
-  note: ({ chart }) => (isAtLeast(chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`),
+  note: (config) => {
+    if (hasTenantPool(config)) return t`CoreDNS runs on the tenants’ nodes instead.`
+    return isAtLeast(config.chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`
+  },
   more: [
+    managerQuestion,
     {
       ...ofAll('nodeSelector'),
       lens: poolName,
@@ -183,7 +249,7 @@ export const nodesDecision: Decision = {
       ...ofAll('nodeSelector'),
       lens: poolLabel,
       title: 'Label of the pool',
-      help: 'The node label that has this name as its value.',
+      help: 'The label by which nodes name their pool.',
       suggestions: ({ cluster }) =>
         nodeManagersOf(cluster.platform).map(({ pool, title }) => ({ value: pool, note: title })),
       when: isPool,
@@ -200,7 +266,7 @@ export const nodesDecision: Decision = {
       ...ofAll('affinity'),
       lens: ownSpotLabel,
       title: 'Label of spot nodes',
-      help: 'Those of EKS, GKE, AKS and Karpenter are already avoided.',
+      help: 'On EKS, GKE or AKS, choose that platform on Start instead.',
       example: 'lifecycle=spot',
       when: (config, view) =>
         read({ config, view }) === 'no-spot' && !hasKnownNodeLabels(config.cluster.platform),

@@ -7,12 +7,14 @@ import {
   noStart,
   type Platform,
   platformIds,
+  topologyOf,
 } from '../../../core/index.ts'
 import { earlierAnswers } from '../../actions/aside.ts'
-import type { Charts, FormChoice } from '../../actions/choice.ts'
+import { type Charts, inputOf, type Question, withEdits } from '../../actions/choice.ts'
 import { choose } from '../../actions/choose.ts'
 import { backingStoreChoice } from '../backing-store/choice.ts'
 import { storeIn } from '../backing-store/stores.ts'
+import { zoneSwitch } from '../high-availability/zones.ts'
 import { withCircumstances } from './circumstances.ts'
 import { withDefaultPreset, withPreset, withPresetOption, withTeamValues } from './follow.ts'
 import { allPresets, platformOfMode } from './presets.ts'
@@ -26,7 +28,7 @@ const modeOf = (answer: string): DeploymentMode | null =>
   allPresets.find(({ id }) => id === presetBehind(answer))?.deploymentMode ?? null
 
 /** The empty answer stands for an unknown platform. */
-export const platformChoice: FormChoice = {
+export const platformChoice: Question = {
   id: 'platform',
   read: ({ config }) => config.cluster.platform ?? '',
   write: ({ config }, answer) => {
@@ -36,7 +38,7 @@ export const platformChoice: FormChoice = {
   },
 }
 
-export const presetChoice: FormChoice = {
+export const presetChoice: Question = {
   id: 'preset',
   read: startAnswer,
   write: ({ config }, answer, charts) => {
@@ -47,19 +49,25 @@ export const presetChoice: FormChoice = {
       modeOf(answer) === deploymentModeOf(config) ? {} : { nodes: null, zones: null, tool: undefined }
     // The settings of the old store then also return with that store.
     const store = storeIn(startingValues({ presetId, presetOptions: [] }, config))
-    return withPreset(choose(apply(config, { cluster: facts }), backingStoreChoice, store, charts), presetId)
+    const startFrom = (from: Config): Config =>
+      withPreset(choose(apply(from, { cluster: facts }), backingStoreChoice, store, charts), presetId)
+    // A single pod has no switch for zones, so the required spread must not stay behind.
+    const [input, next] = [inputOf(config, charts), inputOf(startFrom(config), charts)]
+    const losesSwitch =
+      zoneSwitch.read(input) === 'on' && topologyOf(next.view.effective, config.chart).replicas <= 1
+    return losesSwitch ? startFrom(withEdits(input, zoneSwitch.write(input, 'off'))) : next.config
   },
 }
 
 /** The starting points, with one of a team among them. Its answer is never read back: the values become the user's own. */
-export const teamChoice = (point: { readonly title: string; readonly values: JsonObject }): FormChoice => ({
+export const teamChoice = (point: { readonly title: string; readonly values: JsonObject }): Question => ({
   ...presetChoice,
   write: (input, answer, charts) =>
     answer === 'team' ? withTeamValues(input.config, point) : presetChoice.write(input, answer, charts),
 })
 
 /** A restriction on Start, such as `option.offline`, with the answers `on` and `off`. */
-export function optionChoice(id: string): FormChoice {
+export function optionChoice(id: string): Question {
   const option = id.replace('option.', '')
   return {
     id,

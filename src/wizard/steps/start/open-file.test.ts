@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest'
 import { parseDocument } from 'yaml'
-import { apply, askForSettingsApart, type Config, defaultConfig, settingsApart } from '../../../core/index.ts'
+import {
+  apply,
+  askForSettingsApart,
+  type Config,
+  defaultConfig,
+  readFileHeader,
+  settingsApart,
+  withFileHeader,
+} from '../../../core/index.ts'
 import { sampleOf } from '../../../test-depth.setup.ts'
 import {
   acted,
@@ -12,8 +20,10 @@ import {
   viewOf,
 } from '../../actions/wander.fixture.ts'
 import { delivered } from '../../delivery/deliver.fixture.ts'
+import { platforms } from '../../form/conditions.ts'
 import { downloadFacts, editFile } from './open-file.ts'
 import { valuesIn } from './origin.ts'
+import { allPresets } from './presets.ts'
 
 const fileOf = (config: Config): string => viewOf(config).valuesYaml
 const pasted = (config: Config, text: string): Config => apply(config, editFile(config, text, fileOf(config)))
@@ -42,14 +52,26 @@ test.each([
 
 test('the header stays true in a file that the user has typed in', () => {
   const edited = pasted(firstVisit(), `${fileOf(firstVisit())}# Mine\n`)
-  expect(fileOf(named(clicked(edited, 'platform: gke', 'chart: 0.34'))).split('\n', 5)).toEqual([
-    '# Highly available on Google GKE, vCluster 0.34',
-    '# Chart 0.34.7, platform gke.',
-    '# Release shop, namespace sales.',
-    '# Started from ha.',
+  expect(fileOf(named(clicked(edited, 'platform: gke', 'chart: 0.34'))).split('\n', 3)).toEqual([
+    '# Highly available on Google GKE, vCluster 0.34.7',
+    '# Name shop, namespace sales.',
     'controlPlane:',
   ])
   expect(fileOf(apply(edited, { release: { namespace: 'a.\nevil: 1' } }))).not.toContain('evil')
+})
+
+test.each(allPresets.map(({ id }) => id))('the header can name the starting point %s', (id) => {
+  for (const { id: platform } of platforms) {
+    const header = {
+      version: '0.36.1',
+      platform,
+      zones: 3,
+      name: 'a',
+      namespace: 'b',
+      origin: [id, 'offline', 'rootless'],
+    }
+    expect(readFileHeader(withFileHeader('a: 1\n', header))).toEqual(header)
+  }
 })
 
 test('a download of 1.2.0 gives no namespace', () => {

@@ -145,7 +145,7 @@ export interface PresetInput {
 
 /** Values that belong together, and their comments in the file. */
 export interface Layer {
-  /** Put decisions before details, because the file keeps this order. `below` are the values that the layer extends. */
+  /** Put rows before details, because the file keeps this order. `below` are the values that the layer extends. */
   readonly values: (ground: PresetInput, below: JsonObject) => JsonObject
   /** Of several comments above the same key, the last one is written. */
   readonly comments: readonly FileComment[]

@@ -1,7 +1,7 @@
 import { cloudIdentityChecks } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isOn, valueAt } from '../../form/conditions.ts'
-import type { ChoiceEntry, ConfigTest } from '../../form/step.ts'
+import type { QuestionEntry, ConfigTest } from '../../form/step.ts'
 import { editsFor, featureSwitch, isInFile } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 
@@ -71,7 +71,7 @@ export const nodeSwitch = featureSwitch({
 
 const hasNodePool = isInFile('sync.fromHost.nodes.selector.labels')
 
-export const visibleNodes: ChoiceEntry = {
+export const visibleNodes: QuestionEntry = {
   choice: 'visible-nodes',
   paths: [allNodes],
   title: 'Visible nodes',

@@ -6,15 +6,15 @@ import { entryChoice } from '../../actions/choice.ts'
 import { valueAt } from '../../form/conditions.ts'
 import { choose as give } from '../../actions/choose.ts'
 import { charts } from '../../actions/wander.fixture.ts'
-import type { ChoiceEntry, ChoiceInput } from '../../form/step.ts'
+import type { QuestionEntry, ChoiceInput } from '../../form/step.ts'
 import { metricsSwitch, nodeSwitch, storageClassSwitch, visibleNodes, volumeSwitch } from './features.ts'
 import { workloadsStep, workloadsSummary } from './step.ts'
 import { endsOf } from '../../../test-depth.setup.ts'
 
 const switches = workloadsStep.groups
-  .flatMap(({ decisions = [], folds = [] }) => [...decisions, ...folds])
+  .flatMap(({ rows = [], folds = [] }) => [...rows, ...folds])
   .flatMap(({ entries }) => entries)
-  .filter((entry): entry is ChoiceEntry => 'choice' in entry)
+  .filter((entry): entry is QuestionEntry => 'choice' in entry)
 
 async function open(chart: string, overrides: JsonObject = {}) {
   const version = await loadVersion(chart)
@@ -26,12 +26,12 @@ async function open(chart: string, overrides: JsonObject = {}) {
   })
   return {
     start: inputOf({ ...defaultConfig, chart, overrides }),
-    choose: (input: ChoiceInput, entry: ChoiceEntry, answer: string): ChoiceInput =>
+    choose: (input: ChoiceInput, entry: QuestionEntry, answer: string): ChoiceInput =>
       inputOf({ ...give(input.config, entryChoice(entry), answer, charts), aside: [] }),
   }
 }
 
-const isOffered = (entry: ChoiceEntry, input: ChoiceInput): boolean =>
+const isOffered = (entry: QuestionEntry, input: ChoiceInput): boolean =>
   entry.when?.(input.config, input.view) !== false && entry.answers(input).length > 0
 
 /** A licence is not something that a switch can write. */

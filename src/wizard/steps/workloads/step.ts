@@ -1,7 +1,7 @@
 import { asMap, type Config, type View } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { not, valueAt } from '../../form/conditions.ts'
-import { decisionFor, field, isSyncing } from '../../form/field.ts'
+import { rowWith, field, isSyncing } from '../../form/field.ts'
 import type { ConfigTest, FieldEntry, Step } from '../../form/step.ts'
 import {
   identitySwitch,
@@ -31,19 +31,19 @@ export const workloadsStep: Step = {
       title: 'Use the host cluster for',
       when: isSyncing,
       block: 'cloud-identity',
-      decisions: [
-        decisionFor(ingressSwitch),
-        decisionFor(storageClassSwitch),
-        { ...decisionFor(nodeSwitch), more: [visibleNodes] },
-        decisionFor(metricsSwitch),
-        decisionFor(identitySwitch),
+      rows: [
+        rowWith(ingressSwitch),
+        rowWith(storageClassSwitch),
+        { ...rowWith(nodeSwitch), more: [visibleNodes] },
+        rowWith(metricsSwitch),
+        rowWith(identitySwitch),
       ],
     },
     {
       title: 'Shared with the host cluster',
       when: isSyncing,
-      decisions: [
-        decisionFor(
+      rows: [
+        rowWith(
           field(
             'networking.replicateServices',
             'Services',
@@ -51,19 +51,19 @@ export const workloadsStep: Step = {
             'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
           ),
         ),
-        decisionFor(copies('secrets', 'Secrets')),
-        decisionFor(copies('configMaps', 'ConfigMaps')),
+        rowWith(copies('secrets', 'Secrets')),
+        rowWith(copies('configMaps', 'ConfigMaps')),
       ],
     },
     {
       title: 'Install on the cluster’s own nodes',
       when: not(isSyncing),
-      decisions: [
+      rows: [
         field('deploy.metricsServer.enabled', 'Metrics server', 'Needed for kubectl top and autoscalers.'),
         field('deploy.localPathProvisioner.enabled', 'Local volumes', 'A storage class on the nodes’ disks.'),
         field('deploy.cni.flannel.enabled', 'Flannel', 'The pod network. Switch it off to install your own.'),
         field('deploy.kubeProxy.enabled', 'kube-proxy', 'Routes Services, unless your network plugin does.'),
-      ].map(decisionFor),
+      ].map(rowWith),
     },
     { title: 'Rarely needed', isPlain: true, folds: [...workloadFolds, ...ownNodeFolds], block: 'synced' },
   ],

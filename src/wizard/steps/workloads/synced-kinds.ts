@@ -2,7 +2,7 @@ import { type Catalog, describe, get, keysAt, knows, type Path } from '../../../
 import { editAt } from '../../form/conditions.ts'
 import { isSyncing } from '../../form/field.ts'
 import { t } from '../../../i18n/index.ts'
-import type { ChoiceEntry, ComponentRow, ComponentTable } from '../../form/step.ts'
+import type { QuestionEntry, ComponentRow, ComponentTable } from '../../form/step.ts'
 
 const directions = { toHost: 'To the host', fromHost: 'From the host' } as const
 type Direction = keyof typeof directions
@@ -59,7 +59,7 @@ const takesAuto = (catalog: Catalog, { path }: SyncedKind): boolean =>
   describe(catalog, path.split('.'))?.type === 'string|boolean'
 
 /** The control of a kind. It is a choice with its own anchor, because the step can also have a field for the same setting. */
-export function syncedEntry(kind: SyncedKind): ChoiceEntry {
+export function syncedEntry(kind: SyncedKind): QuestionEntry {
   const path = kind.path.split('.')
   return {
     choice: `synced/${kind.path}`,
@@ -96,7 +96,7 @@ export function syncedTable(catalog: Catalog): ComponentTable {
     const name = kindTitle(one.kind)
     // Two groups can have a kind of the same name.
     const title = rows.get(name)?.cells[one.direction] ? one.kind : name
-    const entry: ChoiceEntry = { ...syncedEntry(one), ...(!takesAuto(catalog, one) && { isSwitch: true }) }
+    const entry: QuestionEntry = { ...syncedEntry(one), ...(!takesAuto(catalog, one) && { isSwitch: true }) }
     const cells = { ...rows.get(title)?.cells, [one.direction]: { entries: [entry] } }
     rows.set(title, { id: title, title, cells })
   }

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { type Config, confirm, purposeOf } from '../../../core/index.ts'
+import { acted, clicked, faultsOf, firstVisit } from '../../actions/wander.fixture.ts'
+
+const forgetful = clicked(firstVisit(), 'store: sqlite', 'volume: none')
+const stated = (config: Config, intent: Config['cluster']['intent']) =>
+  acted(config, { type: 'edit', patch: confirm(config, ['purpose'], { cluster: { intent } }) })
+
+test('a cluster for production that would lose its data has warnings, until it is not for production', () => {
+  expect(faultsOf(forgetful)).toContain('store-sqlite-production')
+  expect(faultsOf(stated(forgetful, 'development'))).toEqual([])
+})
+
+test('a starting point brings its purpose, unless the user has stated one', () => {
+  const small = [forgetful, stated(forgetful, 'production')].map((config) =>
+    clicked(config, 'preset: try-out'),
+  )
+  expect(small.map(purposeOf)).toEqual(['development', 'production'])
+})
+
+test('a detour leaves no trace in the facts', () => {
+  expect(clicked(firstVisit(), 'store: sqlite', 'store: deployed-etcd').cluster).toEqual(firstVisit().cluster)
+})
