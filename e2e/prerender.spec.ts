@@ -37,7 +37,7 @@ test('first-time visitors can read the first step before any script runs', async
   await page.goto('./')
   await expect(heading(page)).toHaveText('Set up a virtual cluster')
   await expect(page.locator('noscript')).toBeVisible()
-  await expect(page.getByText('# Release my-vcluster, namespace')).toBeVisible()
+  await expect(page.getByText('# Name my-vcluster, namespace')).toBeVisible()
   await context.close()
 })
 

@@ -155,14 +155,14 @@ test('a licence tag explains itself to the pointer and to the keyboard', async (
   await expect(tip).toBeHidden()
 })
 
-test('on a phone, the tools are in one row, and wrapped YAML keeps its indentation', async ({
+test('on a phone, the tools are in even columns, and wrapped YAML keeps its indentation', async ({
   wizard,
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await wizard.open('install')
   const tools = page.getByRole('radiogroup', { name: 'Install with' }).getByRole('radio')
-  expect((await tools.last().boundingBox())?.y).toBe((await tools.first().boundingBox())?.y)
+  expect((await tools.nth(3).boundingBox())?.x).toBe((await tools.first().boundingBox())?.x)
   await page.getByRole('link', { name: /^Result/ }).click()
   const key = page.getByText('requiredDuringSchedulingIgnoredDuringExecution:').first()
   await expect(key).toBeVisible()

@@ -19,7 +19,7 @@ test('in a low window, the diagram keeps its nodes and its height, also with an 
   await page.keyboard.press('Enter')
   await page.keyboard.insertText('memroy: 8Gi')
   const headline = picture.getByRole('alert')
-  await expect(headline).toHaveText('Line 15: "memroy" is not a resource')
+  await expect(headline).toHaveText('Line 13: "memroy" is not a resource')
   expect((await headline.boundingBox())?.height).toBeLessThan(24)
   expect(await height()).toBe(172)
 })

@@ -56,7 +56,7 @@ export const allContainers = ({ containers, initContainers }: Workload): readonl
 ]
 
 /** The labels with text values; others are invalid. */
-export const labelsIn = (map: JsonObject): Labels =>
+const labelsIn = (map: JsonObject): Labels =>
   Object.fromEntries(
     Object.entries(map).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
   )
