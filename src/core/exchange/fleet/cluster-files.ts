@@ -27,15 +27,17 @@ export function fleetValuesFiles(input: FleetInput): readonly TargetFile[] {
   ]
 }
 
-/** All virtual clusters share one file, unless its values contain the name, as a connection string does. */
+/**
+ * The file with the secret values of `name`. All virtual clusters share one, unless a secret contains the name, as a connection string may.
+ */
 const secretFileOf = ({ secretFor }: FleetInput, name: string): string =>
   equals(secretFor?.('a'), secretFor?.('b')) ? secretValuesFile : `${privateFolder}/${name}.values.yaml`
 
-/** The file with the secret values as seen from the fleet's folder, if there is one. The name may be an expression of the tool. */
+/** The path of the secret values relative to the fleet's folder; empty without secrets. `name` may be an expression, such as `$name`. */
 export const secretFilesFor = (input: FleetInput, name: string): readonly string[] =>
   input.secretFor ? [`../${secretFileOf(input, name)}`] : []
 
-/** How to add a virtual cluster to these files. */
+/** The note that explains how to add a virtual cluster to the fleet later. */
 export function addLaterNote(input: FleetInput): string {
   const note = t`To add a virtual cluster later, add a file. If you delete or rename one, its virtual cluster keeps running.`
   return secretFileOf(input, 'NAME') === secretValuesFile
@@ -43,17 +45,23 @@ export function addLaterNote(input: FleetInput): string {
     : `${note} ${t`Each also needs its own file in ${privateFolder}.`}`
 }
 
-/** Reads the values and not the manifests, because the files are also written for values that do not render yet. */
+/**
+ * Whether the shared values have embedded etcd with several replicas, so that each new virtual cluster must start with 1. Reads the values
+ * and not the manifests, because the files are also written for values that do not render yet.
+ */
 export const sharesEtcdMembers = ({ shared }: FleetInput): boolean =>
   startsWithOneMember(get(shared, paths.embeddedEtcdEnabled) === true, Number(get(shared, paths.replicas)))
 
-/** For tools that install from Git. `key` is where the file of a virtual cluster has its values. */
+/**
+ * Puts the advice to start with 1 etcd member before `note`, if it applies. For tools that install from Git.
+ * @param key where the file of one virtual cluster has its values, such as `spec.values`
+ */
 export const withFirstMemberNote = (input: FleetInput, key: string, note: string): string =>
   sharesEtcdMembers(input)
     ? `${t`Several etcd members that start at the same time may form separate clusters. First set ${[key, ...paths.replicas].join('.')} to 1 for each new virtual cluster, and push. Remove that setting when its pod is ready.`} ${note}`
     : note
 
-/** The virtual cluster of a pull request is installed in one stage. */
+/** Warns about several embedded etcd members: a pull request is installed unattended, so it cannot start with 1 member first. */
 export const unattendedMemberNotes = (input: FleetInput): readonly string[] =>
   sharesEtcdMembers(input)
     ? [

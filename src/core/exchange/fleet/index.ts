@@ -20,13 +20,16 @@ export interface WantedFleet {
   readonly catalog: Pick<Catalog, 'chartVersion'>
   /** The values file of the form, for its comments. */
   readonly text: string
-  /** The values that the form gives under the name of `probe`. */
+  /** The values of the form with `probe.name` as the release name, which reveals the settings that depend on the name. */
   readonly probed: JsonObject
   /** The settings that go into private files. */
   readonly secretPaths?: readonly Path[]
 }
 
-/** The files of a fleet for a target, or why there are none. */
+/**
+ * The files that install a fleet (several virtual clusters, or one per pull request) with a tool, or a message that says why there are
+ * none.
+ */
 export function writeFleet(
   support: FleetSupport | null,
   { fleet, config, catalog: { chartVersion }, text, probed, secretPaths = [] }: WantedFleet,
@@ -38,7 +41,7 @@ export function writeFleet(
   const secretFor = secretPaths.length > 0 ? (name: string) => memberValues(secret, name) : null
   const split = splitValues(plain)
   const shared = Object.keys(split.shared).length > 0 ? reviseText(text, split.shared, {}) : dumpYaml({})
-  // The header names a single release.
+  // The file header is removed, because it names a single release.
   const sharedText = noteSettingsApart(withoutFileHeader(shared), probed, secretPaths)
   const output = write({ ...split, secretFor, fleet, config, chartVersion, sharedText })
   return { ...output, files: withIgnoreFile(output.files) }

@@ -9,7 +9,7 @@ import { fleetFile, fleetFolder, type FleetInput, type FleetOutput, type Scripte
 
 const name = expanded('$name')
 const namespace = expanded(fleetNamespace('$name'))
-/** With an empty version, both tools would choose one themselves. */
+/** Stops the script if the version is empty, because Helm and the vCluster CLI would then choose a version themselves. */
 const version = variable('version')
 const values = (input: FleetInput) =>
   valuesFiles('values.yaml', ...secretFilesFor(input, '$name').map(expanded), expanded('$file'))
@@ -17,8 +17,9 @@ const values = (input: FleetInput) =>
 const indented = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ')
 
 /**
- * The StatefulSet tells how far an earlier run came, so a run that stopped after the first member continues there. If kubectl fails, the
- * script stops: it must not take a running cluster for a new one, and reduce it to one member.
+ * Wraps the `install` command so that embedded etcd starts with 1 member before the others join. The replicas of the StatefulSet show how
+ * far an earlier run got, so an interrupted run can continue. If kubectl fails, the script stops: it must not mistake a running cluster for
+ * a new one, and reduce it to 1 member.
  */
 function firstMemberFirst(install: string, { chartVersion }: FleetInput): string {
   const ref = expanded('statefulset/$name')
@@ -41,7 +42,7 @@ fi
 apply`
 }
 
-/** `file-loops.ts` reads this form of a loop. */
+/** Writes `apply.sh`, which runs the tool for each file in `clusters/`. `file-loops.ts` parses this loop, so keep both in step. */
 export function withLoop(tool: ScriptedTool, input: FleetInput, notes: readonly string[]): FleetOutput {
   const install = tool.installOrUpgrade({ name, namespace, version }, input, values(input))
   const script = `#!/bin/sh

@@ -16,7 +16,7 @@ import {
   type ScriptedTool,
 } from './writer.ts'
 
-/** The only part of a pull request that reaches a name or a command. Its author chooses all others. */
+/** Only the number of a pull request is used in names and commands. Its author controls the other fields, such as the branch name. */
 const name = 'pr-${{ github.event.pull_request.number }}'
 const release = expanded('$NAME')
 const namespace: Option = ['--namespace', expanded('$NAMESPACE')]
@@ -48,7 +48,7 @@ interface WrittenValues {
   readonly file: string
 }
 
-/** GitHub gives an empty text for a secret that does not exist. */
+/** GitHub passes an empty string for a secret that does not exist, so `:?` stops the job in that case. */
 const secretValues: WrittenValues = {
   env: `SECRET_VALUES: \${{ secrets.${actionsSecret} }}`,
   print: `: "\${SECRET_VALUES:?}"\nprintf '%s\\n' "$SECRET_VALUES" | sed "s/${nameToken}/$NAME/g"`,
@@ -79,7 +79,7 @@ function createFields(tool: ScriptedTool, input: FleetInput): string {
         ${run}`
 }
 
-/** The release goes first, because it has objects outside the namespace. The namespace takes the volume claims with it. */
+/** Uninstalls the release first, because it has objects outside the namespace. Deleting the namespace then deletes the volume claims. */
 const removeText = (tool: ScriptedTool): string =>
   [
     tool.uninstall(release, namespace),

@@ -18,10 +18,10 @@ export interface FleetInput extends SplitValues {
   readonly secretFor: ((name: string) => JsonObject) | null
 }
 
-/** Stands for the name in secret values that a tool fills in for each virtual cluster. */
+/** A placeholder for the name of the virtual cluster in secret values. The workflow or the ApplicationSet replaces it. */
 export const nameToken = '__VCLUSTER_NAME__'
 
-/** A step that a tool needs once the files are in the repository. */
+/** A step that the user follows once the files are in the repository. */
 export interface FleetStep {
   readonly id: string
   readonly title: string
@@ -30,7 +30,7 @@ export interface FleetStep {
 }
 
 export interface FleetOutput {
-  /** Their names begin at the root of the repository. */
+  /** File names are relative to the root of the repository. */
   readonly files: readonly TargetFile[]
   readonly steps: readonly FleetStep[]
   readonly notes: readonly string[]
@@ -42,20 +42,20 @@ export type FleetWriter = (input: FleetInput) => FleetOutput
 export interface FleetMember {
   readonly name: string
   readonly kind: Fleet['kind']
-  /** Its values that stay out of Git; null if there are none. */
+  /** The values of this virtual cluster that stay out of Git; null if there are none. */
   readonly secrets: JsonObject | null
 }
 
 /** How a tool installs more than one virtual cluster. */
 export interface FleetSupport {
   readonly several: FleetWriter
-  /** Null if it cannot follow pull requests. */
+  /** Null if the tool cannot create a virtual cluster for each pull request. */
   readonly pullRequests: FleetWriter | null
-  /** The object and the files from which one of the virtual clusters is installed. */
+  /** The `Installer` fields that differ for a member of a fleet, such as the name of its Application or its values files. */
   readonly member: (member: FleetMember) => Partial<Installer>
-  /** Its files contain the URL of their own repository. */
+  /** The files contain the URL of the Git repository that they are committed to. */
   readonly needsRepository?: true
-  /** It fails on a release that exists, where other tools would upgrade it. */
+  /** The tool fails if a release with the name exists, whereas other tools would upgrade that release. */
   readonly rejectsUsedNames?: true
 }
 
@@ -67,7 +67,7 @@ export interface ScriptedTool {
     valuesFiles: readonly Option[],
   ) => string
   readonly uninstall: (name: Word, namespace: Option) => string
-  /** GitHub's runners have it already. Otherwise, it is the vCluster CLI, which the workflow installs. */
+  /** Whether the tool is preinstalled on GitHub's runners. False for the vCluster CLI, which the workflow must install. */
   readonly isOnRunners: boolean
 }
 
@@ -81,7 +81,7 @@ export const fleetFile = (
   language,
 })
 
-/** Stands in for a URL that the user has not given. */
+/** The URL of the user's Git repository, or a placeholder if they have not entered one. */
 export const repositoryUrl = ({ repository }: Fleet): string =>
   repository || 'https://github.com/OWNER/REPOSITORY.git'
 

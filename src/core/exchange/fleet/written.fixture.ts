@@ -11,7 +11,7 @@ export const twoTeams: Fleet = {
 }
 export const previews: Fleet = { ...twoTeams, kind: 'pull-requests', names: [] }
 
-/** What a tool gets for these values, which have paths as keys. */
+/** The fleet files and commands for a target. The keys of `values` are dotted paths, such as `sync.toHost.ingresses.enabled`. */
 export function written(target: TargetId, fleet: Fleet, values: JsonObject = {}) {
   const probed = nestedValues(values)
   const config = { ...defaultConfig, overrides: probed }

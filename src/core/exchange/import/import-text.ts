@@ -40,7 +40,7 @@ import { valuesFormat } from './values-format.ts'
 const cleanOnce = keepLast((text: string, tree: Lifetimes) => cleanPaste(text, tree))
 const repairOnce = keepLast((text: string) => repairForHelm(text))
 
-/** The text without what copying added to it. */
+/** Removes copy-and-paste damage from a text. */
 export const clean = async (text: string): Promise<Cleaned> => cleanPaste(text, await lifetimeTree())
 
 /**
@@ -54,7 +54,7 @@ export async function importText(input: string, options: ImportOptions = {}): Pr
   const { text: cleaned, file, damage: removed, question } = cleanOnce(input, tree)
   if (question) return fail('unreadable', question.message, question.line)
   const printed = readHelmOutput({ copied: input, cleaned }, tree, options)
-  // Helm never reads its own output, and the commands in it are no damage.
+  // Pasted output of Helm is never passed to Helm as a file, so it needs no repair, and command lines in it do not count as damage.
   const { text, damage: rejected } = printed ? { text: cleaned, damage: [] } : repairOnce(cleaned)
   const copied = printed?.ok ? removed.filter(({ line }) => isWithin(printed, line)) : removed
   const damage = [...copied, ...rejected]
@@ -127,14 +127,14 @@ const withDependency = (found: FoundRelease, { dependencyVersion: version }: Imp
     ? { ...found, chart: { name: null, version, why: 'Chart.yaml' } }
     : found
 
-/** Whether a line, from 1, is part of the values. */
+/** Whether a line number (from 1) is within the part of the text that contains the values. */
 const isWithin = ({ origin }: FoundRelease, line: number): boolean =>
   origin !== null && line > origin.line && line <= origin.line + origin.text.split('\n').length
 
-/** Files that a tool installs from. */
+/** The kinds of input that a tool installs from directly. Their text is kept as `file`, so that it can be updated later. */
 const files: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd', 'terraform'])
 
-/** A version that identifies one release of the chart. */
+/** The version without a leading `v` if it is exact, such as `0.36.1`; null for a range such as `0.36.x`. */
 const exactVersion = (version: string | null): string | null =>
   /^v?(\d+\.\d+\.\d+(?:-[\w.]+)?)$/.exec(version ?? '')?.[1] ?? null
 

@@ -6,7 +6,10 @@ export interface FieldText {
   readonly value: string
 }
 
-/** An object as the rules of a tool read it. In a repository, each text also has the line that determines it. */
+/**
+ * Read access to the fields of an object, such as a HelmRelease. For objects from a repository, `Text` also has the line that sets the
+ * field.
+ */
 export interface ObjectFields<Text extends FieldText = FieldText> {
   /** A scalar as text; null if it is missing or empty. */
   readonly text: (...path: readonly string[]) => Text | null

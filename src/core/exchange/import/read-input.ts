@@ -32,7 +32,7 @@ export async function readInput(
     : imported
 }
 
-/** Our downloads name their version and release in their first comments. */
+/** Takes the chart version, name and namespace from the header comments of our own downloads, unless the import found a version already. */
 function withHeader(imported: ImportedRelease, text: string, { chart }: ImportOptions): ImportedRelease {
   const header = readFileHeader(text)
   const minor = minors.find((known) => header?.version.startsWith(`${known}.`))

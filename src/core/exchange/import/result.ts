@@ -29,9 +29,9 @@ export interface InstalledBy extends ReleaseName, Pick<Installer, 'owners' | 'is
   readonly tool: ToolId
   /** Where Flux keeps the Helm release, if the HelmRelease says so. */
   readonly storageNamespace?: string | undefined
-  /** The file lets the tool roll back or sync without being asked. */
+  /** The file turns on automatic rollbacks or automatic syncs. */
   readonly isAutomatic?: true | undefined
-  /** Its Terraform block has `prevent_destroy`. */
+  /** The `helm_release` block in Terraform has `prevent_destroy`. */
   readonly isProtected?: true | undefined
   /** Flux adds the digest of an OCIRepository to the chart version. */
   readonly tracksDigest?: boolean | undefined
@@ -69,11 +69,11 @@ export interface ImportNote {
   readonly message: string
   /** The text refers to whole sets of values that are missing, so any other setting may be in them. */
   readonly isOpen?: boolean
-  /** It names the current place of a setting before 0.20, in values that otherwise have the current format. */
+  /** The note is about a key from before 0.20 in values that otherwise have the current format, and names the key's current path. */
   readonly isOldKey?: boolean
   /** The line of the original text, from 1, if the note is about the text and not its values. */
   readonly line?: number
-  /** Its name, if it is about one of several files. */
+  /** The file that the note is about, if several files were imported. */
   readonly file?: string
 }
 
@@ -91,7 +91,7 @@ export const noteSkipped = (message: string, path: Path = []): ImportNote => ({
   message,
 })
 
-/** The same for a whole set of values, so that any setting may be missing. */
+/** Like `noteSkipped`, but a whole set of values is missing, such as a referenced ConfigMap, so any setting may be in it. */
 export const noteOpen = (message: string, path: Path = []): ImportNote => ({
   ...noteSkipped(message, path),
   isOpen: true,
@@ -100,7 +100,7 @@ export const noteOpen = (message: string, path: Path = []): ImportNote => ({
 /** Finds the place of a value, or of its nearest ancestor. `file` is the name of one of several files. */
 export type ValueLocator = (path: Path) => (Located & { readonly file?: string }) | null
 
-/** A virtual cluster as one text, or several merged files, install it. */
+/** A virtual cluster that was read from one text, or from several merged files. */
 export interface ImportedRelease {
   readonly ok: true
   readonly kind: ImportKind
@@ -111,9 +111,9 @@ export interface ImportedRelease {
   readonly find: ValueLocator
   readonly written: WrittenScalar
   readonly release: ReleaseName
-  /** Null if the text does not say. */
+  /** Null if the text does not show which tool installs the release. */
   readonly installer: InstalledBy | null
-  /** The key of the values, if they are for a chart that has vCluster as a dependency. */
+  /** The key above vCluster's values, such as `vcluster`, if they belong to a wrapper chart that has vCluster as a dependency. */
   readonly wrapper?: string | undefined
   /** The exact chart version in the text, `0.35.3`; null if there is none, or only a range. */
   readonly version: string | null
@@ -135,10 +135,10 @@ export interface ImportedRelease {
   readonly origin: TextOrigin | null
   /** Whether Helm can be given the text as it is: it is a values file. */
   readonly isFile: boolean
-  /** Why Helm cannot read the text, if it is a values file. `text` is without it. */
+  /** The defects that keep Helm from reading the input, if it is a values file. They are repaired in `text`. */
   readonly damage: readonly (Damage & Pick<ImportNote, 'file'>)[]
   readonly notes: readonly ImportNote[]
-  /** The objects of other files that contain some of the values. */
+  /** The objects from `ImportOptions.around`, such as ConfigMaps, from which some of the values were taken. */
   readonly taken: readonly JsonObject[]
   /** Whether some of the values come from a Secret. */
   readonly hasSecret: boolean
@@ -154,7 +154,7 @@ export type ImportFailure = {
   /** From 1. */
   readonly line: number
   readonly column: number
-  /** Its name, if it is one of several files. */
+  /** The file that failed, if several files were imported. */
   readonly file?: string
 } & (
   | { readonly reason: 'unreadable' | 'unrecognised' }
@@ -173,9 +173,9 @@ export interface ImportOptions {
   readonly release?: string | undefined
   /** Whether to return an empty text as a values file without settings. */
   readonly acceptsEmpty?: boolean
-  /** Whether to return a values file as Helm would read it: with unknown settings only, or in the format before 0.20. */
+  /** Whether to return a values file as Helm would read it: not converted from the format before 0.20, and even if no setting is known. */
   readonly asWritten?: boolean
-  /** Whether the values are known to be for vCluster, even if it has none of their settings. */
+  /** Whether the values are known to be for vCluster, so that they are accepted even if none of their keys is a vCluster setting. */
   readonly isForVcluster?: boolean
   /** The version of vCluster in the `Chart.yaml` beside a values file. */
   readonly dependencyVersion?: string | undefined

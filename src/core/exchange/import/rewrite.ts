@@ -9,7 +9,7 @@ import { importText } from './import-text.ts'
 import type { ImportedRelease, ImportOptions } from './result.ts'
 import { transplant } from './transplant.ts'
 
-/** Replaces the values with the user's text, including comments. */
+/** Replaces the values at `origin` in `input` with the YAML text `written`, including its comments. Null if that is not possible. */
 function writeIn(input: string, origin: TextOrigin, written: string): string | null {
   const { text, at } = origin
   if (at.length === 0) return transplant(input, origin, written)
@@ -40,9 +40,9 @@ function changeIn(input: string, { values, origin }: ImportedRelease, wanted: Js
 }
 
 /**
- * The user's file with other values and everything else unchanged, whatever contains them. The result is read again to verify it. Null if
- * the values are not in the file as such, or are overridden there.
- * @param wanted the values, as `importText` returns them
+ * Replaces the values in the user's file, in any supported format, and keeps everything else. The result is imported again to verify it.
+ * Null if the file does not contain the values as YAML, or if something else in it overrides them.
+ * @param wanted the new values, as `importText` returns them
  */
 export async function rewriteValues(
   file: string,
@@ -63,8 +63,8 @@ export interface ReplacedValues {
 }
 
 /**
- * Replaces the values of an imported file where they are in it.
- * @param options those of the import
+ * Replaces the values of an imported file in place, or else returns them as a plain values file.
+ * @param options the options with which the file was imported
  */
 export async function replaceValues(
   file: string,
@@ -79,7 +79,9 @@ export async function replaceValues(
 
 const signsIn = (text: string): number => text.match(/[$`\\]/g)?.length ?? 0
 
-/** Whether the changes contain signs that a shell or Terraform would replace in a here-document. */
+/**
+ * Whether the file has an unquoted here-document and the change adds `$`, a backtick or a backslash, which a shell or Terraform may expand.
+ */
 const isExpanded = (file: string, changed: string): boolean =>
   /<<-?[ \t]*\w/.test(file) && signsIn(changed) > signsIn(file)
 
@@ -112,7 +114,7 @@ interface Wanted {
 
 export interface Rewritten {
   readonly text: string
-  /** What the file takes from elsewhere, so that it cannot be changed here. */
+  /** The parts that could not be updated, because the file takes them from elsewhere. */
   readonly open: readonly ('values' | 'version')[]
   /** Whether some values come from a Secret. */
   readonly hasSecret?: true

@@ -15,10 +15,10 @@ interface Section {
   readonly missing: string | null
 }
 
-/** Longer lists are shortened. */
+/** The README names at most this many files per target, and counts the rest. */
 const listed = 4
 
-/** External text on one line, without Markdown syntax. */
+/** Puts a text on one line and escapes Markdown syntax, because it may contain user input. */
 const plain = (text: string): string =>
   text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_<>[\]#|!]/g, (character) => `\\${character}`)
 

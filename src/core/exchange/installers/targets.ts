@@ -13,7 +13,7 @@ import {
 import { helmTool } from './helm/index.ts'
 import { tools } from './tools.ts'
 
-/** Files that no tool installs. */
+/** Targets that do not belong to an installer: the plain values file, and rendered manifests. */
 const plainTargets = {
   values: {
     ...helmTool,
@@ -32,7 +32,7 @@ const plainTargets = {
 /** What a download can be for: a tool, or files that are applied by hand. */
 export type TargetId = ToolId | keyof typeof plainTargets
 
-/** In display order: the most common tools are those that also install several virtual clusters. */
+/** In display order. Tools that can install a fleet come first, because they are also the most common. */
 export const targetIds: readonly TargetId[] = [
   ...toolIds.filter((id) => toolNames[id].hasFleet),
   ...(Object.keys(plainTargets) as TargetId[]),
@@ -44,7 +44,7 @@ export const targetOf = (id: TargetId): Target =>
 
 export const fleetSupportOf = (id: TargetId): FleetSupport | null => (isToolId(id) ? tools[id].fleet : null)
 
-/** The files of a target. If it cannot read secrets from a file of their own, all its files are private. */
+/** The files of a target. If there are secrets and the target has no separate file for them, all its files go into the private folder. */
 export function targetFiles(id: TargetId, input: TargetInput): TargetResult {
   const result = targetOf(id).files(input)
   if (!result.ok || !input.secrets?.omitted.length) return result

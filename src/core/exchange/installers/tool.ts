@@ -3,12 +3,12 @@ import type { FleetSupport } from '../fleet/writer.ts'
 import type { Operations } from '../targets/operations.ts'
 import type { Target } from '../targets/target.ts'
 
-/** Everything that we know about a tool that installs releases. Other code asks it, and never compares its ID. */
+/** Everything that we know about a tool that installs releases. Other code reads these fields instead of comparing tool IDs. */
 export interface Tool extends Omit<Target, 'title'> {
   readonly names: ToolNames
-  /** It reads no values from a second file or a Secret, so its whole file is private if they contain a password. */
+  /** The tool cannot read values from a second file or a Secret, so its whole file is private if the values contain a password. */
   readonly hasOneFile?: true
-  /** Null if it installs only one virtual cluster at a time. */
+  /** Null if the tool installs only one virtual cluster at a time. */
   readonly fleet: FleetSupport | null
   readonly operations: Operations
 }

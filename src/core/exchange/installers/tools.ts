@@ -47,7 +47,10 @@ export function recordNamespace(installer: Installer, release: Pick<Release, 'na
   return installer.storageNamespace ?? (operations.recordsBesideObject ? installer : release).namespace
 }
 
-/** The installer of a config. One of several virtual clusters has the names that the files for all of them give it. */
+/**
+ * The installer of a config, with the object names and file names of our own download. For example, a member of an Argo CD fleet is the
+ * Application `vcluster-NAME`, which an ApplicationSet owns.
+ */
 export const ownedInstallerOf = onceFor((config: Config): Installer => {
   const [installer, fleet] = [installerOf(config), fleetOf(config.cluster)]
   const { fleet: support, hasOneFile } = tools[installer.tool]

@@ -7,7 +7,7 @@ import { platformSchema, readStoredHost } from './host-schema.ts'
 import { fromStoredConfig } from './stored-keys.ts'
 
 const linkLimits = { depth: 40, nodes: 20_000, key: 1000, text: 100_000 }
-/** A draft holds as much as a file that the page opens. */
+/** A draft may be as large as any file that the page can open. */
 const draftLimits = { depth: 100, nodes: 200_000, key: 1_048_576, text: 1_048_576 }
 
 /** Whether a JSON tree is within the limits for external input, and has no key that could reach a prototype. */
@@ -83,7 +83,10 @@ const cluster = z.strictObject({
   ),
 })
 
-/** Rule IDs may come from an older or newer version of the wizard; the reason is the user's text. A record would skip `__proto__`. */
+/**
+ * Silenced rules: the user's reason by rule ID. IDs may come from any version of the wizard. `__proto__` is rejected first, because
+ * `z.record` would silently skip it.
+ */
 const mutes = z.pipe(
   z.custom<Record<string, unknown>>(
     (value) => typeof value === 'object' && value !== null && !Object.hasOwn(value, '__proto__'),
@@ -145,10 +148,13 @@ const place = z.optional(id)
 /** Limits of the notes in a link, in characters. */
 export const noteLimits = { note: 500, file: 131_072 } as const
 
-/** What an address can lack besides known settings. */
+/** The parts of a configuration, other than known settings, that the URL in the address bar may leave out. */
 export const missingParts = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const
 
-/** The partial form used in links, with the place that the link opens. */
+/**
+ * The content of a link: `c` chart, `r` release, `k` host cluster, `v` values, `m` silenced rules, `s` paths marked "Not a secret", `p` the
+ * step and tab to open, `n` the sender's note and values file, `x` what the link leaves out.
+ */
 export const sparseSchema = z.strictObject({
   c: chart,
   r: z.optional(z.partial(release)),

@@ -1,3 +1,4 @@
+// Entry point for sharing configurations in links and files; the codecs are exported by the core's own entry point.
 import type * as z from 'zod/mini'
 import { t } from '../../../i18n/index.ts'
 import { minors } from '../../chart/catalog/catalog.ts'
@@ -55,9 +56,9 @@ export type DecodedLink =
       readonly config: Config
       /** The place in the wizard that the link opens. */
       readonly place: LinkPlace
-      /** What the sender wrote: plain text from a stranger. Unset if there is none. */
+      /** The sender's note, which is untrusted plain text. Unset if there is none. */
       readonly note?: string
-      /** Set if this is an address from the address bar that lacks a part of the configuration. `notes` says so, too. */
+      /** Set if the link was copied from the address bar, and lacks a part of the configuration. `notes` says so, too. */
       readonly missing?: MissingContent
       /** One sentence for each difference from the original configuration. */
       readonly notes: readonly string[]
@@ -114,7 +115,7 @@ function restore(json: Json, base: Base, offered: readonly string[]): DecodedLin
   if (chart === null) return failure('invalid', t`No available chart version can open this link.`)
   const read = file === '' ? { ok: true as const, values: v } : readValues(file)
   if (!read.ok || !areValues(read.values)) return failure('invalid', notValues())
-  // A link has only the paths, so it can mark nothing but the values that it shows to everybody.
+  // The marks "Not a secret" are rebuilt from paths alone, so they can cover only values that the link contains anyway.
   const notSecret = s.flatMap((path) => markAt(read.values, path) ?? [])
   const config: Config = {
     chart,
@@ -220,11 +221,11 @@ function withoutFile(previous: Previous): Previous {
   return rest
 }
 
-/** The config without secrets, and the omitted ones. */
+/** The config with its secrets replaced by placeholders, and the list of those secrets. */
 function withoutSecrets(config: Config): { readonly config: Config; readonly omitted: readonly Omission[] } {
   const own = redact(config.overrides, config.notSecret)
   const { previous } = config.cluster
-  // As a key, the ID `db-plaintext-password` would make its reason a secret.
+  // Each reason is nested under `why`: directly under a rule ID such as `db-plaintext-password`, it would be taken for a secret.
   const reasons = Object.entries(config.mutes).map(([rule, why]) => [rule, { why }])
   const runningMarks = currentMarks(config).map((mark) => ({
     ...mark,
@@ -273,7 +274,7 @@ function fileOf(config: Config, overrides: JsonObject): string | null {
   return read.ok && equals(read.values, overrides) ? text : null
 }
 
-/** The note without secrets, as an omission if it had some. */
+/** The sender's note with its secrets hidden and cut to the limit. `omitted` has one entry if anything was hidden. */
 function noteOf(
   input: string,
   { overrides }: Config,
@@ -311,12 +312,10 @@ export function encodeLink(
   }
 }
 
-/** The fragment for the address bar: the allow-listed settings, and which are missing. Null if it exceeds the limits of a link. */
+/** The fragment for the address bar: the allow-listed settings, and a list of those left out. Null if it exceeds the limits of a link. */
 export function encodeAddress(config: Config, base: Base): string | null {
   const { safe, missing } = reduceToAddress(config)
   const sparse = { ...toSparse(withoutSecrets(safe).config, base, {}), ...(missing && { x: { ...missing } }) }
   const fragment = writeFragment(sparse)
   return obstacleOf(sparse, fragment) === null ? fragment : null
 }
-
-/** Entry point for sharing configurations in links and files; the codecs are exported by the core's own entry point. */

@@ -8,7 +8,7 @@ import { applyInput, type InstallCommands, type InstallPlace } from './install-f
 
 const withoutHelm = (): string => t`Helm does not manage objects that you apply manually.`
 
-/** Commands that apply objects create the namespace, unless the release is an upgrade. */
+/** The apply commands create the namespace except in an upgrade, so a release whose namespace exists is passed to them as an upgrade. */
 const releaseIn = ({ config, hasNamespace = false }: InstallPlace): Release => ({
   ...config.release,
   isUpgrade: config.release.isUpgrade || hasNamespace,
@@ -22,7 +22,11 @@ const applyObjects = (installation: InstallPlace, files: readonly string[]): rea
     commandText,
   )
 
-/** Rendered objects. `print` writes them with one replica. */
+/**
+ * Commands that apply rendered objects with kubectl.
+ * @param named the `--filename` arguments for the files of the target
+ * @param print a pipeline that prints the objects with 1 replica of the control plane
+ */
 const byHand = (
   named: (files: readonly string[]) => readonly string[],
   print: (files: readonly string[]) => readonly string[],
@@ -48,7 +52,7 @@ export const fileInstall = byHand(
 export const folderInstall = byHand(
   () => [folder],
   () => [
-    // Without a separator, the objects would become one.
+    // Puts `---` before each file, or all objects would merge into one YAML document.
     commandText('awk', 'FNR == 1 {print "---"} 1', { shell: `${folder}*.yaml` }),
     printOneReplica('manifests'),
   ],

@@ -54,7 +54,8 @@ export const helmCommand = (release: Release, chart: InstalledChart, ...files: r
   helmWith(release, chart, valuesFiles(...(files.length > 0 ? files : ['values.yaml'])))
 
 /**
- * The same with any options for the values. A new release never replaces an existing one: `helm install` rejects a name that is in use.
+ * Like `helmCommand`, with any options for the values. A new release never replaces an existing one: `helm install` rejects a name that is
+ * in use.
  *
  * Without `--reset-values`, Helm keeps all old values if the files contain none (helm/helm pkg/action/upgrade.go, `reuseValues`), so an
  * upgrade back to the chart defaults would change nothing.
@@ -99,8 +100,8 @@ export function chartParts(chart: InstalledChart): readonly (string | Option)[] 
 }
 
 /**
- * Without this option, the CLI only connects to a virtual cluster that already has the name, as if it had created it, instead of rejecting
- * the name. After an upgrade, it would switch the context, and may not return (loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1).
+ * Without this option, `vcluster create` does not reject a name that is in use: it connects to that virtual cluster as if it had created
+ * it. After an upgrade, it would switch the kubectl context, and may never exit (loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1).
  */
 export const notConnected: Option = ['--connect', 'false']
 

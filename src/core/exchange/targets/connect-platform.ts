@@ -9,7 +9,7 @@ import type { Target } from './target.ts'
 /** How a virtual cluster gets its licence before the control plane starts with the features that need it. */
 export interface PlatformConnection {
   readonly title: string
-  /** Which features need it. */
+  /** A sentence that lists the features which need the licence. */
   readonly reason: string
   readonly commands: readonly Command[]
   readonly note: string
@@ -21,9 +21,10 @@ const apiKey = (values: JsonObject, key: string): string =>
   read.text(values, ['platform', 'apiKey', key]) || read.text(values, ['external', 'platform', 'apiKey', key])
 
 /**
- * `vcluster create` writes the Secret itself after a login, unless the values name one. All other tools need it first: a control plane that
- * never had it exits. Sources: loft-sh/vcluster pkg/cli/create_helm.go (`addVCluster`), create_docker.go and pkg/platform/secret.go at
- * v0.36.1; vcluster-docs troubleshoot/pro-feature-license-error.mdx.
+ * The step that provides the Secret with the platform's access key. After a login, `vcluster create` writes that Secret itself, unless the
+ * values name one. With all other tools, it must exist first: a control plane that never had it exits. Sources: loft-sh/vcluster
+ * pkg/cli/create_helm.go (`addVCluster`), create_docker.go and pkg/platform/secret.go at v0.36.1; vcluster-docs
+ * troubleshoot/pro-feature-license-error.mdx.
  * @returns null if nothing needs a licence, or the tool provides it
  * @checked 2026-12-26
  */

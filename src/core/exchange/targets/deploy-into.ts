@@ -10,17 +10,17 @@ import { type InstallStep, plainStep } from './install-step.ts'
 
 /** How a tool reaches a virtual cluster. */
 export interface ClusterAccess {
-  /** The name under which the tool knows it. */
+  /** The name of the virtual cluster in Argo CD or Flux. */
   readonly id: string
   readonly server: string
   readonly isInsecure: boolean
   readonly hasToken: boolean
 }
 
-/** The texts of the step, and the body of the Secret from which the tool reads the access, as a Go template. */
+/** Returns the title and note of the step, and a Go template for the Secret from which the tool reads the server and credentials. */
 export type DeployInto = (access: ClusterAccess) => Readonly<Record<'title' | 'note' | 'secret', string>>
 
-/** Go templates for the keys of the exported Secret. Both tools expect certificates in base64, as the Secret has them. */
+/** Go templates that read the kubeconfig Secret `vc-NAME`. Certificates stay in base64, which both Argo CD and Flux expect. */
 export const exportedKeys = {
   ca: '{{index .data "certificate-authority"}}',
   certificate: '{{index .data "client-certificate"}}',
@@ -29,8 +29,8 @@ export const exportedKeys = {
 }
 
 /**
- * The serving certificate has NAME.NAMESPACE, but not the longer names of the Service. The exported kubeconfig points to localhost
- * (loft-sh/vcluster pkg/server/cert@v0.20.6,v0.36.1).
+ * The server is NAME.NAMESPACE, because the serving certificate lacks the longer DNS names of the Service, and the exported kubeconfig
+ * points to localhost (loft-sh/vcluster pkg/server/cert@v0.20.6,v0.36.1).
  */
 const accessTo = (name: string, namespace: string, values: JsonObject): ClusterAccess => ({
   id: namespace === fleetNamespace(name) ? namespace : `vcluster-${namespace}-${name}`,
@@ -39,7 +39,7 @@ const accessTo = (name: string, namespace: string, values: JsonObject): ClusterA
   hasToken: read.text(values, pathOf('exportKubeConfig.serviceAccount.name')) !== '',
 })
 
-/** Makes a new virtual cluster a target of Argo CD or Flux. The key only passes through a pipe. */
+/** The step that lets Argo CD or Flux deploy into a new virtual cluster. The credentials are piped, and never written to a file. */
 export function deployIntoStep(
   deployInto: DeployInto | undefined,
   { config, effective }: { readonly config: Pick<Config, 'release'>; readonly effective: JsonObject },

@@ -21,7 +21,7 @@ interface EtcdMembers {
 export const startsWithOneMember = (isEmbedded: boolean, replicas: number): boolean =>
   isEmbedded && replicas > 1
 
-/** The members of embedded etcd that must not start together. Null if the release exists, or has fewer. */
+/** The members of embedded etcd that must not start together. Null for an upgrade, another backing store, or a single replica. */
 export function newMembers(
   manifests: readonly Manifest[],
   { isUpgrade }: Pick<Release, 'isUpgrade'>,
@@ -35,7 +35,7 @@ export function newMembers(
     : null
 }
 
-/** Waits until so many members are ready. */
+/** The command that waits until the StatefulSet `ref` has `ready` ready replicas. */
 export const waitForMembers = (ref: Word, ready: number, namespace: Word): string =>
   commandText(
     'kubectl wait',
@@ -45,22 +45,22 @@ export const waitForMembers = (ref: Word, ready: number, namespace: Word): strin
     ['--namespace', namespace],
   )
 
-/** Keys of Helm's `--set`, in which a dot separates keys. */
+/** A path as a key for Helm's `--set`. Dots within a key are escaped, because a dot separates keys there. */
 const setKey = (path: Path): string => path.map((key) => key.replaceAll('.', String.raw`\.`)).join('.')
 
-/** Where the values have the number of replicas; a company's chart may have all values below some keys. */
+/** The path of the control plane's replicas. A company's wrapper chart may nest all values below extra keys. */
 export const replicasPathOf = (chart: InstalledChart): Path => [
   ...(typeof chart === 'string' ? [] : (chart.own?.below ?? [])),
   ...paths.replicas,
 ]
 
-/** The option that sets the number of replicas, whatever the values files say. */
+/** The `--set` option for the number of replicas, which overrides the values files. */
 export const replicasOption = (chart: InstalledChart, count: number): Option => [
   '--set',
   `${setKey(replicasPathOf(chart))}=${count}`,
 ]
 
-/** Prints our files with one replica. Only the files that we write have this form. */
+/** sed scripts that set the control plane to 1 replica. They rely on the layout of the files that we generate. */
 const edits = {
   values: '/highAvailability:/,/replicas:/s/replicas: .*/replicas: 1/',
   manifests: '/^kind: StatefulSet/,/replicas:/s/replicas: .*/replicas: 1/',

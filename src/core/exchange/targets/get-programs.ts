@@ -13,7 +13,7 @@ interface Program {
   readonly linux: (chartVersion: string) => readonly string[]
 }
 
-/** Saves a program that is a single file. */
+/** Commands that download a single binary and install it in /usr/local/bin. */
 const fromUrl = (name: string, url: string): readonly string[] => [
   inlineCommand('curl', { shell: `-fL "${url}"` }, into(name)),
   commandText('sudo install', name, '/usr/local/bin'),
@@ -63,7 +63,7 @@ const programs = {
 
 type ProgramId = keyof typeof programs
 
-/** The programs that the steps of a target use. On the user's own computer, the cluster is also missing. */
+/** The programs that the steps of a target use. `isLocal` adds kind, which creates a host cluster on the user's own computer. */
 export const programsFor = (
   { runsHelm }: Pick<Target, 'runsHelm'>,
   isLocal: boolean,
@@ -89,10 +89,13 @@ export function getPrograms(system: System, ids: readonly ProgramId[], chartVers
   ].join('\n')
 }
 
-/** More replicas are a typo on one computer. */
+/** The most workers of a kind cluster. On one computer, a higher number is usually a typo. */
 const mostNodes = 9
 
-/** Creates a cluster with kind, and points kubectl to it. As soon as there are workers, kind keeps pods off its control-plane node. */
+/**
+ * Creates a cluster with kind, and points kubectl to it. Once there are workers, kind keeps pods off its control-plane node, so each of the
+ * `nodes` is a worker.
+ */
 export function createLocalCluster(nodes: number, system: System): Script {
   if (nodes < 2) return scriptOf(commandText('kind create cluster'), 'posix')
   const workers = '  - role: worker\n'.repeat(Math.min(nodes, mostNodes))

@@ -13,7 +13,7 @@ export interface ValuesDelivery {
   readonly inFile: 'secret' | 'unsuitable' | null
 }
 
-/** Settings that `--set` passes exactly; with more, a values file is easier to read. */
+/** The most settings to pass with `--set`. With more, a values file is easier to read. */
 const maxSettings = 3
 
 /** Windows limits a command to 32 767 characters, and base64 needs a third more than the text. */
@@ -44,7 +44,7 @@ function settingsOf(values: JsonObject): readonly Option[] | null {
   return isPlain(values, '') ? settings : null
 }
 
-/** Terminals would double the line breaks of Windows. */
+/** Prepares a text for pasting: no byte order mark, one final newline, and no CRLF, which terminals would turn into two line breaks. */
 const pasted = (text: string): string =>
   text
     .replace(/^\ufeff/, '')
@@ -52,9 +52,9 @@ const pasted = (text: string): string =>
     .replace(/\n*$/, '\n')
 
 /**
- * Puts the values into the command, so that nobody has to save a file first. With secrets, it names the file: the shell would keep them in
- * its history. Helm reads its input. The vCluster CLI does not, but it decodes base64 (loft-sh/vcluster pkg/cli/create_helm.go,
- * `getBase64DecodedString`).
+ * Puts the values into the install command, so that the user need not save a file first. With secrets, the command names the file instead,
+ * because the shell would keep them in its history. Helm reads values from standard input. The vCluster CLI does not, but it decodes a
+ * base64 argument (loft-sh/vcluster pkg/cli/create_helm.go, `getBase64DecodedString`).
  */
 export function giveValues(
   way: NonNullable<Target['pastedValues']>,

@@ -15,7 +15,7 @@ interface HostDemands {
   readonly isOneOfSeveral?: boolean
 }
 
-/** Whether something in the namespace must exist first, so that the user creates the namespace. */
+/** Whether the user must create the namespace, because an object in it, such as a Secret, must exist before the installation. */
 export const needsNamespace = ({ config, checks }: HostDemands): boolean =>
   checks.some(({ id }) => id === `namespace/${config.release.namespace}`)
 
@@ -24,7 +24,10 @@ const isPrepared = ({ help, needs }: HostCheck, wanted: HostDemands): boolean =>
   help?.kind === 'preparation' ||
   (needsNamespace(wanted) && needs.namespace === wanted.config.release.namespace)
 
-/** Only reads. The simple case is one block of commands; anything more is a checklist. */
+/**
+ * The read-only step that checks the host cluster: one block of commands if all checks are simple, else a checklist.
+ * @param mustBeFree whether to check also that nothing is installed under the name yet
+ */
 export function checkStep(mustBeFree: boolean, wanted: HostDemands, shell: Shell): InstallStep {
   const { cluster, release } = wanted.config
   const checks = wanted.checks.filter((check) => !isPrepared(check, wanted))
@@ -52,7 +55,7 @@ export function checkStep(mustBeFree: boolean, wanted: HostDemands, shell: Shell
   )
 }
 
-/** Shows that nothing is installed under this name. */
+/** The check that nothing is installed in the namespace of the release yet. */
 function freeName(wanted: HostDemands): HostCheck {
   const { namespace } = wanted.config.release
   const [command, answer] = needsNamespace(wanted)
@@ -72,7 +75,7 @@ function freeName(wanted: HostDemands): HostCheck {
   }
 }
 
-/** What must exist before the first pod starts, in the order of the checks. */
+/** The step that creates what must exist before the first pod starts, in the order of the checks; empty if nothing is needed. */
 export function prepareStep(wanted: HostDemands, shell: Shell): readonly InstallStep[] {
   const checks = wanted.checks.filter(
     (check) => isPrepared(check, wanted) && !wanted.config.confirmedChecks.includes(check.id),
@@ -96,7 +99,7 @@ export function prepareStep(wanted: HostDemands, shell: Shell): readonly Install
       : []),
     ...(own.length > 0 ? [t`Create your own objects in the namespace before you install.`] : []),
   ]
-  // If we know all commands, the user only has to run them.
+  // A checklist is needed only if the user must create objects for which we have no command.
   const step = {
     id: 'prepare',
     title: t`Prepare`,

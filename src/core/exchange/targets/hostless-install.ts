@@ -8,7 +8,7 @@ import type { InstalledChart } from './commands.ts'
 import { type Target, type TargetInput, targetValues } from './target.ts'
 import type { HostlessInstall, HostlessStep } from './hostless-step.ts'
 
-/** The steps that install a config in this deployment mode, whatever its values show. */
+/** The install steps for Standalone or Docker. The given deployment mode is used even if the values of the config suggest another. */
 export function hostlessInstallSteps(
   { deploymentMode, steps }: HostlessInstall,
   config: Pick<Config, 'chart' | 'cluster' | 'release' | 'overrides'>,
@@ -25,7 +25,7 @@ export function hostlessInstallSteps(
   return machines ? steps({ name: config.release.name, chart, machines, isLicensed, isFips, file }) : []
 }
 
-/** Both modes read a single file. */
+/** The install script and the values file for Standalone or Docker. Secrets are not split off, because both read a single file. */
 export function hostlessFiles(
   install: HostlessInstall,
   script: string,

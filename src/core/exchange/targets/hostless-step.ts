@@ -13,7 +13,7 @@ export interface HostlessSetup {
   /** Whether any setting needs a licence. */
   readonly isLicensed: boolean
   readonly isFips: boolean
-  /** The values file; null if the settings are already where they belong. */
+  /** The values file; null if an earlier command has saved the pasted values on the server. */
   readonly file: string | null
 }
 
@@ -27,7 +27,7 @@ export interface HostlessStep {
   readonly commands: Command
 }
 
-/** Machines that run no workloads are no nodes. */
+/** The step that lists the nodes. Machines that run no workloads are not nodes, so they are not counted. */
 export function seeNodes({ all }: Machines): HostlessStep {
   const count = all.filter(({ runsWorkloads }) => runsWorkloads).length
   return {

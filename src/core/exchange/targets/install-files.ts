@@ -14,9 +14,9 @@ export interface InstallPlace {
   readonly chart: InstalledChart
   /** Names of the target's files, in order. */
   readonly files: readonly string[]
-  /** Options that pass the values, if it is not with the values files. */
+  /** Options that pass the values instead of the values files, such as `--values -`. */
   readonly values?: readonly Option[]
-  /** The namespace exists, because something in it must exist first. */
+  /** An earlier step has created the namespace, because an object in it must exist before the installation. */
   readonly hasNamespace?: boolean
   /** The objects to install, if they are rendered yet. */
   readonly manifests: readonly Manifest[]
@@ -25,14 +25,14 @@ export interface InstallPlace {
 /** How a tool installs its files. */
 export interface InstallCommands {
   readonly install: (installation: InstallPlace) => readonly string[]
-  /** The same with one replica of the control plane. */
+  /** Like `install`, but with 1 replica of the control plane: the first stage for embedded etcd. */
   readonly installOne: (installation: InstallPlace) => readonly string[]
-  /** Adds the other replicas, if that is not the same as an upgrade. */
+  /** The second stage, which scales to `count` replicas. If unset, `install` runs again as an upgrade. */
   readonly installAll?: (installation: InstallPlace, count: number) => readonly string[]
   /** The files that the commands use, unless secrets are in a separate one. */
   readonly usualFiles: (installer: Pick<Installer, 'name'>) => readonly string[]
   readonly note: () => string
-  /** Whether it would take over an existing release of the same name, instead of rejecting it. */
+  /** Whether the tool would take over an existing release of the same name, instead of rejecting the name. */
   readonly takesOver: (release: Release) => boolean
   /** The command waits for the pods, and then points kubectl to the virtual cluster. */
   readonly connects?: true
@@ -45,7 +45,7 @@ export const isValuesFile = (file: string): boolean => file.endsWith('values.yam
 const valuesOf = ({ values, files }: InstallPlace): readonly Option[] =>
   values ?? valuesFiles(...files.filter(isValuesFile))
 
-/** Tools with a values file, for which an option sets the number of replicas. */
+/** Install commands for tools that take values files and `--set`. `print` writes the tool's command with the given values options. */
 export const byValues = (
   print: (installation: InstallPlace, values: readonly Option[]) => string,
 ): Pick<InstallCommands, 'install' | 'installOne' | 'usualFiles'> => ({
@@ -58,11 +58,11 @@ export const byValues = (
 
 export const applyInput = commandText('kubectl apply', ['--filename', '-'])
 
-/** An earlier step has applied the Secrets. */
+/** The files to apply, without the file of Secrets, which an earlier step has applied. */
 const objectFiles = ({ files }: InstallPlace): readonly string[] =>
   files.filter((name) => name !== secretObjectsFile)
 
-/** Tools with an object that contains the values. */
+/** Install commands for tools whose values are in an object, such as a HelmRelease. `after` returns commands that follow `kubectl apply`. */
 export const byObjects = (
   after: (installation: InstallPlace) => readonly string[] = () => [],
 ): Omit<InstallCommands, 'note'> => ({
@@ -85,8 +85,8 @@ export interface InstallStage {
 }
 
 /**
- * The other members of embedded etcd join when the first one is ready.
- * @param followsGit the tool may install what is committed
+ * The stages of an installation: usually one, but two for several members of embedded etcd, where the others join once the first is ready.
+ * @param followsGit whether the tool may install what is committed, so that the commit must wait for the last stage
  */
 export function installStages(
   commands: InstallCommands,

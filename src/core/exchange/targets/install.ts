@@ -23,7 +23,7 @@ import { isPrivate } from './private-files.ts'
 import { hostlessInstallSteps } from './hostless-install.ts'
 import type { Target } from './target.ts'
 
-/** An installation for which somebody wants the steps. */
+/** The input of `installSteps`. */
 export interface WantedInstallation extends Omit<InstallPlace, 'values' | 'hasNamespace'> {
   readonly config: InstallPlace['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
   readonly effective: JsonObject
@@ -36,7 +36,7 @@ export interface WantedInstallation extends Omit<InstallPlace, 'values' | 'hasNa
   readonly delivery?: ValuesDelivery
   /** Whether the files contain passwords, so that they must not be committed. */
   readonly hasSecrets: boolean
-  /** Whether it is one of several that are installed together, by a tool that upgrades those that exist. */
+  /** Whether the virtual cluster is part of a fleet whose tool would upgrade an existing release of the same name. */
   readonly isOneOfSeveral?: boolean
 }
 
@@ -64,7 +64,7 @@ export function installSteps(
     )
   }
   const hasNamespace = needsNamespace(wanted) || platform?.secret?.namespace === config.release.namespace
-  // The step for the licence creates its Secret, so the one before cannot check it.
+  // The licence step creates its Secret only after the host cluster is checked, so the check for that Secret is left out.
   const checks = wanted.checks.filter(
     ({ needs }) => needs.kind !== 'Secret' || needs.name !== platform?.secret?.name,
   )
@@ -75,7 +75,7 @@ export function installSteps(
   }
   const [install, join] = installStages(target.install, installation, followsGit(target))
   const commit = target.commit && !wanted.hasSecrets ? commitStep(wanted, shell) : null
-  // The next step shows the pods, so the note about them is only needed if it is about several members.
+  // The tool's usual note is about the pods, which the next step shows anyway. With `delivery`, only the note on etcd members is kept.
   const note = delivery && !join ? '' : target.commit && !commit ? secretsNote() : install?.note
   const first = install && { ...install, note: note ?? '' }
   const stages = [
@@ -107,7 +107,10 @@ export function installSteps(
 
 const followsGit = ({ commit }: Target): boolean => commit === 'installs' || commit === 'may-install'
 
-/** If a tool installs what is committed, several etcd members would start together. The commit then comes last. */
+/**
+ * Orders the commit and the install stages. If the tool installs from Git and there are two stages, the commit comes last, or all etcd
+ * members would start together. If the commit alone installs, a single stage is left out.
+ */
 function withCommit(
   target: Target,
   commit: InstallStep,
@@ -117,7 +120,10 @@ function withCommit(
   return target.commit === 'installs' ? [commit] : [commit, ...stages]
 }
 
-/** Standalone runs on Linux, and reads pasted values. A Docker cluster needs its file again for every upgrade. */
+/**
+ * The steps for Standalone or Docker. Standalone always uses a POSIX shell, and accepts pasted values. Docker always uses a file, because
+ * every upgrade needs it again.
+ */
 function stepsWithoutHost(
   install: HostlessInstall,
   { config, chart, delivery }: WantedInstallation,
@@ -137,7 +143,7 @@ function stepsWithoutHost(
   )
 }
 
-/** Nodes that the user has decided to add. */
+/** The step that adds nodes to the host cluster, if the user has decided to add some. */
 function nodesStep({ config }: WantedInstallation, shell: Shell): readonly InstallStep[] {
   const nodes = joiningNodes(config)
   if (!nodes) return []
@@ -186,7 +192,7 @@ function commitStep(wanted: WantedInstallation, shell: Shell): InstallStep {
   return { ...step, readsFiles: true }
 }
 
-/** The first command of a stage reads the values, either from its input or from a variable. */
+/** The step for one stage. If `input` has the values, they are passed in the variable `$values` or on the first command's standard input. */
 function stageStep(
   id: 'install' | 'join',
   title: string,

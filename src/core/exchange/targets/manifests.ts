@@ -80,7 +80,7 @@ interface RenderedObject {
   readonly object: JsonObject
 }
 
-/** Writes files from the rendered objects, without documents that contain only comments; or says why there are none. */
+/** Calls `write` with the rendered objects, leaving out documents that contain only comments. Without objects, returns the reason instead. */
 const fromObjects =
   (write: (input: TargetInput, objects: readonly RenderedObject[]) => TargetResult): Target['files'] =>
   (input) => {
@@ -94,8 +94,8 @@ const inflating = (): string =>
   t`Kustomize could also render the chart itself (helmCharts). The rendered objects are included instead: they need no helm at build time and no --enable-helm, and reviews show what changes. Since 5.4, that generator also drops nulls from the values.`
 
 /**
- * A kustomization with the rendered objects. `namespace` applies to objects without one, but also moves objects from other namespaces and
- * renames Namespace objects (kustomize api/filters/namespace), so it is set only if there are none.
+ * A kustomization with the rendered objects. Its `namespace` applies to objects without one, but also moves objects from other namespaces
+ * and renames Namespace objects (kustomize api/filters/namespace), so it is set only if there are no such objects.
  */
 export const kustomize: Target = {
   ...appliedByHand,

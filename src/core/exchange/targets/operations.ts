@@ -26,7 +26,7 @@ interface ChangedRelease extends InstalledRelease {
   readonly file: Word
   /** The user's own file with the object of the tool. */
   readonly objectFile?: Word | undefined
-  /** Further values files, which win over it. Leaving one out would reset its settings. */
+  /** Further values files, which override `file`. Leaving one out would reset its settings. */
   readonly laterFiles?: readonly string[]
   /** An earlier step has paused the tool. */
   readonly isPaused: boolean
@@ -36,40 +36,40 @@ interface ChangedRelease extends InstalledRelease {
 
 /** How a tool treats the releases that it has installed. */
 export interface Operations {
-  /** The setting with which the tool rolls back or syncs without being asked. */
+  /** The setting that makes the tool roll back or sync automatically, such as `atomic = true`, and the steps that turn it off and on. */
   readonly automation?: {
     readonly setting: string
     readonly off: (installer: Installer) => ToolStep
-    /** Applies the file in which the setting is back. */
+    /** The step that applies the user's file after the setting has been put back. */
     readonly on?: (installer: Installer) => ToolStep
-    /** Proves that the setting is off in the cluster, if it is off in the file. */
+    /** For a file without the setting: the step that verifies that it is also off in the cluster. */
     readonly check?: (installer: Installer) => ToolStep
-    /** Without the setting, the tool undoes no manual change either. */
+    /** Turning the setting off also pauses the tool, so that it does not undo manual changes. */
     readonly isPause?: true
   }
-  /** Its command gets a values file and a version. Other tools have both in files of their own, which the user edits. */
+  /** The tool's command takes a values file and a version. Other tools have both in files of their own, which the user edits. */
   readonly takesValuesFile: boolean
   /** The user's own file, if the tool has one. */
   readonly ownFile?: {
-    /** Its name in a plan that does not know the real one: `helmrelease.yaml`. */
+    /** The name that a plan uses if it does not know the real one, such as `helmrelease.yaml`. */
     readonly usualName: string
     /** No command names the file, because the tool finds it in Git or in the current directory. */
     readonly isFoundByTool?: true
   }
   /** Set if the commands name the folder of a chart or kustomization: the file in it that has the values. */
   readonly fileInFolder?: 'values.yaml' | 'kustomization.yaml'
-  /** Other operations for a release that is part of the user's own chart or kustomization. */
+  /** The operations to use instead of these if the release is part of the user's own chart or kustomization. */
   readonly variantFor?: (installer: Pick<Installer, 'wrapper' | 'isRendered'>) => Operations | undefined
   /** Users run Helm's own commands on the release, such as `helm rollback`. */
   readonly isPlainHelm?: true
-  /** Helm's record is in the namespace of the tool's object, and not in that of the release. */
+  /** Helm's release record is in the namespace of the tool's object, such as the HelmRelease, and not in the namespace of the release. */
   readonly recordsBesideObject?: true
   /** Prints the version and state of a release that Helm has no record of. */
   readonly show?: (installer: Installer) => Command
   /** The title of an upgrade in a plan, and what to know about it. */
   readonly upgradeTitle?: (isPaused: boolean) => string
   readonly upgradeNote?: () => string
-  /** Must succeed after `apply`, before the pods are replaced. */
+  /** A command that waits after `apply` until the tool has upgraded the release. It runs before the wait for the new pods. */
   readonly waitForUpgrade?: (installed: InstalledRelease) => Command
   readonly apply: (changed: ChangedRelease) => readonly ToolStep[]
   /** Deletes the objects that are no longer rendered, if `apply` leaves them. */
@@ -79,9 +79,9 @@ export interface Operations {
   /** Removes the release so that the tool does not install it again. Its pods are still terminating afterwards. */
   readonly remove: (installed: InstalledRelease) => readonly ToolStep[]
   readonly removesSyncedNamespaces?: true
-  /** Which volume claims remain after `remove`, or null if that is unknown; all of them if missing. */
+  /** Returns the volume claims that remain after `remove`, or null if that is unknown. If unset, all claims remain. */
   readonly keeps?: (claims: readonly string[], installer: Installer) => readonly string[] | null
-  /** Only tools that undo manual changes can be paused: see `isUndone`. */
+  /** The steps that pause and resume a tool which undoes manual changes; null for other tools. `isUndone` tells when a pause is needed. */
   readonly gitOps: Readonly<Record<'pause' | 'resume', (installer: Installer) => ToolStep>> | null
 }
 
@@ -108,8 +108,8 @@ export const withValuesFile = (
 })
 
 /**
- * Whether commands change what Flux or Argo CD would change back, or compete with them. Pause them before, and resume them afterwards.
- * Volume claims are not in Git, and pods are recreated anyway.
+ * Whether Flux or Argo CD would undo these commands or race with them, so that the tool must be paused around them. Changes to volume
+ * claims and pods do not count: claims are not in Git, and pods are recreated anyway.
  */
 export const isUndone = ({ calls }: Pick<Command, 'calls'>): boolean =>
   calls.some(

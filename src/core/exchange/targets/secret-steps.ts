@@ -13,15 +13,15 @@ interface Installation {
   readonly shell: Shell
 }
 
-/** How the private files reach the tool; no step if there are none. */
+/** The step that gets the private files to the tool without committing them; empty if there are none. */
 export const secretsStep = (installation: Installation): readonly InstallStep[] =>
   installation.files.some(({ name }) => isPrivate(name))
     ? [stepOf('secrets', handOver(installation), installation.shell)]
     : []
 
-/** Names the files in which secrets were left out; no step if there are none. */
+/** The step that asks the user to replace the placeholders of omitted secrets; empty if no file has one. */
 export function fillInStep({ files, shell }: Installation, placeholder: string): readonly InstallStep[] {
-  // Beside private files, the others have the placeholder only in comments.
+  // If there are private files, the other files have the placeholder only in comments, so they are not listed.
   const privateFiles = files.filter(({ name }) => isPrivate(name))
   const names = (privateFiles.length > 0 ? privateFiles : files)
     .filter(({ text }) => text.includes(placeholder))

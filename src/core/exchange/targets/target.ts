@@ -24,8 +24,8 @@ export function hasNull(value: Json): boolean {
 }
 
 /**
- * The namespace of a release. Flux deletes a Namespace that leaves Git, with all volume claims in it, unless it has this annotation. The
- * file for an upgrade has it too, because it replaces a file whose Namespace may lack the annotation.
+ * The Namespace of a release. Without this annotation, Flux deletes a Namespace that is removed from Git, with all its volume claims. The
+ * file for an upgrade includes the Namespace too, because it replaces a file whose Namespace may lack the annotation.
  */
 export const namespaceObject = ({ namespace }: Pick<Release, 'namespace'>): JsonObject => ({
   apiVersion: 'v1',
@@ -46,7 +46,7 @@ function isOtherType(name: string): boolean {
   return read?.ok === true && typeof read.values['name'] !== 'string'
 }
 
-/** Errors that affect every tool: invalid names, and values that the chart rejects. */
+/** Notes that apply to every tool: invalid names, the user's own chart, the start with 1 etcd member, and values that the chart rejects. */
 export function releaseNotes({ config, catalog, view }: TargetInput): readonly string[] {
   const { name, namespace } = config.release
   const notes: string[] = []
@@ -175,16 +175,16 @@ export interface Target {
   readonly title: string
   readonly description: () => string
   readonly files: (input: TargetInput) => TargetResult
-  /** Its folder in the zip with everything; null if it is not in there. */
+  /** The target's folder in the zip of all targets (empty for the top level); null if it is not included. */
   readonly bundleFolder: string | null
   readonly install: InstallCommands | HostlessInstall
   /** What a commit of the files does; null if they are not meant for Git. */
   readonly commit: 'nothing' | 'may-install' | 'installs' | null
-  /** Adapts the usual instruction, which is to keep the private folder out of Git; null if that is all. */
+  /** Adapts the usual instruction, which is to keep the private folder out of Git; null if the target needs no other. */
   readonly secrets: ((usual: SecretsInstruction) => SecretsInstruction) | null
   /** How the licence arrives. With `login-or-secret`, a login is enough unless the values name a Secret. */
   readonly licence: 'secret' | 'login' | 'login-or-secret' | 'provided'
-  /** How its command can contain the values, so that nobody has to save a file. */
+  /** How the install command can contain the values, so that the user need not save a file: on standard input or as an argument. */
   readonly pastedValues?: 'input' | 'argument'
   /** Set if it can also deploy workloads into the virtual cluster. */
   readonly deployInto?: DeployInto
@@ -192,7 +192,7 @@ export interface Target {
   readonly runsHelm?: true
   /** Its files can name a chart in an OCI registry of the user's choice. */
   readonly hasOciOption?: true
-  /** Its files have the values in base64, where nobody can replace a placeholder. */
+  /** The files have the values in base64, so the user could not replace a placeholder for a secret. */
   readonly encodesValues?: true
 }
 

@@ -43,7 +43,7 @@ const isHighlyAvailable: Claim = (values) =>
   survivesNode(values, paths.replicas, [...paths.controlPlane, 'scheduling']) &&
   (dnsIn(values) !== 'pods' || fileComments.dnsReplicas.textFor(values) !== null)
 
-/** What the name in the first line of a starting point claims. */
+/** For each name of a starting point, the conditions that the values must meet for that name to be true in the file's first line. */
 const claims = new Map<string, readonly Claim[]>([
   ['Highly available', [isHighlyAvailable]],
   ['Small', [isSingle]],
@@ -78,11 +78,14 @@ const claims = new Map<string, readonly Claim[]>([
 
 const heading = /^# (.+?)(?: on [\w ]+)?, (vCluster \d+\.\d+(?:\.\d+)?)$/
 
-/** Whether a line is the first one of a starting point, of this version or an earlier one. */
+/** Whether a line is the heading of a starting point, such as `# Small, vCluster 0.38`. Includes the headings of earlier wizard versions. */
 export const isHeading = (line: string): boolean =>
   claims.has(heading.exec(line)?.[1] ?? '') || /^# For vCluster \d+\.\d+(?:\.\d+)?$/.test(line)
 
-/** The first line of a starting point without its name, if that is false for these values; else null. */
+/**
+ * Drops the name from a heading once the values contradict it: `# Small, vCluster 0.38` becomes `# For vCluster 0.38` with 3 replicas. Null
+ * if the line can stay.
+ */
 export function revisedHeading(line: string, values: JsonObject): string | null {
   const [, name = '', version] = heading.exec(line) ?? []
   return claims.get(name)?.some((holds) => !holds(values)) ? `# For ${version}` : null

@@ -4,7 +4,7 @@ import { type Command, command } from '../../../text/shell/command.ts'
 import { read } from '../../../text/values/tree.ts'
 import { type OwningObject, owningObject } from '../../targets/owner.ts'
 
-/** The CLI looks for Applications outside `argocd` only in the namespace that it is told. */
+/** An `argocd app` command. The CLI finds an Application outside the namespace `argocd` only with `--app-namespace`. */
 export const argoCommand = (
   { name, namespace }: Pick<Installer, 'name' | 'namespace'>,
   verb: string,
@@ -22,9 +22,9 @@ export const applicationOf = (config: Pick<Config, 'cluster' | 'release'>): Owni
   owningObject(config, 'argo-cd', { name: config.release.name, namespace: 'argocd' })
 
 /**
- * The fields that Kubernetes fills in, and that would keep an Application OutOfSync: the chart renders `nodePort: 0` for any free port, and
- * the Gateway API has defaults within lists. Measured with Argo CD 3.4.
- * @param name of the release, or a template for it
+ * The `ignoreDifferences` for fields that Kubernetes fills in, which would keep an Application OutOfSync: the chart renders `nodePort: 0`
+ * for any free port, and the Gateway API has defaults within lists. Measured with Argo CD 3.4.
+ * @param name the release name, or an ApplicationSet template for it
  */
 export function ignoredDifferences(name: string, values: JsonObject): JsonObject {
   const service = read.map(values, ['controlPlane', 'service'])

@@ -11,7 +11,7 @@ import { argoOperations } from './operate.ts'
 import { pullRequestsForArgo } from './pull-requests.ts'
 import { severalForArgo } from './several.ts'
 
-/** Source: Argo CD manual, "Declarative Setup", "Clusters". */
+/** The Secret that registers a virtual cluster as a destination in Argo CD. Source: Argo CD manual, "Declarative Setup", "Clusters". */
 const argoSecret = ({ id, server, isInsecure, hasToken }: ClusterAccess): string => `
 metadata:
   name: ${id}

@@ -7,8 +7,9 @@ import type { OwningObject } from '../../targets/owner.ts'
 import { argoCommand } from './application.ts'
 import { pruneSteps } from './prune.ts'
 
-// An owner puts the sync policy of its Application back. So the pause goes into the owner's files, the owner runs once, and only then does
-// the Application show whether the pause holds. The same files undo it, so no setting of the user is overwritten.
+// An Application may have an owner, such as an ApplicationSet or a parent Application, which resets its sync policy. So the user pauses it
+// in the owner's files, the owner is reconciled once, and only then is the Application checked. Resuming also goes through those files, so
+// that none of the user's settings is overwritten.
 
 /** A kubectl command for an object of Argo CD. */
 const kubectlFor =
@@ -21,7 +22,10 @@ const onSet = kubectlFor('applicationset')
 const setOf = ({ owners: [owner] = [] }: Installer): ReleaseOwner | null =>
   owner?.kind === 'ApplicationSet' ? owner : null
 
-/** The controller removes the annotation after it has updated all Applications (argoproj/argo-cd applicationset_controller.go). */
+/**
+ * Refreshes an ApplicationSet and waits up to 2 minutes. The controller removes the annotation after it has updated all Applications
+ * (argoproj/argo-cd applicationset_controller.go).
+ */
 function refreshSet(set: ReleaseOwner): readonly Command[] {
   const request = String.raw`jsonpath={.metadata.annotations.argocd\.argoproj\.io/application-set-refresh}`
   const read = assign('pending', onSet(set, 'get', ['--output', request]))
@@ -38,7 +42,10 @@ function refreshSet(set: ReleaseOwner): readonly Command[] {
   ]
 }
 
-/** Runs the owners that bring the Application or its ApplicationSet from Git, the topmost first. Argo CD syncs nothing else. */
+/**
+ * Commands that reconcile the owners which apply the Application or its ApplicationSet from Git, the topmost first. A parent Application
+ * syncs only that one child (`--resource`), so that none of its other pending changes is deployed.
+ */
 function fromGit(installer: Installer): readonly Command[] {
   const { owners = [] } = installer
   return owners
@@ -62,7 +69,7 @@ function fromGit(installer: Installer): readonly Command[] {
     .flat()
 }
 
-/** Makes the Application match the files. */
+/** Commands that update the Application in the cluster from the user's files: through its owners, or else with `kubectl apply`. */
 function update(installer: Installer, file?: Word): readonly Command[] {
   const [set, synced] = [setOf(installer), fromGit(installer)]
   return [
@@ -71,7 +78,7 @@ function update(installer: Installer, file?: Word): readonly Command[] {
   ]
 }
 
-/** Where an ApplicationSet, another Application, Flux and Helm leave their names. */
+/** The metadata fields that reveal an owner of an Application: an ApplicationSet, another Application, Flux or Helm. */
 const ownerMarks = [
   'ownerReferences[*].name',
   String.raw`annotations.argocd\.argoproj\.io/tracking-id`,
@@ -81,7 +88,10 @@ const ownerMarks = [
   String.raw`annotations.meta\.helm\.sh/release-name`,
 ].map((field) => `{.metadata.${field}}`)
 
-/** With the strategy RollingSync, an ApplicationSet syncs Applications that have no automatic syncs. */
+/**
+ * Appends the strategy of an ApplicationSet to `$found`, unless it is AllAtOnce: RollingSync syncs Applications even without automatic
+ * syncs.
+ */
 function findRollingSync(set: ReleaseOwner): readonly Command[] {
   const read = onSet(set, 'get', ['--output', 'jsonpath={.spec.strategy.type}'])
   return [assign('strategy', read), assign('found', { shell: '"$found${strategy#AllAtOnce}"' })]
@@ -90,7 +100,7 @@ function findRollingSync(set: ReleaseOwner): readonly Command[] {
 const rollingSyncNote = (): string =>
   t`An ApplicationSet with RollingSync syncs anyway: remove its spec.strategy and the automatic syncs of its template until you have finished.`
 
-/** Fails if automatic syncs are on, a sync is running, or one of the other fields is set. */
+/** Commands that print "paused", or fail if automatic syncs are on, a sync is running, or one of the JSONPath `fields` is set. */
 function provePause(installer: Installer, fields: readonly string[] = []): readonly Command[] {
   const set = setOf(installer)
   const output = `jsonpath={.spec.syncPolicy.automated}{.operation}${fields.join('')}`
@@ -107,7 +117,7 @@ function pause(installer: Installer, text: string): ToolStep {
   const { name, owners: [owner] = [] } = installer
   const patch = '{"spec":{"syncPolicy":{"automated":null}}}'
   const stop = onApplication(installer, 'patch', ['--type', 'merge'], ['--patch', patch])
-  // Without an owner that can be run, any sign of one fails the proof.
+  // No owner is known that we can reconcile, so the check fails if the metadata of the Application reveals any owner.
   if (!owner || owner.kind === 'ResourceSet')
     return {
       text,
@@ -117,12 +127,13 @@ function pause(installer: Installer, text: string): ToolStep {
         rollingSyncNote(),
       ].join(' '),
     }
-  // If valuesObject has a null, an update also replaces the ignored fields (applicationset/utils/createOrUpdate.go).
+  // The check must be repeated after each commit: if valuesObject has a null, an update by the ApplicationSet also replaces the ignored
+  // fields (applicationset/utils/createOrUpdate.go).
   const note = t`Continue only if this prints "paused". Repeat it after each commit.`
   if (owner.kind !== 'ApplicationSet')
     return {
       text: t`Pause Argo CD in Git, or the ${owner.kind} ${owner.name} undoes the pause. Remove spec.syncPolicy.automated from the Application, commit only that, then run`,
-      // The patch wakes a self-healing owner, whose own sync would then block ours.
+      // The owner is synced before the patch: the patch would trigger a self-healing owner, whose own sync would then block ours.
       commands: [sequence(...fromGit(installer), stop, ...provePause(installer))],
       note,
     }
@@ -217,7 +228,7 @@ export const argoOperations: Operations = {
             note: t`If another Application creates this one, resume that one instead of applying the file.`,
           },
   },
-  // The CLI adds the finalizer that deletes the objects as well. Without it, a file that is removed from Git leaves them running
+  // `argocd app delete` adds the finalizer that also deletes the deployed objects. Only removing the file from Git would leave them running
   // (argoproj/argo-cd docs/user-guide/app_deletion.md).
   remove({ installer }) {
     const [owner] = installer.owners ?? []

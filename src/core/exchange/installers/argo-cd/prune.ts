@@ -11,7 +11,7 @@ import { argoCommand } from './application.ts'
 
 const kindsWithData = /^(?:PersistentVolume(?:Claim)?|VolumeSnapshot|Namespace|CustomResourceDefinition)$/
 
-/** Argo CD reads `*` and empty fields as wildcards, and `!` as "all others". */
+/** A `--resource` value that selects exactly one object. Argo CD reads `*` and empty fields as wildcards, and `!` as "all others". */
 const singleResource = /^[\w.-]*:\w+:[\w.-]+$/
 
 const isPrunable = (object: JsonObject): boolean =>
@@ -23,7 +23,10 @@ const resourcesOf = (objects: readonly JsonObject[]): readonly string[] => [
   ...new Set(objects.map(argoResourceOf)),
 ]
 
-/** A sync that leaves objects behind exits with an error, so only its phase shows that it worked (argoproj/argo-cd cmd/argocd/commands/app.go). */
+/**
+ * Prunes the objects, but only if the previous sync succeeded. `argocd app sync` also exits with an error if it merely leaves objects to
+ * prune, so the phase of the operation is checked instead (argoproj/argo-cd cmd/argocd/commands/app.go).
+ */
 function pruneStep(installer: Installer, objects: readonly JsonObject[]): ToolStep {
   const synced = command(
     'kubectl wait',

@@ -25,7 +25,10 @@ const name = 'pr-{{ .number }}'
 const example = { name: 'pr-1', namespace: fleetNamespace('pr-1') }
 const tokenRef = { secretName: 'github-token', key: 'token' }
 
-/** The generator cannot tell forks from branches (argoproj/argo-cd applicationset/services/pull_request/github.go). */
+/**
+ * Only pull requests with this label get a virtual cluster, because the generator cannot tell forks from branches (argoproj/argo-cd
+ * applicationset/services/pull_request/github.go).
+ */
 const label = 'preview'
 
 const labelComment = `# The label "${label}" gives a pull request a virtual cluster, even if it comes
@@ -37,7 +40,10 @@ const labelComment = `# The label "${label}" gives a pull request a virtual clus
 # head_sha or branch, its author could deploy anything to the host cluster.
 `
 
-/** Source: Argo CD manual, applicationset/Generators-Pull-Request.md. */
+/**
+ * The `github` section of the pull request generator for a repository URL. Source: Argo CD manual,
+ * applicationset/Generators-Pull-Request.md.
+ */
 function github(url: string): JsonObject {
   const [host = '', owner = 'OWNER', repo = 'REPOSITORY'] = url
     .replace(/^git@([^:]+):/, '$1/')
@@ -57,7 +63,7 @@ export const pullRequestsForArgo: FleetWriter = (input) => {
   const template = applicationTemplate(input, {
     name,
     version: chartVersion,
-    // Braces in the user's values are not templates of the ApplicationSet.
+    // Escapes `{{` in the user's values, which the ApplicationSet would evaluate as a Go template.
     values: withName(dumpYaml(values).replaceAll('{{', '{{ "{{" }}'), name),
     syncPolicy: { automated: { prune: true } },
     objects: { path: `${fleetFolder}/namespace`, kustomize: { namespace: fleetNamespace(name) } },

@@ -19,14 +19,14 @@ import { privateFile, privateFolder } from '../../targets/private-files.ts'
 import type { TargetFile } from '../../targets/target-file.ts'
 import { ignoredDifferences } from './application.ts'
 
-/** The parts of an Application that differ between generators. All are templates of the ApplicationSet. */
+/** The parts of an Application that differ between generators. Each may contain Go templates, which the ApplicationSet evaluates. */
 interface Generated {
   readonly name: string
   readonly version: string
   /** YAML that is applied after the shared file. */
   readonly values: string
   readonly syncPolicy: JsonObject
-  /** Fields that make the repository a source of objects too. */
+  /** Extra fields for the Git source, such as `path`, so that it supplies manifests as well as the values file. */
   readonly objects?: JsonObject
 }
 
@@ -61,7 +61,10 @@ export const applicationSetText = (name: string, spec: JsonObject): string =>
     spec: { goTemplate: true, goTemplateOptions: ['missingkey=error'], ...spec },
   })
 
-/** Argo CD reads no values from Secrets. The ApplicationSet is applied by hand, so it can contain them and stay out of Git. */
+/**
+ * With secret values, the ApplicationSet is a private file: Argo CD cannot read Helm values from a Secret, but this file is applied by
+ * hand, so it can contain them and stay out of Git.
+ */
 export const applicationSetFile = ({ secretFor }: FleetInput, text: string): TargetFile =>
   secretFor
     ? privateFile(`${privateFolder}/applicationset.yaml`, text)
@@ -76,7 +79,7 @@ export const applyApplicationSet = ({ name }: TargetFile, note: string): FleetSt
 
 const nameOfFile = '.path.filename | trimSuffix ".yaml"'
 
-/** The template for the values of one Application. Secret values are JSON in a Go string, and those of its file take precedence. */
+/** The Go template for the values of one Application. Secret values are embedded as JSON, and the `overrides` of its file take precedence. */
 function ownValues({ secretFor }: FleetInput): string {
   if (!secretFor) return '{{ toYaml .overrides }}'
   const literal = JSON.stringify(JSON.stringify(secretFor(nameToken)))
@@ -85,8 +88,8 @@ function ownValues({ secretFor }: FleetInput): string {
 }
 
 /**
- * One Application for each file. With `preserveResourcesOnDeletion`, they get no finalizer, so deleting one deletes nothing else. Source:
- * Argo CD manual, applicationset/Generators-Git.md and Application-Deletion.md.
+ * One Application for each file in `clusters/`. With `preserveResourcesOnDeletion`, Applications get no finalizer, so deleting one leaves
+ * its virtual cluster running. Source: Argo CD manual, applicationset/Generators-Git.md and Application-Deletion.md.
  */
 export const severalForArgo: FleetWriter = (input) => {
   const { fleet, chartVersion, sharedText, ownFor } = input

@@ -12,11 +12,11 @@ import type { Operations } from '../../targets/operations.ts'
 
 // Source of all commands: loft-sh/vcluster pkg/cli/create_docker.go, delete_docker.go, snapshot_docker.go@v0.37.0-rc.1.
 
-/** A command of the vCluster CLI for a Docker cluster, whichever driver was chosen last. */
+/** A vCluster CLI command with an explicit `--driver docker`. Without it, the CLI would use the driver that was chosen last. */
 export const inDocker = (verb: string, ...parts: readonly CommandPart[]): Command =>
   command(`vcluster ${verb}`, ...parts, ['--driver', 'docker'])
 
-/** The file is not optional: the CLI keeps no earlier values, and an upgrade deletes the workers that it does not find in them. */
+/** Always pass the values files: the CLI keeps no earlier values, and an upgrade deletes the workers that the files do not list. */
 const create = (
   name: string,
   chart: InstalledChart,
@@ -28,7 +28,7 @@ const create = (
 export const keepFile = (): string =>
   t`Keep the file: an upgrade without it deletes all workers with their volumes.`
 
-/** All steps from Docker alone to a reachable cluster. */
+/** All steps from a machine that has only Docker to a reachable cluster. */
 export const dockerSteps = ({ name, chart, machines, file }: HostlessSetup): readonly HostlessStep[] => [
   {
     id: 'check',

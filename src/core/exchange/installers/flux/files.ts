@@ -87,7 +87,10 @@ function fluxValues({ name, namespace }: OwningObject, { plain, secret }: Target
   }
 }
 
-/** The existing HelmRelease; else a new one in the release's namespace, where Helm would also store the release and its objects. */
+/**
+ * The HelmRelease. An existing one keeps its name and namespace; a new one is in the namespace of the release, where Helm would store it
+ * too.
+ */
 function helmRelease({ config }: TargetInput, chart: JsonObject, values: JsonObject): JsonObject {
   const { name, namespace } = config.release
   const owner = owningObject(config, 'flux', config.release)

@@ -8,7 +8,10 @@ import { fluxFiles } from './files.ts'
 import { fluxOperations } from './operate.ts'
 import { severalForFlux } from './several.ts'
 
-/** Without a key in `secretRef`, Flux reads `value`. Source: Flux manual, "Kustomization", "KubeConfig". */
+/**
+ * The Secret with the kubeconfig through which Flux deploys into a virtual cluster. Flux reads the key `value` if `secretRef` names no
+ * other. Source: Flux manual, "Kustomization", "KubeConfig".
+ */
 const fluxSecret = ({ id, server, isInsecure, hasToken }: ClusterAccess): string => `
 metadata: {name: ${id}, namespace: flux-system}
 stringData:

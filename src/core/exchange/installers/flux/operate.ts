@@ -11,13 +11,16 @@ const fluxCommand = (
   ...options: readonly [string][]
 ): Command => command(`flux ${verb} helmrelease`, name, ...options, ['--namespace', namespace])
 
-/** Shows which commits Flux has applied: its own commands only use the HelmRelease in the cluster, which follows Git within minutes. */
+/**
+ * Shows which commits Flux has applied. `flux reconcile helmrelease` and the like use the HelmRelease in the cluster, which may lag behind
+ * Git.
+ */
 const showCommits = (): Command => command('flux get kustomizations', ['--all-namespaces'])
 
 export const fluxOperations: Operations = {
   takesValuesFile: false,
   ownFile: { usualName: 'helmrelease.yaml', isFoundByTool: true },
-  // Unless it has a `storageNamespace` (fluxcd/helm-controller docs/spec/v2).
+  // Flux stores Helm's record in the namespace of the HelmRelease, unless `storageNamespace` is set (fluxcd/helm-controller docs/spec/v2).
   recordsBesideObject: true,
   upgradeTitle: (isPaused) =>
     isPaused ? t`Commit the new HelmRelease, then resume Flux` : t`Commit the new HelmRelease`,
@@ -39,7 +42,8 @@ export const fluxOperations: Operations = {
       note: t`Continue when this prints nothing.`,
     }),
   },
-  // `--with-source` only updates the chart (fluxcd/flux2 cmd/flux/resume.go, reconcile_helmrelease.go).
+  // The user must wait for the commit, because `--with-source` refreshes only the chart and not the HelmRelease (fluxcd/flux2
+  // cmd/flux/resume.go, reconcile_helmrelease.go).
   apply: ({ installer, isPaused }) => [
     {
       text: t`Commit the changed values.`,

@@ -3,9 +3,12 @@ import { type Command, command, expanded } from '../../../text/shell/command.ts'
 import { assign, sequence, shellCode } from '../../../text/shell/compose.ts'
 
 /**
- * Fails unless a HelmRelease is still suspended after its Kustomization has run, which resets `suspend` only if Git sets that field. The
- * labels name the Kustomization, also if the files do not. `flux reconcile` would fail on the health check of a broken release, and
- * `flux suspend` can exit with 0 after an error (fluxcd/flux2 cmd/flux/suspend.go).
+ * A command that reconciles the Kustomization of a HelmRelease, and fails unless the HelmRelease is still suspended afterwards. The
+ * Kustomization resets `suspend` only if Git sets that field. Its name comes from the labels of the HelmRelease, because the user's files
+ * may not show it.
+ *
+ * Uses kubectl, because `flux reconcile` would fail on the health check of a broken release, and `flux suspend` can exit with 0 after an
+ * error (fluxcd/flux2 cmd/flux/suspend.go).
  */
 export function proveSuspended({ name, namespace }: Installer): Command {
   const release = [`helmrelease.helm.toolkit.fluxcd.io/${name}`, ['--namespace', namespace]] as const

@@ -20,7 +20,10 @@ import { namespaceObject, yamlDocuments } from '../../targets/target.ts'
 const metadata = { name: 'vcluster' }
 const helmRelease = { apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', metadata }
 
-/** Flux then neither deletes these objects with their files, nor replaces variables in them. Source: Flux manual, "Kustomization". */
+/**
+ * Annotations that keep Flux from pruning an object when its file is deleted, and from substituting variables in it. Source: Flux manual,
+ * "Kustomization".
+ */
 const kept = {
   'kustomize.toolkit.fluxcd.io/prune': 'disabled',
   'kustomize.toolkit.fluxcd.io/substitute': 'disabled',
@@ -29,7 +32,7 @@ const kept = {
 const secretName = 'vcluster-secret-values'
 const watched = { 'reconcile.fluxcd.io/watch': 'Enabled' }
 
-/** The Secrets are created before Flux runs, so they bring their namespaces. */
+/** The private file with one Secret per virtual cluster. It also contains the Namespaces, because it is applied before Flux creates them. */
 function secretFiles({ fleet, secretFor }: FleetInput): readonly TargetFile[] {
   if (!secretFor) return []
   const objects = fleet.names.flatMap((name): readonly JsonObject[] => [
@@ -73,7 +76,7 @@ function overlay({ chartVersion, ownFor }: FleetInput, name: string): string {
   })
 }
 
-/** A base with an overlay for each name. Flux finds the overlays by itself, because their folder has no kustomization. */
+/** A Kustomize base, and an overlay for each name. `clusters/` has no kustomization.yaml, so Flux discovers the overlays in it. */
 export const severalForFlux: FleetWriter = (input) => {
   const { fleet, sharedText } = input
   const base = kustomizationText({

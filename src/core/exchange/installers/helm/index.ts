@@ -15,7 +15,7 @@ import { helmOperations } from './operate.ts'
 
 const install: InstallCommands = {
   ...byValues(({ config, chart }, values) => helmWith(config.release, placed(config, chart), values).text),
-  // The command may have read the values from its input, which is gone.
+  // Uses `--reuse-values`, because the first command may have read the values from standard input, so there may be no file.
   installAll: ({ config, chart }, count) => [
     commandText(
       'helm upgrade',

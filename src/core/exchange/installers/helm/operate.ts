@@ -10,7 +10,8 @@ export const helmOperations: Operations = {
   isPlainHelm: true,
   variantFor: ({ wrapper, isRendered }) =>
     isRendered ? renderedChart : wrapper === undefined ? undefined : wrapperChart,
-  // Whatever scales a workload owns its replicas afterwards, and Helm 4 respects that (loft-sh/vcluster pkg/lifecycle/lifecycle.go).
+  // Whatever scales a workload becomes the field manager of `.spec.replicas`, and the server-side apply of Helm 4 then reports a conflict
+  // (loft-sh/vcluster pkg/lifecycle/lifecycle.go).
   upgradeNote: () =>
     t`If Helm 4 reports a conflict over .spec.replicas, the workload was scaled manually, paused or restored: add --force-conflicts.`,
   remove: ({ release: { name, namespace } }) => [
@@ -21,7 +22,7 @@ export const helmOperations: Operations = {
   ],
 }
 
-/** Helm would delete the objects of a wrapper chart if it got the bare one, so the dependency changes instead. */
+/** For a chart that has vCluster as a dependency. An upgrade with the plain vCluster chart would delete the wrapper's own objects. */
 const wrapperChart: Operations = {
   ...helmOperations,
   takesValuesFile: false,
@@ -50,7 +51,7 @@ const withRendered = ({ chartFolder = 'KUSTOMIZATION_FOLDER' }: Installer, verb:
     command(`kubectl ${verb}`, ['--filename', '-']),
   )
 
-/** Kustomize only renders a chart of `helmCharts`. */
+/** For a chart in `helmCharts` of a kustomization. Kustomize only renders it, so there is no Helm release to upgrade. */
 const renderedChart: Operations = {
   takesValuesFile: false,
   fileInFolder: 'kustomization.yaml',

@@ -36,14 +36,14 @@ export const serviceCommand = (verb: 'restart' | 'start' | 'stop' | 'is-active')
 
 const makeFolder = command('mkdir', ['--parents'], '/etc/vcluster')
 
-/** The command that saves its input as the settings. */
+/** The command that saves its standard input as the settings file. */
 export const saveSettings = commandLines(makeFolder, command('tee', settingsFile, into('/dev/null'))).text
 
-/** Keeps the old settings for a rollback. */
+/** Copies a file over the settings file, and keeps a numbered backup of the old one for a rollback. */
 const copySettings = (file: Word): Command =>
   command('cp', ['--backup', 'numbered'], inputFile(file), outputFile(settingsFile))
 
-/** vCluster Platform provides the licence. */
+/** Options of the install script that get the licence from vCluster Platform. */
 const licence = ['--platform-host', 'PLATFORM_URL', '--platform-access-key', 'ACCESS_KEY']
 
 function install({ name, chart, machines, isLicensed, isFips, file }: HostlessSetup): HostlessStep {
@@ -138,7 +138,7 @@ export const standaloneSteps = (setup: HostlessSetup): readonly HostlessStep[] =
   connect(),
 ]
 
-/** Inferred: the script replaces the program, and keeps data and settings. */
+/** Upgrades by running the install script again. Inferred, not documented: the script replaces the binary, and keeps data and settings. */
 export const upgradeStandalone = (
   name: string,
   chart: InstalledChart,

@@ -20,8 +20,8 @@ export const terraformRequirements = `terraform {
 }`
 
 /**
- * Provider 3.1 leaves a failed release out of the state. `upgrade_install` would continue, but also overwrite any other release with that
- * name, and `atomic` would also roll back upgrades.
+ * Provider 3.1 leaves a failed release out of the state, so the user must import it. We avoid the alternatives: `upgrade_install` would
+ * also overwrite any other release with that name, and `atomic` would also roll back upgrades.
  */
 export const failedInstallNote = (importCommand: string): string =>
   t`After a failed installation, Terraform may report “cannot re-use a name”. Import the release, then apply again: ${importCommand}`

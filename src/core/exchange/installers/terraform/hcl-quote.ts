@@ -25,7 +25,10 @@ export function hclQuote(text: string): string {
   return `"${escaped}"`
 }
 
-/** Reads a values file next to `main.tf`; plans do not show a secret one under `values`. */
+/**
+ * An item of `values` that reads a file relative to `main.tf`. A private file is marked `sensitive`, so plans do not print it under
+ * `values`.
+ */
 export function valuesArgument(name: string): string {
   const file = `file("\${path.module}/${name}")`
   return `    ${isPrivate(name) ? `sensitive(${file})` : file},`

@@ -12,7 +12,7 @@ import {
 import type { Operations } from '../../targets/operations.ts'
 import { terraformFile } from './files.ts'
 
-/** Terraform reads the current directory, unless it is told the folder of the user's file. */
+/** A Terraform command, with `-chdir` if the user's file is not in the current directory. */
 function terraform({ fileName = '' }: Installer, verb: string, ...parts: readonly CommandPart[]): Command {
   const { text, calls } = command(`terraform ${verb}`, ...parts)
   const folder = folderOf(fileName)

@@ -18,8 +18,8 @@ import { hclQuote, valuesArgument } from './hcl-quote.ts'
 const ownFile = 'clusters/${each.key}.yaml'
 
 /**
- * `prevent_destroy` also protects an instance whose key is gone, as long as the block remains (Terraform manual, "lifecycle").
- * `file-loops.ts` reads this form of `for_each`.
+ * `prevent_destroy` also protects a release whose file was deleted, as long as the resource block remains (Terraform manual, "lifecycle").
+ * `file-loops.ts` parses this `for_each`, so keep both in step.
  */
 const mainText = (input: FleetInput): string => `${terraformRequirements}
 
@@ -46,7 +46,7 @@ ${['values.yaml', ...secretFilesFor(input, '${each.key}'), ownFile].map(valuesAr
 }
 `
 
-/** The state has the secret values in plain text, and is in the folder that the user commits. */
+/** Keeps the Terraform state out of Git: it has the secret values in plain text, and is in the folder that the user commits. */
 const ignoredState = fleetFile('.gitignore', '.terraform/\n*.tfstate*\n', 'text')
 
 export const severalForTerraform: FleetWriter = (input) => {

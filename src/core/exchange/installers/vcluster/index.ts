@@ -13,7 +13,7 @@ import { scriptFiles } from '../../targets/values-files.ts'
 import type { Tool } from '../tool.ts'
 import { cliOperations } from './operate.ts'
 
-/** For an upgrade to the chart defaults: the CLI cannot pass `--reset-values` to Helm. */
+/** A values file with one empty section, for an upgrade to the chart defaults: the CLI cannot pass `--reset-values` to Helm. */
 const withSection: TargetFile = { name: 'values.yaml', text: dumpYaml(neverEmpty({})), language: 'yaml' }
 
 const install: InstallCommands = {
@@ -21,8 +21,8 @@ const install: InstallCommands = {
     ({ config, chart }, values) => createCommand(config.release, chart, values, [notConnected]).text,
   ),
   note: () => t`The CLI installs the chart and does not wait for the pods.`,
-  // The CLI rejects only names of other virtual clusters. Its usual namespace has nothing else
-  // (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`).
+  // The CLI rejects a name only if a virtual cluster has it, and would take over any other release. The usual namespace contains no other
+  // release (loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1, `isVClusterDeployed`).
   takesOver: ({ name, namespace }) => namespace !== `vcluster-${name}`,
 }
 
