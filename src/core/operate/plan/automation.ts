@@ -6,7 +6,10 @@ import { callsIn, type RunbookBlock, toolBlocks, write } from '../runbook/write.
 import { runningFile, wantedFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, type PlanStep, shownInstaller } from './input.ts'
 
-/** The steps around those that must not be rolled back or synced by the tool itself; none if it would not do that. */
+/**
+ * The steps that turn the tool's automatic rollbacks or syncs off before `steps`, and on again afterwards. They are needed if an upgrade
+ * cannot be rolled back, or if automatic syncs would undo a manual step. If the user's file has no automation, at most a check remains.
+ */
 export function automationSteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
@@ -46,7 +49,7 @@ export function automationSteps(
   ]
 }
 
-/** The user's file shows that the tool does nothing by itself. */
+/** Whether the user's file is known, and has neither automatic syncs nor automatic rollbacks. */
 const isManual = ({ hasOwnFile, installer }: PlanInput): boolean =>
   hasOwnFile === true && !installer.isAutomatic
 
@@ -56,8 +59,9 @@ const afterWayBack = (input: PlanInput): string | undefined =>
     : t`If you went back, use ${runningFile(input)} instead: ${wantedFile(input)} would upgrade again.`
 
 /**
- * Repeats the pause wherever an applied file may have ended it. For example, the way back applies the old Application, which may still
- * have selfHeal. Argo CD would then restart the control plane in the middle of the restore, on an empty volume.
+ * Repeats the pause before each manual change that follows a sync, because the applied file may have ended the pause. For example, a
+ * rollback applies the old Application, which may still have selfHeal. Argo CD would then restart the control plane in the middle of the
+ * restore, on an empty volume.
  */
 export function holdPause<Step extends PlanStep>(input: PlanInput, steps: readonly Step[]): readonly Step[] {
   const installer = shownInstaller(input)
@@ -76,7 +80,7 @@ export function holdPause<Step extends PlanStep>(input: PlanInput, steps: readon
   }
   return steps.map((step) => {
     const blocks = step.blocks.flatMap(withProof)
-    // The reader may skip this step, and its proof with it.
+    // The reader may skip the restore, so later steps cannot rely on a pause in it.
     if (step.id === 'restore') isProven = false
     return { ...step, blocks }
   })

@@ -7,19 +7,19 @@ import { objectFile, type ToolId } from '../../tool-names.ts'
 import { type RunbookBlock, write } from '../runbook/write.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, shownInstaller } from './input.ts'
 
-/** The name of the user's file without a version, if it is not known. */
+/** The file name that a plan assumes for a tool if it does not know the real one, such as `helmrelease.yaml` or `values.yaml`. */
 export const usualFileName = (tool: ToolId): string =>
   operationsOf({ tool }).ownFile?.usualName ?? 'values.yaml'
 
 /** Whether the tool gets a values file in its command. Others have files of their own, which the reader changes. */
 export const takesValues = ({ installer }: PlanInput): boolean => operationsOf(installer).takesValuesFile
 
-/** A name that no input has, in any folder and any case. */
+/** `STEM.ENDING`, with `.new` appended to the stem until no input file has that name, ignoring folders and letter case. */
 function freeName({ files }: PlanInput, stem: string, ending: string): string {
   const taken = new Set(files?.all.map((file) => baseName(file).toLowerCase()))
   let name = stem
   while (taken.has(`${name}.${ending}`)) name += '.new'
-  // The values of a new file include the secrets, so it belongs beside them.
+  // A new file includes the secret values, so it goes into the folder of the secrets file.
   return `${files?.secrets === undefined ? '' : `${folderOf(files.secrets)}/`}${name}.${ending}`
 }
 
@@ -35,19 +35,19 @@ export function wantedFile(input: PlanInput): string {
     : objectFile(shownInstaller(input))
 }
 
-/** The user's own file while it has a state before the new one. Applied too early, the new one would skip versions. */
+/** The file to apply for the running state and for intermediate versions. Applying the new file too early would skip versions. */
 export const runningFile = (input: PlanInput): string => input.files?.running ?? wantedFile(input)
 
-/** The files of the upgrades to some states, and those among them that the plan adds. */
+/** `each`: the file that each upgrade applies, in order. `added`: the files that the plan must create. */
 export interface StateFiles {
   readonly each: readonly Pick<PlannedUpgrade, 'file' | 'added'>[]
   readonly added: readonly PlanFile[]
 }
 
 /**
- * A file is added only for values that are in no file yet.
- * @param states the intermediate ones, then the new one
- * @param isCorrected the reader edits the new values before the first upgrade
+ * Chooses the file for each state. A file is added only for values that are in no file yet.
+ * @param states the intermediate states, then the new one
+ * @param isCorrected whether the reader edits the new values before the first upgrade
  */
 export function filesOf(input: PlanInput, states: readonly State[], isCorrected: boolean): StateFiles {
   const { from, files, installer, isOld = false } = input
@@ -81,7 +81,7 @@ export function filesOf(input: PlanInput, states: readonly State[], isCorrected:
   return { each, added }
 }
 
-/** Tells the reader under which name the commands expect a file of the user, if they cannot use its own. */
+/** Tells the reader under which name to save their file, if the commands name a file whose real name the plan does not know. */
 export function nameFileBlocks(input: PlanInput): readonly RunbookBlock[] {
   const { files, installer } = input
   if (installer.script !== undefined || installer.chartFolder !== undefined) return []

@@ -13,18 +13,18 @@ import type { JsonObject } from '../../text/json.ts'
 import { type RunbookFacts, runbookFactsOf } from '../runbook/runbook-context.ts'
 import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 
-/** A step of the plan. Corrections of the values have edits. */
+/** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
   readonly edits?: readonly Edit[]
   /** The change is complete without this step. Optional steps come last. */
   readonly isOptional?: true
 }
 
-/** A state whose values are in none of the user's files. */
+/** A file that the plan adds, for a state whose values are in none of the user's files. */
 export interface PlanFile {
   readonly name: string
   readonly state: State
-  /** It is the user's own HelmRelease, Application or Terraform file, and not only the values. */
+  /** Whether the file is a whole HelmRelease, Application or Terraform file, based on the user's own, and not only a values file. */
   readonly isOwn: boolean
 }
 
@@ -39,7 +39,7 @@ export interface InputFiles {
   readonly secrets?: string | undefined
 }
 
-/** How the user's own files get to the state of one upgrade. */
+/** The change to the user's own files for one upgrade. */
 export interface FilePatch {
   /** The file for `git apply`; null if the reader has to follow `instructions`. */
   readonly name: string | null
@@ -63,14 +63,14 @@ export interface PlanInput {
   readonly unknown?: readonly ('name' | 'namespace')[]
   /** The running release has the values format before 0.20, and `from` is its conversion. */
   readonly isOld?: boolean
-  /** The user's own file with the object of the tool is known. */
+  /** Whether the plan has the user's HelmRelease, Application or Terraform file. */
   readonly hasOwnFile?: boolean
   readonly files?: InputFiles
-  /** Set if each upgrade edits the user's files in place, by the ID of that upgrade. */
+  /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
   readonly patches?: ReadonlyMap<string, FilePatch>
   /** What was changed in `to`, because its chart rejects the user's file. */
   readonly migrated?: readonly string[]
-  /** Damage that the new files cause beside the release. With any, the plan has no commands. */
+  /** Damage that the new files would cause other than through the chart and its values. If there is any, the plan has no commands. */
   readonly effectsOfFiles?: readonly ChangeEffect[]
   /** How the reader gets the files that the plan adds. */
   readonly saveFiles?: (files: readonly PlanFile[]) => readonly RunbookBlock[]
@@ -82,15 +82,15 @@ export interface PlannedUpgrade extends Upgrade {
   readonly id: string
   /** What it upgrades to: `0.31`, `0.28.2` or `Kubernetes 1.34`; empty if only values change. */
   readonly name: string
-  /** What is special about it, if it is one of several. */
+  /** Notes on this upgrade, if the plan has several. */
   readonly notes: readonly string[]
-  /** How its values differ from those before, if it is one of several. */
+  /** How the values differ from those before this upgrade, if the plan has several. */
   readonly changes: readonly string[]
   /** The file that its commands apply. */
   readonly file: string
   /** The file that the plan adds for its values, if there is one. */
   readonly added?: string | undefined
-  /** The edit of an upgrade of Kubernetes, which keeps the chart. */
+  /** Set if only Kubernetes is upgraded, and the chart stays: the change of the values that does it. */
   readonly edit?: Edit
   readonly back: WayBack
   readonly isOptional?: true
@@ -106,7 +106,10 @@ export function chartOf({ chart }: Pick<PlanInput, 'chart'>, { catalog }: State)
   return { ...(own ?? chart), catalog }
 }
 
-/** Renders values for the release and host cluster of the plan. All states run in the same way, also if only one of their files shows it. */
+/**
+ * Renders values for the release and host cluster of the plan. Every state gets the deployment mode (Standalone, Docker or none) of the
+ * running state, even if its own values do not show it.
+ */
 export const renderState = (
   { config, codec, from }: PlanInput,
   chart: LoadedChart,
@@ -121,14 +124,14 @@ export const renderState = (
 export const withValues = (input: PlanInput, state: State, overrides: JsonObject): State =>
   renderState(input, chartOf(input, state), overrides)
 
-/** The release as the commands name it: a command with an assumed name could reach another virtual cluster. */
+/** The release for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could reach another virtual cluster. */
 export const shownRelease = ({ config: { release }, unknown = [] }: PlanInput): Release => ({
   ...release,
   ...(unknown.includes('name') && { name: 'NAME' }),
   ...(unknown.includes('namespace') && { namespace: 'NAMESPACE' }),
 })
 
-/** The same for the object of the tool, which usually has the names of the release. */
+/** The installer for printed commands. Where its object has the name or namespace of the release, it gets the same placeholder. */
 export function shownInstaller(input: PlanInput): Installer {
   const { installer, config } = input
   const { name, namespace } = shownRelease(input)
@@ -140,14 +143,14 @@ export function shownInstaller(input: PlanInput): Installer {
   }
 }
 
-/** A state with the names that the commands use. */
+/** Re-renders a state with the name and namespace of the printed commands, if these differ from the config's. */
 export function shownState(input: PlanInput, state: State, release = shownRelease(input)): State {
   const { name, namespace } = input.config.release
   const isSame = release.name === name && release.namespace === namespace
   return isSame ? state : renderState(input, chartOf(input, state), state.overrides, release)
 }
 
-/** The names and the store of a state; null without a control plane in pods. */
+/** The runbook facts of a state, such as object names and the backing store; null if the control plane does not run in pods. */
 export function planFacts(
   input: PlanInput,
   state: State,

@@ -14,11 +14,11 @@ import { fillIn } from '../../text/shell/compose.ts'
 import { type RunbookBlock, write } from '../runbook/write.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 
-/** The reader may have paused Argo CD by removing lines near the change, so one matching line around it must do. */
+/** `-C1` requires only 1 matching line of context, because the reader may have removed nearby lines to pause Argo CD. */
 const gitApply = ({ installer }: PlanInput, patch: Word, ...options: readonly Option[]): Command =>
   command(installer.isAutomatic ? 'git apply -C1' : 'git apply', ...options, inputFile(patch))
 
-/** Names the files, so that neither the patch nor a private file gets into the commit. */
+/** The commit and push. `git add` names each file, so that neither the patch nor a private file gets into the commit. */
 function commit(input: PlanInput, files: readonly string[], message: string): readonly RunbookBlock[] {
   const tracked = [...new Set(files)].filter((name) => !isPrivate(name))
   const lock = tracked.some((name) => baseName(name) === 'Chart.yaml')
@@ -35,7 +35,7 @@ function commit(input: PlanInput, files: readonly string[], message: string): re
   ]
 }
 
-/** A tool that follows Git never sees the private files, so the reader applies those with its Secrets. */
+/** Commands that apply changed files of Secrets with kubectl. These files are not in Git, so a GitOps tool never sees them. */
 function applyPrivate(input: PlanInput, files: readonly string[]): readonly RunbookBlock[] {
   const secrets = files.filter((name) => name.endsWith(secretObjectsFile))
   return isGitOps(input.installer)
@@ -43,7 +43,7 @@ function applyPrivate(input: PlanInput, files: readonly string[]): readonly Runb
     : []
 }
 
-/** Proves that the first patch fits, before anything changes. */
+/** Checks that the first patch applies, before anything changes. */
 export function checkPatch(input: PlanInput): readonly RunbookBlock[] {
   const [first] = input.patches?.values() ?? []
   if (!first?.name) return []
@@ -57,7 +57,7 @@ export function checkPatch(input: PlanInput): readonly RunbookBlock[] {
   ]
 }
 
-/** The step that brings the user's files to the state of an upgrade; none if they have it, or are not known. */
+/** The step that changes the user's files for an upgrade; empty if there is no patch for it. */
 export function editFilesStep(input: PlanInput, { id, name: version }: PlannedUpgrade): readonly PlanStep[] {
   const patch = input.patches?.get(id)
   if (!patch) return []
@@ -80,7 +80,10 @@ export function editFilesStep(input: PlanInput, { id, name: version }: PlannedUp
   ]
 }
 
-/** Takes applied patches back; null if the reader has edited by hand, or the files are not known. */
+/**
+ * Commands that reverse the applied patches; null if there are no patches, or the reader had to make a change by hand.
+ * @param howFar the sentence that tells the reader which patches to reverse, if there are several
+ */
 export function reversePatches(input: PlanInput, howFar: string): readonly RunbookBlock[] | null {
   const patches = [...(input.patches?.values() ?? [])]
   const names = patches.flatMap(({ name }) => name ?? [])

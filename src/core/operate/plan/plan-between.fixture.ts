@@ -8,7 +8,7 @@ import { type Plan, type PlanInput, planOf } from './plan.ts'
 
 export type End = readonly [chart: string, values: JsonObject, created?: string | undefined]
 
-/** The plan of a change between overrides. */
+/** The plan from one chart version and its overrides to another. */
 export async function planBetween(
   [chart, before, created]: End,
   [next, after]: End,

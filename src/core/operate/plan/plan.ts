@@ -51,9 +51,9 @@ export type { FilePatch, InputFiles, PlanFile, PlanInput, PlanStep } from './inp
 
 /** The steps from the running to the new configuration. */
 export interface Plan {
-  /** Each upgrade with its own commands, for programs. */
+  /** The steps for machine-readable output: each upgrade has its own commands. */
   readonly steps: readonly PlanStep[]
-  /** The same for people: upgrades that differ only in their version are one table. */
+  /** The steps for display: upgrades that differ only in their version are merged into one table. */
   readonly shownSteps: readonly PlanStep[]
   /** The upgrades to intermediate versions, if any. */
   readonly intermediate: readonly IntermediateUpgrade[]
@@ -68,14 +68,14 @@ export interface Plan {
   /** What the new configuration needs on the host cluster and the running one does not. */
   readonly conditions: readonly HostCheck[]
   readonly findings: AddedFindings
-  /** On part of the upgrade, the virtual cluster uses the Kubernetes version of the host, which is unknown, so it may be downgraded. */
+  /** Whether an upgrade switches to or from the Kubernetes version of the host cluster while that is unknown, so it may be a downgrade. */
   readonly hangsOnHost: boolean
 }
 
 /**
- * A plan is a list of states, and each upgrade between two of them is judged like any other change. Its steps are the corrections of the
- * values, the checks, those of each upgrade, the way back, then optional ones. If a state has an error that no value removes, the plan has no
- * commands.
+ * Plans the change from the running to the new configuration. It passes through a list of states, and each upgrade between two of them is
+ * assessed like any other change. The steps are, in order: corrections of the values, checks, the upgrades, rollback and restore, and
+ * optional upgrades. If a state has an error that no setting can fix, the plan has no commands.
  */
 export function planOf(input: PlanInput): Plan {
   const { from, to } = input
@@ -121,7 +121,7 @@ export function planOf(input: PlanInput): Plan {
   const conditions = from.deploymentMode ? [] : conditionsOf(input, settled.to)
   const saving = files.added.length > 0 ? (input.saveFiles?.(files.added) ?? []) : []
   const first = [
-    // The files are made from the user's own, so they come before any change to it.
+    // The added files are derived from the user's own file, so they are saved before that file changes.
     ...(saving.length > 0
       ? [{ id: 'save-files', title: t`Save the values that change`, blocks: saving }]
       : []),
@@ -134,7 +134,7 @@ export function planOf(input: PlanInput): Plan {
           : files.added.at(-1)?.name,
     ),
     ...invalid,
-    // Without another change, the first upgrade of Kubernetes replaces the correction that keeps the running version.
+    // If only Kubernetes changes, the correction that keeps its running version is left out: the first Kubernetes upgrade would replace it.
     ...(isUnchanged ? [] : corrections),
   ]
   const all = [...first, ...preparations(input, upgrades, conditions), ...clusterSteps(input, upgrades)]
@@ -196,7 +196,10 @@ const isError = ({ severity }: Finding): boolean => severity === 'error'
 const errorsOf = (input: PlanInput, state: State): readonly Finding[] =>
   findingsAdded(input, state, input.from).filter(isError)
 
-/** Corrects the new values: the errors that the new version finds in the running ones, then all effects that a value removes. */
+/**
+ * Corrects the new values: first a pinned image tag and the errors that the new chart version also finds in the running values, then each
+ * harmful effect that a setting can avoid. `start` is the state before the last upgrade.
+ */
 function correct(input: PlanInput, start: State) {
   const { from, to } = input
   const render = (overrides: JsonObject): State => withValues(input, to, overrides)
@@ -225,7 +228,10 @@ function correct(input: PlanInput, start: State) {
   }
 }
 
-/** The way back comes right after the last required upgrade, because later steps may delete what it needs. */
+/**
+ * The steps that change the cluster. Rollback and restore come right after the last required upgrade, because later steps may delete what
+ * they need.
+ */
 function clusterSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly UpgradeStep[] {
   const steps = upgradeSteps(input, upgrades).filter(({ blocks }) => blocks.length > 0)
   const last = upgrades.findLast(({ isOptional }) => !isOptional)?.id
@@ -245,7 +251,10 @@ function clusterSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): re
   })
 }
 
-/** Says each thing once. The reader follows only one branch of the way back, so these keep all their texts. */
+/**
+ * Removes notes and warnings that an earlier step has shown. The reader follows only one of rollback and restore, so neither step counts as
+ * having shown a text, and both keep their warnings.
+ */
 function withoutRepeats(steps: readonly PlanStep[]): readonly PlanStep[] {
   const said = new Set<string>()
   return steps.map(({ id, title, blocks, edits, isOptional }) => {
@@ -261,7 +270,10 @@ function withoutRepeats(steps: readonly PlanStep[]): readonly PlanStep[] {
   })
 }
 
-/** @param file has the migrated values, and the upgrades list their changes */
+/**
+ * The step that tells the reader about values that had to be migrated for the new chart; empty if there are none.
+ * @param file a file that has the migrated values already. The upgrades then list the changes, so this step only names the file
+ */
 function migration({ migrated = [], to }: PlanInput, file?: string): readonly PlanStep[] {
   if (migrated.length === 0) return []
   const title = t`Change the new values, which chart ${to.catalog.chartVersion} would reject`
@@ -271,7 +283,7 @@ function migration({ migrated = [], to }: PlanInput, file?: string): readonly Pl
   return [{ id: 'change-file', title, blocks }]
 }
 
-/** The errors of the new values that no correction removes, if the change makes them a problem. */
+/** The step that lists the errors in the new values which no correction fixes; empty unless the upgrade has the effect `value-invalid`. */
 function invalidValues(
   start: State,
   to: State,
@@ -308,7 +320,7 @@ const correctionStep = (input: PlanInput, { title, edits, reason }: Repair, inde
   blocks: [write.text(reason), ...write.list(edits.map((edit) => editText(input, edit)))],
 })
 
-/** No value removes this effect. */
+/** The step for a harmful effect that no setting can avoid. */
 const impossible = ({ effect }: ChangeEffect): PlanStep => ({
   id: effect,
   title: t`Do not make this change`,
@@ -320,7 +332,7 @@ const impossible = ({ effect }: ChangeEffect): PlanStep => ({
   ],
 })
 
-/** Why there is no way to a state. */
+/** The steps that explain why `state` cannot be reached. `open` are the harmful effects that no correction removes. */
 function deadEnd(
   state: State,
   open: readonly ChangeEffect[],

@@ -52,7 +52,7 @@ function placeholderBlocks({ unknown = [], from, installer }: PlanInput): readon
   ]
 }
 
-/** Unlike `helm list`, `helm history` fails if the release is missing. */
+/** Commands that confirm the context, the release and its replicas. Unlike `helm list`, `helm history` fails if the release is missing. */
 function releaseBlocks(input: PlanInput, running: RunbookFacts, version: string): readonly RunbookBlock[] {
   const found = isRecorded(running)
     ? helmForRelease(running, 'history', ['--max', '1'])
@@ -88,7 +88,7 @@ function checkStep(input: PlanInput): PlanStep {
   }
 }
 
-/** What the new state needs on the host cluster. A condition is met if the running one has it as well, or facts about the host say so. */
+/** The requirements that the new state adds for the host cluster. Leaves out those of the running state, and those known to be met. */
 export function conditionsOf(input: PlanInput, to: State): readonly HostCheck[] {
   const known = { ...input.config, release: { ...shownRelease(input), isUpgrade: true } }
   const [before = [], after = []] = [input.from, to].map((state) => {

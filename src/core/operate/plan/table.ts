@@ -17,7 +17,7 @@ const minRows = 3
 /** An upgrade in a table. */
 interface Row {
   readonly upgrade: PlannedUpgrade
-  /** The number of the step with the backup that comes first. */
+  /** The number of the backup step to repeat before this upgrade; null if there is none. */
   readonly backup: number | null
 }
 
@@ -31,14 +31,17 @@ interface Table {
 const commandsIn = (blocks: readonly RunbookBlock[]): string =>
   JSON.stringify(blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])))
 
-/** A patch release is a preparation, and stands out as a step of its own. */
+/**
+ * The kind of table that a step can be a row of. Null for an upgrade to a patch release, which is a preparation and stays a step of its
+ * own.
+ */
 function kindOf({ row }: UpgradeStep): 'chart' | 'kubernetes' | null {
   if (!row) return null
   const { edit, from, to } = row.upgrade
   return edit ? 'kubernetes' : from.catalog.minor === to.catalog.minor ? null : 'chart'
 }
 
-/** The variables for what differs between upgrades, and is part of their commands. */
+/** The shell variables that the steps need to share one set of commands: VERSION and FILE, each only if it varies and the commands use it. */
 function variablesOf(steps: readonly UpgradeStep[]): Variables {
   const rows = steps.flatMap(({ row }) => row ?? [])
   const isNeeded = (variables: Variables, valueOf: (upgrade: PlannedUpgrade) => string): boolean =>
@@ -51,7 +54,7 @@ function variablesOf(steps: readonly UpgradeStep[]): Variables {
   }
 }
 
-/** What the reader pastes before the commands. */
+/** The assignments that the reader pastes before the commands of a row, such as `VERSION=0.31.0`. */
 const settingsOf = ({ version, file }: Variables, upgrade: PlannedUpgrade): string =>
   [
     ...(version ? [assign('VERSION', upgrade.to.catalog.chartVersion)] : []),
@@ -92,7 +95,7 @@ function tableBlock(input: PlanInput, rows: readonly Row[], variables: Variables
   )
 }
 
-/** Each note at the first upgrade that has it. */
+/** The notes of all rows. Each is listed once, with the name of the first upgrade that has it. */
 function notesOf(rows: readonly Row[]): readonly string[] {
   const all = rows.flatMap(({ upgrade: { name, notes, changes } }) =>
     [...notes, ...changes].map((text) => ({ name, text })),
@@ -101,7 +104,7 @@ function notesOf(rows: readonly Row[]): readonly string[] {
   return all.filter((_, index) => !repeated.has(index)).map(({ name, text }) => `${name}: ${text}`)
 }
 
-/** @param earlier the number of a step that has the same commands */
+/** @param earlier the number of an earlier step with the same commands, which are then not printed again; 0 if there is none */
 function tableStep(
   input: PlanInput,
   { first, rows, commands }: Table,
@@ -137,7 +140,7 @@ function tableStep(
   return first.isOptional ? asOptional(step) : step
 }
 
-/** The steps for people: upgrades that differ only in their version are one table with one procedure, and each backup is printed once. */
+/** The steps for display: upgrades that differ only in their version become one table with one procedure, and each backup is printed once. */
 export function withTables(input: PlanInput, steps: readonly UpgradeStep[]): readonly PlanStep[] {
   const kinds = new Map(
     (['chart', 'kubernetes'] as const).flatMap((kind) => {

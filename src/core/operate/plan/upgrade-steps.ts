@@ -29,7 +29,7 @@ import { editText, upgradesKubernetes } from './upgrades.ts'
 import { pointOfNoReturn, rollbackBlocks } from './way-back.ts'
 import { applyWithoutHost } from './without-host.ts'
 
-/** Words that stand for what differs between upgrades. */
+/** Shell variables that replace the chart version and the file, so that several upgrades can share their commands. */
 export type Variables = Pick<AppliedChange, 'version' | 'file'>
 
 /** A step, and what a table needs to know about it. */
@@ -42,7 +42,7 @@ export interface UpgradeStep extends PlanStep {
   }
 }
 
-/** Steps after which the cluster differs from Git. */
+/** Manual steps after which the cluster differs from Git, so a GitOps tool must be paused before the first of them. */
 const unlikeGit: ReadonlySet<StepName> = new Set([
   'move-data-first',
   'retain-claims',
@@ -61,13 +61,14 @@ const needsNewFiles: ReadonlySet<StepName> = new Set([
   'upgrade',
 ])
 
-/** The steps of all upgrades in order, each from what must be prepared to what is cleaned up. */
+/** The steps of all upgrades in order: for each, the licence and warnings, the backup, and the change with its preparation and clean-up. */
 export function upgradeSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly UpgradeStep[] {
   const backups = upgrades.map((one, index) =>
     hasBackup(one, index === 0) ? backUpBlocks(input, one) : null,
   )
   const changes = upgrades.map((one) => changeSteps(input, one))
-  // The CLI always has the version that runs, so the commands of all backups are the same.
+  // If any command depends on the version of the vCluster CLI, each upgrade switches the CLI too. It then always matches the running chart,
+  // so all backups have the same commands.
   const needsCli = usesCli(
     [...backups, ...changes.flat().map(({ blocks }) => blocks)].flatMap((one) => one ?? []),
   )
@@ -177,13 +178,13 @@ function editBlocks(
   return [write.lead(`${changeVersion(input, own, to.catalog.chartVersion)} ${values}`.trim())]
 }
 
-/** The upgrade itself, which has `commands`, and what its effects require before and after it. */
+/** The steps of one upgrade: the upgrade itself, which alone has `commands`, and the steps that its effects require before and after it. */
 function changeSteps(
   input: PlanInput,
   upgrade: PlannedUpgrade,
 ): readonly (PlanStep & { readonly commands?: Commands })[] {
   const { from, to, effects, file, back } = upgrade
-  // A commit may be all that a tool needs to upgrade.
+  // The warning comes before the files are edited, because a GitOps tool may upgrade as soon as they are committed.
   const edit = editFilesStep(input, upgrade).map((step) => ({
     ...step,
     blocks: [...pointOfNoReturn(upgrade), ...step.blocks],
@@ -196,7 +197,7 @@ function changeSteps(
   if (!before || !after) return []
   const asked = askedSteps(upgrade)
   const installer = shownInstaller(input)
-  // The plan has one maintenance window.
+  // `choose-the-time` is left out, because `preparations` adds one maintenance window for the whole plan.
   const names = stepNames.filter(
     (name) => name === 'upgrade' || (asked.has(name) && name !== 'choose-the-time'),
   )
@@ -261,7 +262,10 @@ function licenceStep(input: PlanInput, { from, to }: PlannedUpgrade): readonly P
   return [{ id: 'licence', title: platform.title, blocks }]
 }
 
-/** The warnings that a new version brings, at the first upgrade that has them. Only an upgrade of Kubernetes alone has uncorrected errors. */
+/**
+ * The step with the warnings that first appear in this upgrade. Errors are listed only for a Kubernetes-only upgrade: those of a chart
+ * upgrade have been corrected already.
+ */
 function findingSteps(
   input: PlanInput,
   upgrade: PlannedUpgrade,

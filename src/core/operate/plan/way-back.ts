@@ -47,7 +47,7 @@ export const pointOfNoReturn = ({ back, name }: PlannedUpgrade): readonly Runboo
 const namesOf = (upgrades: readonly PlannedUpgrade[]): string =>
   upgrades.map(({ name }) => name || t`the new values`).join(', ')
 
-/** The restore for each upgrade, but equal ones only once. If there are different ones, each names its upgrades. */
+/** The restore for each upgrade, without duplicates. If the restores differ, each is introduced by the upgrades that it is for. */
 function distinctRestores(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
   const all = upgrades.map((upgrade) => ({ upgrade, blocks: restoreOf(input, upgrade) }))
   const groups = groupBy(all, ({ blocks }) => JSON.stringify(blocks))
@@ -57,7 +57,7 @@ function distinctRestores(input: PlanInput, upgrades: readonly PlannedUpgrade[])
   ])
 }
 
-/** The chart version to return to: that before the only upgrade, else a variable. */
+/** The variable VERSION if the upgrades start from different chart versions; undefined if there is only one version to return to. */
 const versionBefore = (upgrades: readonly PlannedUpgrade[]): Word | undefined =>
   new Set(upgrades.map(({ from }) => from.catalog.chartVersion)).size > 1 ? variable('VERSION') : undefined
 
@@ -72,7 +72,12 @@ const chooseValues = (): RunbookBlock =>
     t`Replace FILE with the values that ran then. Each backup has saved them.`,
   )
 
-/** Applies the state before one of these upgrades in the same way as the upgrade itself. */
+/**
+ * Returns to the chart and values before one of these upgrades, with the same tool as the upgrade itself.
+ * @param howTo the sentence that tells the reader how to undo the change in their files
+ * @param reversal commands that reverse the patches instead, if there are any
+ * @param needsCli whether later commands need the vCluster CLI of the older version
+ */
 function applyPrevious(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
@@ -116,8 +121,9 @@ function applyPrevious(
 }
 
 /**
- * Without a revision, Helm returns to the previous attempt, which may have failed as well. If the upgrade removed an object, the first
- * rollback fails, but leaves a revision from which the second one works. Measured with Helm 4.1.4.
+ * The rollback commands. `helm rollback` gets an explicit revision, because its default is the previous attempt, which may have failed as
+ * well. If the upgrade removed an object, the first rollback fails, but leaves a revision from which the second works. Measured with Helm
+ * 4.1.4.
  */
 function revert(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
   const before = planFacts(input, upgrades.at(-1)?.from ?? input.from)
@@ -129,7 +135,7 @@ function revert(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly
   const { wrapper, isRendered } = input.installer
   const helm = [
     ...(reversal ?? (wrapper === undefined && !input.patches ? [] : [write.text(howTo)])),
-    // Helm calls the new revision "deployed" as well, because it does not wait for the pods.
+    // The status does not identify the last good revision: Helm does not wait for the pods, so it calls a broken one "deployed" as well.
     write.command(
       helmForRelease(before, 'history'),
       t`Note the REVISION right before the upgrade that failed, and no earlier one.`,
@@ -147,7 +153,7 @@ function revert(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly
   ]
 }
 
-/** Undoes one of these upgrades, whose reverse is harmless. */
+/** The instructions to roll back whichever of these upgrades failed. Only for upgrades that can be undone without a restore. */
 export function rollbackBlocks(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
@@ -182,7 +188,10 @@ function restoreOf(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookB
 
 const ifTakenBefore = (names: string): string => t`If the last backup was taken before ${names}:`
 
-/** The older chart comes first: the restore runs with its image, and the newer one would start on the restored data again. */
+/**
+ * Returns to the older chart, then restores the backup. The restore runs with the installed image, and the newer version would otherwise
+ * start on the restored data.
+ */
 function restoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly RunbookBlock[] {
   const howTo = isGitOps(input.installer)
     ? t`Revert the commits since that backup, in Git and in your copy.`
@@ -209,7 +218,7 @@ function restoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[]): r
   ]
 }
 
-/** The backup goes into a second release, which leaves the first one and its workloads as they are. */
+/** Restores the backup into a second release in a new namespace. The first release and its workloads stay as they are. */
 function reinstallBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const { from } = upgrade
   const release = { ...shownRelease(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
@@ -239,10 +248,10 @@ function reinstallBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly Ru
   ]
 }
 
-/** The way back from each upgrade. The restore is left out if only values change, and a rollback undoes that. */
+/** The rollback and restore steps for failed upgrades. The restore is left out if only values change and a rollback undoes that. */
 export function waysBack(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
   const reversible = upgrades.filter(({ back }) => back.kind === 'roll-back')
-  // The others have a step of their own for a failure.
+  // Upgrades with the step `finish-or-roll-back` have their rollback in that step.
   const harmless = reversible.filter((upgrade) => !askedSteps(upgrade).has('finish-or-roll-back'))
   const only =
     harmless.length < upgrades.length

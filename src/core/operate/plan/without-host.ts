@@ -45,7 +45,7 @@ export function restoreWithoutHost(input: PlanInput, state: State): readonly Run
   return cluster ? restoreBlocks(cluster) : []
 }
 
-/** Changes from one state to another, and looks again. */
+/** Applies a new state to Standalone or a Docker cluster, then repeats the health check. */
 export function applyWithoutHost(
   input: PlanInput,
   from: State,
@@ -56,7 +56,7 @@ export function applyWithoutHost(
   const { deploymentMode } = input.from
   const isNewVersion = from.catalog.chartVersion !== catalog.chartVersion
   const chart = { chartVersion: version }
-  // On a server, applying the values does not install another version.
+  // With Standalone, `apply` only replaces the settings, so a new version needs the `upgrade` command instead.
   const hostless = hostlessOf(tools[installer.tool])
   const changed = { installer, release, chart, file, isPaused: false }
   return [

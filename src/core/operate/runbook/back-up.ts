@@ -23,7 +23,7 @@ const hasRecord = ({ config }: RunbookFacts): boolean =>
 const methodOf = ({ topology, view, minor }: RunbookFacts): BackupMethod =>
   backupMethodOf(topology.store, view.effective, minor)
 
-/** The one backup and restore of a store, for plans, the runbook and repairs. */
+/** Chooses the backup and restore procedures for the backing store. Plans, the runbook and repairs all use this choice. */
 function proceduresOf(facts: RunbookFacts): BackupProcedures {
   const method = methodOf(facts)
   if (method === 'snapshot' && hasRecord(facts)) return snapshotProcedures
@@ -31,7 +31,7 @@ function proceduresOf(facts: RunbookFacts): BackupProcedures {
   return facts.topology.store === 'external-database' ? databaseProcedures : etcdProcedures
 }
 
-/** Why the obvious command is not the one to use. */
+/** Warns if `vcluster snapshot`, which the reader would expect, cannot be used here. */
 function whyNoSnapshot(facts: RunbookFacts): readonly RunbookBlock[] {
   if (methodOf(facts) === 'etcdctl')
     return [write.warning(t`vcluster snapshot does not support deployed etcd.`)]
@@ -49,7 +49,7 @@ const paused = (
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] => (isPaused ? blocks : withPause(blocks, ownedInstallerOf(config)))
 
-/** Whether a backup includes the values. Other tools have them in files of their own. */
+/** Whether the backup also saves the Helm values. Tools that take no values file, such as Flux, have them in the user's own files. */
 const savesValues = ({ config }: RunbookFacts): boolean =>
   operationsOf(ownedInstallerOf(config)).takesValuesFile
 

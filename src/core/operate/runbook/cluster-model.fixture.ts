@@ -15,15 +15,15 @@ interface Pod {
   readonly isEnding: boolean
 }
 
-/** A host cluster with one release, as far as commands can damage it. */
+/** A simulated host cluster with one release. It models only what printed commands can damage. */
 export interface ModelCluster {
   /** What the tool installs from the reader's files; null once the reader has removed the release from them. */
   wanted: readonly Manifest[] | null
   /** The reader's file has no sync policy, so applying it resumes nothing. */
   isManual: boolean
-  /** Follows the commands, and returns what they break. */
+  /** Simulates the calls, and returns the faults that they cause. */
   readonly run: (calls: readonly Call[]) => readonly string[]
-  /** What is left half changed. */
+  /** Lists what the commands have left unfinished, such as a paused tool or a pod without an owner. */
   readonly openEnds: () => readonly string[]
 }
 
@@ -31,7 +31,6 @@ const refOf = ({ kind, name }: Workload): string => `${kind.toLowerCase()}/${nam
 const workloadsIn = (manifests: readonly Manifest[]): readonly Workload[] =>
   [controlPlaneIn(manifests), etcdIn(manifests)].filter((one) => one !== null)
 
-/** The claims of a pod. */
 const claimsOf = ({ claimTemplates }: Workload, pod: string): readonly string[] =>
   claimTemplates.map((template) => `${objectName(template)}-${pod}`)
 
@@ -50,7 +49,7 @@ export function clusterModel(tool: ToolId, running: readonly Manifest[] | null):
   const pods = new Map<string, Pod>()
   const claims = new Set<string>()
   const workloads = new Map<string, Workload>()
-  /** Everything that ever existed by this name. */
+  /** References to all objects that have ever existed, to detect commands for a deleted one. */
   const known = new Set<string>()
   const open = new Set<string>()
   let faults: string[] = []
@@ -98,7 +97,7 @@ export function clusterModel(tool: ToolId, running: readonly Manifest[] | null):
       scale(workload, (workload.name === controlPlane?.name ? replicas : undefined) ?? workload.replicas)
   }
 
-  /** A change that only Git may make. */
+  /** Records a fault for a manual change while a GitOps tool is not paused, because the tool would undo it. */
   function byHand(text: string): void {
     if (isGitOps({ tool }) && !open.has('paused tool')) faults.push(`would be undone: ${text}`)
   }
@@ -127,7 +126,7 @@ export function clusterModel(tool: ToolId, running: readonly Manifest[] | null):
     } else if (kind === 'service') byHand(text)
   }
 
-  /** Objects from the input, in which the reader's own tool may find the number of replicas. */
+  /** Simulates `kubectl` with `--filename=-`: adds the volume claims in the input, and takes the replicas from Helm values in it. */
   function applyInput(input: string): void {
     for (const object of loadAll(input)) {
       const kind = read.scalar(object as never, ['kind'])
@@ -176,7 +175,7 @@ export function clusterModel(tool: ToolId, running: readonly Manifest[] | null):
       faults.push(`unknown: ${text}`)
   }
 
-  /** The tools that install releases. */
+  /** Simulates a call of any program other than kubectl, such as Helm, Flux or Terraform. */
   function runTool(verb: string, { args }: Call, text: string): void {
     const one = args.some((arg) => /^--set=.*replicas=1$/.test(arg)) ? 1 : undefined
     if (/^helm install|^vcluster create (?!.*--upgrade)/.test(text) && workloads.size > 0)
@@ -200,7 +199,7 @@ export function clusterModel(tool: ToolId, running: readonly Manifest[] | null):
         pruned.includes(`--resource=apps:${ref.replace('/', ':')}`),
       )
     } else if (text.startsWith('terraform apply')) apply(cluster.wanted, hasOneReplica ? 1 : undefined)
-    // The file with one replica, for Terraform.
+    // `cat` writes the Terraform override file with 1 replica, and `rm` deletes it.
     else if (verb === 'cat' || verb === 'rm') hasOneReplica = verb === 'cat'
     else if (text.startsWith('vcluster connect')) isVirtual = !args.includes('--')
     else if (text.startsWith('vcluster disconnect')) isVirtual = false

@@ -11,7 +11,10 @@ const reason = 'kubectl does not find this virtual cluster. Run "vcluster discon
 export const onlyIfFound = (query: Command, block: Command): Command =>
   onlyAfter(orStop(piped(query, command('grep -q', '.')), reason), block)
 
-/** Any of these objects will do, because an earlier step or a failed run may have deleted some. The volume claims even outlive the release. */
+/**
+ * Lists the objects of the release. One is enough for the guard, because an earlier step or a failed run may have deleted the others. The
+ * volume claims even outlive the release.
+ */
 const findRelease = (place: CommandPlace): Command =>
   kubectl(
     place,
@@ -28,13 +31,13 @@ const disruptive = [
   'helm uninstall',
 ]
 
-/** Argo CD may run in another cluster than the virtual cluster. */
+/** Calls for Argo CD objects get no guard, because Argo CD may run in a cluster other than the host cluster. */
 const needsGuard = (call: ProgramCall): boolean =>
   isCallOf(call, ...disruptive) && !call.args.some((word) => word.includes('.argoproj.io/'))
 
 /**
- * Makes each block that deletes, scales or restores something prove first that kubectl uses the host cluster. Runbooks, plans and repairs
- * pass all their blocks through here. A block that has its proof already stays as it is.
+ * Puts a guard before each block that deletes, scales or restores something: it checks that kubectl uses the host cluster. Runbooks, plans
+ * and repairs pass all their blocks through here. A block that has the guard already stays as it is.
  */
 export const guardBlocks = (place: CommandPlace, blocks: readonly RunbookBlock[]): readonly RunbookBlock[] =>
   blocks.map((block) =>

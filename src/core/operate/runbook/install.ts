@@ -44,7 +44,7 @@ function exposure(facts: RunbookFacts): readonly RunbookBlock[] {
         t`The host name points to the control plane. TLS must pass through to it, because it verifies client certificates.`,
       ),
     ),
-    // The example host of the chart answers nobody.
+    // No TLS test if the Ingress still has the chart's example host, which cannot be reached.
     ...(lacksHost(view.effective, ingressPath) ? [] : rendered.ofKind('Ingress').flatMap(passthrough)),
   ]
 }
@@ -160,7 +160,7 @@ export function privateFilesWarning({ config }: RunbookFacts): readonly RunbookB
   return [write.warning(text)]
 }
 
-/** The commands for a single virtual cluster would install it a second time, outside the files for all of them. */
+/** The install section for a member of a fleet. It has no commands, because they would install the virtual cluster a second time. */
 const installTogether = (facts: RunbookFacts): RunbookSection => ({
   id: 'install',
   title: t`Install`,
@@ -215,7 +215,7 @@ export const installSection: SectionWriter = (facts) => {
   }
 }
 
-/** How to join private nodes; null without them. `vcluster token` exists since 0.26, as they do. */
+/** How to join private nodes; null without them. Needs no version check: both `vcluster token` and private nodes exist since 0.26. */
 export const joinNodes: SectionWriter = (facts) =>
   flagAt(facts, ['privateNodes', 'enabled'])
     ? {

@@ -19,15 +19,15 @@ export interface AppliedChange {
   readonly isPaused: boolean
   /** The values file, or the tool's own file; by default, the usual one. */
   readonly file?: Word | undefined
-  /** Further values files, which win over it. */
+  /** Further values files, which override `file`. */
   readonly laterFiles?: readonly string[] | undefined
-  /** The chart version, if a variable has it. */
+  /** A shell variable to print instead of the chart version. */
   readonly version?: Word | undefined
   /** The objects that are no longer rendered. */
   readonly obsolete?: readonly JsonObject[] | undefined
 }
 
-/** In the order in which they become ready. */
+/** The workloads in the order in which they become ready: deployed etcd, if any, then the control plane. */
 export const workloadsToWatch = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
   etcd ? [etcd, controlPlane] : [controlPlane]
 
@@ -74,14 +74,14 @@ export function toolCommands({
   ]
 }
 
-/** The same, then waits for the pods, and asks the API for something that it reads from the store. */
+/** Runs `toolCommands`, waits for the pods, and lists the namespaces of the virtual cluster to prove that its backing store works. */
 export function applyChange(change: AppliedChange): readonly RunbookBlock[] {
   const { installer, after } = change
   const wait = operationsOf(installer).waitForUpgrade?.({ installer, release: after.config.release })
   const ask = connectCommand(change.after.config, inner('kubectl', 'get', 'namespaces'))
   return [
     ...toolCommands(change),
-    // After a rejected upgrade, the old pods are ready as well.
+    // The note asks about errors, because these commands also succeed on the old pods after a rejected upgrade.
     write.command(
       [...(wait ? [wait] : []), ...rollout(change.after), ask],
       t`Continue only if the upgrade had no error, and the API lists its namespaces.`,
@@ -92,8 +92,8 @@ export function applyChange(change: AppliedChange): readonly RunbookBlock[] {
 const isUndoneBlock = (block: RunbookBlock): boolean => block.kind === 'command' && isUndone(block)
 
 /**
- * Pauses the tool around the blocks with commands that it would undo. `changed` applies changed values afterwards, which also resumes the
- * tool.
+ * Pauses a GitOps tool before the first block that it would undo, and resumes it after the last one.
+ * @param changed blocks that apply changed values at the end. They resume the tool themselves, so they replace the resume step
  */
 export function withPause(
   blocks: readonly RunbookBlock[],

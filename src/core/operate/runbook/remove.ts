@@ -34,8 +34,8 @@ function removal(facts: RunbookFacts): readonly RunbookBlock[] {
 }
 
 /**
- * Namespaces of workloads, in which nothing has an owner that is deleted with the release. Synced ones may have existed before, so they are
- * only listed (loft-sh/vcluster pkg/cli/cleanup_namespaces.go@v0.36.1).
+ * Commands for the workload namespaces that outlive the release, because nothing in them is owned by it. Synced namespaces may have existed
+ * before, so they are only listed and not deleted (loft-sh/vcluster pkg/cli/cleanup_namespaces.go@v0.36.1).
  */
 function leftNamespaces(facts: RunbookFacts): readonly RunbookBlock[] {
   const { name, namespace } = facts.config.release
@@ -47,7 +47,7 @@ function leftNamespaces(facts: RunbookFacts): readonly RunbookBlock[] {
         list,
         t`The namespaces of the workloads. The next command deletes them with everything in them.`,
       ),
-      // Nothing else may be left of the release.
+      // The guard looks for the namespaces themselves, because the objects that the usual guard looks for may all be gone by now.
       write.command(onlyIfFound(list, command('kubectl delete', 'namespaces', own))),
     ]
   return syncsNamespaces(facts) && !operationsOf(ownedInstallerOf(facts.config)).isPlainHelm
@@ -64,7 +64,7 @@ function leftNamespaces(facts: RunbookFacts): readonly RunbookBlock[] {
 const listClaims = (facts: RunbookFacts, { selector }: NamedWorkload): Command =>
   kubectl(facts, 'get', 'pvc', ['--selector', selector])
 
-/** What to do with the claims of the StatefulSets. Some are deleted with them, or by the tool. */
+/** Lists and deletes the volume claims that remain. Leaves out those that are deleted with their StatefulSet, or by the tool. */
 function claimBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
   const installer = ownedInstallerOf(facts.config)
   const keeping = namedWorkloads(facts).filter(

@@ -46,7 +46,7 @@ function install({ config, catalog, machines }: OnMachines): readonly RunbookSec
   )
 }
 
-/** As root on a control-plane machine. */
+/** The snapshot commands of Standalone, which run as root on a control-plane machine. */
 const standaloneSnapshots = (name: string): Snapshots => ({
   name,
   hasStatus: true,
@@ -54,10 +54,9 @@ const standaloneSnapshots = (name: string): Snapshots => ({
   run: (verb, url, ...options) => command(`vcluster ${verb}`, ['--standalone'], url, ...options),
 })
 
-/** Both modes have snapshots since 0.34. */
+/** Standalone and Docker both support snapshots since 0.34. */
 const hasSnapshots = ({ catalog }: OnMachines): boolean => isAtLeast(catalog.minor, '0.34')
 
-/** Takes a snapshot. */
 export function snapshotBlocks(cluster: OnMachines): readonly RunbookBlock[] {
   const { name } = cluster.config.release
   if (!hasSnapshots(cluster))
@@ -110,7 +109,7 @@ export function restoreBlocks(cluster: OnMachines): readonly RunbookBlock[] {
   ]
 }
 
-/** What is not certain about a new version. */
+/** Warns that our description of an upgrade of Standalone or Docker is inferred. */
 export const upgradeWarning = ({ deploymentMode }: Pick<Machines, 'deploymentMode'>): RunbookBlock =>
   write.warning(
     deploymentMode === 'docker'

@@ -12,7 +12,7 @@ export type RunbookBlock =
   | {
       readonly kind: 'text'
       readonly text: string
-      /** It introduces the next block, and means nothing without it. */
+      /** The text introduces the next block, and makes no sense without it. */
       readonly isLead?: true
     }
   | { readonly kind: 'warning'; readonly text: string }
@@ -106,12 +106,12 @@ export const write = {
   }),
 }
 
-/** The steps of a tool. */
+/** Turns the steps of a tool into blocks: each text introduces its commands. */
 export const toolBlocks = (steps: readonly ToolStep[]): readonly RunbookBlock[] =>
   steps.flatMap(({ text, commands, note }) =>
     commands.length > 0 ? [write.lead(text), write.command(commands, note)] : [write.text(text)],
   )
 
-/** What the host cluster needs, each with the command that shows it. */
+/** One block per requirement of the host cluster, with the command that checks it. */
 export const checkBlocks = (checks: readonly HostCheck[]): readonly RunbookBlock[] =>
   checks.map(({ command: shown, title }) => write.command(verbatim(shown, 'nothing'), `${title}.`))

@@ -26,7 +26,7 @@ export const backupJobIn = ({ rendered }: RunbookFacts): Workload | undefined =>
     .map(workloadOf)
     .find(({ labels }) => labels['app'] === backupApp)
 
-/** Whether scheduled backups work; empty without them. */
+/** Commands that show whether scheduled backups work; empty if there is no backup job. */
 export function checkScheduledBackups(facts: RunbookFacts): readonly RunbookBlock[] {
   const job = backupJobIn(facts)
   if (!job) return []
@@ -43,7 +43,10 @@ export function checkScheduledBackups(facts: RunbookFacts): readonly RunbookBloc
   ]
 }
 
-/** Runs commands while a pod like the last container of the job is there. It has the same access to the files, and needs no etcd. */
+/**
+ * Starts a temporary pod `name`, runs `commands`, and deletes the pod. It is a copy of the job's pod without the init containers and Secret
+ * volumes, so it can read the backups even if etcd is down.
+ */
 function withReader(facts: RunbookFacts, job: Workload, name: string, ...commands: readonly Command[]) {
   const { initContainers: _, ...pod } = job.pod
   const [container = {}] = job.containers

@@ -34,7 +34,7 @@ interface Engine {
   readonly ending: string
   /** Writes the file `dump` in the work folder. */
   readonly dump: (database: Database) => readonly Command[]
-  /** Fails for a cut or changed file. */
+  /** Fails for a truncated or corrupted file. */
   readonly verify: (file: Word) => readonly Command[]
   readonly load: (database: Database) => Command
 }
@@ -67,7 +67,7 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
     dump: (database) => [
       command('pg_dump', ...postgresLogin(database), ['--format', 'custom'], ['--file', outputFile(dump)]),
     ],
-    // `--list` reads only the head of the file.
+    // Converts the whole dump and discards the output, because `--list` would read only the start of the file.
     verify: (file) => [command('pg_restore', ['--file', '/dev/null'], inputFile(file))],
     load: (database) =>
       command(
@@ -81,7 +81,7 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
   },
   mysql: {
     ending: '.sql.gz',
-    // SQL has no checksum, but gzip does.
+    // The dump is compressed because gzip adds a checksum, which plain SQL lacks.
     dump: (database) => [
       command(
         'mysqldump',

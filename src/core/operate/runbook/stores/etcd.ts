@@ -43,8 +43,9 @@ import { inImage } from '../../../chart/facts/image-programs.ts'
 const snapshot = workFile('snapshot')
 
 /**
- * Saves a snapshot of one member, also without a quorum. Only a restore checks its SHA-256: `snapshot status` accepts changed bits.
- * @param member `pod/NAME`; by default, a ready one
+ * Saves a snapshot of one member, which also works without a quorum. A trial restore verifies its SHA-256, because `snapshot status`
+ * accepts a corrupted file.
+ * @param member `pod/NAME`; null for any ready member
  */
 export const backUpEtcd = (
   etcd: EtcdAccess,
@@ -71,8 +72,8 @@ export const backUpEtcd = (
 const member = expanded('$member')
 
 /**
- * A restore resets revisions, which would confuse API servers and controllers that have seen later ones. etcdutl can prevent this since 3.5.10
- * (etcd-io/etcd CHANGELOG-3.5.md).
+ * Options that raise the revision in a restore. Without them, the revision decreases, which confuses API servers and controllers that have
+ * seen later revisions. etcdutl has these options since 3.5.10 (etcd-io/etcd CHANGELOG-3.5.md).
  */
 function bump(etcd: NamedWorkload): readonly Option[] {
   const [, minor = 0, patch = 0] =
@@ -98,10 +99,10 @@ function unpack(etcd: NamedWorkload): Command {
   )
 }
 
-/** A new volume has nothing to keep. */
+/** In the data directory `$0`, renames the old `member` folder and moves the restored one into its place. A new volume has no old folder. */
 const swap = 'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"; mv restored member'
 
-/** Copies the data of a member into its volume, and puts it in place only when it is complete. */
+/** Copies the data of each member into its volume, and puts it in place only when the copy is complete. */
 function install(facts: RunbookFacts, etcd: NamedWorkload, template: string, folder: string) {
   const { name: helper, ref, start, remove } = helperPod(facts, etcd, joined(`${template}-`, member), folder)
   return [

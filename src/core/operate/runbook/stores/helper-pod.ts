@@ -7,7 +7,10 @@ import { kubectl } from '../write.ts'
 import { backupJobIn } from './backup-job.ts'
 import { gap, jsonWord } from './procedure.ts'
 
-/** `kubectl cp` needs a shell and tar, which the etcd images do not have. A private registry has the BusyBox of the backup job. */
+/**
+ * BusyBox, because `kubectl cp` needs a shell and tar, which the etcd images lack. The image of the backup job is preferred, because a
+ * private registry has it already.
+ */
 const helperImage = (facts: RunbookFacts): string =>
   imageOf(backupJobIn(facts) ?? null, ['shell']) || 'busybox:stable'
 
@@ -23,7 +26,7 @@ const same = (node: JsonObject, ...keys: readonly string[]): JsonObject =>
 interface HelperPod {
   readonly name: string
   readonly ref: string
-  /** Also replaces a pod that a failed run has left behind. */
+  /** Starts the pod, after deleting one that a failed run has left behind. */
   readonly start: readonly Command[]
   readonly remove: Command
 }

@@ -47,7 +47,7 @@ type SnapshotCommand = (
 /** The snapshots of one cluster. */
 export interface Snapshots {
   readonly run: SnapshotCommand
-  /** Since 0.30, the control plane takes them in the background, and the CLI can read their status. */
+  /** Whether the control plane takes snapshots in the background, and the CLI can read their status: true since 0.30. */
   readonly hasStatus: boolean
   readonly name: string
   /** Prints why a snapshot failed. */
@@ -66,7 +66,7 @@ export const requireSnapshot = (snapshots: Snapshots): Command =>
     snapshots.run('snapshot get', chosenBackup, ['--debug']),
   )
 
-/** The CLI does not list a failed snapshot. */
+/** Waits until the snapshot has completed or failed. The CLI reports a failed one as "No snapshot found". */
 function waitForSnapshot(snapshots: Snapshots): readonly Command[] {
   const hasEnded = command('grep -E', 'Completed|No snapshot found')
   return [
@@ -75,7 +75,7 @@ function waitForSnapshot(snapshots: Snapshots): readonly Command[] {
   ]
 }
 
-/** The name goes before the options: `s3://bucket/key:NAME-TIME?region=eu-west-1`. */
+/** Builds the URL of a new snapshot from `$SNAPSHOTS`. The name goes before the query: `s3://bucket/key:NAME-TIME?region=eu-west-1`. */
 const nameSnapshot = (name: string): readonly Command[] => [
   assign('base', { shell: '${SNAPSHOTS%%[?]*}' }),
   nameBackup(joined(expanded('$base'), `:${name}-`), { shell: '${SNAPSHOTS#"$base"}' }),
@@ -99,8 +99,8 @@ export function takeSnapshot(snapshots: Snapshots, extra: readonly Command[] = [
 }
 
 /**
- * With a damaged block in SQLite, vCluster uploads a valid archive that ends early. The syncer's mappings are its last keys, and private
- * nodes have no syncer. Measured with 0.36.1.
+ * Commands that check a downloaded snapshot. With a damaged block in SQLite, vCluster uploads a valid archive that ends early. The syncer's
+ * mappings are the last keys, so they prove that it is complete, except with private nodes, which have no syncer. Measured with 0.36.1.
  */
 function verifyArchive(facts: RunbookFacts): readonly RunbookBlock[] {
   const archive = inputFile(expanded('$ARCHIVE'))
@@ -122,7 +122,10 @@ function verifyArchive(facts: RunbookFacts): readonly RunbookBlock[] {
   ]
 }
 
-/** Since 0.34, all but `snapshot get` use the driver that "vcluster use driver" chose. Source: loft-sh/vcluster cmd/vclusterctl/cmd. */
+/**
+ * Since 0.34, all verbs except `snapshot get` need `--driver`, or they use the one that "vcluster use driver" chose. Source:
+ * loft-sh/vcluster cmd/vclusterctl/cmd.
+ */
 function snapshotsOf(facts: RunbookFacts): Snapshots {
   const { config, minor, context } = facts
   const { name, namespace } = config.release
@@ -143,7 +146,10 @@ function snapshotsOf(facts: RunbookFacts): Snapshots {
   }
 }
 
-/** The CLI recreates a lost claim without the labels by which it looks for it, so each later restore would fail with "already exists". */
+/**
+ * Labels the first volume claim, if it exists. The CLI recreates a lost claim without the labels that it later searches by, so each further
+ * restore would fail with "already exists".
+ */
 function labelFirstClaim(facts: RunbookFacts): readonly Command[] {
   const { claims, matchLabels: labels } = facts.controlPlane
   const [claim] = claims.flat()
@@ -156,8 +162,8 @@ function labelFirstClaim(facts: RunbookFacts): readonly Command[] {
 }
 
 /**
- * Before 0.34, the CLI finds a stopped StatefulSet only if it is marked as paused, and a restore leaves that mark behind. Sources:
- * loft-sh/vcluster pkg/cli/find/find.go, pkg/lifecycle/lifecycle.go@v0.24.0,v0.33.0.
+ * Commands that add and remove the annotation `loft.sh/paused`. Before 0.34, the CLI finds a stopped StatefulSet only with it, and a
+ * restore leaves it behind. Sources: loft-sh/vcluster pkg/cli/find/find.go, pkg/lifecycle/lifecycle.go@v0.24.0,v0.33.0.
  */
 function pausedMark(facts: RunbookFacts): Record<'add' | 'remove', readonly Command[]> {
   if (facts.minor >= 34) return { add: [], remove: [] }
@@ -171,7 +177,10 @@ function pausedMark(facts: RunbookFacts): Record<'add' | 'remove', readonly Comm
   }
 }
 
-/** `vcluster restore` starts the control plane even after an error, perhaps with an empty store. Measured with 0.36.1. */
+/**
+ * `vcluster restore` starts the control plane even after an error, perhaps with an empty store, so an exit trap stops it again. Measured
+ * with 0.36.1.
+ */
 function restoreSnapshot(facts: RunbookFacts): Command {
   const snapshots = snapshotsOf(facts)
   const mark = pausedMark(facts)
@@ -188,11 +197,14 @@ function restoreSnapshot(facts: RunbookFacts): Command {
   )
 }
 
-/** The database goes last: until its log files are gone too, a restore keeps failing instead of reading them. */
+/** Moves state.db last: if the script is interrupted, the next restore fails again instead of reading the leftover WAL files. */
 const moveFiles =
   'cd "$0"; to=damaged-$(date +%s); mkdir -p "$to"; for file in state.db-wal state.db-shm state.db; do test ! -e "$file" || mv "$file" "$to"; done'
 
-/** Keeps the files of SQLite in another folder of their volume. It only runs while the control plane is stopped; null for other stores. */
+/**
+ * Moves the SQLite files into another folder of their volume. Fails unless the control plane is stopped. Null for other stores or
+ * distributions.
+ */
 export function moveDatabaseAside(facts: RunbookFacts): Command | null {
   const { controlPlane, topology, distro } = facts
   const [claim] = storeClaims(facts)
@@ -211,7 +223,10 @@ export function moveDatabaseAside(facts: RunbookFacts): Command | null {
   )
 }
 
-/** Source: loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.31.0,v0.36.1. */
+/**
+ * Warns that the chart's NetworkPolicy limits the ports of a restore. Source: loft-sh/vcluster
+ * chart/templates/networkpolicy.yaml@v0.31.0,v0.36.1.
+ */
 function blockedPorts(facts: RunbookFacts): readonly RunbookBlock[] {
   if (!flagAt(facts, ['policies', 'networkPolicy', 'enabled'])) return []
   const policy = `vc-snapshot-${facts.config.release.name}`

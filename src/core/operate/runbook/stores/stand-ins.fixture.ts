@@ -6,8 +6,8 @@ import { sampleValues } from '../sample-values.fixture.ts'
 import type { RunbookBlock } from '../write.ts'
 
 /**
- * For `scratchMachine`. A store contains `$DATA`, and only a backup that begins with "data" is intact. Buckets are folders in `/s3`. A pod
- * with the claim of an etcd member sees the folder with the name of that claim.
+ * Shell stand-ins for the backup programs, for `scratchMachine`. A backup contains `$DATA`, and counts as intact only if it begins with
+ * "data". Buckets are folders in `/s3`. A pod that mounts the claim of an etcd member has a folder with the name of that claim as its root.
  */
 export const storePrograms = {
   etcdctl: `
@@ -59,7 +59,7 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
     const words = blocks.map((block) =>
       block.kind === 'command' ? block.note : 'text' in block && block.text,
     )
-    // The reader decides about the retained volumes later, and must download a snapshot to check it.
+    // Leaves out the blocks that are not run at once: those for retained volumes, and the check of a downloaded snapshot.
     const commands = commandsIn(blocks)
       .map(withoutGuard)
       .filter((text) => !/^(?:kubectl get pv |VOLUME=|ARCHIVE=)/.test(text))
@@ -68,6 +68,6 @@ export async function chaptersOf(values: string | JsonObject, chart = '0.36', pa
   return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore'), chapter }
 }
 
-/** A block without its proof of the host cluster, which wrong-cluster.contract.test.ts covers. */
+/** Removes the host cluster guard from a block. wrong-cluster.contract.test.ts covers that guard. */
 export const withoutGuard = (text: string): string =>
   text.replace(/\{ kubectl get sts,[^]*?\}; \}(?: &&)?\n/, '')

@@ -5,9 +5,10 @@ import { assign, fillIn, forEachWord, orStop, procedure, shellCode } from '../..
 import { flagAt, type RunbookFacts, runtimeNames, safeName, syncsNamespaces } from '../runbook-context.ts'
 import { clusterKubectl, type RunbookBlock, write } from '../write.ts'
 
-// Measured with vCluster 0.36.1: within a minute of its start, the syncer deletes each claim that the store lacks.
+// A restore can delete the data of workloads: within a minute of its start, the syncer deletes each synced volume claim that is not in the
+// backing store. Measured with vCluster 0.36.1.
 
-/** Marks the volumes whose reclaim policy was Delete. */
+/** Marks the volumes that we switched from Delete to Retain, so that the reader can list them and switch them back. */
 const keptLabel = 'vcluster-wizard/kept-for'
 
 const ownerName = ({ config: { release } }: RunbookFacts): string =>
@@ -44,10 +45,13 @@ function retainVolumesOf(facts: RunbookFacts, ...claims: readonly Option[]): rea
   ]
 }
 
-/** Within a procedure, makes the volumes of workloads outlive their claims. With private nodes, the host cluster has none. */
+/**
+ * Sets the volumes of workloads to Retain, so that they outlive their claims. Must run within a `procedure`. Empty with private nodes,
+ * whose volumes are not in the host cluster.
+ */
 export function retainWorkloadVolumes(facts: RunbookFacts): readonly Command[] {
   if (flagAt(facts, ['privateNodes', 'enabled'])) return []
-  // The Lease is in the namespace of the workloads.
+  // `leaseNamespace` is also the namespace into which workloads are synced.
   const namespace: Option = ['--namespace', runtimeNames(facts).leaseNamespace]
   const inOwnNamespace = retainVolumesOf(facts, managedBy(facts.config.release.name), namespace)
   const hasMoreNamespaces =
@@ -65,7 +69,7 @@ export function retainWorkloadVolumes(facts: RunbookFacts): readonly Command[] {
   ]
 }
 
-/** The volume stays reserved for a claim with the same name. The test protects one that is in use. */
+/** A JSON patch that lets a new claim with the same name bind a Released volume. The `test` rejects a volume that is still in use. */
 const forNewClaim: Json = [
   { op: 'test', path: '/status/phase', value: 'Released' },
   { op: 'remove', path: '/spec/claimRef/uid' },
@@ -73,7 +77,10 @@ const forNewClaim: Json = [
 
 const chosenVolume = expanded('$VOLUME')
 
-/** A deleted claim stays Bound while a pod uses it. With the policy Delete, the next restart of that pod would erase the volume. */
+/**
+ * Stops if the claim of `$VOLUME` is being deleted. Such a claim stays Bound while a pod uses it, and with the policy Delete, the next
+ * restart of that pod would erase the volume.
+ */
 function requireNoDeletedClaim(facts: RunbookFacts): readonly Command[] {
   const claimField = (field: string): Command =>
     assign(
