@@ -133,7 +133,7 @@ const name = fc.oneof(
   fc.constantFrom('$(id)', "a'b", '--x', '\n'),
 )
 
-/** Rendered recorded values with hostile names. */
+/** Inputs for export targets: recorded values files, rendered with a hostile release name and namespace. */
 const targetInputs: fc.Arbitrary<TargetInput> = fc
   .tuple(fc.constantFrom(...values), name, name, fc.boolean())
   .map(([text, releaseName, namespace, split]) => {

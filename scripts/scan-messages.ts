@@ -16,7 +16,7 @@ import { allPresets, presetOptions } from '../src/wizard/steps/start/presets.ts'
 import { stores } from '../src/wizard/steps/backing-store/stores.ts'
 import { isNode, type Node } from './build/syntax-tree.ts'
 
-/** A text in the source, and where: `src/app/base/routing/route.ts:12`. */
+/** A text and its location in the source code. */
 export interface Place {
   readonly text: string
   readonly file: string
@@ -24,18 +24,18 @@ export interface Place {
 }
 
 interface Scan {
-  /** Messages made with the tag `t`, as translations name them. */
+  /** Templates with the tag `t`, in the form that translation files use as keys. */
   readonly messages: readonly Place[]
-  /** Messages made while a module is evaluated, when no language is known yet. */
+  /** Messages outside any function. They are evaluated when the module loads, before the language is known. */
   readonly tooEarly: readonly Place[]
-  /** Words in JSX, or in literals of a component's file, that no tag makes a message of. */
+  /** Text that would stay untranslated: JSX text, and prose in the string literals of a `.tsx` file, without the tag `t`. */
   readonly bare: readonly Place[]
 }
 
 const isSource = (file: string): boolean =>
   /\.tsx?$/.test(file) && !/\.(test|bench|arbitrary|fixture|d)\.tsx?$/.test(file)
 
-/** All source files below a folder, tests and what only they use left out. */
+/** All TypeScript files below a folder, except tests, benchmarks, arbitraries, fixtures and declarations. */
 export const sourcesIn = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(isSource)
@@ -76,7 +76,7 @@ function taggedMessage(node: Node): string | null {
   return messageOf(quasi.quasis.map(({ value }) => value.cooked))
 }
 
-/** What is no text for readers: types, imports, and attributes whose values are names. */
+/** JSX attributes whose values are identifiers, and not text for readers. */
 const technical =
   /^(className|id|key|type|role|href|htmlFor|name|icon|variant|size|tone|look|autoComplete|inputMode|rel|target|d|viewBox|fill|stroke|transform|lang|dir|data-.*|aria-(live|current|haspopup|controls|labelledby|describedby|autocomplete|orientation|sort|relevant))$/
 
@@ -87,7 +87,7 @@ function childrenOf(node: Node, isMessage: boolean): readonly Node[] {
   )
     return []
   if (node.type === 'JSXAttribute' && technical.test(String((node['name'] as Node)['name']))) return []
-  // A class from a style sheet, a flag of a test and the words of an exception are for nobody's eyes.
+  // Computed keys, such as `styles['name']`, and the messages of exceptions are not text for readers.
   if (node.type === 'MemberExpression' && node['computed'] === true) return [node['object']].filter(isNode)
   if (node.type === 'NewExpression' && String((node['callee'] as Node)['name']).endsWith('Error')) return []
   const parts = isMessage ? [(node['quasi'] as Node)['expressions']] : Object.values(node)
@@ -114,7 +114,7 @@ const technicalText =
 const looksLikeProse = (text: string): boolean =>
   !keyNames.test(text) && !technicalText.test(text) && /\p{L}{2,}[,.:;]? \p{L}|^\p{Lu}\p{Ll}+/u.test(text)
 
-/** The names of options stand under the options. */
+/** The `names` of a field map each option to its label, so the options themselves are keys under which texts are found. */
 const optionsWithNames = [
   ...new Set(
     pages
@@ -123,7 +123,7 @@ const optionsWithNames = [
   ),
 ]
 
-/** Tables whose fixed texts are translated where they are shown, and the keys under which their texts stand. */
+/** Data tables whose texts are translated where they are shown. `keys` are the properties that contain such texts. */
 const sources: readonly { file: string; data: unknown; keys: readonly string[] }[] = [
   { file: 'src/core/checks/rules', data: rules, keys: ['title', 'why'] },
   {
@@ -171,7 +171,7 @@ function* textsIn(data: unknown, keys: readonly string[]): Generator<string> {
   }
 }
 
-/** Translations of what is no message, in two versions, or without a value that the message has. */
+/** Finds faulty translations: the message does not exist, another file translates it differently, or placeholders such as `{0}` differ. */
 export function misfits(
   files: ReadonlyMap<string, Translations>,
   messages: ReadonlySet<string>,

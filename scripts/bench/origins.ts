@@ -8,7 +8,7 @@ import { percentile } from './core.ts'
 
 const runs = 9
 
-/** The milliseconds of each step. */
+/** Runs a lazy iterable to its end, and returns the milliseconds that each step took. */
 function timesOf(steps: Iterable<unknown>): readonly number[] {
   let last = performance.now()
   return Array.from(steps, () => -last + (last = performance.now()))
@@ -20,7 +20,7 @@ function report(title: string, start: Config, version: LoadedChart): void {
   for (let warmUp = 0; warmUp < 50; warmUp++)
     derive({ ...start, overrides: set(start.overrides, ['logging', 'encoding'], `${warmUp}`) }, version)
   const samples = Array.from({ length: runs }, (_, run) => {
-    // No cache has the manifests for a new value.
+    // A different value in each run, so that the manifests are rendered and do not come from a cache.
     const config = { ...start, overrides: set(start.overrides, ['logging', 'encoding'], `json${run}`) }
     const before = performance.now()
     derive(config, version)
@@ -45,7 +45,11 @@ function report(title: string, start: Config, version: LoadedChart): void {
   )
 }
 
-/** The origins against `derive`. The budgets are 10 times for the user's values, 50 times for all, and 50 ms for one step. */
+/**
+ * Times `traceSettings` relative to `derive`. The budgets are 10 times as long for the user's values, 50 times for all values, and 50 ms
+ * for one step.
+ * @param packages paths of chart packages to measure in addition to the built-in chart
+ */
 export async function benchOrigins(packages: readonly string[]): Promise<void> {
   const config = firstVisit()
   const version = await loadVersion(config.chart)

@@ -11,7 +11,7 @@ async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - start
 }
 
-/** The patch and the steps for a larger disk, against opening the folder. The budget is three times as long. */
+/** Times the patch and the plan for a larger disk, relative to opening a folder of 100 virtual clusters. The budget is 3 times as long. */
 export async function benchPatch(): Promise<void> {
   const fleet = {
     kind: 'several',
@@ -21,7 +21,7 @@ export async function benchPatch(): Promise<void> {
   const size = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size'
   for (const tool of ['argo-cd', 'flux', 'helm', 'terraform'] as const) {
     const { files } = delivered(clicked(firstVisit(), 'chart: 0.35'), tool, { fleet })
-    // Results are remembered for each file, so each run gets copies.
+    // Results are cached per file object, so each run gets fresh copies.
     const open = () => surveyClusters(structuredClone(files), { today: '2026-12-01' })
     await open()
     const opening = await millisecondsOf(open)

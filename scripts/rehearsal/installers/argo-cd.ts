@@ -54,11 +54,14 @@ async function installOne(checkout: Checkout, form: Config): Promise<string> {
   return name
 }
 
-/** Fills in what only the user knows, such as the name of a volume claim. */
+/** Sets each value that the user must fill in, such as the name of a volume claim, to a dummy. */
 const withOpenValues = (form: Config): Config =>
   apply(form, { edits: viewOf(form).openValues.map(({ path }) => ({ op: 'set', path, value: 'own' })) })
 
-/** All forms are in one chart, because Argo CD caches each version. */
+/**
+ * A scenario in which the Application of each form must become Synced. All forms are published before the first installation, because Argo
+ * CD caches each chart version.
+ */
 const becomesSynced = (forms: readonly Config[]) => async (checkout: Checkout) => {
   const named = forms.map((form) => formFor(form, checkout.newName('form')))
   for (const form of named) await checkout.publish(form, [form.release.name])
@@ -73,7 +76,7 @@ const becomesSynced = (forms: readonly Config[]) => async (checkout: Checkout) =
   }
 }
 
-/** An Application with selfHeal, and the edits that the plan asks its reader for. */
+/** An Application with selfHeal, and functions that make the manual file edits which the plan asks for. */
 interface Arrangement {
   readonly name: string
   readonly installer: Installer
@@ -179,7 +182,10 @@ export const argoScenarios: InstallerScenarios = {
     }),
   ]),
 
-  /** The runbook of one of three, whose ApplicationSet has a password. A commit waits for its sync during the backup. */
+  /**
+   * Follows the runbook for 1 of 3 virtual clusters, whose ApplicationSet contains a password. An upgrade is committed but not synced, and
+   * neither the backup nor the restore may deploy it.
+   */
   async runbook(checkout) {
     const [name = '', ...others] = ['a', 'b', 'c'].map(checkout.newName)
     const form = withPassword(exposed({ spec: { type: 'NodePort' } }))
@@ -202,7 +208,7 @@ export const argoScenarios: InstallerScenarios = {
     await assertOthersUnchanged()
   },
 
-  /** Three teams from our download get a larger disk for one, and then an upgrade for all, as Apply says. */
+  /** Installs 3 virtual clusters from our download, then follows the steps of Apply: a larger disk for one, and an upgrade for all. */
   async 'second-change'(checkout) {
     const teams = ['a', 'b', 'c'].map(checkout.newName)
     const [first = ''] = teams
@@ -223,7 +229,7 @@ export const argoScenarios: InstallerScenarios = {
     for (const team of teams) await assertSynced(checkout, fleetNamespace(team))
   },
 
-  /** The old file still has selfHeal when the way back applies it. */
+  /** The rollback applies the old Application file, which still has selfHeal and so ends the pause. */
   async 'self-heal'(checkout) {
     const plain = singleArrangement(checkout, await installOne(checkout, small))
     await plain.setPaused(false)

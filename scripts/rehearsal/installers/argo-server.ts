@@ -9,7 +9,7 @@ import type { Checkout, InstallerScenarios } from './checkout.ts'
 const address = '127.0.0.1'
 const [redis, repoServer, server] = [16379, 18081, 18080].map((port) => `${address}:${port}`)
 
-/** A definition that accepts any object. `properties` are the fields to which the real one gives defaults. */
+/** A stand-in CRD that accepts any object. `properties` are the fields for which the real CRD sets defaults. */
 function definition(group: string, version: string, kind: string, properties = {}, more = {}) {
   const plural = `${kind.toLowerCase()}s`
   return {
@@ -79,20 +79,20 @@ items:
   spec: {sourceRepos: ["*"], destinations: [{server: "*", namespace: "*"}], clusterResourceWhitelist: [{group: "*", kind: "*"}]}
 `
 
-/** @throws with what is missing */
+/** @throws if a program is missing from `folder`, or if there is a network interface other than loopback */
 function requirePrograms(folder: string | undefined): string {
   const missing = ['argocd', 'redis-server', 'helm'].filter(
     (name) => !folder || !existsSync(join(folder, name)),
   )
   if (!folder || missing.length > 0)
     throw new Error(`--argo must name a folder with ${missing.join(', ')}: see CONTRIBUTING.md`)
-  // No option keeps the metrics of the application controller on loopback.
+  // The application controller has no option to bind its metrics port to loopback only.
   if (Object.keys(networkInterfaces()).join() !== 'lo')
     throw new Error('Argo CD needs a network namespace with only loopback: see CONTRIBUTING.md')
   return resolve(folder)
 }
 
-/** The CLI contains all servers, and chooses one by ARGOCD_BINARY_NAME. */
+/** The `argocd` binary contains all Argo CD servers, and ARGOCD_BINARY_NAME selects which one runs. */
 function startServer({ home, env }: Checkout, folder: string, name: string, commandLine: string): Started {
   const log = openSync(join(home, `${name}.log`), 'a')
   return start(commandLine.split(' '), {
@@ -130,7 +130,7 @@ async function playWithArgo(
       text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: definitions }),
     },
     { name: '../settings.yaml', text: settings },
-    // No control plane runs that the vCluster CLI could connect to.
+    // A vCluster CLI that does nothing, because the lab runs no control plane to connect to.
     { name: '../bin/vcluster', text: '#!/bin/sh\n' },
   ])
   env['PATH'] = `${home}/bin:${env['PATH']}:${folder}`

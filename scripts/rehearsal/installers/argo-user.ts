@@ -10,14 +10,17 @@ import { filesForTeams, printedCommands } from './form.ts'
 
 export const commitAll = 'git add --all; git commit --allow-empty --message Change; git push'
 
-/** Returns a function that pastes blocks as a reader does: variables stay set, and BACKUP gets the name that the backup printed. */
+/**
+ * Returns a function that runs the command blocks of a section, as a reader would paste them. Once a backup has printed its name, later
+ * blocks get that name in the variable BACKUP.
+ */
 export function reader({
   sh,
 }: Checkout): (section: Pick<RunbookSection, 'blocks'> | undefined) => Promise<void> {
   const variables: Record<string, string> = {}
   return async (section) => {
     if (!section) throw new Error('the plan lacks a step')
-    // The scenarios have no retained volumes to choose from.
+    // Skips the blocks that the reader fills in: BACKUP is set below, and the scenarios have no retained volumes to choose from.
     for (const text of commandsIn(section.blocks).filter((block) => !/^(?:BACKUP|VOLUME)=/.test(block))) {
       const output = await sh(text, variables).catch((error: unknown) => {
         // The step announces this error, and prunes in its next block.
@@ -31,7 +34,7 @@ export function reader({
   }
 }
 
-/** Argo CD compares again, and finds no difference. */
+/** Refreshes the Application until Argo CD reports it as Synced; fails if that does not happen. */
 export async function assertSynced({ sh }: Checkout, application: string): Promise<void> {
   await retry(async () => {
     const { status } = JSON.parse(await sh(`argocd app get ${application} --refresh --output=json`))
@@ -39,7 +42,7 @@ export async function assertSynced({ sh }: Checkout, application: string): Promi
   }, 30)
 }
 
-/** The chart versions and disk sizes that a virtual cluster has, each once. */
+/** The distinct chart versions and disk sizes on the objects of a virtual cluster, such as `['0.36.1', '6Gi']`. */
 export async function runningState({ sh }: Checkout, name: string): Promise<readonly string[]> {
   const get = (kind: string, field: string) =>
     `kubectl get ${kind} -n ${fleetNamespace(name)} -o 'jsonpath={.items[*].${field}} '`

@@ -13,19 +13,19 @@ import { removeNamespace } from '../release.ts'
 import { type ChartServer, startChartServer } from './chart-server.ts'
 import { exactVersion, newerChart, olderChart, printedCommands } from './form.ts'
 
-/** The user's repository, with programs that reach only the lab. */
+/** A temporary stand-in for the user's Git repository, with a shell whose kubeconfig has only the lab cluster. */
 export interface Checkout {
   readonly client: LabClient
   readonly home: string
   /** The environment of all later scripts. */
   readonly env: Record<string, string>
   readonly publish: ChartServer['publish']
-  /** Appends a number to a word. The virtual cluster with that name is removed after the scenario. */
+  /** Appends a random number to `word`. The virtual cluster with that name is removed after the scenario. */
   readonly newName: (word: string) => string
-  /** Changes only the addresses of the chart repository and of the Git repository. */
+  /** Writes files into the repository, with the URLs of the chart repository and the Git repository replaced by local ones. */
   readonly write: (files: readonly { readonly name: string; readonly text: string }[]) => void
   readonly read: (file: string) => string
-  /** Replaces the older chart version in a file. */
+  /** Replaces the older chart version in a file with the newer one. */
   readonly raiseVersion: (file: string) => void
   /** @throws if a command fails */
   readonly sh: (script: string, variables?: Readonly<Record<string, string>>) => Promise<string>
@@ -46,7 +46,7 @@ async function removeClusters(client: LabClient, names: readonly string[]): Prom
   }
 }
 
-/** After a failure, the folder remains, with a transcript. */
+/** Runs a scenario in a new checkout. After a failure, its folder is kept, with a transcript of all commands. */
 export async function inCheckout(
   lab: Lab,
   client: LabClient,
@@ -104,7 +104,7 @@ export async function inCheckout(
   }
 }
 
-/** Unpacks a download in a new repository, and follows its steps. Git must not get the password, even if everything is added later. */
+/** Unpacks a download in a new repository, and follows its steps. Then checks that even `git add --all` does not stage the password. */
 export async function followSteps({ write, sh }: Checkout, delivery: Delivery): Promise<void> {
   write(delivery.files)
   await sh(`git init --bare ../origin; git init; git remote add origin ../origin

@@ -17,7 +17,7 @@ import {
   withPassword,
 } from './form.ts'
 
-// No controller of Flux runs. Its CLI builds the objects and merges the values, and the API server checks them against its CRDs.
+// No Flux controller runs. The Flux CLI builds the objects and merges the values, and the API server checks the objects against the CRDs.
 
 const onlyKind = (text: string, kind: string): string =>
   text

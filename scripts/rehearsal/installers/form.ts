@@ -18,7 +18,7 @@ import type { Delivery } from '../../../src/wizard/delivery/deliver.ts'
 export const [olderChart, newerChart] = ['0.35', '0.36'] as const
 export const exactVersion = (chart: string): string => charts.catalogOf(chart).chartVersion
 
-/** Has what tools tend to lose or to evaluate: a null, their own template syntax, and text that looks like another type. */
+/** A highly available form with values that tools tend to lose or evaluate: a null, template syntax, and strings such as `on` and `010`. */
 export const availableForm = typed(
   typed(
     clicked(firstVisit(), `chart: ${olderChart}`),
@@ -30,7 +30,7 @@ export const availableForm = typed(
 )
 export const sqliteForm = clicked(availableForm, 'store: sqlite')
 export const embeddedForm = clicked(availableForm, 'store: embedded-etcd')
-/** NO_PROXY contains the name, so each virtual cluster has values of its own. */
+/** NO_PROXY contains the release name, so each virtual cluster of a fleet has values of its own. */
 export const proxiedForm = clicked(
   typedText(availableForm, proxyAddress, 'http://proxy.example:3128'),
   'etcd-backups: volume',
@@ -38,7 +38,7 @@ export const proxiedForm = clicked(
 
 export const formFor = (config: Config, name: string): Config => acted(config, { type: 'name', name })
 
-/** The default download of the page. */
+/** The download that the page offers by default for a fleet with these names. */
 export const filesForTeams = (
   config: Config,
   target: TargetId,
@@ -52,7 +52,10 @@ export const printedCommands = ({ steps }: Delivery, ids = ['install']): string 
 export const withPassword = (config: Config, component = 'controlPlane'): Config =>
   typed(config, `${component}.statefulSet.env`, [{ name: 'DB_PASSWORD', value: 'pa$$w0rd-${x}' }])
 
-/** Compares with what the form gives under that name. In a namespace with one release, a selector for any release is one for its name. */
+/**
+ * Asserts that `values` equal those of the form for the release `name`. Fleets select pods with `release Exists` instead of `release:
+ * NAME`, which is equivalent in a namespace with one release.
+ */
 export function assertFormValues(values: unknown, config: Config, name: string): void {
   const anyRelease = JSON.stringify([{ key: 'release', operator: 'Exists' }])
   const named: unknown = JSON.parse(JSON.stringify(values), (key, value: Record<string, object>) =>

@@ -36,7 +36,7 @@ export async function revisionsOf(client: LabClient, name: string): Promise<read
     .toSorted((a, b) => a.version - b.version)
 }
 
-/** Each release has the values and the chart version of the form, and its pods become ready. */
+/** Asserts that each release has the values and the chart version of the form, and waits until its pods are ready. */
 export async function assertInstalled(
   client: LabClient,
   config: Config,
@@ -67,7 +67,10 @@ export async function assertInstalled(
   }
 }
 
-/** A run without the private folder, as in a colleague's clone, must fail instead of removing the password. */
+/**
+ * A scenario that installs 3 virtual clusters with a password. A later run without the private folder, as in a colleague's clone, must fail
+ * instead of removing the password.
+ */
 export const threeTeamsWithPassword =
   (target: TargetId) =>
   async (checkout: Checkout): Promise<void> => {
@@ -83,10 +86,13 @@ export const threeTeamsWithPassword =
 
 export const claimKinds = ['persistentvolumeclaims']
 export const kindsInUse = [...claimKinds, 'pods', 'services', 'statefulsets']
-/** Each Helm upgrade adds a Secret. */
+/** Includes Secrets, because each Helm upgrade adds one: even an upgrade that changes nothing else is detected. */
 export const releaseKinds = [...kindsInUse, 'secrets']
 
-/** Differs once an object is added, edited, replaced or deleted. @throws if a kind has no objects, because that would prove nothing */
+/**
+ * One line per object, with its UID and generation, so the list changes when an object is added, edited, replaced or deleted.
+ * @throws if a kind has no objects, because comparing empty lists would prove nothing
+ */
 export async function objectIdentities(
   client: LabClient,
   names: readonly string[],
@@ -104,7 +110,7 @@ export async function objectIdentities(
   return (await Promise.all(lists)).flat().toSorted()
 }
 
-/** Returns the assertion that these objects are still as they are now. */
+/** Records the current objects, and returns a function that asserts that they have not changed since. */
 export async function rememberObjects(
   ...args: Parameters<typeof objectIdentities>
 ): Promise<() => Promise<void>> {
@@ -112,7 +118,7 @@ export async function rememberObjects(
   return async () => deepStrictEqual(await objectIdentities(...args), before)
 }
 
-/** A quota makes the installation fail after Helm has created some objects. Returns its removal. */
+/** Adds a quota that makes the installation fail after Helm has created some objects. Returns a function that removes the quota. */
 export async function forbidServices(client: LabClient, name: string): Promise<() => Promise<unknown>> {
   const quotas = pathOf(name, 'resourcequotas')
   await client.send('POST', '/api/v1/namespaces', { metadata: { name: fleetNamespace(name) } })

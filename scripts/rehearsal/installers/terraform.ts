@@ -27,7 +27,7 @@ import {
   threeTeamsWithPassword,
 } from './host.ts'
 
-/** Makes `terraform` run this program, with providers only from the folder. */
+/** Makes the command `terraform` run `program` (Terraform or OpenTofu), with providers only from the folder `plugins`. */
 export function prepareTerraform(
   { home, env }: Checkout,
   program: string,
@@ -56,7 +56,7 @@ export function prepareTerraform(
   })
 }
 
-/** The command at the end of a note. */
+/** Finds the note that ends with a command containing `verb`, and returns that command with NAME replaced by `name`. */
 function notedCommand({ notes }: Delivery, verb: string, name: string): string {
   const command = notes.map((note) => note.split(': ').at(-1)).find((end) => end?.includes(` ${verb} `))
   ok(command, `no note has a command with "${verb}"`)

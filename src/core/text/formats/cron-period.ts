@@ -30,7 +30,7 @@ export function cronPeriod(text: string): number | null {
   const [minutes = [], hours = [], dates = [], months = [], weekdays = []] = cronValues(words)
   // If both the day and the weekday are restricted, either one is enough.
   const needsBoth = isAny(words[2]) || isAny(words[4])
-  // The calendar repeats after 28 years.
+  // Dates and weekdays repeat after 28 years. If only the weekday is restricted, 2 weeks are enough.
   const length = isAny(words[2]) && isAny(words[3]) ? 14 : 29 * 366
   const days = Array.from({ length }, (_, index) => index * day).filter((start) => {
     const date = new Date(start * 1000)

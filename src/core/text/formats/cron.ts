@@ -4,7 +4,7 @@ import { parseDuration } from './duration.ts'
 interface CronField {
   readonly least: number
   readonly most: number
-  /** Names of the values, from the least. */
+  /** Space-separated names of the values, starting with that of `least`. */
   readonly names?: string
 }
 

@@ -1,4 +1,4 @@
-/** Versions up to their minor version: chart versions (`0.36`) and Kubernetes versions (`1.35`, `v1.35.2`, `1.35+`). */
+/** Reads and compares chart versions (`0.36`) and Kubernetes versions (`1.35`, `v1.35.2`, `1.35+`). */
 
 /** The second number of a version: 36 for `0.36`, 35 for `v1.35.2` or `1.35+`; null if there is none. */
 export function minorOf(version: string | null | undefined): number | null {
@@ -22,7 +22,7 @@ export const chartTitle = (chart: string): string => chart.replace(/^[^@]*\+|@.*
 export const compareMinors = (a: string, b: string): number =>
   Number.parseInt(a) - Number.parseInt(b) || (minorOf(a) ?? -1) - (minorOf(b) ?? -1)
 
-/** Whether a chart minor version (`0.31`) is this one or later. */
+/** Whether the chart minor version `minor` (`0.31`) is `first` or later. */
 export const isAtLeast = (minor: string, first: string): boolean => compareMinors(minor, first) >= 0
 
 /** The next chart minor version: `0.33` for `0.32`. */

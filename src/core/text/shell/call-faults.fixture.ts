@@ -13,16 +13,15 @@ export const option = (args: readonly string[], name: string): string | undefine
   args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1)
 
 /**
- * What a tool accepts, from its help or documentation. `name=` needs a value, `name?` takes one only in the same word,
- * `name` is a switch. Options of a verb
- * are in addition to those that the tool accepts everywhere.
+ * The options that a tool accepts, from its help or documentation. `name=` needs a value, `name?` takes one only in the same word, and
+ * `name` is a switch. The options of a verb are in addition to those in `everywhere`.
  */
 interface Tool {
   readonly everywhere: string
   readonly verbs: Readonly<Record<string, string>>
   /** Dashes before an option; two by default. */
   readonly dashes?: number
-  /** Switches of one letter, which can follow each other behind one dash. */
+  /** Single-letter switches, which can be combined behind one dash. */
   readonly letters?: string
 }
 
@@ -42,10 +41,10 @@ function optionFault(word: string, known: readonly string[], dashes: number): st
   return value === undefined || value === 'true' || value === 'false' ? null : `${word} is a switch`
 }
 
-/** Workloads and Services own what Kubernetes deletes with them. */
+/** Kinds whose deletion cascades to the objects that they own. */
 const owner = /^(?:statefulset|deployment|service)\//
 
-/** Without `--timeout`, kubectl waits for only 30 seconds. */
+/** The options that each kubectl verb must have. `wait` needs `--timeout`, because its default is only 30 seconds. */
 const neededOptions: Readonly<Record<string, readonly string[]>> = {
   wait: ['--for', '--timeout'],
   run: ['--image'],

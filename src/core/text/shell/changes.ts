@@ -1,7 +1,7 @@
 /** The most that a command can change: nothing, files and settings of the reader's machine, or a cluster with its data. */
 export type Change = 'nothing' | 'machine' | 'cluster'
 
-/** The verbs of each program that are less than a change of a cluster. An empty verb stands for all. */
+/** The verbs of each program that change nothing, or only the reader's machine. An empty verb matches every call. */
 const verbs: Readonly<Record<Exclude<Change, 'cluster'>, Readonly<Record<string, readonly string[]>>>> = {
   nothing: {
     kubectl: [

@@ -3,13 +3,13 @@ import { type Command, shellQuote, type Word, wordText } from './command.ts'
 
 const isCommand = (part: Command | Word): part is Command => typeof part === 'object' && 'calls' in part
 
-/** Shell syntax around commands and words. Strings are quoted. */
+/** A template tag for shell code. The literal parts and interpolated commands are kept as they are, and interpolated strings are quoted. */
 export const shellCode = (syntax: TemplateStringsArray, ...parts: readonly (Command | Word)[]): Command => ({
   text: String.raw(syntax, ...parts.map((part) => (isCommand(part) ? part.text : wordText(part)))),
   calls: parts.filter(isCommand).flatMap(({ calls }) => calls),
 })
 
-/** Commands of which only the text and their worst change are known. */
+/** Wraps shell text whose calls are unknown. `changes` is the most that it can change. */
 export const verbatim = (text: string, changes: Change): Command => ({
   text,
   calls: [{ program: '', args: [], reads: [], writes: [], changes }],
@@ -23,7 +23,10 @@ const join = (commands: readonly Command[], separator: string): Command => ({
 /** Commands that run one after the other, whether or not the previous one failed. */
 export const commandLines = (...commands: readonly Command[]): Command => join(commands, '\n')
 
-/** Commands that stop at the first error. Variables at the start cannot fail. A procedure must come last: `&&` would turn off its `set -e`. */
+/**
+ * Joins commands with `&&`, so that they stop at the first error. Leading variable assignments stay on lines of their own, because they
+ * cannot fail. A `procedure` must come last: `&&` after it would turn off its `set -e`.
+ */
 export function sequence(...commands: readonly Command[]): Command {
   const start = Math.max(
     0,
@@ -45,7 +48,7 @@ export const fillIn = (name: string, example: string): Command =>
 
 function indented(commands: readonly Command[]): Command {
   const { text, calls } = commandLines(...commands)
-  // A newline in quotation marks is part of a word.
+  // Newlines within single quotes are part of a word, so they are not indented.
   const lines = `\n${text}`.replaceAll(/\\'|'[^']*'|\n/g, (found) => (found === '\n' ? '\n  ' : found))
   return { text: `${lines}\n`, calls }
 }
@@ -61,11 +64,11 @@ export const procedure = (...commands: readonly Command[]): Command =>
 export const forEach = (name: string, words: readonly string[], ...commands: readonly Command[]): Command =>
   shellCode`for ${name} in ${{ shell: words.map(shellQuote).join(' ') }}; do${indented(commands)}done`
 
-/** A loop over the words in a variable. zsh splits only the output of a command. */
+/** A loop over the words in the variable `list`. It uses `$(echo …)`, because zsh splits the output of a command, but not a variable. */
 export const forEachWord = (name: string, list: string, ...commands: readonly Command[]): Command =>
   shellCode`for ${name} in $(echo "$${list}"); do${indented(commands)}done`
 
-/** Says why a block ends here, for a check that fails without any output, such as `test` or `grep -q`. `details` print more about it. */
+/** If `check` fails, runs `details`, prints `reason` and fails. For checks that would fail silently, such as `test` or `grep -q`. */
 export const orStop = (check: Command, reason: string, ...details: readonly Command[]): Command =>
   shellCode`{ ${check} || {${indented([...details, shellCode`echo ${`Stopped: ${reason}`} >&2; false`])}}; }`
 
@@ -85,7 +88,7 @@ export function waitUntil(condition: Command): Command {
   )
 }
 
-/** Runs when a procedure ends, also after an error. */
+/** A trap that runs the commands when a procedure ends, even after an error. */
 export function onExit(...commands: readonly Command[]): Command {
   const { text, calls } = join(commands, '; ')
   return { text: `trap ${shellQuote(text)} EXIT`, calls }

@@ -7,10 +7,10 @@ import { execFileSync } from '../../../child-process.setup.ts'
 
 const programs = [...Object.keys(tools), ...unchecked]
 
-/** The pod in the Lease while the commands run. */
+/** The pod that the kubectl stand-in reports as the holder of the Lease. */
 export const leader = 'some-leader'
 
-/** What other commands look for in the output of a program. */
+/** What each stand-in prints, so that later commands find what they look for. */
 const outputs: Readonly<Record<string, string>> = {
   kubectl: `${leader}-external-vcluster-controller`,
   vcluster: 'Completed',
@@ -37,14 +37,14 @@ const editors = ['sed', 'awk', 'grep', 'tail', 'mktemp', 'date'].map(
   (name) => `${name}=$(command -v ${name})\n${name}() { "$${name}" "$@"; }`,
 )
 
-/** No time passes, and no process is left to end. */
+/** Makes `sleep` skip its delay and `kill` do nothing. By default, no call fails. */
 const instant = ['sleep() { wait; }', 'kill() { :; }', "failing='no program'"]
 
-/** The stand-ins are functions, whose names have no folder. */
+/** Removes the folder from Standalone's binaries, because the stand-ins are shell functions, which a path would bypass. */
 const withoutFolder = (commands: string): string =>
   commands.replaceAll(/\/var\/lib\/vcluster\/bin\/vcluster(?:-cli)?/g, 'vcluster')
 
-/** A record without a program, before each group. */
+/** Writes a call record with an empty program name, which marks the start of a group. */
 const separator = String.raw`printf '0\0\0\0' >&3`
 
 /**

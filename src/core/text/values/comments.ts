@@ -10,14 +10,14 @@ export interface SettingComment {
   readonly text: string
 }
 
-/** The lines of a comment without the sign at their start. */
+/** The text of a comment line, without its leading `#`. */
 const wordsOf = (comment: string): string => comment.replace(/^#+ ?/, '').trimEnd()
 
 interface Block {
   readonly start: number
   end: number
   readonly lines: string[]
-  /** Whether its lines contain nothing else. */
+  /** Whether the comment is on lines of its own, and does not follow a value. */
   readonly isAlone: boolean
 }
 
@@ -39,7 +39,7 @@ function blocksIn({ source, comments }: Document): readonly Block[] {
 /** The most lines that a generated comment takes. */
 const maxLines = 4
 
-/** The comment lines of a text, also joined, as versions up to 1.1 wrote them. */
+/** The comment lines of a text, and each run of up to `maxLines` of them joined: wizard versions up to 1.1 wrote such a run on one line. */
 function knownLines(text: string): ReadonlySet<string> {
   const lines = text.split('\n').map((line) => wordsOf(/(?:^|\s)(#.*)/.exec(line)?.[1] ?? '').trim())
   return new Set(
@@ -66,8 +66,8 @@ export function commentsIn(text: string, known = ''): readonly SettingComment[] 
 }
 
 /**
- * The comments on lines of their own, each with the key or list item that follows it. A comment may be wrapped, so each line
- * is also listed together with the next ones.
+ * The comments on lines of their own, each with the path of the key or list item that follows it. A comment may be wrapped, so a line is
+ * listed alone, and again extended by each of the next comment lines, up to `maxLines`.
  */
 export function explainedKeys(
   document: Document,

@@ -6,7 +6,7 @@ export type FileEncoding = 'utf-8' | 'utf-16' | 'windows-1252'
 export interface DecodedFile {
   readonly text: string
   readonly encoding: FileEncoding
-  /** The text does not have it, but a patch for the first lines must. */
+  /** The file starts with a UTF-8 byte order mark. It is not in `text`, but a patch for the first lines must include it. */
   readonly hasByteOrderMark?: true
 }
 
@@ -37,7 +37,10 @@ export function decodeFile(bytes: Uint8Array): DecodedFile | null {
   return { ...decoded, text, ...(isMarked && { hasByteOrderMark: true }) }
 }
 
-/** Redirected output of Windows PowerShell has a byte order mark. Without one, the zero bytes of plain letters show the order. */
+/**
+ * The byte order if the file is UTF-16, else null. Redirected output of Windows PowerShell has a byte order mark. Without one, the zero
+ * byte of a first ASCII character shows the order.
+ */
 function byteOrderOf(bytes: Uint8Array): 'le' | 'be' | null {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return 'le'
@@ -56,7 +59,7 @@ function decodeUtf16(bytes: Uint8Array, byteOrder: 'le' | 'be'): string {
 
 function decodeBytes(bytes: Uint8Array): DecodedFile {
   const text = decodeUtf8(bytes)
-  // A replacement character that the file itself contains has these bytes.
+  // U+FFFD means invalid UTF-8, unless the file itself contains that character, as the bytes EF BF BD.
   const isValid = !text.includes('\ufffd') || bytes.join().includes('239,191,189')
   if (isValid) return { text, encoding: 'utf-8' }
   const characters = Array.from(bytes, (byte) => String.fromCharCode(windows[byte - 0x80] ?? byte))

@@ -54,7 +54,7 @@ const optionWords: Readonly<Record<string, string>> = {
 const idsIn = (table: Readonly<Record<string, string>>, text: string): readonly string[] =>
   Object.keys(table).filter((id) => text.includes(table[id] ?? id))
 
-/** The user may write comments between the two lines. */
+/** The two lines are matched separately, because the user may write comments between them. */
 const versionLine = /^(#.{0,100}(?:,|For) vCluster )(\d+\.\d+)(\.[\w.+-]{1,60}) *(?=\r?$)/m
 const nameLine = /^# ?Name ([a-z\d.-]{1,63}), namespace ([a-z\d-]{1,63})((?:, [\w -]{1,40}){0,8})\. *\r?\n/m
 
@@ -101,7 +101,7 @@ function readOldHeader(text: string): FileHeader | null {
     : null
 }
 
-/** Of the header, only the title stays, as its starting point writes it. */
+/** Removes the header, except for the title, which loses its patch release: `# Small, vCluster 0.38.0` becomes `# Small, vCluster 0.38`. */
 export function withoutFileHeader(text: string): string {
   const rest = nameLine.test(text) ? text.replace(nameLine, '').replace(versionLine, '$1$2') : text
   return rest.replaceAll(new RegExp(headerLines, 'gm'), '')
@@ -110,7 +110,7 @@ export function withoutFileHeader(text: string): string {
 const factsOf = ({ platform, zones, name, namespace, origin }: FileHeader): string =>
   JSON.stringify([platform, zones || null, name, namespace, origin])
 
-/** Replaces or adds the header. There is none while a name is not valid, so a line break in one cannot add values. */
+/** Replaces or adds the header. It is left out if a name is invalid, so that a line break in a name cannot inject values. */
 export function withFileHeader(text: string, header: FileHeader): string {
   const { version, platform, zones, name, namespace, origin } = header
   const old = readFileHeader(text)
@@ -132,10 +132,10 @@ export function withFileHeader(text: string, header: FileHeader): string {
   return isValid ? rest.replace(oldTitle, () => first + eol + second) : rest
 }
 
-/** Begins the file of one of several virtual clusters. The version is in a comment, because the chart rejects unknown keys. */
+/** Starts the first line of each virtual cluster's file in a fleet. The version is in a comment, because the chart rejects unknown keys. */
 export const versionComment = '# Chart version: '
 
-/** A download with another version in its header and title. Any other text stays as it is. */
+/** Sets the version in the header and title of one of our downloads. A text without a header stays as it is. */
 export function withHeaderVersion(text: string, version: string): string {
   const header = readFileHeader(text)
   if (!header || !/^\d+\.\d+\.[\w.+-]+$/.test(version)) return text

@@ -32,7 +32,7 @@ export function splitSecrets(values: JsonObject, paths: readonly Path[]): SplitV
 const apartTitle = '# Also needs these settings, kept in do-not-commit/'
 const apartComment = /^ *# Also needs these settings, kept in do-not-commit\/\r?\n((?: *# - .*(?:\r?\n)?)*)/m
 
-/** The settings that a values file leaves to its second file, and that `values` lack. */
+/** The settings that the comment in `text` lists as kept in the private file, except those that `values` already contain. */
 export function settingsApart(text: string, values: JsonObject): readonly Path[] {
   const [, list = ''] = apartComment.exec(text) ?? []
   return list
@@ -44,7 +44,7 @@ export function settingsApart(text: string, values: JsonObject): readonly Path[]
 const keyText = (key: string): string =>
   /^[\w-]+$/.test(key) ? key : `"${key.replaceAll(/[^\w./-]/g, '?')}"`
 
-/** Ends a values file with the settings that `splitSecrets` took out of it. */
+/** Appends a comment that lists the settings which `splitSecrets` moved into the private file. */
 export function noteSettingsApart(text: string, values: JsonObject, paths: readonly Path[]): string {
   if (paths.length === 0) return text
   const settings = [...settingsApart(text, values), ...paths.map((path) => movable(values, path))]
@@ -52,10 +52,10 @@ export function noteSettingsApart(text: string, values: JsonObject, paths: reado
   return `${text.replace(apartComment, '').replace(/(?<=[^\n])$/, '\n')}${apartTitle}\n${[...lines].join('')}`
 }
 
-/** Adding a to-do comment parses the text again. */
+/** The number of to-do comments is limited, because adding each one parses the text again. */
 const maxAsked = 20
 
-/** For a new virtual cluster from such a file alone, these settings are to fill in. */
+/** Replaces the list of settings in the private file with a to-do comment for each. For a values file that is opened without that file. */
 export const askForSettingsApart = (text: string, values: JsonObject): string =>
   settingsApart(text, values)
     .slice(0, maxAsked)
@@ -65,8 +65,8 @@ export const askForSettingsApart = (text: string, values: JsonObject): string =>
     )
 
 /**
- * The settings of a release that may be in a source that we cannot read. The empty path stands for all settings.
- * @param files those with its values. Our own downloads list there what their private file has
+ * The settings of a release that may be set in a source that we cannot read. The empty path stands for all settings.
+ * @param files the files with the release's values. In our own downloads, these list the settings that are in the private file
  */
 export function unseenSettings(
   {

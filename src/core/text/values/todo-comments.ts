@@ -21,7 +21,7 @@ export interface TodoComment {
 const sign = 'TO FILL IN'
 const pattern = /^# ?([\w-]+(?:\.[\w-]+)*): TO FILL IN(?:, *(.*?))?\s*$/
 
-/** The words of a wrapped comment, below a line that ends with the comma. Unlike YAML that is commented out, they have no colon. */
+/** The continuation lines of a wrapped to-do comment, below `TO FILL IN,`. Unlike commented-out YAML, they have no colon. */
 const wrappedWords = /^(?:\r?\n *# {3}\w[^:\r\n]*(?![^\r\n]))+/
 
 /** The comment lines for a missing value. `key`: its key, or several with dots if their maps are missing, too. */
@@ -34,7 +34,7 @@ function todoCommentFor(key: string, words: string, column: number): readonly st
     : [`${head},`, ...wrapComment(words, column, '#   ')]
 }
 
-/** Whether a key on the next line can belong to a value. */
+/** Whether a value is empty or in block style, so that an indented key on a later line can be its child. */
 const isBlock = ({ kind, isFlow }: YamlNode): boolean =>
   kind === 'empty' || (!isFlow && (kind === 'map' || kind === 'list'))
 
@@ -49,7 +49,7 @@ export function todoCommentsOf({ source, root, comments }: Document): readonly T
   })
   if (found.length === 0) return []
   const places = keysIn(root)
-  /** The keys that contain the current place, with their columns. */
+  /** The stack of keys that enclose the current position, with their columns. */
   const open: (WrittenKey & { readonly column: number })[] = []
   let next = places.next()
   return found.map(({ keys, column, ...todo }) => {
@@ -77,7 +77,7 @@ export function splice({ bom, source, eol, isUnended, rest }: Document, splices:
   return bom + (isUnended && edited.endsWith(eol) ? edited.slice(0, -eol.length) : edited) + rest
 }
 
-/** The lines of a comment that stands alone, to remove it. */
+/** The splice that deletes the whole lines of a comment which has no YAML beside it. */
 export const lineOf = ({ source }: Document, { start, end }: Pick<Splice, 'start' | 'end'>): Splice => ({
   start: lineAt(source, start).start,
   end: lineAt(source, end - 1).next,
@@ -104,7 +104,7 @@ export function addTodoComment(text: string, path: Path, words: string): string 
   return equals(rememberedDocument(marked)?.values, document.values) ? marked : text
 }
 
-/** The offset and column of a new line for a key in a map: above an entry that it has, or below its switch. */
+/** Where to insert the to-do comment for `key` in a map: above that key if it exists, else below `enabled`, else above the first entry. */
 function placeIn(
   { source }: Document,
   map: YamlNode | undefined,
@@ -122,7 +122,7 @@ function placeIn(
   return { at: lineAt(source, (above ?? enabled ?? first).value.end).next, column }
 }
 
-/** The start of the comments that explain a nested key, which a to-do comment must not separate from it. */
+/** Moves the offset `at` up past the comment lines that explain a nested key, so that a to-do comment does not separate them from the key. */
 function startOfEntry(source: string, at: number, column: number): number {
   if (column === 0 || at === 0) return at
   const { start, end } = lineAt(source, at - (source.startsWith('\r\n', at - 2) ? 2 : 1))
@@ -135,7 +135,10 @@ function startOfEntry(source: string, at: number, column: number): number {
 const lacks = (todos: readonly TodoComment[], { path }: TodoComment): boolean =>
   !todos.some((todo) => equals([...todo.path], [...path]))
 
-/** Adds the to-do comments that a starting point gained to an edited text, and removes those that it lost. */
+/**
+ * Updates the to-do comments in the user's `text` when its starting point changes from the text `before` to `after`: adds the new ones, and
+ * removes those that no longer apply.
+ */
 export function moveTodoComments(text: string, before: string, after: string): string {
   const old = todoCommentsIn(before)
   const next = todoCommentsIn(after)
