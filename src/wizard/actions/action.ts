@@ -3,21 +3,21 @@ import type { QuestionEntry, ChoiceInput } from '../form/step.ts'
 
 export interface Answer {
   readonly type: 'answer'
-  /** An entry of a step, or the ID of a question, whose code loads after the first paint. */
+  /** The question: its entry in a step's table, or its ID. The first page uses IDs, because questions load after the first paint. */
   readonly control: string | QuestionEntry
   readonly answer: string
 }
 
-/** Something that the user does. It may have to wait for a chart, so what depends on the config is a function. */
+/** A user action. It may be queued while a chart loads, so parts that depend on the config are functions, called when it runs. */
 export type Action =
   | Answer
   | { readonly type: 'field'; readonly edits: (input: ChoiceInput) => readonly Edit[] }
   | { readonly type: 'name'; readonly name: string }
   | { readonly type: 'team'; readonly title: string; readonly values: JsonObject }
   | { readonly type: 'fix'; readonly patch: Patch }
-  /** A fact, or the work of any other button. */
+  /** Any other change, such as a fact about the host cluster. Set-ups update themselves afterwards. */
   | { readonly type: 'edit'; readonly patch: Patch | ((config: Config) => Patch) }
-  /** Typed text, or other work that is opened. Nothing follows from it. */
+  /** Applied exactly as given, without updating set-ups. Used for text typed in the editor and for opened files. */
   | { readonly type: 'verbatim'; readonly patch: Patch | ((config: Config) => Patch) }
 
 export const controlId = (control: Answer['control']): string =>

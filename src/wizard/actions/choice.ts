@@ -12,16 +12,22 @@ import { t } from '../../i18n/index.ts'
 import type { ChoiceAnswer, QuestionEntry, ChoiceInput } from '../form/step.ts'
 import { earlierAnswers, hasValuesAside } from './aside.ts'
 
-/** What an action needs to know about charts. */
+/** Gives actions access to the loaded charts. */
 export interface Charts {
   readonly catalogOf: (chart: string) => Catalog
   /** Empty if the values cannot be rendered, or the templates are not loaded yet. */
   readonly manifestsOf: (config: Config) => readonly Manifest[]
-  /** The answer is given only in passing, so `choose` skips its step 3. Choices that call each other would multiply that work. */
+  /**
+   * True for an intermediate answer that the user never sees. `choose` then skips its step 3, whose cost would multiply when questions
+   * answer other questions.
+   */
   readonly isTrial?: boolean
 }
 
-/** The input of a choice. A click cannot wait for the rules, so its view has only the values, and the manifests if they are read. */
+/**
+ * Builds the input for a question's `read` and `write`. To keep clicks fast, the view has no findings, and its manifests are rendered only
+ * when they are accessed.
+ */
 export function inputOf(config: Config, { catalogOf, manifestsOf }: Charts): ChoiceInput {
   const catalog = catalogOf(config.chart)
   const view = Object.defineProperty(partialView(config, catalog), 'manifests', {
@@ -30,21 +36,27 @@ export function inputOf(config: Config, { catalogOf, manifestsOf }: Charts): Cho
   return { config, catalog, view }
 }
 
-/** A control whose answers rewrite the config. Writing an answer needs no care for the way back: `choose` sets aside what that would lose. */
+/**
+ * A control whose answers rewrite the config. `write` may discard values: `choose` saves them in `config.aside`, and restores them when the
+ * user switches back.
+ */
 export interface Question {
-  /** Drafts store it with the answers, so both keep their names. */
+  /** Saved drafts contain this ID and the IDs of the answers, so neither may be renamed. */
   readonly id: string
-  /** Null if no answer leads back to these values. */
+  /** Returns the current answer; null if the values match none. */
   readonly read: (input: ChoiceInput) => string | null
   readonly write: (input: ChoiceInput, answer: string, charts: Charts) => Config
   /** The charts that must be loaded for an answer, if the present one is not enough. */
   readonly chartsFor?: (config: Config, answer: string) => readonly string[]
-  /** The question that remembers its answers, if they have other names there: the distribution `k3s` is the version `k3s@0.32`. */
+  /**
+   * Set if another question writes and saves the answers. `answerFor` converts an answer to that question's: for example, the distribution
+   * `k3s` becomes the version `k3s@0.32`.
+   */
   readonly storedAs?: {
     readonly choice: Question
     readonly answerFor: (config: Config, answer: string) => string
   }
-  /** Replaces the usual click, if that answers several questions: a platform also ends Standalone. */
+  /** Replaces the default handling if one click answers several questions. For example, choosing a platform also leaves Standalone. */
   readonly click?: (config: Config, answer: string, charts: Charts) => Config
 }
 
@@ -58,17 +70,17 @@ export const withEdits = ({ config, catalog }: ChoiceInput, edits: readonly Edit
     ),
   })
 
-/** Stands for values that match no answer of a question. */
+/** The answer that is shown when the values match none of a question's answers. */
 const customAnswer = 'custom'
 
-/** A question of a step. */
+/** Converts an entry of a step's table to a `Question`. */
 export const entryChoice = (entry: QuestionEntry): Question => ({
   id: entry.choice,
   read: (input) => entry.read(input) ?? customAnswer,
   write: (input, answer) => withEdits(input, answer === customAnswer ? [] : entry.write(input, answer)),
 })
 
-/** The answers to offer. One that stands for values of the user is offered while it applies, or has them set aside. */
+/** The answers to offer. An `isOwn` answer, such as "Custom", is offered only while it is selected or has saved values to restore. */
 export function answersOf(entry: QuestionEntry, input: ChoiceInput): readonly ChoiceAnswer[] {
   const chosen = entryChoice(entry).read(input)
   const isInUse = (answer: string): boolean =>

@@ -19,16 +19,16 @@ import { earlierAnswers, hasValuesAside, rewriteAside, withEarlierAnswers } from
 import { type Charts, type Question, inputOf } from './choice.ts'
 import { followNeeds } from './consequences.ts'
 
-/** How many earlier answers a click keeps up to date, at two writes each. Values of older ones stay as they were saved. */
+/** How many earlier answers step 3 of `choose` recomputes, at the cost of two writes each. Older ones keep their saved values. */
 const recentLimit = 4
 
 /**
- * Gives a choice another answer, without losing what the user entered. This is the only way in which a control rewrites settings.
+ * Changes the answer to a question without losing the user's settings. This is the only way in which a control rewrites settings.
  *
  * Example: the user has deployed etcd with `extraArgs: [--log-level=debug]`, and chooses SQLite. Step 1 writes SQLite, which removes etcd.
- * Step 2 tries the way back, finds that etcd would lack the flag, and saves the flag. When deployed etcd is chosen again, step 1 writes
- * it and restores the flag.
- * @param rebased replaces the result of step 1
+ * Step 2 simulates switching back, finds that etcd would lack the flag, and saves the flag. When deployed etcd is chosen again, step 1
+ * writes it and restores the flag.
+ * @param rebased the result of a rebase (see `rebase.ts`), which replaces step 1
  */
 export function choose(
   oldConfig: Config,
@@ -45,7 +45,7 @@ export function choose(
   // 1. Write the new answer, with the values that were saved for it.
   const newConfig = rebased ?? writeWithSaved(oldConfig, choice, newAnswer, earlier, charts)
 
-  // 2. Save what the way back to the old answer would lose.
+  // 2. Save the values that would be missing after switching back to the old answer.
   const save = (answer: string, expected: Config): SetAside => ({
     choice: choice.id,
     answer,
@@ -64,13 +64,14 @@ export function choose(
     )
   })
 
-  // 4. Forget what other choices have saved of this set-up: "Quota: on" must not undo a later "Default limits: on".
+  // 4. Remove this set-up's settings from the values saved by other questions.
+  // Example: restoring "Quota: on" must not undo a later "Default limits: on".
   const { settings = [] } = setUps.find(({ question }) => question?.choice === choice.id) ?? {}
   const cleaned = rewriteAside(newConfig, (values) => withoutOwned(values, { settings }))
   return withEarlierAnswers(cleaned, choice.id, [...latest, ...others])
 }
 
-/** Writes an answer and what the set-ups then need, but no saved values. */
+/** Writes an answer and updates the set-ups, without restoring saved values. */
 export function writeAnswer(config: Config, choice: Question, answer: string, charts: Charts): Config {
   const input = inputOf(config, charts)
   if (choice.read(input) === answer) return config
@@ -95,14 +96,14 @@ function writeWithSaved(
         .slice(0, recentLimit)
         .map((source) => inheritedFrom(source, config, choice, answer, charts))
         .reduce((result, loss) => restore(result, loss, result, charts), written)
-  // Saved values must not turn the answer into another one.
+  // Discard the restored values if they would make the question read as a different answer.
   const hasAnswer = (result: Config): boolean => choice.read(inputOf(result, charts)) === answer
   return restored === written || hasAnswer(restored) || !hasAnswer(written) ? restored : written
 }
 
 /**
- * What an answer that is given for the first time takes over from an earlier one. After Ingress with an address and then internal access,
- * Gateway gets that address, as it would have straight after Ingress.
+ * The values that `answer`, chosen for the first time, inherits from the earlier answer `source`. For example, after "Ingress" with an
+ * address and then "Internal only", "Gateway" gets that address, as it would have directly after "Ingress".
  */
 function inheritedFrom(
   source: SetAside,
@@ -128,7 +129,7 @@ const treeOf = (changes: readonly PathChange[], side: 'before' | 'after'): JsonO
 
 const factsOf = ({ cluster: { nodes, zones, tool } }: Config) => ({ nodes, zones, ...(tool && { tool }) })
 
-/** Where a written config differs from the one that the user expects. Drafts store both sides, as `plain` and `wanted`. */
+/** The difference between what an answer writes (`written`, saved as `plain`) and what the user had (`expected`, saved as `wanted`). */
 function lossOf(written: Config, expected: Config, charts: Charts): Loss {
   const changes = diff(written.overrides, expected.overrides)
   return {
@@ -139,9 +140,10 @@ function lossOf(written: Config, expected: Config, charts: Charts): Loss {
   }
 }
 
-/** Brings saved values back into a written config, except where the user has set something else since. */
+/** Merges `saved` into `written`, the config after an answer was written. Settings that the user has changed since are kept. */
 function restore(written: Config, saved: Loss, oldConfig: Config, charts: Charts): Config {
-  // What the answer has just written is ours. Comparing it with `saved.plain` cannot tell that: an earlier release may have written that.
+  // A saved value may replace a value that the answer has just written. Comparing with `saved.plain` would not identify those values,
+  // because an earlier release of the wizard may have saved different ones.
   const isJustWritten = ({ path, after }: PathChange, key?: string): boolean => {
     if (key === undefined) return after !== undefined && get(oldConfig.overrides, path) === undefined
     const [old, now] = [oldConfig, written].map(
@@ -151,7 +153,7 @@ function restore(written: Config, saved: Loss, oldConfig: Config, charts: Charts
     if (now === undefined) return get(oldConfig.overrides, path) === undefined
     return old === undefined || (typeof now === 'string' && now !== old && isUneditedManifest(now))
   }
-  // They may have been saved under a later chart.
+  // The values may have been saved with a newer chart, so drop the settings that this chart does not have yet.
   const supported = diff(saved.wanted, {})
     .filter(({ path }) => written.chart === oldConfig.chart && cameAfter(written.chart, path))
     .map(toEdit)

@@ -19,7 +19,7 @@ export function fleetOutput(config: Config, target: TargetId, fleet: Fleet): Fle
   return output
 }
 
-/** The first visit has several replicas. */
+/** A config with several members of embedded etcd. The replica count comes from `firstVisit`. */
 export const withEtcdMembers = (): Config =>
   typed(
     typed(firstVisit(), 'controlPlane.backingStore.etcd.deploy.enabled', false),

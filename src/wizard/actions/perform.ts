@@ -15,7 +15,7 @@ export { editFile } from '../steps/start/open-file.ts'
 export { isEdited, ownVolumeSize } from '../steps/start/follow.ts'
 export { startAnswers } from '../steps/start/promises.ts'
 
-/** The choice that remembers an answer, and the name of the answer there. */
+/** Returns the question that stores an answer, and the answer's ID there: `distro` with `k3s` becomes `version` with `k3s@0.32`. */
 function resolve(config: Config, control: Answer['control'], answer: string): readonly [Question, string] {
   if (typeof control !== 'string') return [entryChoice(control), answer]
   const question = questionById(control)
@@ -30,13 +30,16 @@ function giveAnswer(config: Config, control: Answer['control'], answer: string, 
     : answerChoice(config, ...resolve(config, control, answer), charts)
 }
 
-/** A patch that names a chart also moves the settings that have other names there. */
+/** Applies a patch and updates the set-ups. A new `chart` is applied as an answer, which also migrates renamed settings. */
 function applyEdit(config: Config, { chart, ...patch }: Patch, charts: Charts): Config {
   const next = followNeeds(config, withCircumstances(config, patch), charts)
   return chart === undefined ? next : giveAnswer(next, 'chart', chart, charts)
 }
 
-/** The edits of a field. A switch that questions depend on is a choice, so that All settings gives the same results as the steps. */
+/**
+ * Applies the edits of a form field. Toggling a boolean that a question depends on is treated as an answer, so that "All settings" gives
+ * the same result as the steps.
+ */
 function applyFieldInput(config: Config, action: Extract<Action, { type: 'field' }>, charts: Charts): Config {
   const input = inputOf(config, charts)
   const edits = action.edits(input)
@@ -51,7 +54,8 @@ function applyFieldInput(config: Config, action: Extract<Action, { type: 'field'
     )
       return answerChoice(config, settingChoice(edit.path), String(isOn), charts)
   }
-  // A key cannot wait for the templates, and a value that is being retyped is empty for a moment.
+  // Rendering the manifests is too slow for a keystroke, so the set-ups get none. Removals are then applied again, so that no set-up
+  // refills a field that the user has emptied to retype it.
   const next = followNeeds(config, withEdits(input, edits), { ...charts, manifestsOf: () => [] })
   return apply(next, { edits: edits.filter(({ op }) => op === 'unset') })
 }
@@ -59,12 +63,15 @@ function applyFieldInput(config: Config, action: Extract<Action, { type: 'field'
 const patchOf = ({ patch }: Extract<Action, { patch: unknown }>, config: Config): Patch =>
   typeof patch === 'function' ? patch(config) : patch
 
-/** The config after an action of the user, with all that follows from it. The page, the walks and `lint --fix` have no other way. */
+/**
+ * Returns the config after a user action, including the resulting updates to set-ups and purpose. The page, `lint --fix` and the
+ * random-walk tests all apply their actions here.
+ */
 export function perform(config: Config, given: Action, charts: Charts): Config {
   const patch = 'patch' in given ? patchOf(given, config) : {}
   const action = 'patch' in given ? { ...given, patch } : given
   const next = applyAction(config, action, charts)
-  // Other work, the values of a team and the control for the purpose decide it themselves.
+  // An opened file, a team's values and the Purpose field bring their own purpose. After other actions, `keepPurpose` decides.
   if (patch.start || patch.cluster?.intent || action.type === 'team') return withStatedPurpose(next)
   const isNewStart =
     (action.type === 'answer' && action.control === presetChoice.id) ||

@@ -5,7 +5,7 @@ import { answersLeftSince, earlierAnswers } from './aside.ts'
 import { type Charts, type Question, inputOf, withEdits } from './choice.ts'
 import { choose } from './choose.ts'
 
-/** A switch of the chart, as All settings shows it. */
+/** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
 export const settingChoice = (path: Path): Question => ({
   id: `setting/${path.join('.')}`,
   read: ({ view }) => String(get(view.effective, path) === true),
@@ -14,7 +14,7 @@ export const settingChoice = (path: Path): Question => ({
 
 type RelatedChoice = Question & Partial<Pick<Listing, 'isAsked'>>
 
-/** What each of these writes depends on the others. All other questions are independent. */
+/** The questions that depend on other settings, or write settings that others depend on. Only these are rebased. */
 const related: readonly RelatedChoice[] = questions
   .filter(({ dependsOn, paths }) => dependsOn ?? paths.some(isDependedOn))
   .map((question) => question.storedAs?.choice ?? question)
@@ -25,7 +25,7 @@ const relatedChoice = (id: string): RelatedChoice | undefined =>
     : related.find((choice) => choice.id === id)
 
 function canAnswer(config: Config, { choice, answer }: Given, charts: Charts): boolean {
-  // After a reload, the earlier charts are not loaded.
+  // After a page reload, the charts of earlier answers are not loaded. `catalogOf` then returns the current chart.
   const isLoaded = (chart: string): boolean => charts.catalogOf(chart).minor === chart
   const needed = choice.chartsFor?.(config, answer) ?? []
   return needed.every(isLoaded) && choice.isAsked?.(inputOf(config, charts)) !== false
@@ -39,7 +39,10 @@ interface Given {
 /** How many later answers are rebased, so that a long history makes no click slower. Older ones are merged like typed values. */
 const rebaseLimit = 8
 
-/** If an answer takes the last one back: what the related choices since then had before, the latest first. */
+/**
+ * If `target` switches a question back to its previous answer, lists the related questions that were answered in between, each with its own
+ * previous answer, latest first. Otherwise, the list is empty.
+ */
 function answersSince(config: Config, target: Given): readonly Given[] {
   const { id } = target.choice
   const [previous] = earlierAnswers(config, id)
@@ -52,12 +55,12 @@ function answersSince(config: Config, target: Given): readonly Given[] {
     .slice(0, rebaseLimit)
 }
 
-/** Undefined if there is nothing to rebase, or the target cannot be reached that way. */
+/** Undoes the `later` answers, gives `target`, and reapplies them. Undefined if there is nothing to undo or `target` has no effect. */
 function rebase(config: Config, target: Given, later: readonly Given[], charts: Charts): Config | undefined {
   const give = (from: Config, { choice, answer }: Given): Config => choose(from, choice, answer, charts)
   const hasTarget = (result: Config): boolean => target.choice.read(inputOf(result, charts)) === target.answer
 
-  // 1. Take the later answers back.
+  // 1. Undo the later answers.
   const undone: Given[] = []
   let current = config
   for (const previous of later) {
@@ -85,8 +88,8 @@ function rebase(config: Config, target: Given, later: readonly Given[], charts: 
 }
 
 /**
- * Gives a choice the answer of the user. What an earlier answer has set aside knows nothing of the answers since, so on the way back they
- * are rebased, like commits: A, B and taking A back equals B alone.
+ * Applies the user's answer to a question. Saved values do not reflect answers given since, so switching back rebases those answers, like
+ * Git commits: answering A, answering B and reverting A gives the same result as B alone.
  */
 export function answerChoice(config: Config, choice: Question, answer: string, charts: Charts): Config {
   const target = { choice, answer }

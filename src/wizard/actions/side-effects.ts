@@ -21,7 +21,10 @@ function volumeSentence({ config, view }: ChoiceInput): string {
     : t`The cluster now claims no volumes.`
 }
 
-/** The store cannot be changed later, and pods and volumes cost money. A control says nothing about what it shows itself. */
+/**
+ * Reports changes to the backing store, which cannot be changed after installation, and to replicas and volumes, which cost money. A change
+ * that the clicked `control` already shows is left out.
+ */
 function storeSentences(
   control: string,
   before: ChoiceInput,
@@ -46,7 +49,7 @@ function storeSentences(
 const stepTitle = (id: string | undefined): string =>
   translate(steps.find((step) => step.id === id)?.title ?? '')
 
-/** Names the protections that the user had turned on, and that do not fit the new answer. */
+/** Names the features that the answer has turned off because they no longer fit, such as etcd backups after a switch to SQLite. */
 function droppedSentence(control: string, before: ChoiceInput, after: ChoiceInput): readonly string[] {
   const titles = [
     zoneSwitch,
@@ -62,7 +65,7 @@ function droppedSentence(control: string, before: ChoiceInput, after: ChoiceInpu
 
 const named = 3
 
-/** Names the fields of other steps in which the answer has changed what the user typed. */
+/** Names the fields on other steps whose user-entered values the answer has changed. */
 function typedSentence(step: string, { config }: ChoiceInput, after: ChoiceInput): readonly string[] {
   const titles = diff(config.overrides, after.config.overrides).flatMap(({ path, before }) => {
     const places = fieldPlacesOf(path)
@@ -79,7 +82,11 @@ function typedSentence(step: string, { config }: ChoiceInput, after: ChoiceInput
   return list === '' ? [] : [t`This also changes your entry in ${list}.`]
 }
 
-/** What an answer has changed on other steps; empty if there is nothing to say. Figures are those of `now`. */
+/**
+ * Describes the side effects of an answer on other steps; empty if there are none.
+ * @param control the ID of the answered question, which is on `step`
+ * @param now the current state, so that the volume figures stay correct if the user edits them after the answer
+ */
 export function sideEffects(
   control: string,
   step: string,

@@ -41,7 +41,7 @@ export const charts: Charts = {
   },
 }
 
-/** Takes actions on the same path as the page. */
+/** Applies actions with `perform`, as the page does. */
 export const acted = (config: Config, ...actions: readonly Action[]): Config =>
   actions.reduce((at, action) => perform(at, action, charts), config)
 
@@ -66,13 +66,13 @@ const syncedEntries = new Map(
   minors.map((minor) => [minor, syncedKinds(charts.catalogOf(minor)).map(syncedEntry)]),
 )
 
-/** What Helm is given. */
+/** The chart version and the values that Helm would receive, without chart defaults. */
 export const resultOf = ({ chart, overrides }: Config): JsonObject => ({
   chart,
   values: minimise(charts.catalogOf(chart).defaults, overrides),
 })
 
-/** What a new visitor sees. */
+/** The config that a new visitor starts with. */
 export function firstVisit(): Config {
   const start = { presetId: 'ha', presetOptions: [], isGiven: true }
   const { text, values } = writeStartingPoint(start, defaultConfig)
@@ -105,7 +105,7 @@ export function shownEntries({ config, view }: ChoiceInput): readonly StepEntry[
     .filter(({ when }) => when?.(config, view) !== false)
 }
 
-/** Types into the field for a part of a value, by its title. */
+/** Types into the field with this title. The field must have a lens. */
 export function filled(config: Config, title: string, text: string): Config {
   const entry = shownEntries(inputOf(config)).find((one) => one.title === title)
   if (!entry || !('lens' in entry)) throw new Error(`No field ${title}`)
@@ -132,14 +132,14 @@ export function controlsOf(config: Config): readonly Control[] {
   ].filter(({ answers }) => answers.length > 1 && deploymentModeOf(config) === null)
 }
 
-/** The rules of the errors and warnings, except those that only ask for a value. */
+/** The rule IDs of all errors and warnings, except findings that only ask the user to fill in a value. */
 export const faultsOf = (config: Config): readonly string[] =>
   viewOf(config).findings.flatMap(({ severity, isOpen, rule }) =>
     // No value can make the host cluster enforce network policies, or the Ingress controller of GKE pass TLS through.
     severity === 'info' ||
     isOpen ||
     rule === 'netpol-cni' ||
-    // Choosing such a version is the fault.
+    // This finding is caused by the chart version itself.
     rule === 'certificates-not-renewed' ||
     (rule === 'ingress-passthrough' && config.cluster.platform === 'gke')
       ? []

@@ -11,7 +11,7 @@ interface Wanted {
   readonly parcel?: Parcel
 }
 
-/** What the page offers; without a choice, its default. */
+/** The files and steps that the page would offer for `target`. Without `choice`, secrets are handled in the default way. */
 export function delivered(
   form: Config,
   target: TargetId,

@@ -20,14 +20,20 @@ import { findSecrets, type FoundSecrets, isForGit, type SecretChoice, secretChoi
 
 export interface Delivery extends InstallGuide {
   readonly found: FoundSecrets
-  /** Empty without secrets. */
+  /** The offered ways to handle secrets, the default first. Empty if there are no secrets. */
   readonly choices: readonly SecretChoice[]
   readonly choice: SecretChoice
-  /** Changes with the places of the secrets and with the default: including a password for Docker is no consent to commit it. */
+  /**
+   * The key under which the user's `choice` is remembered. It changes with the paths of the secrets and with the default choice, so that
+   * including a password for Docker does not count as consent to commit it to Git.
+   */
   readonly question: string
 }
 
-/** Decides everything that leaves the page. The tabs, Install, the dialog and the zip only show the result. */
+/**
+ * Computes the files and install steps that a user can copy or download, and how secrets are handled in them. The output tabs, the Install
+ * step, the save dialog and the zip only present this result.
+ */
 export function deliver(request: DeliveryRequest, chart: BoundChart): Delivery {
   const { config, view, target, parcel, answers } = request
   const found = findSecrets(config, view)
@@ -42,7 +48,7 @@ export function deliver(request: DeliveryRequest, chart: BoundChart): Delivery {
 
 type Decision = Pick<Delivery, 'found' | 'choices' | 'choice'>
 
-/** The values with the choice applied. */
+/** The input for the file writers, with secrets included, moved to private files or replaced by placeholders, according to `choice`. */
 function inputFor(
   request: DeliveryRequest,
   { found, choices, choice }: Decision,
@@ -52,10 +58,10 @@ function inputFor(
   const input = { config, catalog, view, secrets: null, options: { ociChart: ociChart || null } }
   if (choice === 'included') return input
   const secrets = { omitted: found.inValues }
-  // The real values, with the comments of the redacted file.
+  // Keep the real values, but use the redacted text: comments go into committed files, and may contain secrets.
   if (choice === 'apart')
     return { ...input, secrets, view: chart.derive({ ...config, text: found.redacted.text }) }
-  // Placeholders are in private files too, or filling them in would commit the secrets.
+  // Settings with placeholders also go into the files that Git ignores. Otherwise, the user would fill them in and commit the secrets.
   const isApart = parcel === 'tool' && isForGit(config, target) && choices.includes('apart')
   return {
     ...input,
@@ -87,7 +93,7 @@ function contents(
   }
   if (parcel === 'everything')
     return onlyFiles(bundle(input).map((file) => finishReadme(withLink(file, link), { link, found, choice })))
-  // A running virtual cluster has files in Git, which a generated one must not replace.
+  // A running virtual cluster that is deployed from Git gets only a values file: generated files must not replace the user's own.
   if (parcel !== 'tool' || (config.cluster.previous && isForGit(config, target))) {
     const result = targetFiles(parcel === 'manifests' ? parcel : 'values', input)
     return result.ok ? onlyFiles(result.files) : noGuide(result.message)

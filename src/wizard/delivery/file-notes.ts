@@ -18,7 +18,7 @@ const secretSentences: Readonly<Record<SecretChoice, () => string>> = {
     t`These files contain secrets in plain text. Keep them out of version control, or encrypt them.`,
 }
 
-/** Keys can contain any character. In a code span, only backticks and line breaks matter. */
+/** Formats text as a Markdown code span. Keys can contain any character, and backticks and line breaks would end the span. */
 const code = (text: string): string => `\`${text.replaceAll(/[`\s]+/g, ' ')}\``
 
 function secretsText({ found, choice }: ReadmeEnd): string {
@@ -56,7 +56,7 @@ export function withLink(file: TargetFile, link: string | null): TargetFile {
   return { ...file, text: `${start}# ${words}${end}# ${link}${end}${body}` }
 }
 
-/** For the colleague who finds the files of several virtual clusters. It is in their folder, because the repository has its own README. */
+/** The README for the files of several virtual clusters. It goes into their folder, because the repository has its own README. */
 export function fleetReadme(tool: string, notes: readonly string[]): TargetFile {
   const paragraphs = [
     `# ${t`Virtual clusters`}`,

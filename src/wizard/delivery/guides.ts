@@ -38,7 +38,7 @@ export const noGuide = (problem: string | null): InstallGuide => ({
   problem,
 })
 
-/** Several virtual clusters, or one for each pull request. */
+/** The files and steps for a fleet: several named virtual clusters, or one for each pull request. */
 export function fleetGuide(
   fleet: Fleet,
   { target, shell }: DeliveryRequest,
@@ -65,7 +65,7 @@ export function fleetGuide(
     setUps,
     isOneOfSeveral: fleet.kind === 'several' && !fleetSupportOf(target)?.rejectsUsedNames,
   }
-  // The steps around the installation are the same for all tools, except for the last.
+  // The steps before and after the installation are the same for all tools, so Helm's are used. Only `deployIntoStep` differs.
   const around = [
     ...installSteps(targetOf('helm'), wanted, shell),
     ...deployIntoStep(targetOf(target).deployInto, wanted, shell),
@@ -77,7 +77,7 @@ export function fleetGuide(
   return { ...noGuide(null), ...output, files, steps: fleetSteps(fleet, output, around, shell) }
 }
 
-/** One virtual cluster. If it is running, its plan has the steps. */
+/** The files and steps for one virtual cluster. A running one gets no steps here, because its upgrade plan has them. */
 export function singleGuide(
   { config, catalog, view, target, shell, link }: DeliveryRequest,
   input: TargetInput,
@@ -105,7 +105,7 @@ export function singleGuide(
   return { ...guide, steps: installSteps(targetOf(target), wanted, shell), inFile: delivery?.inFile ?? null }
 }
 
-/** The files as the commands name them after `secretsStep`, which enters the private folder if it has all files. */
+/** The file names for the install commands. If all files are private, `secretsStep` changes into their folder, so its prefix is removed. */
 function namesToInstall(files: readonly TargetFile[]): readonly string[] {
   const names = files.filter(({ language }) => language !== 'text').map(({ name }) => name)
   return names.every(isPrivate) ? names.map((name) => name.replace(`${privateFolder}/`, '')) : names

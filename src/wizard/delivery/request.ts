@@ -9,7 +9,7 @@ import type { SecretChoice } from './secrets.ts'
  */
 export type Parcel = 'tool' | 'text' | 'manifests' | 'everything'
 
-/** What the user asks for. The config has the number of virtual clusters. */
+/** The input of `deliver`. The number of virtual clusters comes from `config.cluster.fleet`. */
 export interface DeliveryRequest {
   readonly config: Config
   readonly catalog: Catalog
@@ -19,7 +19,7 @@ export interface DeliveryRequest {
   readonly shell: Shell
   /** The chart's address in an OCI registry, for Flux; empty for the public repository. */
   readonly ociChart: string
-  /** Becomes a comment in the files. */
+  /** The share link, which is added to the files as a comment; null for none. */
   readonly link: string | null
   /** The user's choices about secrets, by `Delivery.question`. */
   readonly answers: Readonly<Record<string, SecretChoice>>

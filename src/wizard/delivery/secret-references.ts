@@ -16,8 +16,8 @@ import { secretVariable } from '../form/variable-rows.ts'
 import { withLoginSecret } from '../steps/start/proxy.ts'
 
 /**
- * The values with references to Secrets instead of the passwords in variables and in the address of the proxy. Git can then have all
- * files. Null if there is no such password, or if nobody can create a Secret first, as for a pull request.
+ * Replaces the passwords in environment variables and in the proxy URL with references to Secrets, so that all files can be committed. Null
+ * if the tool is not a GitOps tool, if there is no such password, or if the Secret cannot be created first, as for pull requests.
  */
 export function withSecretReferences(config: Config): JsonObject | null {
   if (!isGitOps(installerOf(config)) || fleetOf(config.cluster)?.kind === 'pull-requests') return null

@@ -8,7 +8,7 @@ export type SecretChoice = 'apart' | 'hidden' | 'included'
 /** The secrets of a config. */
 export interface FoundSecrets {
   readonly inValues: readonly Omission[]
-  /** Whether a comment has one, or the editor's text while it is not valid. */
+  /** Whether a secret is in a YAML comment, or in editor text that cannot be parsed. */
   readonly isInText: boolean
   /** The config with placeholders. */
   readonly redacted: Config
@@ -16,7 +16,7 @@ export interface FoundSecrets {
 
 export function findSecrets(config: Config, view: Pick<View, 'minimal' | 'valuesYaml'>): FoundSecrets {
   const redacted = redactConfig({ ...config, text: view.valuesYaml }).config
-  // Both texts then have the same values, so only their comments can differ.
+  // Write the redacted values into both texts, so that any remaining difference is in the comments.
   const [before, after] = [view.valuesYaml, redacted.text].map((text) =>
     reviseText(text, redacted.overrides, {}),
   )
@@ -27,7 +27,7 @@ export function findSecrets(config: Config, view: Pick<View, 'minimal' | 'values
   }
 }
 
-/** Whether the steps commit the files of a target. */
+/** Whether the install steps commit the target's files to Git. */
 export const isForGit = (config: Config, target: TargetId): boolean =>
   fleetOf(config.cluster) !== null || targetOf(target).commit !== null
 
@@ -39,7 +39,7 @@ export function secretChoices(
 ): readonly SecretChoice[] {
   const { previous } = config.cluster
   if (found.inValues.length === 0) return found.isInText ? ['hidden', 'included'] : []
-  // The commands of a plan, Standalone and Docker read a single file, which no step commits.
+  // Upgrade plans, Standalone and Docker read a single file that is never committed, so separate secret files are not offered.
   if (deploymentModeOf(config) || (previous && !isForGit(config, target))) return ['included', 'hidden']
   return targetOf(target).encodesValues ? ['apart', 'included'] : ['apart', 'hidden', 'included']
 }

@@ -67,7 +67,7 @@ export const existingClaim: Lens = {
   },
   write: (volumes, name) => {
     const others = listOf(volumes).filter((volume) => !isData(volume))
-    // Without a name, the claim is a value to fill in.
+    // An empty `persistentVolumeClaim` makes the page ask for the name as a value to fill in.
     return [{ name: 'data', persistentVolumeClaim: name === undefined ? {} : { claimName: name } }, ...others]
   },
 }

@@ -16,9 +16,9 @@ export const field = (
   ...(when && { when }),
 })
 
-/** A question that consists of one entry. */
+/** A row of the form with a single field or question. */
 export const rowWith = (entry: StepEntry): FieldSet => ({ title: entry.title, entries: [entry] })
 
-/** Only workloads on the nodes of a host cluster are synced. */
+/** Whether workloads are synced to a host cluster. False for private nodes, Standalone and Docker. */
 export const isSyncing: ConfigTest = (config, { effective }) =>
   deploymentModeOf(config) === null && get(effective, ['privateNodes', 'enabled']) !== true

@@ -24,7 +24,7 @@ export type FieldFormat =
   | 'natural' // integer, 0 or more
   | 'positive' // integer, 1 or more
 
-/** Whether something is shown for a config. */
+/** A condition on the config. As a `when` property, it decides whether a field, question or group is shown. */
 export type ConfigTest = (config: Config, view: View) => boolean
 
 /** The current value in a few translated words: `0.5 to 2`, `3 flags`, `none`. */
@@ -37,12 +37,12 @@ export interface Lens {
   /** The default if the part is not set. */
   readonly usual?: Json
   readonly type: 'integer' | 'string'
-  /** The part is a map or list of such values, and is edited in these rows. */
+  /** Set if the part is a map or list of values of `type`: the layout of the rows in which it is edited. */
   readonly rows?: RowShape
   readonly read: (whole: Json | undefined) => Json | undefined
   /** The whole value with a new part, or undefined if it would be empty. */
   readonly write: (whole: Json | undefined, part: Json | undefined) => Json | undefined
-  /** Whether the part is written in a way that `write` cannot change. The field then says so. */
+  /** Whether the user wrote the part in a form that `write` cannot change. The field then refers the user to the editor. */
   readonly isLocked?: (whole: Json | undefined) => boolean
   /** Why a text is not valid for the part; null if it is. */
   readonly rejection?: (text: string) => string | null
@@ -57,7 +57,7 @@ export interface FieldEntry {
   /** Dotted path: `controlPlane.statefulSet.image.tag`. */
   readonly path: string
   readonly title: string
-  /** What the setting means for the user, in at most 60 characters; empty if the title is enough. */
+  /** Help text of at most 60 characters; empty if the title is enough. */
   readonly help: string
   /** Shown after the input: `replicas`, `seconds`. */
   readonly unit?: string
@@ -74,12 +74,12 @@ export interface FieldEntry {
   /** Suggested values. Others are possible. */
   readonly suggestions?: Suggest
   readonly when?: ConfigTest
-  /** The chart evaluates template actions in the value. The field then lists the functions that the preview supports. */
+  /** Holds if the chart renders the value as a Go template. The field then lists the functions that the preview supports. */
   readonly templated?: ConfigTest
   /** Adds buttons that change a number by one. */
   readonly hasStepper?: true
   readonly lens?: Lens
-  /** Dotted paths that get the same value, such as the same setting of the other components. */
+  /** Dotted paths to which the field also writes its value, such as the same setting of the other components. */
   readonly mirrors?: (config: Config, view: View) => readonly string[]
   /** What the host cluster must have, as a sentence. Shown below a switch that is on. */
   readonly needs?: string
@@ -90,15 +90,15 @@ export interface FieldEntry {
 export interface Suggestion {
   readonly value: string
   readonly note: string
-  /** The note says why not to use it. */
+  /** The value is not recommended, and `note` explains why. */
   readonly isPoor?: boolean
-  /** The note stays in sight, as the help of the field, once the value is chosen. */
+  /** Once the value is chosen, `note` replaces the help text of the field. */
   readonly isAdvice?: true
 }
 
 export type Suggest = (config: Config, catalog: Catalog) => readonly Suggestion[]
 
-/** Input for the answers of a choice. */
+/** The state from which a question reads its answer and computes its edits. */
 export interface ChoiceInput {
   readonly config: Config
   readonly view: View
@@ -111,39 +111,42 @@ export interface ChoiceAnswer {
   readonly value: string
   /** In the page's language. */
   readonly title: string
-  /** Stands for values that were typed into the fields of the question. It is listed only while it applies, or has them set aside. */
+  /** Represents values that the user entered, like "Custom". Offered only while it is selected or has saved values to restore. */
   readonly isOwn?: true
 }
 
-/** How the summary states a question, if its title and the title of its answer are not enough. */
+/** Options for a question's row in the summary. By default, the row shows the titles of the question and of its answer. */
 export interface SummaryRules {
-  /** A reviewer wants to know it even if it was left as it is. It is listed under "Operation". */
+  /** Lists the answer, under "Operation", even if it is unchanged from the starting point. For answers that reviewers look for. */
   readonly isAlwaysStated?: true
-  /** Questions with the same word are stated together or not at all. */
+  /** A group name. If the summary lists one question of the group, it lists all of them. */
   readonly statedWith?: string
-  /** The line of its step already says it. */
+  /** The step's own summary row already includes the answer, so the question gets no row. */
   readonly isInStepLine?: true
-  /** Replaces the title of the answer, unless it is null. */
+  /** Text to show instead of the answer's title. Returning null keeps the default text. */
   readonly words?: (input: ChoiceInput) => string | null
-  /** The names of the lenses whose values are part of those words or of that line, so that they need no rows. */
+  /** The names of lenses that get no row, because `words` or the step's row already shows their values: `['SCHEDULE', 'BUCKET']`. */
   readonly covers?: readonly string[]
-  /** Typed figures that its step states, as edits. */
+  /** Edits that set the figures shown in the step's row, such as replica counts, so that "Also set" does not repeat them. */
   readonly figures?: (input: ChoiceInput) => readonly Edit[]
-  /** Small print for the row of its step. */
+  /** A note below the step's row: `Control plane × 3, etcd × 3`. */
   readonly stepNote?: (input: ChoiceInput) => string
-  /** All other answers are given on top of this one. */
+  /** Marks the question for the starting point. The summary replays all other answers on top of it. */
   readonly isStart?: true
 }
 
-/** A `Question` as the table of a step declares it, if its answers only edit values: "always", "if possible", "no rule". */
+/**
+ * A question as declared in a step's table, for answers that only edit values. Example: anti-affinity with "Required", "Preferred" and
+ * "None". `entryQuestion` converts it to a `Question`.
+ */
 export interface QuestionEntry {
-  /** Unique among all steps. */
+  /** The ID of the question, unique among all steps. */
   readonly choice: string
-  /** Paths that it edits, most important first. Findings about them are shown here. */
+  /** Dotted paths that the answers edit, most important first. Findings about these paths are shown at the question. */
   readonly paths: readonly string[]
-  /** Dotted paths of sections that decide what it writes. Its answers, and those about these sections, are rebased on each other. */
+  /** Dotted paths of other settings that `write` reads. Switching back then also replays later related answers: see `rebase.ts`. */
   readonly dependsOn?: readonly string[]
-  /** Its part of the line in the step list; empty if there is nothing to say. */
+  /** A few words about the answer for the step's line in the step list; empty to add nothing. */
   readonly brief?: (outcome: Outcome) => string
   readonly title: string
   readonly help: string
@@ -152,7 +155,7 @@ export interface QuestionEntry {
   readonly read: (input: ChoiceInput) => string | null
   readonly write: (input: ChoiceInput, value: string) => readonly Edit[]
   readonly when?: ConfigTest
-  /** Why other settings rule it out at the moment; null if they do not. It then stays in its place, disabled. */
+  /** Explains why other settings make the question unavailable; null if they do not. An unavailable switch stays visible, but is disabled. */
   readonly obstacle?: (config: Config, view: View) => string | null
   readonly summary?: SummaryRules
   /** The answers are `on` and `off`, and are shown as a switch. */
@@ -161,33 +164,33 @@ export interface QuestionEntry {
   readonly needs?: string
 }
 
-/** A text that only the user knows, and that goes into several settings, such as an address. */
+/** A text input whose value is written to several settings, such as the address of the API. */
 export interface TextEntry {
   /** Dotted path of the main setting. */
   readonly path: (input: ChoiceInput) => string
   readonly example: string
   readonly when?: ConfigTest
-  /** Null if it comes from elsewhere, such as a Secret. */
+  /** The current text; null if the value comes from a reference, such as a Secret. */
   readonly read: (input: ChoiceInput) => string | null
   readonly parse: (text: string, input: ChoiceInput) => Parsed<string>
-  /** Takes the result of `parse`. */
+  /** The edits for a new value. `text` is the value that `parse` returned. */
   readonly write: (input: ChoiceInput, text: string) => readonly Edit[]
 }
 
 export type StepEntry = FieldEntry | QuestionEntry
 
-/** Fields under one title: a row, a table cell, or a fold. */
+/** Fields under one title: a row, a table cell, or a fold (a collapsible section). */
 export interface FieldSet {
   readonly title: string
   readonly entries: readonly StepEntry[]
-  /** The summary of a fold. By default, it counts the fields that are set. */
+  /** The text that a fold shows next to its title. By default, the number of fields that are set. */
   readonly summarise?: Summariser
   readonly when?: ConfigTest
-  /** A consequence of the current answer, or null. */
+  /** A sentence about the consequence of the current answer, shown after the help; null for none. */
   readonly note?: (config: Config, view: View) => string | null
   /** Fields for some answers only, shown below the question. */
   readonly more?: readonly StepEntry[]
-  /** The fields of `more` stand side by side, with small labels. */
+  /** Shows the fields of `more` side by side, with small labels. */
   readonly isInline?: true
 }
 
@@ -201,7 +204,7 @@ export interface Column {
 /** The fields of a table cell. */
 export type CellEntry = Omit<FieldSet, 'title'>
 
-/** A component of the virtual cluster in a table. */
+/** A table row for one component of the virtual cluster, such as etcd. */
 export interface ComponentRow {
   readonly id: string
   readonly title: string
@@ -217,7 +220,7 @@ export interface ComponentTable {
   readonly rows: readonly ComponentRow[]
 }
 
-/** Fields that are hidden until it is opened. */
+/** A collapsible section of fields. */
 export interface FoldSet extends FieldSet {
   /** Shown above the other fields. */
   readonly table?: ComponentTable
@@ -230,7 +233,7 @@ export interface ComponentTab {
   readonly entries: readonly FieldEntry[]
 }
 
-/** Parts of a step that have their own component in the app. */
+/** Parts of a step that a dedicated React component renders. `app/form/StepPage.tsx` maps the names to components. */
 export type BlockName =
   | 'chart-version' // the vCluster version, before the other rows
   | 'own-chart' // opens a chart package, after the folds
@@ -254,7 +257,7 @@ export interface FieldGroup {
   readonly folds?: readonly FoldSet[]
   /** A few words after the title: `3 volumes`. */
   readonly note?: (config: Config, view: View) => string
-  /** Whether only screen readers need the title. */
+  /** Hides the title visually. Screen readers still read it. */
   readonly isPlain?: true
 }
 

@@ -111,7 +111,7 @@ const byPlatform: Readonly<Record<Platform, () => readonly Suggestion[]>> = {
   ],
 }
 
-/** Classes on hard disks, so that people recognise them. `standard` is a hard disk only on GKE. */
+/** Storage classes backed by hard disks, listed to warn against them. `standard` is a hard disk only on GKE. */
 function hardDisks(platform: Platform): readonly Suggestion[] {
   const aws = ['st1', 'sc1'].map((value) => ({ value, note: t`HDD on AWS: too slow for etcd.` }))
   const google = t`HDD on Google Cloud: too slow for etcd.`
@@ -128,7 +128,10 @@ function hardDisks(platform: Platform): readonly Suggestion[] {
   return classes.map((one) => ({ ...one, isPoor: true }))
 }
 
-/** Suggests the storage classes of the host cluster. If they were not read: those of its platform, or those of the clouds and of self-managed clusters. */
+/**
+ * Suggests the storage classes of the host cluster. If they are unknown, suggests the usual classes of its platform or, without a platform,
+ * those of the major clouds and of self-managed clusters.
+ */
 export const storageClasses: Suggest = ({ cluster, host }) => {
   const { platform, kubeVersion } = cluster
   return host?.storageClasses

@@ -18,7 +18,7 @@ type Values = Readonly<Record<string, Json | undefined>>
 export const editsFor = (values: Values): readonly Edit[] =>
   Object.entries(values).map(([path, value]) => editAt(path, value))
 
-/** The edits that lead to other values. */
+/** The edits that turn the current overrides into `values`. */
 export const editsTo = ({ config }: ChoiceInput, values: JsonObject): readonly Edit[] =>
   diff(config.overrides, values).map(toEdit)
 
@@ -51,13 +51,13 @@ export const switchEntry = (
 })
 
 interface Feature extends Omit<SwitchTexts, 'paths'> {
-  /** What switching on writes. The switch is hidden if the chart lacks one of these settings. */
+  /** The values to write when the switch is turned on, by dotted path. The switch is hidden if the chart lacks one of these settings. */
   readonly on: Readonly<Record<string, Json>>
-  /** Dotted paths of settings that have no effect while it is off, and are set aside with it. */
+  /** Dotted paths of settings that have no effect while the feature is off. Turning it off removes them; `choose` restores them later. */
   readonly options?: readonly string[]
-  /** By default, the first of its values decides. */
+  /** Whether the feature is on. By default, it is on if the first setting in `on` is true. */
   readonly isActive?: ConfigTest
-  /** Values that depend on other settings. */
+  /** Further values to write when the switch is toggled, if they depend on other settings. `isWanted` is the new state. */
   readonly also?: (isWanted: boolean, config: Config, view: View) => Values
 }
 

@@ -24,7 +24,7 @@ import { defineQuestion, entryQuestion, type Listing, storedAs } from './questio
 
 type Table = readonly { readonly id: string; readonly title: string; readonly from?: string }[]
 
-/** The rows of a table that the chart has. */
+/** Converts the rows of a table to answers, without those that need a newer chart. */
 const answersIn = (table: Table, { config }: Outcome): readonly ChoiceAnswer[] =>
   table
     .filter(({ from }) => from === undefined || isAtLeast(config.chart, from))
@@ -42,11 +42,11 @@ const pods = [homes.controlPlane, store, 'controlPlane.coredns']
 const optionParts = {
   offline: { paths: [imageRegistry] },
   rootless: { paths: [`${homes.controlPlane}.security`, `${homes.etcd}.security`], dependsOn: pods },
-  // Only links and drafts of earlier releases have it.
+  // This option is not offered. It exists so that links and drafts from earlier releases of the wizard still open.
   untrusted: { paths: [], answers: () => [] },
 }
 
-/** The questions that have a component of their own in the page, which names them by their ID. */
+/** The questions that a dedicated React component renders. The components refer to them by ID. */
 export const blockQuestions: readonly (Question & Listing)[] = [
   defineQuestion({
     id: 'mode',

@@ -5,7 +5,7 @@ import { blockQuestions, schemeQuestion } from './blocks.ts'
 import { entryQuestion, type Listing } from './question.ts'
 
 const entryQuestions = allFieldSets.flatMap(({ step, entries, when }) =>
-  // The block `distro` asks for the distribution.
+  // `blockQuestions` already has a question for the distribution.
   entries.flatMap((entry) =>
     'choice' in entry && entry !== distribution ? entryQuestion(step, entry, when) : [],
   ),

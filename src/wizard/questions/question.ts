@@ -11,7 +11,7 @@ import type {
 } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 
-/** The place and the words of a question: all that the step list, the summary and the search need. */
+/** The step and the texts of a question, as used by the step list, the summary and the search. */
 export interface Listing extends Pick<QuestionEntry, 'paths' | 'dependsOn' | 'brief' | 'summary'> {
   readonly help?: string
   readonly step: string
@@ -19,14 +19,14 @@ export interface Listing extends Pick<QuestionEntry, 'paths' | 'dependsOn' | 'br
   readonly title: string
   readonly isAsked: (input: ChoiceInput) => boolean
   readonly answers: (input: ChoiceInput) => readonly ChoiceAnswer[]
-  /** The answer in words, with its typed texts: `Ingress, api.example.com`. */
+  /** The current answer as text, followed by the values of `texts`: `Ingress, api.example.com`. */
   readonly describe: (input: ChoiceInput) => string
   readonly texts?: readonly TextEntry[]
 }
 
 type Declaration = Question &
   Omit<Listing, 'isAsked' | 'describe'> & {
-    /** All of them must hold. */
+    /** The question is asked only if all of these conditions hold. */
     readonly when?: readonly (ConfigTest | undefined)[]
     readonly describe?: Listing['describe']
   }
@@ -34,7 +34,10 @@ type Declaration = Question &
 const holds = (test: ConfigTest | undefined, { config, view }: Outcome): boolean =>
   test?.(config, view) !== false
 
-/** Completes a question. It is asked while its conditions hold and it has answers, and the title of its answer describes it. */
+/**
+ * Adds `isAsked` and a default `describe` to a declaration. A question is asked while its `when` conditions hold and it has at least one
+ * answer to offer.
+ */
 export function defineQuestion({ when = [], ...question }: Declaration): Question & Listing {
   const { read, answers, texts = [] } = question
   return {
@@ -49,7 +52,7 @@ export function defineQuestion({ when = [], ...question }: Declaration): Questio
   }
 }
 
-/** The question for an entry of a step. `when`: the conditions of everything around it. */
+/** Converts an entry of a step's table to a question. `when` has the conditions of the group and field set that contain the entry. */
 export function entryQuestion(
   step: string,
   entry: QuestionEntry,
@@ -66,7 +69,10 @@ export function entryQuestion(
   })
 }
 
-/** The parts of a question that another choice writes and remembers. */
+/**
+ * Returns the `write` and `storedAs` properties for a question that delegates to the question `choice`. `answerFor` converts the answer:
+ * for example, the distribution `k3s` becomes the version `k3s@0.32`.
+ */
 export const storedAs = (
   choice: Question,
   answerFor: (config: Config, answer: string) => string,

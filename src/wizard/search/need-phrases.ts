@@ -9,11 +9,12 @@ const virtualCluster = 'vcluster|cluster|release|instance'
 const controlPlane = 'controlplane|syncer|apiserver'
 
 /**
- * What people want, in their words, by the setting that does it. Further paths are its names in other chart versions. A `set-up/` is a group of
- * the page, which the command line lacks.
+ * Search phrases in the users' own words, by the path of the setting that meets the need. Further paths in a key, separated by spaces, are
+ * its names in other chart versions. A key that starts with `set-up/` leads to a part of the page; the command line has no such parts.
  *
- * Commas separate phrases. A query has a phrase if it has all of its words in any order; `|` separates alternatives for a word. Compounds
- * are written as one word, and also match their parts in a row. Of two needs that explain as many words, the earlier one wins.
+ * Commas separate phrases. A query matches a phrase if it contains all of its words in any order; `|` separates alternatives for a word.
+ * Compounds are written as one word: `storageclass` also matches "storage class". If two entries match equally many words, the earlier one
+ * wins.
  */
 export const needPhrases: Readonly<Record<string, string>> = {
   // What workloads may use of the host cluster.
@@ -123,7 +124,7 @@ export const needPhrases: Readonly<Record<string, string>> = {
   'controlPlane.serviceMonitor': `prometheus, prometheus metric|scrape, monitor|monitoring ${controlPlane}|vcluster`,
 }
 
-/** Needs that no current setting meets, and the rule that says why. */
+/** Keys of `needPhrases` that no current setting satisfies, each with the ID of the rule that explains why. */
 export const rulesOfNeeds: Readonly<Record<string, string>> = {
   'experimental.reuseNamespace': 'namespace-occupied',
 }

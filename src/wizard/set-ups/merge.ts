@@ -15,7 +15,7 @@ import { setUps } from './index.ts'
 import { itemsOf, joinItems, replaceItems } from './items.ts'
 import type { Item, SetUp } from './set-up.ts'
 
-/** Whether a value of the user gives way to a change. `key`: that of the item, if the change is about one item of a shared list. */
+/** Resolves a conflict: true lets `change` overwrite the current value. `key` identifies the item if the conflict is in a shared list. */
 type Yields = (change: PathChange, key?: string) => boolean
 
 /** Whether a path can be set without replacing a value of the user by a map. */
@@ -25,14 +25,14 @@ const hasRoom = (values: JsonObject, path: Path): boolean =>
     return above === undefined || isObject(above)
   })
 
-/** Whether set-ups have items in a list. */
+/** Whether the list at `path` is shared: set-ups own some of its items, and the user may add others. */
 export const isSharedList = (path: Path): boolean => setUps.some(({ items }) => items?.[path.join('.')])
 
-/** The place in `setUps` of the owner of an item; -1 for an item of the user. */
+/** The index in `setUps` of the set-up that owns an item; -1 if the item is the user's. */
 const rankOf = (path: string, item: Item, values: JsonObject): number =>
   setUps.findIndex(({ items }) => items?.[path]?.(item, values))
 
-/** Moves the host manifests that an answer has written before those of later set-ups: the backup job goes before the alerts. */
+/** Moves newly written host manifests into the order of `setUps`. For example, a new backup job goes before existing alerts. */
 export function withItemsInOrder(oldValues: JsonObject, values: JsonObject): JsonObject {
   const path = 'experimental.deploy.host.manifestsTemplate'
   if (valueAt(oldValues, path) === valueAt(values, path)) return values
@@ -48,8 +48,10 @@ export function withItemsInOrder(oldValues: JsonObject, values: JsonObject): Jso
 }
 
 /**
- * A manifest with the changes of both sides; undefined unless its set-up can repeat all those of `own`.
- * @param isGenerated `own` was just written by us, so whatever else tells it from `base` is the work of a later release
+ * Three-way merge of one manifest: returns `next` with the changes that `own`, the current manifest, has made to `base`. Undefined if there
+ * are no such changes, or if the set-up's `carryOver` cannot reproduce all of them.
+ * @param isGenerated the wizard has just written `own`, so changes that `carryOver` cannot reproduce come from a newer release of the
+ * wizard, not from the user, and do not prevent the merge
  */
 function mergeManifest(
   { carryOver }: SetUp,
@@ -65,7 +67,7 @@ function mergeManifest(
     : undefined
 }
 
-/** The list of `values` with the items that a change adds, alters or removes. New ones go before those of later set-ups. */
+/** Applies `change` to a shared list in `values`, item by item. New items go before those of later set-ups. */
 function mergeItems(values: JsonObject, next: JsonObject, change: PathChange, yields: Yields) {
   const path = change.path.join('.')
   const [own = [], before = [], after = []] = [get(values, change.path), change.before, change.after].map(
@@ -91,8 +93,8 @@ function mergeItems(values: JsonObject, next: JsonObject, change: PathChange, yi
 }
 
 /**
- * A three-way merge: makes the changes from `base` to `next`, except where `values` have something else than `base`. Lists in which
- * set-ups have items are merged item by item.
+ * A three-way merge: takes the changes from `base` to `next`, and applies them to `values`. Where `values` differ from `base`, they win,
+ * unless `yields` returns true. Shared lists are merged item by item.
  */
 export const mergeChanges = (
   values: JsonObject,

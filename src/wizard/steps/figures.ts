@@ -19,7 +19,7 @@ export const replicaWords = (input: ChoiceInput): string =>
     .map(({ title, count }) => `${title} × ${count}`)
     .join(', ')
 
-/** Size and class of the store's volumes, if the row of Persistence has them letter for letter: `20Gi`, but not `20480Mi`. */
+/** Edits for the size and class of the store's volumes, if the summary's Persistence row shows them as written: `20Gi`, not `20480Mi`. */
 function volumeEdits({ config, view }: ChoiceInput): readonly Edit[] {
   const components = componentsOfView(config.chart, view)
   const { size, storageClass } = dataVolumesOf(components)
@@ -29,7 +29,7 @@ function volumeEdits({ config, view }: ChoiceInput): readonly Edit[] {
     .map(([key, text]) => editAt(`${claim}.${key}`, text))
 }
 
-/** The typed figures that the rows of High availability and Persistence state. */
+/** The replica counts and volume settings that the summary shows under High availability and Persistence, as edits. */
 export const figureEdits = (input: ChoiceInput): readonly Edit[] =>
   deploymentModeOf(input.config)
     ? []

@@ -34,22 +34,22 @@ export const pages: readonly Step[] = [
   isolationStep,
 ]
 
-/** The fields of one question, table cell, tab or fold. */
+/** A field set (a row, table cell, tab or fold) with its ID and the conditions under which it is shown. */
 interface Placed {
-  /** The group, followed by the title or by row and column. */
+  /** The group's title, followed by the set's title or by row and column: `Pods/Security context`. */
   readonly id: string
   /** Empty for a cell of a table. */
   readonly title: string
   readonly entries: readonly StepEntry[]
-  /** All of them must be met. */
+  /** The set is shown only if all of these conditions hold. */
   readonly when: readonly (ConfigTest | undefined)[]
 }
 
-/** The ID of a question, from its group and its title or its row and column. */
+/** The ID of a field set, from its group and its title or its row and column. */
 export const fieldSetId = (group: FieldGroup, ...place: readonly string[]): string =>
   [group.title, ...place].join('/')
 
-/** The questions of a group in page order, including those that are hidden. */
+/** The field sets of a group in page order, including hidden ones. */
 export function* fieldSetsOf(group: FieldGroup): Generator<Placed> {
   for (const { title, entries, more = [], when } of group.rows ?? [])
     yield {
@@ -91,13 +91,13 @@ export const fieldsOf = ({ groups }: Step): readonly FieldEntry[] =>
 /** Where a value is edited. */
 export interface FieldPlace {
   readonly step: string
-  /** The question that contains the field; null for a block, which is always open. */
+  /** The ID of the field set that contains the field; null for a block, which is always open. */
   readonly question: string | null
   /** Anchor in the page: the dotted path of the field, or the name of the block. */
   readonly anchor: string
   /** Unset for a block. */
   readonly entry?: StepEntry
-  /** The conditions of everything around the entry. */
+  /** The conditions of the group and field set that contain the entry. */
   readonly when: Placed['when']
 }
 
@@ -107,15 +107,15 @@ export const anchorOf = (entry: StepEntry): string => {
   return entry.lens ? `${entry.path}/${entry.lens.name}` : entry.path
 }
 
-/** The questions of all steps in page order. */
+/** The field sets of all steps in page order. */
 export const allFieldSets = pages.flatMap(({ id: step, groups }) =>
   groups.flatMap((group) => [...fieldSetsOf(group)]).map((question) => ({ ...question, step })),
 )
 
-/** The fields for a whole value, in page order. */
+/** The fields that edit a whole value (those without a lens), in page order. */
 export const wholeFields = pages.flatMap(fieldsOf).filter(({ lens }) => !lens)
 
-/** Fields for a part of a value, such as one flag, by their anchor. The title includes that of the question. */
+/** The fields that edit part of a value, such as one flag, by anchor. `titles` has the title of the field set, then that of the field. */
 export const partFields: ReadonlyMap<
   string,
   { readonly titles: readonly string[]; readonly entry: FieldEntry }
@@ -129,10 +129,10 @@ export const partFields: ReadonlyMap<
   ),
 )
 
-/** A field that is always visible is a more exact place than a choice beside it. */
+/** Sort key: if several entries of a set edit the same path, links prefer a field that is always visible to a question. */
 const rank = (entry: StepEntry): number => ('path' in entry && !entry.when && !entry.rare ? 0 : 1)
 
-/** A choice of one manifest or image does not describe all others, so the field for these paths comes first. */
+/** Whether questions, such as alerts or FIPS, cover only some of the possible content of this path. Its plain field then comes first. */
 const isShared = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
 
 const places = new Map<string, readonly FieldPlace[]>()
@@ -146,7 +146,8 @@ for (const { enabled } of stores)
 for (const { step, id: question, entries, when } of allFieldSets)
   for (const entry of entries.toSorted((one, other) => rank(one) - rank(other))) {
     const anchor = anchorOf(entry)
-    // A field for a part of a value is not the place of the whole value. The path of a flag or variable ends with its name.
+    // A field with a lens is not registered for the whole value. A flag or variable is also registered by name, as in
+    // `extraArgs.--oidc-client-id`.
     for (const path of 'choice' in entry
       ? entry.paths
       : new Set([anchor, anchor.replace('/--', '.--'), anchor.replace(/\/(?=--|[A-Z]+$)/, '.')]))
@@ -157,11 +158,11 @@ const choices: readonly QuestionEntry[] = allFieldSets
   .flatMap(({ entries }) => entries)
   .filter((entry) => 'choice' in entry)
 
-/** The choice whose answers describe the value at a dotted path. */
+/** The question whose answers describe the value at a dotted path. */
 export const choiceFor = (path: string): QuestionEntry | undefined =>
   isShared(path) ? undefined : choices.find(({ paths }) => paths[0] === path)
 
-/** The choices that may hide a field: those of its question, then those of its step that write the same setting. */
+/** The questions whose answers may hide a field: those in its field set, then those on its step that write the same setting. */
 export function choicesBeside({ step, question, entry }: FieldPlace): readonly FieldPlace[] {
   const near = [...places.values()].flat().filter((place) => place.question === question)
   const writers = entry && 'path' in entry ? (places.get(entry.path) ?? []) : []
@@ -170,7 +171,7 @@ export function choicesBeside({ step, question, entry }: FieldPlace): readonly F
   )
 }
 
-/** The cell of a switch in the table of synced kinds. Its rows depend on the chart, so only the form of the path decides. */
+/** The cell for `path` in the table of synced kinds. The rows depend on the chart, so only the shape of the path is checked. */
 function syncedPlacesOf(path: Path): readonly FieldPlace[] {
   const kind = kindAt(path)
   const group = workloadsStep.groups.find(({ block }) => block === 'synced')

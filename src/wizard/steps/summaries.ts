@@ -75,7 +75,7 @@ function apartness(view: View, config: Config): ReadonlyMap<string, boolean> {
 
 const podSettings = [...new Set(fieldsOf(podsAndImageStep).map(({ path }) => path))]
 
-/** What the fields of a step add up to. */
+/** By step ID: the function that summarises the step's fields for the step list. */
 const lines: Readonly<Record<string, (view: View, config: Config) => string>> = {
   access: accessText,
   scheduling: placement,
@@ -98,7 +98,7 @@ export const summaryOf = (step: string, view: View, config: Config): string =>
     .filter(Boolean)
     .join(', ')
 
-/** What tells values apart from the starting points: `SQLite · One replica · 50 Gi, gp3`. */
+/** A short description for the row "Your own values" on Start: `SQLite · One replica · 50 Gi, gp3`. */
 export const ownValuesText = (view: View, config: Config): string =>
   [
     storeText({ config, view }),

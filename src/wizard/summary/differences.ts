@@ -23,14 +23,14 @@ function pairRows(before: readonly SummaryRow[], after: readonly SummaryRow[]): 
 const ownRows = (side: ConfigSummary, other: ConfigSummary): readonly SummaryRow[] =>
   differingParts(other.values, side.values).map((part) => settingRow(part, side.defaults))
 
-/** The rows that differ. A setting is listed if it has changed, and the answers of one side do not explain it. */
+/** The rows that differ between two summaries. A changed setting gets its own row unless the changed answers explain it. */
 export function compareSummaries(from: ConfigSummary, to: ConfigSummary): readonly RowChange[] {
   const answers = pairRows(from.answers, to.answers)
     .filter(({ before, after }) => !before.isImplied || !after.isImplied)
     .filter(({ before, after }) => before.words !== after.words || before.note !== after.note)
   const settings = pairRows(ownRows(from, to), ownRows(to, from))
   const listed = byId([...from.alsoSet, ...to.alsoSet])
-  // A set-up that lost one of its settings reads as "Off", although the others still work. Only the changed settings tell the truth then.
+  // A set-up that has lost one setting reads as "Off", although its other settings still apply. In that case, list every changed setting.
   const changed = new Set(settings.map(({ after }) => after.id))
   const [old, now] = [byId(from.alsoSet), byId(to.alsoSet)]
   const isPartial = [...listed.keys()].some((id) => old.has(id) !== now.has(id) && !changed.has(id))
@@ -42,7 +42,9 @@ export function compareSummaries(from: ConfigSummary, to: ConfigSummary): readon
   return [...answers, ...settings.filter(isUnexplained)]
 }
 
-/** Summaries hide secrets, so a new password is a change of its own. One that a link left out is not. */
+/**
+ * Rows for changed secrets, which `compareSummaries` misses because summaries are redacted. A secret that a link left out is not a change.
+ */
 export function changedSecrets(from: JsonObject, to: JsonObject): readonly RowChange[] {
   const [old, now] = [redact(from), redact(to)]
   return now.omitted

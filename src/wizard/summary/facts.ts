@@ -45,7 +45,7 @@ function namesRow(config: Config): SummaryRow {
   return { id: 'names', step: 'install', title: t`Names`, words, note: fleet.repository }
 }
 
-/** What was decided outside the values. */
+/** The rows for everything that is not in the values, such as names, host cluster, tool and accepted findings. */
 export function factRows(config: Config): readonly SummaryRow[] {
   const { cluster, start, mutes } = config
   const origin = titlesIn([...allPresets, ...presetOptions], start.presetId, ...start.presetOptions)

@@ -12,9 +12,9 @@ import { writeStartingPoint } from '../steps/start/write.ts'
 import type { SummaryRow } from './row.ts'
 import { valueWords, withComponent } from './settings.ts'
 
-/** Something that the user has said, and the changes that say it again. A change returns the same config if it has nothing to do. */
+/** An answer or field value of the user, with the changes that reproduce it. A change returns the same config if it has nothing to do. */
 interface Statement {
-  /** Null if another row says it. */
+  /** Null if another row already shows the value. */
   readonly row: SummaryRow | null
   readonly changes: readonly ((input: ChoiceInput) => Config)[]
 }
@@ -61,7 +61,7 @@ const fields = allFieldSets.flatMap(({ step, entries, when }) =>
   }),
 )
 
-/** The fields for a part of a value, such as one flag, or the schedule in the backup job. */
+/** The statements for fields that edit part of a value, such as one flag or the schedule of the backup job. */
 const partsIn = ({ config, view }: ChoiceInput): readonly Statement[] =>
   fields.flatMap(({ step, entry, rules, when }) => {
     const { lens, path, title } = entry
@@ -83,8 +83,8 @@ const partsIn = ({ config, view }: ChoiceInput): readonly Statement[] =>
   })
 
 /**
- * Reads the answers of a config, and gives them again on its starting point. The result has only what the rows say, so whatever differs
- * from it is something that they do not explain.
+ * Reads the answers of `actual`, and replays them on its starting point. `result` contains only what `rows` describe, so any difference
+ * from `actual` is a setting that the rows do not explain.
  */
 export function replayAnswers(
   actual: ChoiceInput,

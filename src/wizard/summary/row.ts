@@ -3,19 +3,19 @@ import type { SummaryRules } from '../form/step.ts'
 
 /** One statement of a summary, in the page's language. */
 export interface SummaryRow {
-  /** The same in the summaries of two versions. */
+  /** Stable across configs, so that two summaries can be compared row by row. */
   readonly id: string
   readonly title: string
   readonly words: string
-  /** Small print: the path of a setting, or what an answer amounts to. */
+  /** Secondary text, such as the path of a setting or the replica counts that result from an answer. */
   readonly note?: string
-  /** The step with its control; `settings` if only All settings has one. */
+  /** The ID of the step that has the row's control; `settings` if only "All settings" has one. */
   readonly step: string
   readonly path?: Path
-  /** Those of its question, or of the question to which its field belongs. */
+  /** The summary options of the row's question, or of the question to which its field belongs. */
   readonly rules?: SummaryRules | undefined
-  /** The words are YAML. */
+  /** Whether `words` is YAML, to be shown as code. */
   readonly isCode?: boolean
-  /** It follows from the rows before it, so only a comparison needs it. */
+  /** The row follows from the starting point or from other rows. It is hidden in a summary, and used only to compare two summaries. */
   readonly isImplied?: boolean
 }

@@ -19,20 +19,20 @@ import { replayAnswers } from './replay.ts'
 import type { SummaryRow } from './row.ts'
 import { differingParts, type SettingPart, settingRow } from './settings.ts'
 
-/** What was decided, in the words of the form and without secrets. */
+/** A config described in the terms of the form, without secrets. */
 export interface ConfigSummary {
   readonly title: string
   /** Number of virtual clusters. */
   readonly count: number
   readonly answers: readonly SummaryRow[]
-  /** Whatever the answers do not explain, including what they would write and the values lack. */
+  /** The settings that the answers do not explain, including those that an answer would write but the values lack. */
   readonly alsoSet: readonly SummaryRow[]
-  /** The values that it describes, and their chart defaults. */
+  /** The summarised values, and the chart defaults. */
   readonly values: JsonObject
   readonly defaults: JsonObject
 }
 
-/** For each step, its line in the step list, followed by the answers that say more. */
+/** For each step, a row with its line from the step list, followed by the rows of its answers. */
 const withStepRows = (input: ChoiceInput, answers: readonly SummaryRow[]): readonly SummaryRow[] =>
   steps.flatMap(({ id: step, title, needsHost }) => {
     const own = answers.filter((row) => row.step === step)
@@ -47,7 +47,7 @@ const withStepRows = (input: ChoiceInput, answers: readonly SummaryRow[]): reado
     ]
   })
 
-/** Whether a manifest that stands for an answer was not written by any release of the wizard. */
+/** Whether the user has edited a manifest of the question `id`, so that it matches none that a release of the wizard writes. */
 function isEdited(id: string, unexplained: readonly SettingPart[]): boolean {
   const { items = {} } = setUps.find(({ question }) => question?.choice === id) ?? {}
   return Object.entries(items).some(([owned, isOwned]) =>
@@ -61,7 +61,9 @@ function isEdited(id: string, unexplained: readonly SettingPart[]): boolean {
   )
 }
 
-/** Only what a link would have, so that the sender and the reader see the same summary. */
+/**
+ * Drops the host facts and the running release, and infers the starting point, so that sender and recipient of a link see the same summary.
+ */
 function asNewCluster(config: Config): Config {
   const bare = {
     ...config,
@@ -72,7 +74,7 @@ function asNewCluster(config: Config): Config {
   return { ...bare, start: { ...nearestStart(bare), text: '' } }
 }
 
-/** Says what a config will run. Any change of a value changes the result, except that of one secret for another. */
+/** Summarises a config. Changing any value changes the summary, except for replacing one secret with another. */
 export function summarise(given: Config, { catalogOf, manifestsOf }: Charts): ConfigSummary {
   const charts = { catalogOf, manifestsOf: onceFor(manifestsOf) }
   const { config } = redactConfig({ ...given, text: '', invalidText: null, aside: [] })

@@ -9,7 +9,7 @@ import { apiFileItems, apiServerArgs, hasFlagLike, withApiFile, withFlag } from 
 
 const file = apiFiles.auditPolicy
 
-/** As an annotation of the pods, the policy needs no object on the host cluster, and a change of it restarts the API server. */
+/** The policy is stored in a pod annotation, so it needs no object on the host cluster, and changing it restarts the API server. */
 const annotation = `controlPlane.statefulSet.pods.annotations.${file.name}`
 const fromAnnotation = {
   downwardAPI: {
@@ -17,7 +17,7 @@ const fromAnnotation = {
   },
 }
 
-/** No bodies, so no Secret gets into the log. */
+/** Logs no request or response bodies, so the contents of Secrets stay out of the log. */
 const metadataPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -32,17 +32,20 @@ function answerIn(values: JsonObject): 'off' | 'metadata' | 'own' {
   return valueAt(values, annotation) === metadataPolicy ? 'metadata' : 'own'
 }
 
-/** vCluster rewrites the output of the API server, which breaks its JSON. This is the container's own output. Tested with 0.36.1. */
+/** The container's own stdout. vCluster rewrites the API server's stdout, which breaks the JSON of audit events. Tested with 0.36.1. */
 const containerOutput = '/proc/1/fd/1'
 
-/** Whether others than root may open it depends on the container runtime. If they may not, the API server does not start. */
+/**
+ * Uses `containerOutput` only for root. Whether other users may open it depends on the container runtime, and the API server does not start
+ * if it cannot.
+ */
 function logPathFor({ config, view }: ChoiceInput): string {
   const isRoot =
     valueAt(view.effective, 'controlPlane.statefulSet.security.containerSecurityContext.runAsUser') === 0
   return isRoot && !deploymentModeOf(config) ? containerOutput : '-'
 }
 
-/** A pipe cannot be rotated, so its size limit is out of reach. */
+/** Sets the log path. `containerOutput` is a pipe and cannot be rotated, so it gets a size limit that is never reached. */
 const withLogPath = (values: JsonObject, path: string): JsonObject =>
   withFlag(
     withFlag(values, '--audit-log-path', path),

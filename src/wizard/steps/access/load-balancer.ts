@@ -33,28 +33,28 @@ function annotationsOf({ internal, older }: CloudBalancer, values: JsonObject) {
   return Object.entries({ ...internal, ...older }).flatMap(([key, wanted]) => {
     const value = isObject(all) ? all[key] : undefined
     if (value === undefined || typeof value === 'object') return []
-    // Older AWS manuals use the range in place of "true".
+    // Older AWS documentation uses `0.0.0.0/0` instead of "true".
     return [{ key, isInternal: [wanted.toLowerCase(), '0.0.0.0/0'].includes(String(value).toLowerCase()) }]
   })
 }
 
-/** Whether the annotations of a platform are known. */
+/** Whether we know the annotations that make a load balancer public or internal on this platform. */
 export const hasSchemes = (platform: Platform | null): boolean => cloudOf(platform) !== undefined
 
-/** Who reaches the load balancer according to the annotations of a platform; null if there are none. */
+/** The scheme that the platform's annotations in `values` request; null if none is set. */
 function statedScheme(values: JsonObject, platform: Platform | null): Scheme | null {
   const cloud = cloudOf(platform)
   const [first] = cloud ? annotationsOf(cloud, values) : []
   return first ? (first.isInternal ? 'internal' : 'public') : null
 }
 
-/** Who reaches the load balancer on a platform; null if that depends on its controller. */
+/** The effective scheme, from the annotations or the platform's default; null if it depends on the load balancer controller. */
 export function schemeIn(values: JsonObject, platform: Platform | null): Scheme | null {
   const cloud = cloudOf(platform)
   return statedScheme(values, platform) ?? (cloud && !cloud.public ? 'public' : null)
 }
 
-/** The cloud on which the load balancer would be internal, if it is not on this one. */
+/** Finds another cloud whose annotations in `values` request an internal load balancer; null if it is internal on `platform` too. */
 export const internalElsewhere = (values: JsonObject, platform: Platform | null): Platform | null =>
   schemeIn(values, platform) === 'internal'
     ? null
@@ -76,7 +76,7 @@ const changeScheme = (values: JsonObject, platform: Platform | null, scheme: Sch
   })),
 ]
 
-/** Public or internal. */
+/** Asks whether the load balancer is public or internal. */
 export const schemeChoice: QuestionEntry = {
   choice: 'scheme',
   paths: [dotted],
@@ -93,7 +93,9 @@ export const schemeChoice: QuestionEntry = {
 
 const sourceRanges = 'controlPlane.service.spec.loadBalancerSourceRanges'
 
-/** The values of a load balancer for another platform, on which an internal one stays private. */
+/**
+ * Rewrites the load balancer annotations for the platform `to`. If it has no known annotation, source ranges keep an internal one private.
+ */
 export function movedToPlatform(values: JsonObject, from: Platform | null, to: Platform | null): JsonObject {
   const scheme = internalElsewhere(values, to) ? 'internal' : statedScheme(values, from)
   if (scheme === null || to === null) return values

@@ -28,11 +28,11 @@ export interface AccessMethod {
   readonly id: string
   readonly title: () => string
   readonly help: () => string
-  /** Dotted path and value that identify it. */
+  /** The method is in use if the setting at this dotted path has this value. */
   readonly sign: readonly [path: string, value: string | boolean]
   /** Dotted path of the address, if it has a setting of its own. */
   readonly host?: string
-  /** What to enter as its address. */
+  /** Help text for the address field. */
   readonly addressHelp: () => string
   /** The chart adds the address to the certificate. */
   readonly isCertified?: true
@@ -98,7 +98,7 @@ function addressAt(values: JsonObject, method = accessMethodIn(values)): Address
     method?.host && !lacksHost(values, method.host.split('.').slice(0, -1))
       ? stringAt(values, method.host)
       : ''
-  // Without a setting of its own, the address is the first name in the certificate.
+  // A method without a `host` setting falls back to the first name in `extraSANs`.
   const [name] = method && !method.host ? certificateNamesIn(values) : []
   const host = own || exported?.host || (typeof name === 'string' ? name : '')
   if (host === '') return null
@@ -132,7 +132,7 @@ function writeAddress(
   const isReachable = method?.sign[1] !== 'NodePort' || next?.port != null
   if (isOurs && (exported !== '' || next))
     set(server, method && next && isReachable ? serverOf(next) : undefined)
-  // A node port that was never part of the address has its own field.
+  // Leave the node port alone unless the old or new address has a port: it may have been set in its own field.
   if (method?.sign[1] === 'NodePort' && (next?.port ?? old?.port) != null)
     set(nodePort, next?.port ?? undefined)
   return edits
@@ -143,11 +143,11 @@ export function changeAddress({ effective }: Pick<View, 'effective'>, address: s
   return writeAddress(effective, accessMethodIn(effective), addressAt(effective), typedHost(address))
 }
 
-/** Edits for another way to reach the API; an unknown ID stands for none. The address is taken along. */
+/** The edits that switch to the access method `id` and keep the address. An unknown ID, such as `host`, means no external access. */
 export function changeAccessMethod({ effective }: Pick<View, 'effective'>, id: string): readonly Edit[] {
   const before = accessMethodIn(effective)
   const next = accessMethods.find((method) => method.id === id)
-  // A file can have several.
+  // A values file can enable several methods at once, so all others are turned off.
   const left = accessMethods.filter((one) => one !== next && valueAt(effective, one.sign[0]) === one.sign[1])
   if (next === before && left.length === 0) return []
   const old = addressAt(effective, before)

@@ -9,7 +9,7 @@ import { apiFileItems, apiServerArgs, hasFlagLike, textFlag, withApiFile, withFl
 
 const ca = apiFiles.issuerCa
 
-/** Without a prefix, a group of the provider could have the name of one in Kubernetes, such as system:masters. */
+/** Without a prefix, a group of the identity provider could have the name of a Kubernetes group, such as system:masters. */
 const prefix = 'oidc:'
 
 const usualFlags = Object.entries({
@@ -78,7 +78,7 @@ const hasGroups =
     apiFlag(effective, '--oidc-groups-claim') !== '' &&
     (apiFlag(effective, '--oidc-groups-prefix') === prefix) === isPrefixed
 
-/** The API server rejects these flags next to a file with the same settings. */
+/** The API server rejects `--oidc-*` flags together with `--authentication-config`, so OIDC is then shown only if it is already on. */
 const hasNoConfigFile: ConfigTest = (_, { effective }) =>
   usesOidc(effective) || apiFlag(effective, '--authentication-config') === ''
 

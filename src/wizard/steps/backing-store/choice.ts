@@ -18,10 +18,13 @@ function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
   return get(values, [...deploy, 'enabled']) === true && get(values, [...embedded, 'enabled']) !== true
 }
 
-/** The old etcd must keep running while its data is copied, with the settings on the page or else those of the installed release. */
+/**
+ * The edits that migrate from deployed to embedded etcd. The old etcd must keep running while its data is copied, so it keeps its settings:
+ * the current overrides or, if there are none, those of the installed release.
+ */
 function migration({ cluster, overrides }: Config): readonly Edit[] {
   const settings = get(overrides, deploy) ?? get(cluster.previous?.values ?? {}, deploy)
-  // The copy needs a volume like that of the original.
+  // Embedded etcd gets the volume size and storage class of the old etcd, unless the user has set others.
   const claimEdits = ['size', 'storageClass'].flatMap((key): readonly Edit[] => {
     const claim = ['statefulSet', 'persistence', 'volumeClaim', key]
     const [path, value] = [['controlPlane', ...claim], get(settings ?? {}, claim)]
@@ -49,7 +52,7 @@ export const backingStoreChoice: Question = {
         : follow(
             apply(config, { overrides: withStore(config.overrides, store as Store, presetInputOf(config)) }),
           )
-    // `withStore` provides for one failed node.
+    // `withStore` sizes the store for one node failure, so scale it up if the user chose two.
     return store !== 'sqlite' && failureAnswer(input) === 'two' ? withPodsFor(next, 2, charts) : next
   },
 }

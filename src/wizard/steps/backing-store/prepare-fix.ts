@@ -7,8 +7,9 @@ import { failureChoice } from '../high-availability/choice.ts'
 import { backingStoreChoice } from './choice.ts'
 
 /**
- * A fix that gives a new cluster another store first chooses it, so that the volume and the replicas go along. If it replaces SQLite to have
- * several replicas, it is the answer that one node may fail. Returns the config after those answers, and what is left of the patch.
+ * If a fix changes the backing store of a new virtual cluster, answers the store question first, so that volume and replicas are adapted
+ * too. A fix that replaces SQLite to allow several replicas also answers "One node may fail". Returns the config after those answers, and
+ * the part of the patch that is still to be applied.
  */
 export function chooseStoreForFix(config: Config, patch: Patch, charts: Charts): readonly [Config, Patch] {
   const topology = (state: Config) => topologyOf(inputOf(state, charts).view.effective, state.chart)
@@ -22,13 +23,13 @@ export function chooseStoreForFix(config: Config, patch: Patch, charts: Charts):
     !deploymentModeOf(config)
   ) {
     const single = withEdits(inputOf(config, charts), [editAt(replicasPath('controlPlane'), undefined)])
-    // "One" chooses deployed etcd by itself, and then remembers SQLite.
+    // "One node may fail" selects deployed etcd itself, and remembers SQLite for switching back.
     const stored =
       after.declared === 'deployed-etcd' ? single : choose(single, backingStoreChoice, after.declared, charts)
     return [choose(stored, failureChoice, 'one', charts), patch]
   }
   const stored = choose(config, backingStoreChoice, after.declared, charts)
-  // A fix provides for one failed node, but the new store may have members for two.
+  // A fix sizes etcd for one node failure. If the chosen store already has more members, do not scale it down.
   const hasMore = stored !== config && topology(stored).etcdReplicas > after.etcdReplicas
   const edits = (patch.edits ?? []).filter(({ path }) => path.join('.') !== replicasPath('etcd'))
   return [stored, hasMore ? { ...patch, edits } : patch]

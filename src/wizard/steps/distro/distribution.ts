@@ -3,7 +3,7 @@ import { distroIn, distros, editAt, valueAt } from '../../form/conditions.ts'
 import type { QuestionEntry, Outcome } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 
-/** The distribution. All of them are answers, even if the chart lacks one. */
+/** Asks for the distribution. All are offered, even those that the selected chart lacks. */
 export const distribution: QuestionEntry = {
   choice: 'distribution',
   paths: distros.map(({ enabled }) => enabled),
@@ -15,7 +15,7 @@ export const distribution: QuestionEntry = {
     distros.map(({ id, path, enabled }) => (id === value ? editAt(enabled, true) : editAt(path, undefined))),
 }
 
-/** Why an older chart is no option, or null if it is one. If the running version is unknown, every older chart may be a downgrade. */
+/** Why the older `chart` cannot be selected; null if it can. If the running version is unknown, any older chart may be a downgrade. */
 export function obstacleTo(chart: string, config: Config): 'downgrade' | 'no-host' | null {
   if (deploymentModeOf(config) !== null) return 'no-host'
   const { previous } = config.cluster

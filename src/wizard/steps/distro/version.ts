@@ -20,13 +20,13 @@ import { earlierAnswers, rewriteAside } from '../../actions/aside.ts'
 
 const answerOf = (distro: string, chart: string): string => `${distro}@${chart}`
 
-/** The chart of a package has an `@` of its own. */
+/** Splits an answer such as `k3s@0.32` at the first `@`, because the ID of a user's chart package contains one too. */
 function partsOf(answer: string): { readonly distro: string; readonly chart: string } {
   const [distro = '', ...chart] = answer.split('@')
   return { distro, chart: chart.join('@') }
 }
 
-/** Without these, it would be another kind of cluster, so their error stays. */
+/** Settings that define the kind of cluster. They are kept even if an older chart lacks them, so that the user sees an error. */
 const defining =
   /^(?:privateNodes|experimental\.docker|controlPlane\.(?:standalone|backingStore\.etcd\.external))\b/
 
@@ -40,7 +40,7 @@ const withoutNewer = (values: JsonObject, from: Catalog, to: Catalog): JsonObjec
     .map(toEdit)
     .reduce(applyEdit, values)
 
-/** Distribution and chart version are one choice, because k3s and k0s need an older chart: `k3s@0.32`. */
+/** Distribution and chart version are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`. */
 export const versionChoice: Question = {
   id: 'version',
   read: ({ config }) => answerOf(distroIn(config.overrides), config.chart),
@@ -52,7 +52,7 @@ export const versionChoice: Question = {
     const { distro, chart } = partsOf(answer)
     const edits = distro === distroIn(config.overrides) ? [] : distribution.write(input, distro)
     const method = accessMethodIn(view.effective)
-    // The address goes with a method that the chart lacks, or the kubeconfig would point to nothing.
+    // If the new chart lacks the access method, remove it with its address. Otherwise, the kubeconfig would point to nothing.
     const isClosed =
       config.cluster.previous === null &&
       method &&
@@ -63,7 +63,7 @@ export const versionChoice: Question = {
     const next = follow(switched, { chart })
     if (chart === config.chart) return next
     const target = catalogOf(chart)
-    // The starting point writes its disruption budget differently for each chart, which must not bring back one that was removed.
+    // `follow` rewrites the disruption budgets for the new chart. It must not restore budgets that the user has removed.
     const isBack = hasBudgets(next.overrides) && !hasBudgets(config.overrides)
     const followed = isBack ? withoutBudgets(next.overrides) : next.overrides
     const overrides = moveToChart(followed, catalog, target, config.cluster.previous?.values)
@@ -82,7 +82,7 @@ export const answerForChart = ({ overrides }: Config, chart: string): string =>
 
 const lastChartOf = (distro: string): string | undefined => distros.find(({ id }) => id === distro)?.to
 
-/** The answer for another distribution. If the present one has forced an older chart, the one before that returns. */
+/** The `versionChoice` answer for another distribution. If the current one forced an older chart, the chart used before is restored. */
 export function answerForDistro(config: Config, distro: string): string {
   const earlier = config.chart === lastChartOf(distroIn(config.overrides)) ? earlierOf(config) : []
   const [present] = earlier

@@ -91,7 +91,7 @@ export const prometheusAlerts: SetUp = {
     const [old, { labels = '' } = {}] = [before.config.overrides, overrides].map(
       (values) => alertSettingsOf(values) ?? undefined,
     )
-    // Rules that were set aside before there was a monitor return with their labels, which the monitor needs too.
+    // Alert rules that were saved without a ServiceMonitor are restored with their own labels, so an unedited monitor gets the same labels.
     const followsRules = (text: string): boolean =>
       old !== undefined && areAlertLabels(labels) && text === sizeMonitorManifest(old.labels)
     const next = withChangedManifests(whole, isForAlerts, (text) =>

@@ -14,7 +14,7 @@ import { budgetSwitch, withoutBudgets } from './budgets.ts'
 import { failureAnswer, failureAnswers } from './failures.ts'
 import { withPodsFor } from './pods.ts'
 
-/** The answer "None" with SQLite. It is one of its own, so that the way back from "One" also leads back to that store. */
+/** The answer "None" with SQLite. It is separate from `none`, so that switching back from "One" also restores SQLite. */
 const single = 'sqlite'
 
 /** Several replicas cannot share one existing volume, and members of embedded etcd cannot do without one. */
@@ -47,7 +47,10 @@ export const failureChoice: Question = {
   },
 }
 
-/** The answer of `failureChoice` that a card stands for. */
+/**
+ * Converts the clicked card to an answer of `failureChoice`. "None" becomes `sqlite` if SQLite is in use, or if `failureChoice` has
+ * replaced it with deployed etcd.
+ */
 export function answerForFailures(config: Config, card: string): string {
   if (card !== 'none') return card
   const last = earlierAnswers(config, failureChoice.id).find(({ answer }) => [single, card].includes(answer))

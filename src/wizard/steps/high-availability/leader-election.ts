@@ -25,7 +25,10 @@ function timesIn(values: ChoiceInput['view']['effective']): LeaseTimes {
   }
 }
 
-/** Short times, tested with managed host clusters. They cause more requests, and short outages of the host API sooner cause a failover. */
+/**
+ * Short timings, tested with managed host clusters. They cause more requests, and a brief outage of the host API triggers a failover
+ * sooner.
+ */
 const fast: LeaseTimes = { leaseDuration: 15, renewDeadline: 10, retryPeriod: 2 }
 
 const same = (one: LeaseTimes, other: LeaseTimes): boolean => keys.every((key) => one[key] === other[key])

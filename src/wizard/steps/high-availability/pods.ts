@@ -20,11 +20,11 @@ import { presetInputOf } from '../start/write.ts'
 import { runsDnsPods } from './step.ts'
 import { addedLimits } from '../isolation/policies.ts'
 
-/** The pods of each component with which exactly so many nodes may fail. Components without pods are left out. */
+/** The replica count of each component that tolerates exactly `failures` failed nodes. Components without pods are left out. */
 function countsFor({ config, view }: ChoiceInput, failures: number): readonly (readonly [PartId, number])[] {
   const [hasEtcd, hasDns] = [hasEtcdPods(config, view), runsDnsPods(config, view)]
   const members = 2 * failures + 1
-  // Three replicas are the usual number, as long as another component sets the limit.
+  // The control plane gets the usual 3 replicas if etcd or CoreDNS already limits the tolerated failures to the chosen number.
   const isLimited = hasEtcd || (hasDns && !isOn('privateNodes.enabled')(config, view))
   const usual = failures > 0 && isLimited ? 3 : failures + 1
   return [
@@ -34,7 +34,7 @@ function countsFor({ config, view }: ChoiceInput, failures: number): readonly (r
   ]
 }
 
-/** What the starting point "Highly available" writes for a component, besides its number of pods. */
+/** The settings that the starting point "Highly available" writes for a component, such as resources and scheduling. */
 function usualSettings(part: PartId, config: Config): JsonObject {
   const ground = presetInputOf(config)
   if (part === 'etcd') return { controlPlane: { backingStore: deployedEtcd(ground) } }
@@ -52,7 +52,7 @@ const scheduling = (part: PartId): readonly string[] =>
     (key) => `${homes[part]}${part === 'coredns' ? '' : '.scheduling'}.${key}`,
   )
 
-/** Makes a required spread equal to a preferred one. */
+/** Blanks the fields that distinguish a required topology spread from a preferred one, so that the two compare as equal. */
 const withoutStrictness = (rules: Json | undefined): Json | undefined =>
   Array.isArray(rules)
     ? rules.map((rule: Json) =>
@@ -60,7 +60,7 @@ const withoutStrictness = (rules: Json | undefined): Json | undefined =>
       )
     : rules
 
-/** One pod needs no rules that keep it away from others. Those that the user wrote stay. */
+/** Removes the wizard's anti-affinity and topology spread, which a single pod does not need. Rules that the user wrote are kept. */
 const withOnePod = (values: JsonObject, part: PartId, usual: JsonObject): JsonObject =>
   scheduling(part)
     .filter((path) =>
@@ -86,6 +86,6 @@ function withPods(config: Config, [part, count]: readonly [PartId, number], char
   return count > 1 ? answered(counted, nodeRules[part], 'always', charts) : counted
 }
 
-/** Gives each component the pods with which so many nodes may fail, and keeps them apart. */
+/** Sets the replicas of each component so that `failures` nodes may fail, and requires the replicas to run on different nodes. */
 export const withPodsFor = (config: Config, failures: number, charts: Charts): Config =>
   countsFor(inputOf(config, charts), failures).reduce((at, pods) => withPods(at, pods, charts), config)

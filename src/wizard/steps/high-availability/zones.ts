@@ -12,8 +12,9 @@ import { switchEntry } from '../../form/switch.ts'
 import { spreadOver } from '../scheduling/anti-affinity.ts'
 
 /**
- * With three domains, a rolling update cannot gather a Deployment in one zone either: a second CoreDNS pod there takes four pods in all,
- * and the update has three. So matchLabelKeys is not needed. The default node policies count the zones of the selected nodes, failed ones too.
+ * The constraint for a required zone spread. It needs no `matchLabelKeys`: with `minDomains: 3`, a second CoreDNS pod in one zone takes 4
+ * pods in total, and a rolling update has only 3. The default node inclusion policies count the zones of all selected nodes, including
+ * failed ones.
  */
 const required = { maxSkew: 1, minDomains: requiredZones }
 
@@ -33,7 +34,7 @@ const zoneRules: Readonly<Record<PartId, QuestionEntry>> = {
   coredns: zoneRule(null, homes.coredns),
 }
 
-/** Null if there may be three zones, and an even spread over them is enough. It is not for one replica, or for 4 etcd members. */
+/** Why an even spread over 3 zones cannot survive a zone failure, for example with one replica or 4 etcd members; null if it can. */
 function obstacle(config: Config, view: View): string | null {
   const installation = installationOf(config, view)
   if (!installation) return t`Needs values that Helm accepts.`

@@ -15,7 +15,7 @@ import {
 import { limitsSwitch, networkSwitch, quotaSwitch } from './policies.ts'
 import { securityQuestion } from './step.ts'
 
-/** Each question with its strict answer and its usual one. The quota comes late, because each later answer would render the chart for it. */
+/** Each question with its hardened and its default answer. The quota comes late: once it is on, each answer renders the chart to size it. */
 const limits = [
   [securityQuestion, 'restricted', ''],
   [networkSwitch, 'on', 'off'],
@@ -26,7 +26,10 @@ const limits = [
   [limitsSwitch, 'on', 'off'],
 ] as const
 
-/** The switch of a section, so that its settings return with it. Kinds without one have theirs in the table of synced kinds. */
+/**
+ * The switch for a section of the values. Turning a section off through its switch saves its settings, so that they can be restored.
+ * Without a dedicated switch, the ID of the one in the table of synced kinds is used.
+ */
 function switchOf(section: string): QuestionEntry {
   const path = `${section}.enabled`
   return (
@@ -35,7 +38,7 @@ function switchOf(section: string): QuestionEntry {
   )
 }
 
-/** All limits at once, without the features that bypass them. */
+/** "Harden shared nodes": turns on all of `limits`, and turns off the features that would bypass them. */
 export const hardeningChoice: Question = {
   id: 'hardening',
   read: ({ config, view }) => (isHardened(config, view) ? 'on' : 'off'),

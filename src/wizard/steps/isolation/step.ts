@@ -21,7 +21,7 @@ import { internetSwitch, kubeletSwitch, tokenSwitch } from './hardening.ts'
 import { morePolicies } from './folds.ts'
 import { nodeSwitch } from '../workloads/features.ts'
 
-/** With private nodes a policy concerns only the control plane, so it is shown only to switch it off. */
+/** Whether to show a policy. With private nodes, it affects only the control plane, so it is shown only while it is on. */
 const applies =
   (isOn: ConfigTest): ConfigTest =>
   (config, view) =>
@@ -42,7 +42,7 @@ const amount = (key: QuotaKey, title: string, format: 'quantity' | 'natural'): F
   help: '',
   format,
   lens: quotaAmount(key),
-  // An empty field would stand for the default, which null has removed.
+  // Hide an amount that was removed with null: an empty field would suggest that the chart default applies.
   when: (_, { effective }) => (asMap(valueAt(effective, quotaAmounts))[key] ?? null) !== null,
 })
 
@@ -138,7 +138,7 @@ const networkNote = (config: Config, view: View): string =>
     ? t`The host’s CNI must enforce it.`
     : t`Before vCluster 0.31, only for outgoing traffic.`
 
-/** What a closed internet leaves open. */
+/** Explains what fails and what stays reachable while internet access is off. */
 function internetNote(config: Config, view: View): string | null {
   if (internetSwitch.isActive(config, view)) return null
   if (before('0.31')(config, view))
@@ -213,7 +213,7 @@ export const isolationStep: Step = {
   ],
 }
 
-/** What is switched on, for the step list: `Quota, baseline, network`. */
+/** The enabled policies, for the step list: `Quota, baseline, network`. */
 export function isolationSummary(view: View, config: Config): string {
   const onHost = isSyncing(config, view)
   const words = [

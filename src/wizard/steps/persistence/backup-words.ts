@@ -2,14 +2,14 @@ import { backupJobOf } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ChoiceInput } from '../../form/step.ts'
 
-/** Words for the usual schedules, each of which stands for exactly one cron expression. */
+/** Describes a cron expression: `0 3 * * *` is "Daily at 03:00". No two expressions get the same text, so summaries show every change. */
 function scheduleWords(cron: string): string {
   const [, hour] = /^0 (1?\d|2[0-3]) \* \* \*$/.exec(cron) ?? []
   if (hour !== undefined) return t`Daily at ${hour.padStart(2, '0')}:00`
   return cron === '0 * * * *' ? t`Hourly` : t`On the schedule ${cron}`
 }
 
-/** The answer and three of its fields in one row: `Daily at 03:00 to s3://acme, 14 kept`. Null without a job. */
+/** The summary text of the backup job: `Daily at 03:00 to s3://acme, 14 kept`. Null without a job. */
 export function backupWords({ view }: ChoiceInput): string | null {
   const job = backupJobOf(view.effective)
   if (!job) return null

@@ -21,11 +21,11 @@ import { editsFor } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { etcdBackupRows } from './etcd-backups.ts'
 
-/** Where some chart versions have the settings. */
+/** The location of the snapshot settings in a range of chart versions. */
 interface Layout {
   readonly when: ConfigTest
   readonly root: string
-  /** The older section has a switch, and no schema. */
+  /** Before 0.32, the section has an `enabled` key and no schema. */
   readonly isOlder?: true
 }
 
@@ -39,7 +39,7 @@ type Given = Parameters<ConfigTest>
 const methodOf = (...[{ chart }, { effective }]: Given): BackupMethod =>
   backupMethodOf(topologyOf(effective, chart).store, effective, minorOf(chart) ?? 0)
 
-/** Why snapshots cannot be scheduled; null if they can. The manual has the settings from 0.26. */
+/** Why snapshots cannot be scheduled; null if they can. The vCluster documentation has these settings from 0.26 on. */
 function obstacle(...[config, view]: Given): string | null {
   if (methodOf(config, view) === 'etcdctl') return t`Snapshots do not support deployed etcd.`
   if (methodOf(config, view) === 'own') return t`Snapshots are not meant for an external store.`
@@ -58,7 +58,7 @@ const advice: Readonly<Record<BackupMethod, () => string>> = {
   own: () => t`Back it up with its own tools.`,
 }
 
-/** What works without a schedule, after the reason why there can be none. */
+/** How to take a manual backup, preceded by the reason why snapshots cannot be scheduled, if there is one. */
 export const backupAdvice = (...given: Given): string =>
   methodOf(...given) === 'etcdctl' && !deploymentModeOf(given[0])
     ? t`With etcdctl, for example before an upgrade.`
@@ -80,7 +80,7 @@ export const lacksBackups: ConfigTest = (config, view) =>
 
 const types = ['s3', 'oci', 'azure', 'container']
 
-/** The Platform requires all of these. */
+/** Initial values for the settings that vCluster Platform requires. */
 const usual = { schedule: '0 3 * * *', 'retention.period': 30, 'retention.maxSnapshots': 14 }
 const usualContainer = {
   'storage.container.path': '/snapshots',
@@ -96,7 +96,7 @@ function choiceOf(layout: Layout): QuestionEntry {
     paths: [...(isOlder ? [`${root}.enabled`] : []), typePath, root],
     title: 'Scheduled snapshots',
     help: 'Without the volumes of workloads.',
-    // Despite an obstacle, settings of the user can be turned off and on again.
+    // Stay visible despite an obstacle if the user has or had a schedule, so that it can be turned off and on again.
     when: (config, view) =>
       obstacle(config, view) === null ||
       isScheduled(layout)(config, view) ||
@@ -232,7 +232,7 @@ export const backupsGroup: FieldGroup = {
         title: 'Scheduled snapshots',
         when: layout.when,
         entries: [choiceOf(layout)],
-        // The form names the tier only at a switch.
+        // The form shows the Platform tier by itself only for switches, so this question needs a note.
         note: () => (layout.isOlder ? null : t`Platform tier: ${tierNames.prod} or higher.`),
       },
       detailsOf(layout),

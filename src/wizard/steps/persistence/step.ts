@@ -57,7 +57,7 @@ const hasClaim = (effective: JsonObject): boolean =>
     (item) => isObject(item) && item['name'] === 'data' && 'persistentVolumeClaim' in item,
   )
 
-/** Null if the switch has a value that no answer writes. */
+/** The answer to "Persistent volume"; null if `volumeClaim.enabled` has a value that no answer writes. */
 function volumeAnswer(effective: JsonObject): string | null {
   const value = valueAt(effective, enabled)
   if (value === false) return hasClaim(effective) ? 'existing' : 'none'

@@ -118,7 +118,7 @@ interface Workload {
   readonly help: string
 }
 
-/** In the summary, the anti-affinity of one component alone would look like that of all. */
+/** The summary lists the anti-affinity of all components together, because a single row would seem to apply to all of them. */
 const withOtherComponents = { statedWith: 'anti-affinity' }
 
 /** The answer that an affinity stands for, or null if it has custom rules. */
@@ -160,7 +160,10 @@ export function onDifferentNodes({ choice, app, scheduling, help }: Workload): Q
 const isOnlyOurs = (affinity: Json | undefined, app: string): boolean =>
   Object.keys(writeTerm(affinity, { app, release: '' }, null)).length === 0
 
-/** Any affinity of etcd replaces the chart's preference for different nodes. This spells it out beside other rules, unless it is required anyway. */
+/**
+ * Setting any affinity for etcd replaces the chart's preferred anti-affinity, so this adds that rule explicitly, unless a required one
+ * makes it redundant. Returns undefined if the chart default is enough.
+ */
 export function keepingEtcdApart(affinity: Json | undefined, release: string): Json | undefined {
   const preferred = writeTerm(undefined, { app: preferring, release }, 'if-possible')
   if (!isObject(affinity) || equals(affinity, preferred)) return undefined
@@ -226,7 +229,7 @@ export function spreadOver({ choice, app, path, over, help, required }: Spread):
               {
                 maxSkew: 1,
                 ...others,
-                // Kubernetes accepts it only with DoNotSchedule.
+                // Kubernetes accepts `minDomains` only with DoNotSchedule.
                 ...(value === 'always' && minDomains !== undefined && { minDomains }),
                 topologyKey,
                 whenUnsatisfiable: unsatisfiable[value as Strength],

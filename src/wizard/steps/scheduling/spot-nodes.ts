@@ -17,7 +17,8 @@ import type { Lens } from '../../form/step.ts'
 import { textWords } from '../../form/words.ts'
 import { labelParts } from './node-pool.ts'
 
-// Other nodes often lack the label of spot nodes, so a node selector cannot avoid them: that takes an affinity with NotIn.
+// Regular nodes often have no label for their capacity type, so a node selector cannot exclude spot nodes. That needs an affinity with
+// NotIn.
 
 const termsPath = ['nodeAffinity', affinityLists.required, 'nodeSelectorTerms']
 
@@ -36,7 +37,7 @@ const excludedBy = ({ key, operator, values }: JsonObject): string | undefined =
 const isKnown = (expression: JsonObject): boolean =>
   [...spotLabels].some((label) => label.join('=') === excludedBy(expression))
 
-/** A node needs to match only one term, so each of them is changed. */
+/** Applies `change` to the expressions of every required node affinity term, because a node needs to match only one term. */
 function withExpressions(
   affinity: Json | undefined,
   change: (old: readonly JsonObject[]) => JsonArray,
@@ -81,7 +82,7 @@ function excluding(label: string): JsonArray {
   return key && value && !effect ? [notIn(key, value)] : []
 }
 
-/** A label of spot nodes that only the user knows. */
+/** The lens for a spot node label that the user enters, such as `lifecycle=spot`, on platforms whose labels we do not know. */
 export const ownSpotLabel: Lens = {
   name: 'SPOT',
   type: 'string',

@@ -13,7 +13,9 @@ interface Part {
   readonly id: PartId
   readonly title: string
   readonly when: ConfigTest
-  /** Dotted paths. CoreDNS has a different structure. */
+  /**
+   * `scheduling` and `priority` are dotted paths. Both are needed, because CoreDNS has its priority class outside its scheduling settings.
+   */
   readonly scheduling: string
   readonly priority: string
   /** The label `app` of its pods; null for CoreDNS. */
@@ -108,7 +110,7 @@ const placement = ({ id, title, when, scheduling, priority }: Part): ComponentTa
       format: 'dns-subdomain',
       suggestions: classesOfHost('priorityClasses'),
     },
-    // CoreDNS is a Deployment.
+    // CoreDNS is a Deployment, and only StatefulSets have a pod management policy.
     ...(id === 'coredns' ? [] : [managementPolicy(scheduling)]),
   ],
 })
@@ -123,7 +125,7 @@ const rules = parts.flatMap(({ when, scheduling, affinity, spread }): readonly F
   },
 ])
 
-/** The items of all lists in a value: terms of an affinity, or constraints. */
+/** Counts the items of all lists in a value: affinity terms or topology spread constraints. */
 function countRules(value: Json | undefined): number {
   if (Array.isArray(value)) return value.length
   return isObject(value) ? Object.values(value).reduce<number>((sum, one) => sum + countRules(one), 0) : 0

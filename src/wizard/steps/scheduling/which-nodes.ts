@@ -36,11 +36,11 @@ const controlPlane = `${homes.controlPlane}.scheduling`
 const etcd = `${homes.etcd}.scheduling`
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 
-/** The syncer puts CoreDNS on the tenants' nodes. With a second pool, it would find no node. */
+/** Whether tenants are limited to a node pool. The syncer then puts CoreDNS there too, so selecting a second pool would leave it no node. */
 const hasTenantPool = ({ overrides }: Config): boolean =>
   poolIn(valueAt(overrides, 'sync.fromHost.nodes.selector.labels')) !== undefined
 
-/** The scheduling settings of the components that have pods. CoreDNS has no affinity or tolerations before 0.21. */
+/** The dotted paths of the scheduling settings of components with pods. CoreDNS has no affinity or tolerations before 0.21. */
 const sectionsOf = ({ config, view }: Outcome): readonly string[] => [
   controlPlane,
   ...(hasEtcdPods(config, view) ? [etcd] : []),
@@ -65,7 +65,7 @@ function answerAt(values: JsonObject, section: string): string | null {
   return restrictsNodes(affinity) ? null : 'any'
 }
 
-/** Null unless all components run on the same nodes. */
+/** The current answer; null unless all components select the same nodes. */
 function read(outcome: Outcome): string | null {
   const { overrides } = outcome.config
   const nodesAt = (section: string) =>
@@ -75,7 +75,7 @@ function read(outcome: Outcome): string | null {
 
 const automaticNames: Readonly<Partial<Record<Platform, string>>> = { eks: 'Auto Mode', gke: 'Autopilot' }
 
-/** Whether the labels in the values are those of Auto Mode or Autopilot. Without any, the facts about the host cluster decide. */
+/** Whether the node labels in the values are those of EKS Auto Mode or GKE Autopilot. Without labels, the host cluster's facts decide. */
 function isAutomatic({ overrides, host, cluster: { platform } }: Config): boolean {
   if (platform === null || !automaticNames[platform]) return false
   const [label] = poolIn(valueAt(overrides, `${controlPlane}.nodeSelector`)) ?? []
@@ -86,7 +86,7 @@ function isAutomatic({ overrides, host, cluster: { platform } }: Config): boolea
     : hasNodesOnDemand(host)
 }
 
-/** Gives one component an answer. What the user typed for it is taken from the control plane. */
+/** Writes `answer` to the scheduling settings at `section`. Pool name, taint and spot label are copied from the control plane. */
 function place(values: JsonObject, section: string, answer: string, { config }: Outcome): JsonObject {
   const { overrides, cluster, release } = config
   const typed = (key: string) =>
@@ -137,7 +137,7 @@ const question: QuestionEntry = {
   brief: (outcome) => (read(outcome) === 'no-spot' ? t`no spot nodes` : ''),
 }
 
-/** Asked only where the labels depend on it. */
+/** Asked only on EKS and GKE, where the node labels depend on whether Auto Mode or Autopilot manages the nodes. */
 const managerQuestion: QuestionEntry = {
   choice: 'node-manager',
   paths: [],
@@ -167,12 +167,12 @@ const managerQuestion: QuestionEntry = {
 const isNamed = ({ config }: Outcome): boolean =>
   poolName.read(valueAt(config.overrides, `${controlPlane}.nodeSelector`)) !== undefined
 
-/** A component that comes gets the answer, and one that goes loses it. */
+/** Applies the current answer to etcd or CoreDNS when the component is turned on, and removes it when the component is turned off. */
 function followComponents(before: ChoiceInput, after: ChoiceInput): JsonObject {
   const [answer, { overrides }] = [read(before), after.config]
   if (answer === null || answer === 'any' || answer !== answerAt(overrides, controlPlane)) return overrides
   const [old, present] = [sectionsOf(before), sectionsOf(after)]
-  // A saved name returns for the components that there were at that time.
+  // A restored pool name reaches only the components that existed when it was saved, so it is written to all of them again.
   const getsName = answer === 'pool' && !isNamed(before) && isNamed(after)
   return [etcd, homes.coredns]
     .filter((section) => getsName || old.includes(section) !== present.includes(section))
@@ -196,7 +196,7 @@ function needs(before: ChoiceInput, after: ChoiceInput): JsonObject {
   )
 }
 
-/** A label of the user stays, and so does Karpenter's where it can run. */
+/** Changes the pool label to that of the platform `to`. A custom label is kept, and so is Karpenter's if Karpenter can run there. */
 function movePool(selector: Json | undefined, from: Platform | null, to: Platform | null): Json | undefined {
   const [label = '', name = ''] = poolIn(selector) ?? []
   const isForeign = poolLabels.includes(label) && !nodeManagersOf(to).some(({ pool }) => pool === label)

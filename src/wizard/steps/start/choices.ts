@@ -44,14 +44,14 @@ export const presetChoice: Question = {
   write: ({ config }, answer, charts) => {
     const presetId = presetBehind(answer)
     if (presetId === null) return apply(config, { start: noStart })
-    // The nodes and the tool of a host cluster are not those of Standalone or Docker.
+    // Node count, zones and tool do not carry over between a host cluster, Standalone and Docker.
     const facts =
       modeOf(answer) === deploymentModeOf(config) ? {} : { nodes: null, zones: null, tool: undefined }
-    // The settings of the old store then also return with that store.
+    // Switch the store with `choose` first, which saves the old store's settings for when the user selects it again.
     const store = storeIn(startingValues({ presetId, presetOptions: [] }, config))
     const startFrom = (from: Config): Config =>
       withPreset(choose(apply(from, { cluster: facts }), backingStoreChoice, store, charts), presetId)
-    // A single pod has no switch for zones, so the required spread must not stay behind.
+    // With one replica, the zone switch is disabled. Turn it off first, or the user could not remove the required zone spread.
     const [input, next] = [inputOf(config, charts), inputOf(startFrom(config), charts)]
     const losesSwitch =
       zoneSwitch.read(input) === 'on' && topologyOf(next.view.effective, config.chart).replicas <= 1
@@ -59,7 +59,7 @@ export const presetChoice: Question = {
   },
 }
 
-/** The starting points, with one of a team among them. Its answer is never read back: the values become the user's own. */
+/** `presetChoice` with the extra answer `team`, for a team's starting point. `read` never returns it: the values count as the user's own. */
 export const teamChoice = (point: { readonly title: string; readonly values: JsonObject }): Question => ({
   ...presetChoice,
   write: (input, answer, charts) =>
@@ -76,18 +76,18 @@ export function optionChoice(id: string): Question {
   }
 }
 
-/** Returns to the last starting point of a deployment mode, or takes its usual one. The empty answer stands for a host cluster. */
+/** Switches the deployment mode, with the starting point last used in that mode or its default. An empty answer means a host cluster. */
 export function toMode(config: Config, answer: string, charts: Charts): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
   if (mode === deploymentModeOf(config)) return config
   const platform = mode ? platformOfMode[mode] : config.cluster.platform
   const earlier = earlierAnswers(config, presetChoice.id).find((saved) => modeOf(saved.answer) === mode)
   const next = choose(config, presetChoice, earlier?.answer ?? mode ?? usualPreset(platform), charts)
-  // The user has still not chosen a starting point.
+  // Switching the mode does not count as choosing a starting point, so keep `isGiven`.
   const given = config.start.isGiven ? apply(next, { start: { ...next.start, isGiven: true } }) : next
   return choose(given, platformChoice, platform ?? '', charts)
 }
 
-/** A platform stands for a host cluster on it. */
+/** Selects a platform. That implies a host cluster, so Standalone or Docker is left first. */
 export const toPlatform = (config: Config, answer: string, charts: Charts): Config =>
   choose(toMode(config, '', charts), platformChoice, answer, charts)

@@ -89,7 +89,10 @@ export function dnsReplicas(replicas: number, { chart }: PresetInput): JsonObjec
 /** GKE Autopilot rejects required anti-affinity below 500m. Source: its denial in replicatedhq/kots pull request 3434. */
 const etcdCpu = ({ platform }: PresetInput): string => (platform === 'gke' ? '500m' : '200m')
 
-/** The values of a starting point of 1.2.0, as they are written today. Only for comparisons: saved values never change by themselves. */
+/**
+ * Updates values that release 1.2.0 of the wizard wrote to match what this release writes: the etcd CPU request and the CoreDNS disruption
+ * budget. Use it only for comparisons, because saved values must never change by themselves.
+ */
 export function asWrittenToday(values: JsonObject, ground: PresetInput): JsonObject {
   const cpu = 'controlPlane.backingStore.etcd.deploy.statefulSet.resources.requests.cpu'
   const sized = valueAt(values, cpu) === '200m' ? withValue(values, cpu, etcdCpu(ground)) : values
@@ -125,11 +128,11 @@ export const replicaComments: readonly FileComment[] = [
 /** For embedded etcd. */
 export const memberComments: readonly FileComment[] = [fileComments.embeddedEtcd, fileComments.members]
 
-/** What generated values depend on. */
+/** The inputs from which a starting point generates its values. */
 export interface PresetInput {
   /** The release name, for label selectors. */
   readonly name: string
-  /** Of the release. */
+  /** The namespace of the release. */
   readonly namespace: string
   /** Chart minor. */
   readonly chart: string
@@ -137,7 +140,7 @@ export interface PresetInput {
   readonly platform: Platform | null
   /** A class with fast disks that fit the host cluster. Null where the default class is used. */
   readonly storageClass: string | null
-  /** Whether a volume that need not be fast can have the default class. */
+  /** Whether the default storage class can be used for volumes that need not be fast. */
   readonly hasUsableDefault: boolean
   /** Zones with labelled nodes. Null if unknown. */
   readonly zones: number | null
@@ -145,12 +148,12 @@ export interface PresetInput {
 
 /** Values that belong together, and their comments in the file. */
 export interface Layer {
-  /** Put rows before details, because the file keeps this order. `below` are the values that the layer extends. */
+  /** Returns the layer's values. The file keeps their key order, so put the main settings first. `below` has the values of earlier layers. */
   readonly values: (ground: PresetInput, below: JsonObject) => JsonObject
   /** Of several comments above the same key, the last one is written. */
   readonly comments: readonly FileComment[]
   /** Comments that are true on one platform only. */
   readonly commentsOn?: Readonly<Partial<Record<Platform, readonly FileComment[]>>>
-  /** Values to ask for although no setting needs them, by path. The file has a comment in their place. */
+  /** Paths of optional settings that the user must fill in for this layer, such as the registry. The file has a comment in their place. */
   readonly asks?: readonly Path[]
 }

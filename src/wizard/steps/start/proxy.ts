@@ -31,8 +31,8 @@ import {
 } from './proxy-login.ts'
 
 /**
- * The HTTP proxy of the control plane. It is read from the environment variables, and is no option of the starting point: links treat the
- * text of a starting point as public, and the address of a proxy may contain a password.
+ * The HTTP proxy of the control plane, read from its environment variables. It is not an option of the starting point, because links treat
+ * the text of a starting point as public, and a proxy URL may contain a password.
  */
 interface ProxySettings {
   /** Empty without a proxy; null if it comes from a Secret or ConfigMap. */
@@ -67,7 +67,7 @@ const withList = (config: Config, path: Path, list: JsonArray): Config =>
 const appended = (config: Config, items: JsonArray): Config =>
   withList(config, controlPlaneEnv, [...listAt(config, controlPlaneEnv), ...items])
 
-/** Gives variables a new value where they are. An empty one removes them. */
+/** Replaces the value of each variable in place with `valueOf(old)`. An empty result removes the variable. */
 const rewritten = (
   config: Config,
   variables: readonly EnvVariable[],
@@ -81,7 +81,7 @@ const rewritten = (
     return withList(next, list, listAt(next, list).toSpliced(Number(path.at(-1)), 1, ...items))
   }, config)
 
-/** Changes NO_PROXY in each spelling that the file has. One from a Secret or ConfigMap stays. */
+/** Applies `change` to the entries of both NO_PROXY and no_proxy. A variable that comes from a Secret or ConfigMap is left alone. */
 function withExemptions(config: Config, change: (entries: readonly string[]) => readonly string[]): Config {
   const variables = envVariables(config.overrides).filter(isExemption)
   const valueOf = (old: string): string => {
@@ -99,7 +99,9 @@ function withExemptions(config: Config, change: (entries: readonly string[]) => 
   return value === '' ? config : appended(config, [{ name: 'NO_PROXY', value }])
 }
 
-/** Sets the address for HTTP and HTTPS, with what NO_PROXY needs. An empty one removes all of that; the user's own entries stay. */
+/**
+ * Sets HTTP_PROXY and HTTPS_PROXY, and adds the required NO_PROXY entries. An empty `url` removes all of these, but not the user's entries.
+ */
 function withProxyUrl(config: Config, url: string): Config {
   const { url: former } = proxyOf(config)
   const needed = neededBy(config)
@@ -127,7 +129,7 @@ function withProxyUrl(config: Config, url: string): Config {
   return withExemptions(added, (entries) => [...needed, ...entries])
 }
 
-/** Takes the login of every address from a Secret, instead of one in the address. An empty name removes it. */
+/** Makes every proxy URL take its credentials from the Secret `secret`. An empty name removes the credentials. */
 export function withLoginSecret(config: Config, secret: string): Config {
   const addresses = envVariables(config.overrides).filter((one) => isAddress(one) && one.value)
   const next = rewritten(config, addresses, secret === '' ? withoutLogin : withLogin)
@@ -142,7 +144,7 @@ function withOwnExemptions(config: Config, own: string): Config {
   return withExemptions(config, () => [...needed, ...noProxyEntries(own)])
 }
 
-/** Lets NO_PROXY follow a change of the name, the store or an address. Only entries that the change affects are written. */
+/** Updates NO_PROXY after a change of the release name, the backing store or an address. Unaffected entries are left as they are. */
 function followProxy(before: Config, after: Config): Config {
   if (proxyOf(before).url === '' || proxyOf(after).url === '') return after
   const [was, is] = [neededBy(before), neededBy(after)]
@@ -156,7 +158,7 @@ function followProxy(before: Config, after: Config): Config {
 
 const urlForm = /^(?:(?:https?|socks5h?):\/\/(?:[^\s/?#]+@)?(?:\[[\da-f:]+\]|[\w.$()-]+)(?::\d{1,5})?\/?)?$/i
 
-/** The scheme is required, so that the first letters do not count as a host. Empty text means no proxy. */
+/** The scheme is required, so that a half-typed `htt` is not accepted as a host name. Empty text means no proxy. */
 const parseProxyUrl = (text: string): Parsed<string> =>
   urlForm.test(text.trim())
     ? { ok: true, value: text.trim() }
@@ -165,7 +167,7 @@ const parseProxyUrl = (text: string): Parsed<string> =>
         reason: t`Enter a URL such as http://proxy.example.com:3128. Percent-encode special characters in a password.`,
       }
 
-/** Go separates entries only at commas. */
+/** Accepts entries separated by spaces, commas or semicolons, and joins them with commas, the only separator that Go understands. */
 function parseExemptions(text: string): Parsed<string> {
   const entries = text.split(/[\s,;]+/).filter((entry) => entry !== '')
   return entries.some((entry) => entry.includes('://'))
@@ -192,7 +194,7 @@ export const proxyAddress: TextEntry = {
   },
 }
 
-/** The name of the Secret. It stays while the address is retyped. */
+/** The name of the Secret with the proxy credentials. The field stays visible while the URL is emptied and retyped. */
 export const proxyLogin: TextEntry = {
   path: () => envPath,
   example: 'proxy-login',
@@ -207,7 +209,8 @@ export const proxyExemptions: TextEntry = {
   example: '.corp.example',
   when: (config) => proxyOf(config).url !== '',
   read: ({ config }) => proxyOf(config).own,
-  // An entry that the wizard adds by itself is not read back, but must stay while a longer one is typed.
+  // Return what `read` will return, which omits the wizard's own entries. Otherwise, the field would drop such an entry while the user is
+  // typing a longer one that starts with it.
   parse: (text, { config }) => {
     const parsed = parseExemptions(text)
     return parsed.ok

@@ -2,12 +2,12 @@ import { apply, type Config, confirm, defaultConfig, purposeOf } from '../../../
 import { earlierAnswers, withEarlierAnswers } from '../../actions/aside.ts'
 import { startingValues } from './write.ts'
 
-/** An earlier answer with this ID says that the page has fixed the purpose, and not the user. */
+/** An entry in `config.aside` with this ID marks the purpose as held: pinned by `keepPurpose`, not chosen by the user. */
 const held = 'purpose'
 
 const isHeld = (config: Config): boolean => earlierAnswers(config, held).length > 0
 
-/** The config with a purpose that follows from its values again. */
+/** Removes a held purpose, so that it is derived from the values again. */
 function released(config: Config): Config {
   if (!isHeld(config)) return config
   const others = config.cluster.confirmed?.filter((fact) => fact !== 'purpose')
@@ -16,8 +16,8 @@ function released(config: Config): Config {
 }
 
 /**
- * Until somebody states it, the purpose follows from the replicas (`purposeOf`). So that it never changes unseen, it is held while the
- * values would suggest another: Highly available stays Production with SQLite.
+ * Stops an action from changing the purpose as a side effect. Unless the user states it, `purposeOf` derives the purpose from the replicas,
+ * so it is pinned while the values would suggest another. For example, "Highly available" stays Production after a switch to SQLite.
  * @param isNewStart whether the user has chosen a starting point, which brings its own purpose
  */
 export function keepPurpose(before: Config, after: Config, isNewStart: boolean): Config {
@@ -32,6 +32,6 @@ export function keepPurpose(before: Config, after: Config, isNewStart: boolean):
   return withEarlierAnswers(stated, held, [{ choice: held, answer: 'assumed', plain: {}, wanted: {} }])
 }
 
-/** After a patch that states the purpose, it is the user's. */
+/** Removes the `held` mark after a patch has set the purpose, so that it counts as the user's choice. */
 export const withStatedPurpose = (config: Config): Config =>
   isHeld(config) ? withEarlierAnswers(config, held, []) : config

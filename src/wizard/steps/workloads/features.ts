@@ -24,7 +24,7 @@ const schedulers = [
   'sync.toHost.pods.hybridScheduling.enabled',
 ].map(isOn)
 
-/** What `auto` means for the host's storage classes. Source: loft-sh/vcluster pkg/config/validation.go@v0.36.1. */
+/** Whether the value `auto` syncs the host's storage classes. Source: loft-sh/vcluster pkg/config/validation.go@v0.36.1. */
 const autoSyncsClasses: ConfigTest = (config, view) =>
   schedulers.some((one) => one(config, view)) &&
   isOn('sync.toHost.persistentVolumeClaims.enabled')(config, view) &&
@@ -35,7 +35,7 @@ const syncsHostClasses: ConfigTest = (config, view) => {
   return value === 'auto' ? autoSyncsClasses(config, view) : value === true || value === 'true'
 }
 
-/** Storage classes are synced in one direction only, and own volumes need one of the two. */
+/** Storage classes can be synced in only one direction at a time, and tenant PersistentVolumes need one of the two. */
 export const storageClassSwitch = featureSwitch({
   choice: 'storage-classes',
   title: 'Storage classes',
@@ -60,7 +60,7 @@ export const volumeSwitch = featureSwitch({
     isWanted && !syncsHostClasses(config, view) ? { [ownClasses]: true } : {},
 })
 
-/** The labels of the selector stay: they limit pods to a node pool even while nodes are not synced. */
+/** Turning this off keeps `selector.labels`, which limits pods to a node pool even while nodes are not synced. */
 export const nodeSwitch = featureSwitch({
   choice: 'real-nodes',
   title: 'Real nodes',

@@ -69,7 +69,7 @@ export const workloadsStep: Step = {
   ],
 }
 
-/** The usual features, by the section that holds their settings. */
+/** The features that the step list mentions by name: the dotted path of their settings, whether they are on, and their name. */
 const named: readonly (readonly [string, ConfigTest, () => string])[] = [
   ['sync.toHost.ingresses', ingressSwitch.isActive, () => t`Ingresses`],
   ['sync.fromHost.nodes', nodeSwitch.isActive, () => t`nodes`],

@@ -7,7 +7,7 @@ import type { QuestionEntry, ComponentRow, ComponentTable } from '../../form/ste
 const directions = { toHost: 'To the host', fromHost: 'From the host' } as const
 type Direction = keyof typeof directions
 
-/** The texts of the table that no chart decides. */
+/** The titles of the table, which are the same for every chart. */
 export const syncedWords = {
   title: 'All synced resources',
   rowTitle: 'Kind',
@@ -29,7 +29,7 @@ function isKind([first, nested, ...deeper]: Path): boolean {
   return nested === undefined || (first !== 'pods' && nested.endsWith('s'))
 }
 
-/** The kind that a path would switch, whether or not a chart has it; null for all other settings. */
+/** The kind that a path such as `sync.toHost.ingresses.enabled` turns on, whether or not a chart has it; null for other settings. */
 export function kindAt(path: Path): SyncedKind | null {
   const [section, direction] = path
   const keys = path.slice(2, -1)
@@ -58,7 +58,7 @@ const answers = {
 const takesAuto = (catalog: Catalog, { path }: SyncedKind): boolean =>
   describe(catalog, path.split('.'))?.type === 'string|boolean'
 
-/** The control of a kind. It is a choice with its own anchor, because the step can also have a field for the same setting. */
+/** The control for a kind. It is a question with its own anchor, because the step can also have a field for the same setting. */
 export function syncedEntry(kind: SyncedKind): QuestionEntry {
   const path = kind.path.split('.')
   return {
