@@ -18,7 +18,7 @@ export interface EditorMarker {
 /** A line to go to, starting at 1. Pass a new object to repeat the request. */
 export interface LineRequest {
   readonly line: number
-  /** Only scrolls: to the top, or to the middle unless it is in view. Otherwise, it is selected and gets the focus. */
+  /** If set, only scrolls the line to the top, or to the middle if it is out of view. If unset, also selects it and focuses the editor. */
   readonly place?: 'top' | 'middle'
 }
 
@@ -29,17 +29,17 @@ export interface CodePaneProps {
   /** YAML by default. */
   readonly syntax?: 'yaml' | 'plaintext'
   readonly markers?: readonly EditorMarker[]
-  /** Problems of the text, which may have changed since. The same list is not displayed again. */
+  /** Markers for a text that may have been edited since. They are set only when the array changes, so Monaco can move them with edits. */
   readonly problems?: readonly EditorMarker[]
   /** Highlighted lines, starting at 1. */
   readonly markedLines?: readonly number[]
   /** Lines with a bar in the margin. */
   readonly barredLines?: readonly number[]
-  /** The number to show for each line, if some are left out; null for a line that stands for those. */
+  /** The number to show for each line, if the text omits lines; null for a line that replaces omitted ones. */
   readonly lineNumbers?: readonly (number | null)[]
   /** Called when the user moves the cursor to a line. */
   readonly onCursor?: (line: number, isClick: boolean) => void
-  /** The block that begins in the last line of a match starts folded. The first group is its name. */
+  /** Matches the start of blocks that are initially folded. The fold begins on the last line of a match, and group 1 identifies the block. */
   readonly foldedBlocks?: RegExp
   readonly theme: 'light' | 'dark'
   readonly reveal?: LineRequest | null

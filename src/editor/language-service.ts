@@ -85,7 +85,7 @@ export interface LanguageService {
 
 type Model = monaco.editor.ITextModel
 
-// The first comparison creates a collator, which would delay the first suggestions.
+// Warms up `localeCompare`: its first call creates a collator, which would delay the first suggestions.
 void 'a'.localeCompare('b')
 
 const language = 'yaml'
@@ -96,7 +96,9 @@ monaco.editor.registerCommand(runFix, (_, run: unknown) => {
   if (typeof run === 'function') run()
 })
 
-/** A link in Markdown cannot carry a function. Only one hover is open at a time. */
+/**
+ * The action of the hover's link. A Markdown link cannot carry a function, and one variable is enough, as only one hover is open at a time.
+ */
 let runHoverAction: (() => void) | undefined
 const hoverCommand = 'wizard.hoverAction'
 monaco.editor.registerCommand(hoverCommand, () => runHoverAction?.())

@@ -30,7 +30,7 @@ function firstLine(text: string): string {
   return line.replace(/ \\$/, '')
 }
 
-/** Longer scripts hide the steps around them. */
+/** With `foldsIfLong`, longer scripts are collapsed, so that they do not push the other steps out of view. */
 const maxLines = 5
 
 /** Commands with a copy button and the expected output. */

@@ -92,7 +92,7 @@ interface FoldProps {
   readonly isSet?: boolean
   readonly open: boolean
   readonly onToggle: () => void
-  /** Shown in place of the content, such as its warnings. */
+  /** Shown instead of the content while the section is closed, such as warnings about its fields. */
   readonly whileClosed?: React.ReactNode
   /** Visible while the section is open. */
   readonly children: React.ReactNode

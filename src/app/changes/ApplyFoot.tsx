@@ -6,7 +6,7 @@ import { save } from '../export/save.ts'
 import { saveChange } from './upgrade-files.ts'
 import { readsValuesFile, useFileChange } from './use-file-change.ts'
 
-/** The action of Apply, at the foot of the page: save the patch, or the values file that the commands read. */
+/** The footer button of the Apply step. It downloads the patch, or the values file that the commands read. */
 export default function ApplyFoot(): React.JSX.Element | null {
   const change = useFileChange()
   const { files, problem, request } = useDelivery('tool')

@@ -15,7 +15,7 @@ import { current } from '../base/state/store.ts'
 import { readPicked } from '../import/many-files.ts'
 import styles from './UpgradePane.module.css'
 
-/** Takes the chosen files as those of the running virtual cluster. False if they do not have it as it runs. */
+/** Uses the chosen files as the source of the running virtual cluster. False if no cluster in them matches its names, version and values. */
 async function takeOwnFiles(files: readonly NamedFile[]): Promise<boolean> {
   const { clusterOfConfig } = await import('../../repositories/edit/file-change.ts')
   const cluster = await clusterOfConfig(files, current().config)
@@ -24,7 +24,7 @@ async function takeOwnFiles(files: readonly NamedFile[]): Promise<boolean> {
   if (!cluster || !previous) return false
   const { input, label } = cluster
   const { installer, values } = previousOf(input, previous.chart, config.release, installerOf(config).tool)
-  // Links and drafts have placeholders for the secrets.
+  // Links and drafts have placeholders instead of secrets, so take the real ones from the files.
   const { overrides } = withOwnSecrets(config, { ...config, overrides: values })
   setOwnFiles(files)
   dispatch({
@@ -34,7 +34,7 @@ async function takeOwnFiles(files: readonly NamedFile[]): Promise<boolean> {
   return true
 }
 
-/** After a reload, and with a link, the page has the values but not the files. */
+/** Asks for the user's files, which a patch needs. After a reload or from a link, the page has only the values. */
 export function AskForFiles({ previous }: { readonly previous: Previous }): React.JSX.Element {
   const [isWrong, setWrong] = useState(false)
   const choose = async (chosen: readonly File[]): Promise<void> => {

@@ -113,7 +113,7 @@ export default function Changes(): React.JSX.Element {
   )
 }
 
-/** The names in the commands. A values file has none, so they are asked for. */
+/** Asks for the release name and namespace, which the commands need and a values file does not contain. */
 function Release(): React.JSX.Element {
   const { name, namespace } = useWizard(({ config }) => config.release)
   const isKnown = useWizard((state) => state.config.cluster.confirmed?.includes('name') === true)
@@ -222,7 +222,7 @@ function Versions(): React.JSX.Element | null {
         <Button
           variant={chart === previous.chart ? 'primary' : 'plain'}
           onClick={() => {
-            // The button disappears.
+            // This button disappears after the click, so move the focus to the select.
             select.current?.querySelector('select')?.focus()
             choose(advised)
           }}
@@ -266,7 +266,7 @@ interface GroupProps {
   readonly rows: readonly ChangedValueRow[]
 }
 
-/** One error for each setting. */
+/** Keeps only the first error for each setting. */
 const firstErrors = (findings: readonly Finding[]): readonly Finding[] =>
   findings
     .filter(({ severity }) => severity === 'error')
@@ -278,7 +278,7 @@ const firstErrors = (findings: readonly Finding[]): readonly Finding[] =>
 function GroupOfRows({ group, note, rows }: GroupProps): React.JSX.Element | null {
   const view = useWizard((state) => state.view)
   if (rows.length === 0) return null
-  // The findings say what Helm rejects, and have the fixes.
+  // If Helm rejects the values, show the findings instead of the rows, because they explain why and offer fixes.
   const isRejected = group === 'refused' && view.changes?.to.rejections.length !== 0
   const errors = isRejected ? firstErrors(view.findings) : []
   const title = groupTitle(group, view.changes?.effects ?? [])

@@ -28,7 +28,7 @@ function shown({ id, title, blocks, edits }: PlanStep): CommandStep {
   }
 }
 
-/** The steps that everybody takes. The way back and the optional ones are folded. */
+/** The steps of an upgrade plan. Rollback steps and optional steps are collapsed. */
 export function PlanSteps({ steps }: { readonly steps: readonly PlanStep[] }): React.JSX.Element {
   const forward = steps.filter((step) => !isWayBack(step))
   return (

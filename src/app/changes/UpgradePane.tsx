@@ -27,7 +27,7 @@ import { planInputOf, readsValuesFile, useFileChange } from './use-file-change.t
 import styles from './UpgradePane.module.css'
 
 interface UpgradePaneProps {
-  /** What the secrets need, if the commands read the values file of the page. */
+  /** The controls and steps for secrets. Shown only if the commands read the values file that the page generates. */
   readonly secrets: React.ReactNode
 }
 
@@ -52,7 +52,7 @@ export default function UpgradePane({ secrets }: UpgradePaneProps): React.JSX.El
   )
 }
 
-/** Shows the user's files instead of the values while Apply is open. */
+/** Switches the output from the values to the tab "Your files" while the Apply step is open. */
 function useDifferenceTab(hasFiles: boolean): void {
   useEffect(() => {
     if (!hasFiles || shownTab() !== 'values') return undefined
@@ -107,7 +107,7 @@ function UpgradePath({ changes, config, change }: UpgradePathProps): React.JSX.E
   )
 }
 
-/** Links to the notes of each version on the way. Those of a minor version are with its first release. */
+/** Links to the release notes of each version on the upgrade path. A new minor version also gets those of its `.0` release. */
 function ReleaseNotes({ plan }: { readonly plan: Plan }): React.JSX.Element | null {
   const versions = plan.upgrades.flatMap(({ from: { catalog: from }, to: { catalog: to } }) => {
     if (to.own || from.chartVersion === to.chartVersion) return []

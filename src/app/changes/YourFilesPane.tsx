@@ -11,7 +11,7 @@ import styles from './UpgradePane.module.css'
 
 const save = (): void => void saveChange('patches')
 
-/** What the change does to the user's files. */
+/** The tab "Your files": the current change as a diff of the user's files. */
 export default function YourFilesPane(): React.JSX.Element {
   const change = useFileChange()
   const [first] = change?.patches ?? []

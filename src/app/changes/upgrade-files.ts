@@ -33,7 +33,7 @@ export async function saveSteps(plan: Plan): Promise<void> {
 
 /** Saves the patches, or the changed files under their own paths: in one folder for each patch, if there are several. */
 export async function saveChange(form: 'patches' | 'files'): Promise<void> {
-  // The page reports what fails to load.
+  // A load failure is ignored here, because the page has already reported it.
   const change = await whenReady().then(currentFileChange, () => null)
   const patches = change?.patches ?? []
   const folderOf = (patch: string): string => (patches.length > 1 ? patch.replace(/\.patch$/, '/') : '')

@@ -30,7 +30,7 @@ interface Request extends OwnFiles {
   readonly changes: Changes | null
 }
 
-/** Apply, its foot, Changes and the tab show the same result. */
+/** Caches the last result, which the Apply step, its footer, the Changes step and the tab "Your files" share. */
 let latest: { readonly request: Request; readonly result: Promise<FileChange | null> } | null = null
 
 class Outdated extends Error {}
@@ -47,7 +47,7 @@ async function compute(request: Request): Promise<FileChange | null> {
   return source && planFileChange({ ...source, isForAll, pause, input: planInputOf(changes, config) })
 }
 
-/** The present change as an edit of the user's files; null if they are not here. Copy and Download wait for it. */
+/** The current change as an edit of the user's files; null if they are not loaded. Copy and Download await this promise. */
 export function currentFileChange(): Promise<FileChange | null> {
   const { config, view } = current()
   const request = { config, changes: view.changes, ...useOwnFiles.getState() }
@@ -61,7 +61,7 @@ export function currentFileChange(): Promise<FileChange | null> {
   return latest.result
 }
 
-/** The same as a hook; undefined until the first result. The last one stays in sight while the next is computed. */
+/** `currentFileChange` as a hook; undefined until the first result. Returns the previous result while the next is computed. */
 export function useFileChange(): FileChange | null | undefined {
   const config = useWizard((state) => state.config)
   const changes = useWizard(({ view }) => view.changes)
@@ -78,6 +78,6 @@ export function useFileChange(): FileChange | null | undefined {
   return mayEditFiles(config, own.files) ? change : null
 }
 
-/** Whether the commands can do without the user's files, because they read the values file of the page. */
+/** Whether the upgrade commands read the values file that the page generates, so that the user's own files are not needed. */
 export const readsValuesFile = (config: Config): boolean =>
   config.cluster.previous?.label === undefined && operationsOf(installerOf(config)).takesValuesFile

@@ -25,7 +25,7 @@ interface Remark {
   readonly text: string
 }
 
-/** What the next step changes, and what it does to the running cluster. */
+/** Lists a virtual cluster's upgrade blockers, the effects of its next upgrade and warnings about later ones, without duplicates. */
 function remarksOf({ blockers, next, ahead }: SurveyedCluster): readonly Remark[] {
   const fixes = blockers.map(({ text, isOpen }): Remark => ({ icon: isOpen ? 'warning' : 'check', text }))
   const effects = (next?.plan.effects ?? []).map(({ effect, severity }): Remark => ({

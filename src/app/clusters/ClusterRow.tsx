@@ -30,7 +30,7 @@ interface ClusterRowProps {
   readonly onToggle: () => void
 }
 
-/** A virtual cluster with its next step, which opens below. */
+/** The table row of a virtual cluster. It expands to show the details of the next upgrade step. */
 export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): React.JSX.Element {
   const { label, tool, version, support, blockers } = cluster
   const [what, how] = nextText(cluster)

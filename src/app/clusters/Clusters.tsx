@@ -77,7 +77,7 @@ interface SearchProps {
   readonly onChange: (words: string) => void
 }
 
-/** Filters the clusters by name and file. A slash anywhere on the page leads here. */
+/** Filters the virtual clusters by name and file. Pressing `/` focuses the field. */
 function Search({ words, onChange }: SearchProps): React.JSX.Element {
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
@@ -134,7 +134,7 @@ function Download({ clusters, isReading }: DownloadProps): React.JSX.Element | n
   )
 }
 
-/** The path from a zip file, which must not lead out of the folder where the new one is unpacked. */
+/** Removes empty, `.` and `..` segments. The path may come from an opened zip, and must not escape the folder where ours is unpacked. */
 const safePath = (path: string): string =>
   path
     .split(/[/\\]/)
@@ -206,7 +206,7 @@ function Table({ clusters, faults, words }: TableProps): React.JSX.Element {
   )
 }
 
-/** What is most urgent, in one line. */
+/** One line that counts the urgent problems: versions past end of life, blocked upgrades and unreadable files. */
 function Worst({ clusters, faults }: Omit<TableProps, 'words'>): React.JSX.Element {
   const ended = clusters.filter(({ support }) => support?.state === 'ended').length
   const blocked = clusters.filter(({ state }) => state === 'blocked').length

@@ -61,7 +61,7 @@ const Pods = memo(function Pods({ status, isFaulty, installation, total }: PodsP
   const failure = canFail && tried && 'nodes' in tried ? tried : null
   const effect = drawn && failure && withoutNodes(drawn.packed, failure)
   const headline = effect ?? (drawn && installation ? headlineOf(status, drawn.worst) : status)
-  // Some nodes of a failed zone may not be drawn, so that it returns as a whole.
+  // Some nodes of a failed zone may not be drawn and cannot be clicked, so restoring one node restores the whole zone.
   const onClickNode = (next: Failure | null): void => {
     const isRestored = isZoneDown && failure && next && nodesOff(next).length < failure.nodes.length
     setFailure(isRestored ? null : next)
@@ -135,7 +135,7 @@ function WhatIfLink({ onOpen }: { readonly onOpen: () => void }): React.JSX.Elem
     if (here !== largeView && takesFocusBack()) button.current?.focus()
   }, [here])
   const onClick = (): void => {
-    // What if would otherwise show a node that was clicked on another step.
+    // Clear the simulated failure, or the "What if" view would show a node that was clicked on another step.
     onOpen()
     openWhatIf(here)
   }

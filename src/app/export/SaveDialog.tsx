@@ -110,7 +110,7 @@ interface SaveDialogProps {
   readonly onClose: () => void
 }
 
-/** Asks before saving files with errors, and once about secrets. */
+/** Asks for confirmation before saving files with errors, and asks how to handle secrets if the user has not decided yet. */
 export default function SaveDialog({ parcel, onClose }: SaveDialogProps): React.JSX.Element {
   const delivery = useDelivery(parcel)
   const { config } = delivery.request

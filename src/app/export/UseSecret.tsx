@@ -7,7 +7,10 @@ import { dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './SaveDialog.module.css'
 
-/** The first choice for a password with Argo CD or Flux. Unlike the others, it changes the form. */
+/**
+ * Offers to replace passwords with references to a Secret, as recommended for Argo CD and Flux. Unlike the other options for secrets, it
+ * changes the config, not only the exported files.
+ */
 export function UseSecret(): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
   const overrides = useMemo(() => withSecretReferences(config), [config])

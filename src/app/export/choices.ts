@@ -15,10 +15,10 @@ interface ExportChoices {
   readonly ociChart: string
 }
 
-/** What the visitor chose, in its stored spelling. Without a target, it depends on the host cluster. */
+/** The options as stored. `target` has the spelling of `storedSpelling`, and is null until the user chooses one. */
 type Chosen = Omit<ExportChoices, 'target'> & { readonly target: string | null }
 
-/** The visitor's operating system. The build renders the first page without a browser. */
+/** The visitor's operating system. `navigator` may be missing, because the build prerenders the first page without a browser. */
 export const systemOf = (agent = globalThis.navigator?.userAgent ?? ''): System =>
   agent.includes('Windows') ? 'windows' : agent.includes('Mac') ? 'macos' : 'linux'
 
@@ -59,7 +59,7 @@ export function chooseExport(change: Partial<Chosen>): void {
   keep(exportKey, JSON.stringify({ state: store.getState() } satisfies Stored))
 }
 
-/** The target of the config's tool, unless the visitor chose files that no tool installs. */
+/** The target to export for: the config's tool or, if the config has none, a chosen target without a tool, such as plain manifests. */
 function targetIn(state: WizardState, chosen: string | null): TargetId {
   const config = state.config
   const { previous, tool } = config.cluster

@@ -15,7 +15,10 @@ export const useSecretAnswers = create<DeliveryRequest['answers']>()(() => ({}))
 export const chooseSecrets = ({ question }: Delivery, choice: SecretChoice): void =>
   useSecretAnswers.setState({ [question]: choice })
 
-/** The link for files. Nobody sees what it contains, so it names the settings with free text and leaves them out. Null if it is too long. */
+/**
+ * The link that is embedded in exported files; null if it is too long. The user gets no preview of its content, so it has only the settings
+ * that are allowed in the address bar, and the names of the omitted ones.
+ */
 const shareLink = onceFor((config: Config): string | null => {
   const fragment = encodeAddress(config, defaultConfig)
   return fragment !== null ? `${location.origin}${location.pathname}#${fragment}` : null
@@ -27,7 +30,7 @@ export interface PageDelivery extends Delivery {
   readonly request: DeliveryRequest
 }
 
-/** The step, its foot and the tab show the same delivery. */
+/** Caches the last delivery of each parcel, which the Install step, its footer and the output tab share. */
 const latest = new Map<Parcel, PageDelivery>()
 
 /** The result of `deliver` for the present state of the page. */
@@ -46,7 +49,7 @@ export function currentDelivery(parcel: Parcel): PageDelivery {
   return next
 }
 
-/** The same, as a hook. */
+/** `currentDelivery` as a hook. */
 export function useDelivery(parcel: Parcel): PageDelivery {
   useWizard((state) => state)
   useChoices()

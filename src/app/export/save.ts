@@ -11,7 +11,10 @@ import { fileStem } from '../base/text/describe-config.ts'
 import { chooseSecrets, currentDelivery } from './delivery.ts'
 import { saveZip } from './save-zip.ts'
 
-/** Asks first if the file has errors, or secrets that the user has not decided about. `isChoiceShown`: the page shows that question already. */
+/**
+ * Downloads a parcel. Opens a dialog first if the values have errors, or secrets that the user has not decided about. Pass `isChoiceShown`
+ * if the page already shows the options for secrets.
+ */
 export async function save(parcel: Parcel, { isChoiceShown = false } = {}): Promise<void> {
   try {
     await whenReady()
@@ -46,7 +49,7 @@ function stemOf(request: DeliveryRequest): string {
   )
 }
 
-/** The code of the runbook loads on demand. */
+/** The runbooks to add to a zip: only for `everything`, or for several virtual clusters. Their code loads on demand. */
 async function runbooksFor(request: DeliveryRequest): Promise<readonly TargetFile[]> {
   const { parcel, config } = request
   const fleet = fleetOf(config.cluster)

@@ -40,7 +40,7 @@ const messages = {
     t`ingress-nginx needs the flag --enable-ssl-passthrough. With its Helm chart, set controller.extraArgs.enable-ssl-passthrough to "true". Without it, clients see the certificate of the controller.`,
 }
 
-/** Settings with a field of their own here. */
+/** Settings that `MethodFields` renders as an `AskedField`, and therefore leaves out of the generic fields. */
 const ownFields = /\.(?:server|host|parentRefs|loadBalancerSourceRanges|loadBalancerIP)$/
 
 const choose = (id: string): void => {
@@ -117,7 +117,7 @@ interface AskedFieldProps {
   readonly below?: React.ReactNode
 }
 
-/** A value that only the user knows, and that several settings may need. */
+/** The field for a `TextEntry`, such as the address of the API. Hidden while the entry's condition does not hold. */
 function AskedField(props: AskedFieldProps): React.ReactNode {
   return useWizard(({ config, view }) => props.entry.when?.(config, view) !== false) && <Asked {...props} />
 }

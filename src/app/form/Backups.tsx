@@ -17,7 +17,9 @@ const messages = {
   open: () => t`Show in the runbook`,
 }
 
-/** Scheduled snapshots, and the way to the backup that works without them. Only the choice has the tag of the licence. */
+/**
+ * The settings for scheduled backups, and a link to the manual backup in the runbook. Only questions show a licence tag, not their fields.
+ */
 export function Backups({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const id = useId()
   const advice = useWizard(({ config, view }) => backupAdvice(config, view))

@@ -38,7 +38,7 @@ function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.El
   const isReady = useWizard(({ ready }) => ready)
   const answer = useComingAnswer(entry) ?? given
   const isSelect = cell !== null && !cell.isInline
-  // No answer is marked as the default: that of the chart is often the one that gets a warning.
+  // No answer is labelled as the default, because the chart default is often the one that causes a warning.
   const options = answers.map(({ value, title }) => ({ value, label: title }))
   const choose = (value: string): void => dispatchAnswer(entry, value)
   return (
@@ -102,7 +102,7 @@ function EntryField({ entry, note }: EntryFieldProps): React.JSX.Element {
 
 interface EntriesProps {
   readonly entries: readonly StepEntry[]
-  /** Follows the help of the first field. */
+  /** Shown after the help of the first field. */
   readonly note?: string | null
 }
 

@@ -32,7 +32,7 @@ interface PartTabsProps {
   readonly tabs: readonly ComponentTab[]
 }
 
-/** A fold with the same fields for each component. It opens for a finding, and if one of its fields is asked for. */
+/** A collapsible section with the same fields for each component. It opens when a field gets a finding or a link leads to one. */
 export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
   const ids = tabs.map(({ title }) => fieldSetId(group, title))
   const [first = ''] = ids
@@ -62,7 +62,7 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
   )
 }
 
-/** "All" writes to each component. */
+/** The fields of the selected component. The tab "All" writes to every component. */
 function TabbedFields({ group, tabs }: PartTabsProps): React.JSX.Element {
   const name = useId()
   const all = useMemo(() => forAll(tabs), [tabs])
@@ -83,7 +83,7 @@ function TabbedFields({ group, tabs }: PartTabsProps): React.JSX.Element {
   const wanted = useOpened(({ tab }) => tab)
   const chosen =
     (options.find(({ value }) => value === wanted) ?? (isAlike ? options : shown)[0])?.value ?? 'all'
-  // Otherwise "All" would take over as soon as a typed value matches those of the other components.
+  // Pin the current tab. Otherwise, the view would switch to "All" as soon as a typed value matches those of the other components.
   useEffect(() => {
     if (!isAlike) openPartTab(chosen)
   }, [isAlike, chosen])

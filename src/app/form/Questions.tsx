@@ -32,7 +32,7 @@ function InlineFields({ title, entries }: FieldSet): React.JSX.Element {
   )
 }
 
-/** A question that is always visible, with a row for each of its fields. */
+/** A field set that is not collapsible, with a row for each of its fields. */
 export function FieldSetRows({ question }: { readonly question: FieldSet }): React.JSX.Element | null {
   const asked = useWizard((state) => isAsked(question, state))
   const note = useWizard((state) => question.note?.(state.config, state.view) ?? null)
@@ -70,7 +70,7 @@ function licenceOf(entries: readonly StepEntry[], state: WizardState): 'free' | 
   const [first = null, ...others] = entries
     .filter((entry) => isEntryShown(entry, state))
     .map((entry) => {
-      // A choice can list the paths of several chart versions.
+      // A question can list the paths of several chart versions.
       const [feature] = pathsOf(entry).flatMap((path) => proFeatureAround(path, state.catalog.minor) ?? [])
       if (!feature) return null
       return feature.tier === 'free' ? 'free' : 'paid'
@@ -82,7 +82,7 @@ interface FoldRowProps {
   readonly group: FieldGroup
   readonly fold: FoldSet
   readonly opensIfSet?: boolean
-  /** For its table. */
+  /** The class name for the fold's table. */
   readonly className?: string | undefined
 }
 

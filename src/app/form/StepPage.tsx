@@ -40,7 +40,7 @@ function IdentityInUse(): React.JSX.Element {
 
 interface Block {
   readonly View: React.ComponentType<{ readonly group: FieldGroup }>
-  /** Where it is shown: in place of the group or of its rows, above them, or as the first or last of them. */
+  /** The block's position: it replaces the whole `group` or its `rows`, or goes `above` the rows, or is the `first` or `last` row. */
   readonly place: 'group' | 'rows' | 'above' | 'first' | 'last'
 }
 
@@ -100,7 +100,7 @@ interface StepFormProps {
   readonly title: string
 }
 
-/** A component of its own, so that a new warning does not render the whole form again. */
+/** Announces new warnings to screen readers. It is a separate component, so that a warning does not re-render the whole form. */
 const News = ({ step }: { readonly step: string }): React.JSX.Element => <StatusRegion text={useNews(step)} />
 
 /** The groups of a step inside one form. */

@@ -43,7 +43,7 @@ function optionsOf(entry: FieldEntry, fallback: string, content: string) {
     return index < 0 ? values.length : index
   }
   const all = values
-    // If the chart has a default, leaving the value out means that one.
+    // Drop the empty option if the chart has a default, because both would mean the same.
     .filter((value) => value !== '' || fallback === '' || content === '')
     .toSorted((one, other) => order(one) - order(other))
     .map((value) => ({ value, label: optionText(value, entry) }))
@@ -61,7 +61,7 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
   const known = optionsOf(entry, fallback, fallback)
   const { cell } = use(FormFrame)
   const isShort = !cell && known.length <= maxSegments
-  // Buttons need none for an empty value: none of them is selected.
+  // Segmented buttons need no option for an empty value: they show it by having nothing selected.
   const options = isShort && content === '' ? known : optionsOf(entry, fallback, content)
   const name = optionText(content, entry)
   const value = options.find(({ label }) => label === name)?.value ?? content
@@ -106,7 +106,7 @@ function placeholder(facts: Field, entry: FieldEntry): string {
   return exampleOf(entry) || t`not set`
 }
 
-/** Whether the file has a key without a value. That deletes the default, so no placeholder may show it. */
+/** Whether the setting is null in the values. Null deletes the chart default, so the placeholder must not show that default. */
 const useIsNull = ({ path }: Field): boolean => useWizard(({ view }) => get(view.minimal, path) === null)
 
 /** A small number with plus and minus. */
@@ -164,7 +164,7 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
   const isNumber = type === 'integer' || type === 'number'
   const Input = isNumber ? NumberInput : TextInput
   const isNull = useIsNull(facts)
-  // Addresses and connection strings need the whole width. The field gets it after typing, because that moves it.
+  // Addresses and connection strings need the full width. Widening moves the field, so its width is frozen while it has the focus.
   const needsWidth = !isNumber && Math.max(content.length, placeholder(facts, entry).length) > 26
   const [widthAtFocus, setWidthAtFocus] = useState<boolean | null>(null)
   const isLong = widthAtFocus ?? needsWidth

@@ -14,14 +14,14 @@ interface PlacedFinding {
   readonly anchor: string
 }
 
-/** Unlike the message, this stays the same while a value is edited. */
+/** A key for a finding that, unlike its message, stays the same while the user edits the value. */
 export const ruleAndPath = ({ rule, paths }: Finding): string => `${rule} ${paths[0]?.join('.')}`
 
-/** Notes are on the findings page, unless they advise against the very value in a field. */
+/** Whether to show a finding at its field. Notes appear only on the findings page, except one that advises against the field's value. */
 const isForField = ({ severity, rule }: Finding): boolean =>
   severity !== 'info' || rule === 'priorityclass-system'
 
-/** The field for one key of a map, or for the namespaces in a list of rules, comes before that for the whole value. */
+/** The fields for a path. A field for part of a value, such as one key of a map, comes before the field for the whole value. */
 function placesOf(path: Path): readonly FieldPlace[] {
   const parts = [`${path.slice(0, -1).join('.')}/${path.at(-1)}`, `${path.join('.')}/${namespacesPart}`]
   return [...parts.filter((anchor) => partFields.has(anchor)).map((anchor) => [anchor]), path].flatMap(
@@ -30,8 +30,8 @@ function placesOf(path: Path): readonly FieldPlace[] {
 }
 
 /**
- * Gives each error and warning of a step one place. A finding about several fields appears at the one in use, where the choice was made,
- * and stays there; otherwise at the first of them, which is the most relevant.
+ * Assigns each error and warning of a step to one field. A finding about several fields appears at the one being edited (`inUse`), and
+ * stays where it was `before`. Otherwise, it appears at its first field, which is the most relevant.
  */
 export function placeFindings(
   state: WizardState,

@@ -8,7 +8,10 @@ import {
 } from '../../core/index.ts'
 import { permissionText } from '../base/text/permission-words.ts'
 
-/** What a setting adds to the roles, as a sentence. Empty if it adds nothing, or if the chart rejects the values with or without it. */
+/**
+ * Describes the RBAC permissions that a setting adds; `off` has the edits that turn it off. Empty if it adds none, or if the chart rejects
+ * the values with or without it.
+ */
 export function permissionsOf(config: Config, version: LoadedChart, off: readonly Edit[]): string {
   const before = renderConfig(apply(config, { edits: off }), version).result
   const after = renderConfig(config, version).result

@@ -32,7 +32,7 @@ export const isPlaceShown = (
 
 type Asked = Pick<FieldSet, 'entries' | 'when'>
 
-/** Indices of the visible entries of a question; empty if the question does not apply. */
+/** The indices of the visible entries of a field set; empty if the set does not apply. */
 export const shownEntries = ({ entries, when }: Asked, state: WizardState): readonly number[] =>
   when?.(state.config, state.view) === false
     ? []
@@ -80,7 +80,7 @@ interface FrameOf {
     readonly helpLine?: HTMLElement | null
     readonly isInline?: true
   } | null
-  /** Follows the help. */
+  /** Shown after the field's help. */
   readonly note: string | null
 }
 

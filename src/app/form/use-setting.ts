@@ -33,7 +33,10 @@ const places = allFieldSets.flatMap(({ step, entries, when }) =>
   ),
 )
 
-/** What is known about the field of a setting without its control. "All settings" shows every setting that the chart has. */
+/**
+ * The parts of a setting's form field that need no mounted control: how to read its value, and whether it is shown. "All settings" shows
+ * every setting that the chart has.
+ */
 export function settingSource(name: string, path: Path, step: string) {
   const own = places.filter((place) => place.name === name && place.step === step)
   const factsIn = ({ catalog }: WizardState) => factsAt(catalog, own[0]?.entry.path.split('.') ?? path)
@@ -60,7 +63,7 @@ export function useValueField<Content>(facts: Field, codec: ControlCodec<Content
     (): typeof codec.schema => (isLocked ? parsedBy(refuse) : codec.schema),
     [isLocked, codec.schema],
   )
-  // Flags have a place of their own.
+  // A flag or variable has its own path, ending in its name, so that links lead to its field and not to the whole list.
   const place = lens && /^(?:--|[A-Z]+$)/.test(lens.name) ? [...path, lens.name] : path
   const read = (state: WizardState): Json | undefined => readField(entry, facts, state)
   const before = useRef(read(current()))

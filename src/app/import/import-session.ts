@@ -35,7 +35,7 @@ interface Answers {
 /** A text and its parsed content, which is not part of the configuration yet. */
 interface Reading extends Answers {
   readonly text: string
-  /** The file with that text, as it is on the disk. */
+  /** The file from which the text was read, with its original line endings; null for pasted text. */
   readonly file: NamedFile | null
   /** Error message if there is no text to read. */
   readonly rejection: string | null
@@ -72,15 +72,15 @@ async function outcomeOf({ text, file, found, chart, distro, release }: Reading)
 export const runningMinor = ({ chart, version }: ImportedRelease): string | null =>
   chart && version !== null ? chart.minor : null
 
-/** Whether there is nothing to ask and nothing to tell. Unknown settings become findings. */
+/** Whether the import can be opened without questions or notes. Unknown settings do not count, because they become findings. */
 const isComplete = (imported: ImportedRelease): boolean =>
   runningMinor(imported) !== null &&
   Boolean(imported.release.name && imported.release.namespace) &&
   imported.notes.every(({ kind }) => kind === 'unknown')
 
 /**
- * Parses the text again and keeps the previous result until then. Only the last call takes effect.
- * @param opens whether a text that leaves nothing to ask is opened
+ * Parses the text again, and keeps the previous result until then. Only the last call takes effect.
+ * @param opens whether to open the release immediately if there is nothing to ask
  */
 async function read(opens = false): Promise<void> {
   const asked = useReading.getState()
@@ -108,7 +108,7 @@ export function readText(text: string): void {
   if (text.trim() !== '') void read()
 }
 
-/** Opens a virtual cluster of the table with the result of all its files, or shows what must be asked first. */
+/** Opens a row of the table of virtual clusters, with the values merged from all its files. Asks first if facts are missing. */
 export function openFromFiles(files: readonly NamedFile[], { input, label }: OpenedCluster): void {
   const found = { imported: input, minor: bestMinor(input, current().config.chart), files, label }
   useReading.setState({ text: input.text ?? fragmentYaml(input.values), ...unasked, ...nothing, found })
@@ -116,12 +116,12 @@ export function openFromFiles(files: readonly NamedFile[], { input, label }: Ope
   void read(true)
 }
 
-/** Opens a whole text, or shows what must be asked first. */
+/** Opens a complete text, as opposed to one that is still being typed. Asks first if facts are missing. */
 export function openText(text: string, file: NamedFile | null = null): void {
   const listed = listedReleases(text)
   useReading.setState({ text, ...unasked, ...nothing, file })
   go('open')
-  // The text area is left empty for the output of the next commands.
+  // After the output of `helm list`, empty the text area, so that the user can paste the output of the next commands.
   if (listed.length > 0) useReading.setState({ text: '', listed })
   else if (text.trim() !== '') void read(true)
 }

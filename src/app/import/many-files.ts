@@ -5,7 +5,7 @@ import { notify } from '../base/state/notices.ts'
 import { folderEntries } from '../base/loading/take-package.ts'
 import { messages, openText } from './import-session.ts'
 
-/** Reading ends here, and the user learns why. */
+/** Aborts reading. Its message is shown to the user. */
 class Rejection extends Error {}
 
 const isZipName = ({ name }: File): boolean => /\.zip$/i.test(name)
@@ -22,7 +22,7 @@ const readers = async () => ({
   ...(await import('../../repositories/upgrades/unzip.ts')),
 })
 
-/** Makes the entries for one opening, which share the limits of a zip file. */
+/** Returns a factory for the entries of one import. Together, they may not exceed the size and file count allowed for a zip file. */
 async function entryMaker(): Promise<(name: string, getFile: () => Promise<File>) => FolderEntry> {
   const { zipLimits } = await readers()
   let [count, total] = [0, 0]
@@ -93,7 +93,10 @@ async function readEach(chosen: readonly File[]): Promise<readonly NamedFile[]> 
   return files
 }
 
-/** An archive from GitHub or GitLab ends with its commit, and has everything in a folder that no checkout has, such as `fleet-main`. */
+/**
+ * Removes the top folder, such as `fleet-main`, from the paths of a GitHub or GitLab archive, so that they match a checkout. Such an
+ * archive is recognised by the commit hash in its last 40 bytes.
+ */
 function asInRepository(files: readonly NamedFile[], zip: Uint8Array): readonly NamedFile[] {
   const top = `${files[0]?.name.split('/')[0]}/`
   const hasCommit = /^[\da-f]{40}$/.test(String.fromCodePoint(...zip.subarray(-40)))
@@ -105,7 +108,7 @@ function asInRepository(files: readonly NamedFile[], zip: Uint8Array): readonly 
   }))
 }
 
-/** Null after a failure, which the user is told about. */
+/** Resolves with the files or, if reading fails, notifies the user and resolves with null. */
 const orNotice = (reading: Promise<readonly NamedFile[]>): Promise<readonly NamedFile[] | null> =>
   reading.catch((error: unknown) => {
     if (error instanceof Rejection) notify({ tone: 'error', text: error.message })

@@ -22,7 +22,7 @@ import { setOwnFiles } from '../base/state/own-files.ts'
 import { current } from '../base/state/store.ts'
 import { beginDraft } from '../drafts/keep-drafts.ts'
 
-/** What the user says about a release, where its text does not. */
+/** Facts about a release that the user entered because the imported text lacks them. */
 export interface StatedRelease {
   readonly name?: string | undefined
   readonly namespace?: string | undefined
@@ -31,7 +31,7 @@ export interface StatedRelease {
   readonly tool?: ToolId | undefined
 }
 
-/** Shows other work in Configure. The current work stays as a draft. */
+/** Opens another configuration in the Configure view, and then runs the actions `then`. The current one is kept as a draft. */
 export function openWork(patch: Patch, ...then: readonly Action[]): void {
   beginDraft()
   setReceivedLink(null)
@@ -44,13 +44,13 @@ export function openWork(patch: Patch, ...then: readonly Action[]): void {
 export interface ParsedSource {
   readonly imported: ImportedRelease
   readonly minor: string
-  /** The files that it comes from, unless it was pasted. */
+  /** The source files, unless the text was pasted. */
   readonly files?: readonly NamedFile[]
-  /** Its label in the table of virtual clusters. */
+  /** The release's label in the table of virtual clusters. */
   readonly label?: string
 }
 
-/** Opens a running release on its own minor version. Only what the text or the user said is confirmed. */
+/** Opens a running release with its own chart minor version. Only facts from the text or from the user are marked as confirmed. */
 export function openRunning(
   { imported, minor, files = [], label }: ParsedSource,
   stated: StatedRelease = {},
@@ -68,7 +68,7 @@ export function openRunning(
     ...previousOf({ ...imported, version, file }, minor, release, stated.tool),
     ...(label !== undefined && { label }),
   }
-  // An upgrade with this file alone would drop the settings of the second one.
+  // The text says that some settings, such as secrets, are in a second file. An upgrade with this file alone would drop them.
   const isPartial = settingsApart(imported.text ?? '', imported.values).length > 0
   openValues(imported, {
     chart: minor,
@@ -79,7 +79,7 @@ export function openRunning(
   setOwnFiles(files)
 }
 
-/** Opens the values for a second cluster, which needs another name than the one in the text. */
+/** Opens imported values as a new virtual cluster. A release name in the text is not reused, because that release already exists. */
 export function openAsNew(imported: ImportedRelease, minor: string, stated: StatedRelease): void {
   const { installer } = imported
   const release =
@@ -95,7 +95,9 @@ export function openAsNew(imported: ImportedRelease, minor: string, stated: Stat
   })
 }
 
-/** Continues with the present values as a second virtual cluster. Its commands must not reach the running one, so both names differ. */
+/**
+ * Copies the current values to a new virtual cluster. Name and namespace get a suffix, so that its commands cannot affect the running one.
+ */
 export function openSuccessor(): void {
   const { release, cluster } = current().config
   openWork(
@@ -104,14 +106,17 @@ export function openSuccessor(): void {
   )
 }
 
-/** Of the current work, only the facts about the host cluster stay. */
+/** Replaces the current configuration with imported values. Only the facts about the host cluster are kept. */
 function openValues({ values, text }: ImportedRelease, patch: Patch): void {
   const file = { overrides: values, text: text ?? '', invalidText: null, mutes: {}, confirmedChecks: [] }
   const cluster = { intent: defaultConfig.cluster.intent, fleet: undefined, ...patch.cluster }
   openWork(openFile(current().config, { ...file, ...patch, cluster }))
 }
 
-/** Manifests need a name even if nobody gave one: that in the selectors of the values, or the default. */
+/**
+ * The release for imported values. Rendering needs a name, so a missing one comes from the label selectors in the values, or is the
+ * default.
+ */
 function releaseOf({ values }: ImportedRelease, name?: string, namespace?: string): Release {
   const usual = nameBy(values, defaultConfig.release)
   return { ...usual, ...(name && renameRelease(usual, name)), ...(namespace && { namespace }) }

@@ -38,7 +38,7 @@ function sourceOf(text: string): ImportSource | null {
     : { ok: true, text: text.replaceAll(/\r\n?/g, '\n') }
 }
 
-/** The rules of a team, instead of values. */
+/** Whether the file's name marks it as a team's rules instead of values. */
 const isTeamFile = ({ name }: File): boolean => name === 'vcluster-wizard.yaml' || name === 'standard.yaml'
 
 async function openTeamFile(file: File): Promise<void> {

@@ -14,14 +14,14 @@ const statusTexts = {
   open: () => t`not checked`,
 }
 
-/** What is known about one namespace says nothing about those of the other virtual clusters. */
+/** The status of a check. A check that applies to each virtual cluster has no single result, because their namespaces differ. */
 function statusOf({ id, isForEach }: ChecklistRow, { view, config }: WizardState): keyof typeof statusTexts {
   if (isForEach) return 'each'
   if (view.answers.some((answer) => answer.id === id && answer.isMet === false)) return 'missing'
   return config.confirmedChecks.includes(id) ? 'confirmed' : 'open'
 }
 
-/** One row for each need of the host cluster. */
+/** One row for each prerequisite that the host cluster must meet. */
 export const Checklist = ({ rows }: { readonly rows: readonly ChecklistRow[] }): React.JSX.Element => (
   <div className={styles['checklist']}>
     {rows.map((row) => (
@@ -46,7 +46,7 @@ function Row({ row }: { readonly row: ChecklistRow }): React.JSX.Element {
   )
 }
 
-/** How to add what the host cluster lacks, behind one line. */
+/** A collapsed section with the commands that add a missing prerequisite to the host cluster. */
 export const Remedies = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JSX.Element => (
   <details className={styles['fold']}>
     <summary>{remedies.map(({ title }) => title).join(' · ')}</summary>
@@ -64,7 +64,7 @@ export const Remedies = ({ remedies }: Pick<ChecklistRow, 'remedies'>): React.JS
   </details>
 )
 
-/** Says so if the chosen shell cannot run them. */
+/** Commands, with a hint that they need Bash if the selected shell cannot run them. */
 function ShellCommands({ script }: { readonly script: Script }): React.JSX.Element {
   const { shell } = useChoices()
   return (

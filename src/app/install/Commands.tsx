@@ -6,16 +6,16 @@ import { Icon } from '../../ui/Icon.tsx'
 import styles from './InstallSteps.module.css'
 import { messages } from './messages.ts'
 
-/** Longer texts are folded. */
+/** An input with more lines than this is collapsed. */
 const shown = 8
 
 interface CommandsProps {
   readonly script: Script
-  /** Never folds the text that the commands read. */
+  /** Never collapses `script.input`. */
   readonly isWhole?: boolean
 }
 
-/** Commands with a copy button. A long text that they read is folded, but always copied. */
+/** Commands with a copy button. Long input, such as inline values, is collapsed on screen but always copied in full. */
 export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.Element {
   const { before, input, after } = script
   const lines = input.split('\n').length - 1
@@ -55,7 +55,7 @@ const Lines = ({ text }: { readonly text: string }): React.ReactNode =>
     </span>
   ))
 
-/** Keeps the start of each option on one line: broken after a hyphen, it looks like another one. */
+/** Prevents a line break in the first characters of an option: split after a hyphen, it would look like a different option. */
 const Words = ({ text }: { readonly text: string }): React.ReactNode =>
   text.split(/(?<=\s)(--?[a-z]\S{0,32})/).map((part, index) =>
     // Parts have no other identity than their position.

@@ -20,9 +20,9 @@ interface GuideOptionsProps {
   readonly notes: readonly string[]
 }
 
-/** What to know about the selected tool, options for its files, and other files to save. */
+/** Notes about the selected tool, options for its files, and further downloads. */
 export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.Element {
-  // The files for several clusters take their registry only from the values.
+  // The files for a fleet take their registry only from the values, so they have no OCI option.
   const isSingle = useWizard(({ config }) => fleetOf(config.cluster) === null)
   return (
     <ClosedFold title={messages.options()} value={notes.length > 0 && messages.optionsValue(notes.length)}>
@@ -51,7 +51,7 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
   )
 }
 
-/** The writer of Flux's files decides what an address is. */
+/** Validates the OCI address by generating the Flux files with it, so that the field and the generator cannot disagree. */
 const ociSchema = z.object({
   ociChart: parsedBy<string>((text) => {
     const value = text.trim()
@@ -75,7 +75,7 @@ function OciChart(): React.JSX.Element {
   const { field, fieldState } = useController({ control, name: 'ociChart' })
   const change = (text: string): void => {
     field.onChange(text)
-    // An invalid address counts too: it stops the files, which would otherwise name another source.
+    // Store an invalid address too. That blocks the download, whose files would otherwise point to a different chart source.
     chooseExport({ ociChart: text.trim() })
   }
   const input = {

@@ -71,7 +71,7 @@ export default function Install(): React.JSX.Element {
   )
 }
 
-/** The open errors and warnings with their fixes. Much of what they are about cannot be changed after the installation. */
+/** The remaining errors and warnings with their fixes. They are repeated here because many settings cannot be changed after installation. */
 function Faults(): React.JSX.Element | null {
   const { state, tone, title, detail, isInstallable } = useReadiness()
   const faults = useDeepSelector(({ view }) =>
@@ -112,7 +112,10 @@ function OpenValues(): React.JSX.Element | null {
   )
 }
 
-/** How to create the classes that a running virtual cluster may lack. A new one has these commands in its first step. */
+/**
+ * Commands that create classes, such as a StorageClass, that the host cluster may lack. Only for a running virtual cluster: a new one has
+ * these commands in its first install step.
+ */
 function ClassesToCreate(): React.JSX.Element | null {
   const checks = useWizard(({ view }) => view.checks)
   const { shell } = useChoices()
@@ -127,7 +130,7 @@ function ClassesToCreate(): React.JSX.Element | null {
   )
 }
 
-/** What the secrets need before the plan of a running virtual cluster. */
+/** The options and steps for secrets, shown before the upgrade plan of a running virtual cluster. */
 function SecretsToApply({ target }: { readonly target: TargetId }): React.JSX.Element {
   const delivery = useDelivery('tool')
   return (
@@ -146,7 +149,7 @@ function Guide({ target }: { readonly target: TargetId }): React.JSX.Element {
   const isFleet = useWizard(({ config }) => fleetOf(config.cluster) !== null)
   const isKind = useWizard(({ config }) => config.cluster.platform === 'kind')
   const hostless = hostlessOf(targetOf(target))
-  // On this computer, the programs and the host cluster may not exist yet, so they come first.
+  // For a local installation, the programs and the host cluster may not exist yet, so their instructions come first.
   const isLocal = hostless ? !hostless.saveOnServer : isKind
   const programs = !hostless?.saveOnServer && <MissingPrograms target={target} isLocal={isLocal} />
   return (
@@ -181,7 +184,10 @@ function Guide({ target }: { readonly target: TargetId }): React.JSX.Element {
   )
 }
 
-/** The most common tools; the rest are behind "More". The values file alone installs nothing, and the first step chooses the modes without a host cluster. */
+/**
+ * The most common tools; the others are under "More". Neither list has the plain values file, which installs nothing, or Standalone and
+ * Docker, which are selected on the Start step.
+ */
 const common = targetIds.filter((id) => fleetSupportOf(id))
 const others = targetIds.filter((id) => !common.includes(id) && id !== 'values' && !hostlessOf(targetOf(id)))
 
@@ -190,7 +196,7 @@ const optionOf = (value: TargetId): { readonly value: string; readonly label: st
   label: targetOf(value).title,
 })
 
-/** The tool becomes a fact about the cluster; files that are applied by hand are only a choice here. */
+/** Selects a target. A tool is stored in the config; a target without a tool, such as plain manifests, only in the export options. */
 function chooseTool(value: string): void {
   dispatchEdit(isToolId(value) ? installWith(current().config, value) : { cluster: { tool: undefined } })
   chooseExport({ target: storedSpelling(value) })

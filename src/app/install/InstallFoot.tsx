@@ -13,17 +13,16 @@ import { messages } from './messages.ts'
 
 const ApplyFoot = lazyWithPreload(() => import('../changes/ApplyFoot.tsx'), null)
 
-/** The action of the last step, at the foot of the page. */
+/** The footer button of the last step. */
 export default function InstallFoot(): React.JSX.Element {
   return useWizard(({ config }) => config.cluster.previous !== null) ? <ApplyFoot /> : <InstallAction />
 }
 
-/** Copies the install command, or saves what it needs. */
+/** Copies the install command or, if the commands read files, downloads those files. */
 function InstallAction(): React.JSX.Element {
   const delivery = useDelivery('tool')
   const { steps, files, problem } = delivery
   const variant = useReadiness().isInstallable ? 'primary' : 'plain'
-  // Commands that read files mean nothing without them.
   if (problem !== null || steps.some(({ readsFiles }) => readsFiles))
     return (
       <Button
@@ -37,7 +36,8 @@ function InstallAction(): React.JSX.Element {
     )
   const step = mainStep(delivery)
   const preparation = steps.find(({ id }) => id === 'prepare')
-  // A note says what the reader must fill in or do first, so those commands cannot run unseen.
+  // Copy the preparation together with the main step only if it uses the same shell and has no note, which the user would have to read
+  // first.
   const isOneGo = !preparation || (preparation.note === '' && preparation.script.shell === step?.script.shell)
   const copied = [isOneGo ? preparation : undefined, step].flatMap((part) =>
     part ? [scriptText(part.script)] : [],

@@ -100,7 +100,7 @@ const ValuesFiles = ({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element 
   </p>
 )
 
-/** With more files than this, only the button below saves all of them. */
+/** The maximum number of files listed in a step. The download button in the footer saves all of them. */
 const maxFiles = 6
 
 const Files = ({ files }: Pick<InstallGuide, 'files'>): React.JSX.Element => (

@@ -9,7 +9,7 @@ import { messages } from './messages.ts'
 const optional = new Set(['deploy', 'backup-trial'])
 const neverFolded = new Set(['secrets', 'commit', 'install', 'join'])
 const maxLines = 12
-/** Long lines wrap. */
+/** Commands with more characters than this are collapsed too, because long lines wrap. */
 const maxLength = 600
 
 interface StepBodyProps {
@@ -17,7 +17,7 @@ interface StepBodyProps {
   readonly needsBash: boolean
 }
 
-/** The commands and the note of a step. Only an optional step folds its note, which may be a warning. */
+/** The commands and the note of a step. The note may be a warning, so it is collapsed only in optional steps. */
 export function StepBody({ step, needsBash }: StepBodyProps): React.JSX.Element {
   const text = scriptText(step.script)
   const lines = text.split('\n').length

@@ -77,7 +77,9 @@ function quickFix(offered: OfferedFix, isFirst: boolean, onAsk: (fix: Fix) => vo
   return { title: asks ? `${fix.title}…` : fix.title, isPreferred: isFirst && fix.kind === 'safe', run }
 }
 
-/** The head of a manifest that a set-up writes, such as the backup job, up to its `spec`. Kind and name stay in sight. */
+/**
+ * Matches the start of a long manifest that a set-up writes, such as the backup job. The editor folds its `spec`, but shows kind and name.
+ */
 const ourLongBlocks =
   /^ +kind: (CronJob|PrometheusRule|ServiceMonitor)\n +metadata:\n +name: \{\{ \.Release\.Name(?:.*\n){1,12}? +spec:$/gm
 

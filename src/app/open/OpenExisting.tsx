@@ -15,7 +15,7 @@ import { messages } from './messages.ts'
 import styles from './OpenExisting.module.css'
 import { Questions } from './Questions.tsx'
 
-/** The one place to open what exists: pasted text, files, folders, the output of Helm, and drafts. */
+/** The view "Open existing", for pasted text, files, folders, Helm output and drafts. */
 export default function OpenExisting(): React.JSX.Element {
   const heading = useStepTitle('start', messages.title())
   const { text, rejection, failure, found } = useReading()

@@ -47,7 +47,7 @@ const answersSchema = (isVersionStated: boolean) =>
     tool: z.string(),
   })
 
-/** Asks for what a text does not say about the running release, and shows what reading it left out. */
+/** Asks for the facts about the running release that the imported text lacks, and lists what the import has left out or changed. */
 export function Questions({ found }: { readonly found: ParsedSource }): React.JSX.Element {
   const { imported, minor } = found
   const stated = runningMinor(imported)
@@ -73,7 +73,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
     version: entered?.exact,
     tool: toolIds.find((id) => id === typed.tool),
   }
-  // Not from the form's errors: another text changes the answers and the schema without any typing.
+  // Validate directly instead of reading the form's errors: a new text changes the answers and the schema without triggering validation.
   const errorOf = (of: Asked): string | null => firstIssue(schema.shape[of], typed[of])?.message ?? null
   const question = (of: Asked): React.JSX.Element => (
     <Question
@@ -83,7 +83,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
       input={register(of)}
     />
   )
-  // The text is read again for the version that is entered.
+  // Entering a version parses the text again, so wait until the result is for that version.
   const isReady = !errorOf('name') && !errorOf('namespace') && chart === minor
   const open = handleSubmit(() => {
     if (!isReady) return

@@ -13,8 +13,9 @@ const store = create<{ readonly text: Text; readonly onSave?: (() => void) | und
 }))
 
 /**
- * Offers the text of a pane to Copy and Download, which are on the page before any pane is loaded. Null if it has none.
- * @param onSave replaces the download of the parcel
+ * Registers the text of a pane with the Copy and Download buttons, which are rendered before any pane is loaded.
+ * @param text returns the text; null disables both buttons
+ * @param onSave replaces the default download
  */
 export function useOffer(text: Text, onSave?: () => void): void {
   useEffect(() => {
@@ -29,7 +30,7 @@ interface FileActionsProps {
   readonly parcel: Parcel
 }
 
-/** Copies or downloads the tab in sight. A download asks first if the file has secrets or errors. */
+/** The Copy and Download buttons for the visible tab. A download asks first if the file has secrets or errors. */
 export function FileActions({ name, parcel }: FileActionsProps): React.JSX.Element {
   const { text, onSave } = store()
   const save = (): void =>

@@ -11,7 +11,7 @@ interface PlainTextProps extends Pick<CodePaneProps, 'barredLines' | 'lineNumber
   readonly reveal?: LineRequest | null | undefined
 }
 
-/** Displays text like the editor does: immediately, and on screens too narrow for the editor. */
+/** A read-only substitute for the editor. It is shown until the editor has loaded, and on screens too narrow for it. */
 export function PlainText(props: PlainTextProps): React.JSX.Element {
   const { label, text, markers, markedLines, barredLines, lineNumbers, reveal, onCursor } = props
   const frame = useRef<HTMLElement>(null)

@@ -18,7 +18,7 @@ const chapter = (id: string, title: string, help: string, words: string): Guide 
 
 const apiFlags = ['controlPlane', 'distro', 'k8s', 'apiServer', 'extraArgs']
 
-/** Groups of several settings. `need-phrases.ts` has the words that lead to them. */
+/** A search result for a feature that takes several settings. Its search phrases are in `need-phrases.ts`. */
 const setUp = (id: string, title: string, place: string, help: string, open: () => void): Guide => ({
   id: `set-up/${id}`,
   title,
@@ -54,7 +54,7 @@ const setUps = (): readonly Guide[] => [
   ),
 ]
 
-/** The questions that no setting of the chart stands for.  */
+/** Search results for the questions that cannot be found through a single chart setting. */
 const questionGuides = (): readonly Guide[] =>
   questions
     .filter(

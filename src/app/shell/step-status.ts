@@ -32,7 +32,7 @@ function summariesIn({ view, config, catalog }: WizardState): Readonly<Record<st
     const text = changes && changed.length > 0 ? changedText(changes, changed) : summaryOf(id, view, config)
     const isMarked =
       id === 'start' && startAnswer({ config, view }) === config.start.presetId && isEdited(config, catalog)
-    // The word takes the place of the platform, so that the first edit adds no line to the list.
+    // "Edited" replaces the platform in the summary, so that the first edit does not add a line to the step list.
     return isMarked ? t`Edited: ${text.split(', ', 1).join()}` : text
   }
   return Object.fromEntries(steps.map(({ id }) => [id, summary(id)]))
@@ -54,7 +54,7 @@ export function stepStatusesIn(state: WizardState): StepStatuses {
   }
 }
 
-/** The programs that apply the files of targets without a tool. */
+/** The program with which the user applies the files, for targets that have no tool. */
 export const appliedWith: Readonly<Record<string, string>> = {
   manifests: 'kubectl',
   'manifest-files': 'kubectl',

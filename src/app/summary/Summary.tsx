@@ -82,7 +82,7 @@ export const CopySummary = (props: {
   <CopyButton text={() => summaryMarkdown(props.summary, props.remarks)} label={messages.copy()} />
 )
 
-/** What was decided in the configuration on the page. */
+/** The summary of the current configuration. */
 export function CurrentSummary(): React.JSX.Element {
   const { config, view } = useDeferredSelector((state) => state)
   const summary = useMemo(() => summarise(config, pageCharts), [config])

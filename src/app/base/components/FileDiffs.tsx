@@ -16,7 +16,7 @@ function numbered({ oldStart, lines }: Hunk): readonly { readonly margin: string
     })
 }
 
-/** The changed lines of files, with those next to them. */
+/** A diff of each file: the changed lines with their context. */
 export const FileDiffs = ({ files }: { readonly files: readonly ChangedFile[] }): React.JSX.Element => (
   <>
     {files.map((file) => (
@@ -53,7 +53,7 @@ function FileDiff({ name, before, after }: ChangedFile): React.JSX.Element {
   )
 }
 
-/** What to change by hand, because no edit could be proved. */
+/** Instructions for editing the files manually, shown if no automatic edit could be verified. */
 export const Instructions = ({ sentences }: { readonly sentences: readonly string[] }): React.JSX.Element => (
   <div className={styles['instructions']}>
     <p>{t`There is no patch for this change. Edit your files manually:`}</p>

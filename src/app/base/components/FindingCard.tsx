@@ -28,7 +28,7 @@ interface FindingNoteProps {
   readonly title?: string
   /** The problem in one sentence, with the actual values. */
   readonly message: string
-  /** Whose rule it is, if a team has added it. */
+  /** The name of the team, if the finding comes from one of its rules. */
   readonly team?: string | undefined
   /** Consequence and reason, shown on demand. */
   readonly why?: string
@@ -95,11 +95,11 @@ interface FindingCardProps {
   readonly finding: Finding
   /** Additional actions next to the fixes. */
   readonly links?: readonly NoteAction[]
-  /** At its field: short labels, and no reason, which is on the findings page. */
+  /** For display next to a field: uses short button labels, and leaves the explanation to the findings page. */
   readonly isBrief?: boolean
 }
 
-/** A finding with its fixes. Those that remove or replace settings show a preview first. */
+/** A finding with its fixes. A fix that removes or replaces settings shows a preview first. */
 export function FindingCard({ finding, links = [], isBrief = false }: FindingCardProps): React.JSX.Element {
   const [asking, setAsking] = useState<Fix | null>(null)
   const { severity, title, message, team, why, docs, fix, alternatives = [], forward } = finding

@@ -11,7 +11,10 @@ import styles from './NotASecret.module.css'
 /** Lists the secrets in the value at a path of the overrides. */
 export const secretsAt = onceFor(({ overrides, notSecret }: Config) => secretParts(overrides, notSecret))
 
-/** Shows each secret in the value at a path, with a button that releases only that one, or takes that back. A comment's path has none. */
+/**
+ * Shows each secret in the value at `path`, with a button that marks it as not a secret or removes that mark. Renders nothing if `path` has
+ * no string or number, as for a secret in a comment.
+ */
 export function NotASecret({ path }: { readonly path: Path }): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
   const whole = markAt(config.overrides, path)

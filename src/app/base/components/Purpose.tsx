@@ -11,7 +11,7 @@ export function choosePurpose(value: string): void {
   if (intent) dispatchEdit((config) => confirm(config, ['purpose'], { cluster: { intent } }))
 }
 
-/** Follows the starting point until somebody chooses. */
+/** The Purpose field. Until the user selects a purpose, it shows the one that follows from the starting point. */
 export function Purpose(): React.JSX.Element {
   const id = 'release-purpose'
   return (

@@ -31,7 +31,7 @@ function Tool(): React.JSX.Element {
   )
 }
 
-/** What a values file does not say about its release. A new one gets its tool in the last step. */
+/** Fields for facts that a values file lacks: name, namespace, purpose and tool. For a new release, the Install step asks for the tool. */
 export function ReleaseFields(): React.JSX.Element {
   const isRunning = useWizard(({ config }) => config.cluster.previous !== null)
   const hasHost = useDeploymentMode() === null

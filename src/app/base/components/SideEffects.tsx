@@ -9,7 +9,7 @@ import styles from './SideEffects.module.css'
 
 const isFault = ({ severity, isOpen }: Finding): boolean => severity !== 'info' && !isOpen
 
-/** The sentence about an answer, and the errors and warnings that it has caused on other steps. */
+/** Describes the side effects of the last answer, and shows the errors and warnings that it has caused on other steps. */
 export default function SideEffects({
   last,
   step,
@@ -31,7 +31,7 @@ export default function SideEffects({
         !finding.paths.flatMap(fieldPlacesOf).some((place) => place.step === step),
     ),
   )
-  // What is typed later may cause faults of its own, which are not those of this answer.
+  // Remember the findings from directly after the answer, so that those caused by later edits are not attributed to it.
   const isLatest = useWizard(({ config }) => config === after)
   const [own, setOwn] = useState(caused)
   if (isLatest && own !== caused) setOwn(caused)

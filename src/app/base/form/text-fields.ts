@@ -54,7 +54,7 @@ const notRepository = () => t`Enter a URL such as https://github.com/acme/platfo
 
 type Definition = Omit<FormField<string, string>, 'name'>
 
-/** The fields of the steps that are not one setting of the chart. Add one here, and show it with `<TextRow name="…" help="…" />`. */
+/** The text fields that do not map to a single chart setting. Add one here, and show it with `<TextRow name="…" help="…" />`. */
 export const textFields = {
   'release-name': {
     title: () => t`Name`,

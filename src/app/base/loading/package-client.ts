@@ -27,7 +27,7 @@ interface OpenRequest {
 }
 
 interface RenderRequest extends Omit<RenderInput, 'values'> {
-  /** `trace` asks for the next step of the search for origins that has this key. */
+  /** `trace` requests the next step of the search for line origins that `key` identifies. */
   readonly kind: 'render' | 'trace'
   readonly key: string
   readonly overrides: JsonObject
@@ -60,7 +60,7 @@ const maxKept = 30
 
 const tooLong = (): string => t`The chart took longer than 2 seconds, so it was stopped.`
 
-/** A worker with one chart. It restarts with the next question after it was terminated. */
+/** A client for a worker that has one chart open. If the worker was terminated, the next request restarts it. */
 function chartClient(start: StartPackageWorker, source: PackageSource): AskChart {
   const now = Date.now()
   /** The request that waits for the chart to open. */
@@ -105,7 +105,7 @@ export async function openInWorker(
 
 type Tracer = (input: TraceInput) => AsyncIterable<TraceProgress>
 
-/** The origins for a chart that renders in a worker. They take seconds, so they have a worker of their own, which starts on demand. */
+/** The origin tracer of each chart that renders in a worker. Tracing takes seconds, so it has its own worker, started on demand. */
 export const remoteTracers = new WeakMap<Chart, Tracer>()
 
 function remoteTracer(askChart: AskChart): Tracer {
@@ -114,7 +114,7 @@ function remoteTracer(askChart: AskChart): Tracer {
   return async function* (input) {
     const request = { ...input, kind: 'trace', key: String(++searches) } as const
     for (;;) {
-      // An abandoned search may still wait for its answer.
+      // The worker takes one request at a time, and that of an abandoned search may still be running.
       last = last.then(() => askChart(request))
       const reply = await last
       const progress = reply?.kind === 'traced' ? reply.progress : 'too-large'

@@ -9,7 +9,7 @@ import type { PackageReply, PackageRequest } from './package-client.ts'
 const send = (reply: PackageReply): void => postMessage(reply)
 const reason = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** Maximum size of the facts in characters. vCluster's have 200,000. */
+/** The maximum size of a chart's catalog as JSON, in characters. That of vCluster has 200,000. */
 const largest = 4_000_000
 
 let opened: PackageVersion | null = null

@@ -8,7 +8,7 @@ import { go } from './route.ts'
 import { openSetting } from './setting-address.ts'
 import { whenRendered } from '../loading/when-rendered.ts'
 
-/** Open sections and the chosen tab, by the IDs of their questions. They keep their state as long as the page is open. */
+/** The selected tab and the open sections, by the IDs of their field sets. They keep their state as long as the page is open. */
 interface Opened {
   readonly tab: string | null
   readonly folds: ReadonlySet<string>
@@ -31,7 +31,7 @@ export function openField(path: Path): void {
   const { overrides, cluster } = current().config
   if (!cluster.previous && /^https?_proxy$/i.test(variableAt(overrides, path) ?? ''))
     return openStartInput('start-proxy-url')
-  // The first page does not need the contents of the steps.
+  // Loaded on demand, because the first page does not need the definitions of the steps.
   void import('../../../wizard/steps/pages.ts').then(
     ({ fieldPlaceOf }) => openPlace(path, fieldPlaceOf(path)),
     reportLoadFailure,
@@ -52,7 +52,7 @@ export function openInput({ name, path, step }: ValueToCorrect): void {
   requestAnimationFrame(() => document.getElementById(name)?.focus())
 }
 
-/** The ID of the fold on Start. */
+/** The ID of the collapsible section with the restrictions, such as the proxy, on the Start step. */
 export const restrictionsFold = 'start/restrictions'
 
 /** Goes to a step, opens a fold or tab there, and focuses the row with this `data-path`. */

@@ -71,7 +71,7 @@ export function revealLine(at: Path | number): void {
 /** The last request; null before the first one. */
 export const useReveal = (): Wanted | null => store((state) => state.wanted)
 
-/** The setting at whose lines the manifests open; null for the usual place. */
+/** The setting to scroll to when the Manifests tab opens; null for the default position. */
 export const useAskedSetting = create<{ readonly path: Path | null }>()(() => ({ path: null }))
 
 export function revealInManifests(path: Path): void {

@@ -3,14 +3,15 @@ import type { ChoiceInput } from '../../../wizard/form/step.ts'
 import { fieldPlacesOf, fieldsOf, pages } from '../../../wizard/steps/pages.ts'
 
 /**
- * The step where a finding can be fixed: that of its field, the first step for release and cluster, or the installation if no step has the field.
+ * The ID of the step where a finding can be fixed, usually the step with its field. A finding without paths belongs to `distro` if it is
+ * about the chart version, otherwise to `start`. The fallback is `install`.
  */
 export function stepOfFinding(finding: Finding, input: ChoiceInput): string {
   const [paths, { field }] = [pathsOnPage(finding), finding]
   if (paths.length === 0) return field === 'chart' ? 'distro' : 'start'
   for (const path of paths) {
     const places = fieldPlacesOf(path)
-    // A switch that is on has written the value, as "FIPS images" does with the repository.
+    // Prefer a switch that is on and has written the value: for example, "FIPS images" writes the image repository.
     const place =
       places.find(
         ({ entry }) =>
@@ -32,6 +33,6 @@ export function stepOfSection({ severity, paths: [path = []] }: Finding): string
   return null
 }
 
-/** The default store has no line in the values, but a place in the form. */
+/** The paths that locate a finding in the form. A finding about the default store has none, so it gets the path of SQLite's switch. */
 export const pathsOnPage = ({ paths, field, needs }: Finding): readonly Path[] =>
   paths.length === 0 && !field && needs === 'store' ? [storeSwitch.sqlite] : paths

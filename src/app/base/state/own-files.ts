@@ -5,7 +5,7 @@ import type { NamedFile } from '../../../repositories/index.ts'
 /** The files from which the running virtual cluster was opened. They are never stored, and never part of a link. */
 export interface OwnFiles {
   readonly files: readonly NamedFile[]
-  /** Whether a change is also for the virtual clusters that share a file with it. */
+  /** Whether a change also applies to the other virtual clusters that share a file with this one. */
   readonly isForAll: boolean
 }
 
@@ -14,6 +14,6 @@ export const useOwnFiles = create<OwnFiles>()(() => ({ files: [], isForAll: fals
 export const setOwnFiles = (files: readonly NamedFile[]): void =>
   useOwnFiles.setState({ files, isForAll: false })
 
-/** Whether a change may be an edit of the user's files, which are here or can be asked for. */
+/** Whether a change can be offered as a patch to the user's own files: they are loaded, or the page can ask for them again. */
 export const mayEditFiles = ({ cluster: { previous } }: Config, files: readonly NamedFile[]): boolean =>
   previous !== null && (files.length > 0 || previous.label !== undefined || previous.file !== undefined)

@@ -9,13 +9,16 @@ const useChosen = create<string>()(() => '')
 
 export const showCluster = (name: string): void => useChosen.setState(name, true)
 
-/** Empty for a single virtual cluster. */
+/** The names of the virtual clusters in a fleet; empty for a single one. Pull requests are represented by the example `pr-1`. */
 export function clusterNames({ cluster }: Config): readonly string[] {
   const fleet = fleetOf(cluster)
   return fleet?.kind === 'pull-requests' ? ['pr-1'] : (fleet?.names ?? [])
 }
 
-/** What is shown until the user chooses. Only the values exist for `all`; manifests and runbook need a name. */
+/**
+ * What a view shows until the user selects a virtual cluster: the values shared by `all`, or the `first` one. Manifests and runbook need a
+ * name, so they use `first`.
+ */
 export type UntilChosen = 'all' | 'first'
 
 function nameIn({ config, ready }: WizardState, chosen: string, until: UntilChosen): string {
@@ -25,7 +28,7 @@ function nameIn({ config, ready }: WizardState, chosen: string, until: UntilChos
 
 let last: { readonly from: Config; readonly member: WizardState } | undefined
 
-/** The state of one virtual cluster, with the values that its files give it. */
+/** The state of the fleet member `name`, with the values that the generated files give it. An empty name returns `state` itself. */
 export function memberState(state: WizardState, name: string): WizardState {
   if (name === '') return state
   if (last?.from === state.config && last.member.config.release.name === name) return last.member
@@ -40,7 +43,8 @@ export function memberState(state: WizardState, name: string): WizardState {
     overrides: memberValues(probed.overrides, name),
   }
   const before = last?.member.config.release.name === name ? last.member.view : null
-  // The rules judge one virtual cluster, but commands need the names that the files for all of them give it.
+  // The view is derived without `fleet`, because rules check a single virtual cluster. The config keeps it, because commands need the
+  // object names that the fleet's files use.
   last = {
     from: state.config,
     member: { ...state, config: { ...config, cluster: probed.cluster }, view: viewAt(config), before },
@@ -51,7 +55,7 @@ export function memberState(state: WizardState, name: string): WizardState {
 export const shownCluster = (until: UntilChosen): WizardState =>
   memberState(current(), nameIn(current(), useChosen.getState(), until))
 
-/** Empty if the page shows the config itself. */
+/** The name of the fleet member that is shown; empty if the page shows the config itself. */
 export function useShownName(until: UntilChosen): string {
   const chosen = useChosen()
   return useWizard((state) => nameIn(state, chosen, until))

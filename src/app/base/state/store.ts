@@ -21,15 +21,15 @@ export {
 export const useWizard = <T>(select: (state: WizardState) => T): T =>
   completeStore((state) => select(state ?? firstState ?? current()))
 
-/** The values file: the user's text until other edits can be merged into it. */
+/** The text of the values file. While the editor's text is invalid, it is returned as typed. */
 export const valuesText = ({ config, view, ready }: WizardState): string =>
   config.invalidText ?? (ready ? view.valuesYaml : earlyFile(config))
 
-/** Only the file follows a key in the same frame. All else waits for the rules, so that a key costs little however large the form is. */
+/** Only the values file updates in the frame of a keystroke. Everything else waits for the rules, which keeps typing fast in a large form. */
 export const useValuesText = (): string =>
   wizardStore((state) => valuesText(state ?? firstState ?? current()))
 
-/** Parses a JSON text again only if it has changed. Undefined has no text. */
+/** Parses a JSON text again only if it has changed. Accepts undefined, which is what `JSON.stringify(undefined)` returns. */
 const useParsed = (text: string | undefined): unknown =>
   useMemo((): unknown => (text === undefined ? undefined : JSON.parse(text)), [text])
 
@@ -62,11 +62,11 @@ export function memoSelector<Part>(select: (state: WizardState) => Part): (state
 export const useDeferredSelector = <Part>(select: (state: WizardState) => Part): Part =>
   select(useDeferredValue(useWizard((state) => state)))
 
-/** Calls back after every change; after a key, once that is painted. Returns a function to unsubscribe. */
+/** Calls `listener` after every change; for a keystroke, only after it is painted. Returns a function to unsubscribe. */
 export const subscribe = (listener: (state: WizardState) => void): (() => void) =>
   completeStore.subscribe((state) => state && listener(state))
 
-/** Like `subscribe`, but also before a key is painted. Only for what must be in that frame. */
+/** Like `subscribe`, but also calls `listener` before a keystroke is painted. Use it only for updates that must be in that frame. */
 export const subscribeAtOnce: typeof subscribe = (listener) =>
   wizardStore.subscribe((state) => state && listener(state))
 
@@ -82,7 +82,10 @@ export function whenState(isMet: (state: WizardState) => boolean): Promise<void>
   })
 }
 
-/** Resolves once the state has every answer, with its findings and manifests. Rejects if a load fails, which the page has then reported. */
+/**
+ * Resolves once all pending actions are applied, and findings and manifests are up to date. Rejects if a load fails; the page has then
+ * already reported the failure.
+ */
 export async function whenReady(): Promise<void> {
   do {
     await whenLoaded()

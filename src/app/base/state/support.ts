@@ -16,27 +16,27 @@ import { parseStored, readStored } from './storage.ts'
 /** The current UTC date: `2026-12-17`. */
 export const today = (): string => new Date().toISOString().slice(0, 10)
 
-/** Name of the saved export options. */
+/** The browser storage key of the export options. */
 export const exportKey = 'vcluster-wizard.export'
 
-/** How the saved export options and the names of downloads spell a target. */
+/** The spelling of a target ID in saved export options and in the names of downloads: `argocd` instead of `argo-cd`. */
 export const storedSpelling = (target: string): string => (target === 'argo-cd' ? 'argocd' : target)
 
-/** The tool of the last visit; nothing for first-time visitors. */
+/** The tool that was chosen on the last visit; empty for first-time visitors and for Helm, the default. */
 function usualTool(): Pick<Cluster, 'tool'> {
   const target = get(parseStored(readStored(exportKey)), ['state', 'target'])
   const tool = toolIds.find((id) => storedSpelling(id) === target)
   return tool === undefined || tool === 'helm' ? {} : { tool }
 }
 
-/** The initial config of a new visitor: with the chart version that is right today, the usual tool, and the facts of the team. */
+/** The initial config of a new visitor, with the chart version recommended today, the tool last used, and the team's cluster facts. */
 export let newConfig: Config = {
   ...defaultConfig,
   chart: adviseVersion({ today: today() }).minor,
   cluster: { ...defaultConfig.cluster, ...usualTool() },
 }
 
-/** Adds the facts of a team. */
+/** Replaces `newConfig`, to add the initial values or a team's cluster facts. */
 export const changeNewConfig = (config: Config): void => {
   newConfig = config
 }
@@ -52,7 +52,7 @@ const askerOf = ({ cluster: { licence }, overrides }: Config) => ({
 function describe({ state, until }: Support): string {
   const date = dateText(until)
   if (state === 'ended') return t`no fixes since ${date}`
-  // The end of life of an older version can be later than the end of support of a newer one, so only one of the two has a date.
+  // Show no date for "critical fixes only": it can be later than the end of full support of a newer version, which would mislead.
   return state === 'security' ? t`critical fixes only` : t`supported until ${date}`
 }
 
@@ -66,10 +66,10 @@ export function chartSupportText(minor: string, config: Config): string | null {
 /** The one version that the page recommends today. */
 export const advisedChart = (config: Config): string => adviseVersion(askerOf(config)).minor
 
-/** Where the upgrade of a running cluster should stop today, as in the table of virtual clusters. */
+/** The recommended upgrade target for a running virtual cluster today. The table of virtual clusters uses the same one. */
 export const advisedUpgrade = (config: Config): string => adviseVersion(askerOf(config), false).minor
 
-/** What to know before a running cluster is upgraded to the recommended version; empty if there is nothing. */
+/** A warning if the recommended version is meant only for new virtual clusters and this one is running; otherwise empty. */
 export function upgradeCaveat(config: Config): string {
   const minor = advisedChart(config)
   const { previous } = config.cluster

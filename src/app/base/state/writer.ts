@@ -22,14 +22,17 @@ import { newConfig, today } from './support.ts'
 /** The state of the page: the config, everything derived from it, and the undo history. */
 export interface WizardState {
   readonly config: Config
-  /** Facts of the config's chart. */
+  /** The settings and defaults of the config's chart. */
   readonly catalog: Catalog
   readonly view: View
   /** False until rules and templates are loaded after the first paint. Until then, there are no findings or outputs. */
   readonly ready: boolean
   /** The view before the last edit, used to mark changed lines. Null after a preset, an import, typed text or undo. */
   readonly before: View | null
-  /** For one frame after an edit in a field, the view has the new file with the findings and manifests of this state; otherwise null. */
+  /**
+   * The last fully derived state. Set only for one frame after an edit in a field, while `view` combines the new values file with the
+   * findings and manifests of that state.
+   */
   readonly complete: WizardState | null
   readonly past: readonly Config[]
   readonly future: readonly Config[]
@@ -37,7 +40,7 @@ export interface WizardState {
 
 export const wizardStore = create<WizardState | null>()(() => null)
 
-/** What components show: the last state whose findings and manifests belong to its config. */
+/** The store that components read. It has the last state whose findings and manifests match its config. */
 export const completeStore = create<WizardState | null>()(() => null)
 
 wizardStore.subscribe((state, before) => {
@@ -74,7 +77,7 @@ async function loadEngine({ chart, cluster }: Config): Promise<Engine> {
 
 let team: TeamCheck | undefined
 
-/** What the rules need to know besides the config. */
+/** The inputs of the rules besides the config. */
 export const pageEnvironment = (): DeriveEnvironment => ({
   today: today(),
   team,
@@ -83,13 +86,13 @@ export const pageEnvironment = (): DeriveEnvironment => ({
   isPage: true,
 })
 
-/** Sets the rules of a team, and what accepts findings. */
+/** Sets a team's rules and its handling of accepted findings, and derives the view again. */
 export function setTeam(next: TeamCheck | undefined): void {
   team = next
   rederive()
 }
 
-/** Derives everything, or only what needs no rules and templates if they are not loaded yet. */
+/** Derives the view of a config. Until the rules and templates of its chart are loaded, the view has no findings or manifests. */
 export function viewAt(config: Config, catalog = current().catalog): View {
   if (engine?.version.catalog.minor !== config.chart) return partialView(config, catalog)
   const state = wizardStore.getState()
@@ -110,7 +113,7 @@ export type UndoSteps = Pick<WizardState, 'past' | 'future'>
 /** The initial state. Parts of the prerendered page may hydrate later and must start from what they show. */
 export let firstState: WizardState | null = null
 
-/** Replaces the state. `catalog`: the facts of the config's chart. */
+/** Replaces the state and derives its view. `catalog` must be that of the config's chart. */
 export function showConfig(
   config: Config,
   catalog: Catalog,
@@ -142,8 +145,8 @@ export function showOptimistic(config: Config, steps: UndoSteps): boolean {
 }
 
 /**
- * Loads what a config needs besides the present chart: its own, and that of its running release. Null if there is nothing to load; otherwise
- * it resolves with a function that puts it to use.
+ * Loads the chart of a config and that of its running release; null if both are already loaded. The promise resolves with a function that
+ * activates them and returns the new catalog.
  */
 export function loadChartsOf(config: Config): Promise<() => Catalog> | null {
   const { chart, cluster } = config
@@ -153,7 +156,7 @@ export function loadChartsOf(config: Config): Promise<() => Catalog> | null {
   return loadEngine(config).then((loaded) => () => (engine = loaded).version.catalog)
 }
 
-/** The latest start of the engine. It stays rejected if that failed. */
+/** The promise of the last call of `startEngine`. It stays rejected if loading failed. */
 export let engineStart = Promise.resolve()
 
 /** Loads findings and outputs in small tasks that let input through. Call it once the form is visible. */

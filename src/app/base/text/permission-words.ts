@@ -24,9 +24,9 @@ const maxNames = 6
 const listed = (items: readonly string[]): string =>
   new Intl.ListFormat(languageId() === 'en' ? 'en-GB' : languageId()).format(items)
 
-/** The names of resources. A subresource such as `nodes/status` goes without saying next to its resource. */
+/** The display names of the resources. A subresource such as `nodes/status` is left out if its resource is listed. */
 function namesOf(permissions: readonly Permission[], titles: readonly string[]): readonly string[] {
-  // "Certain" comes last, because it would seem to limit the names after it.
+  // Permissions for named objects come last: in "certain Secrets and pods", "certain" would seem to apply to both.
   const sorted = permissions.toSorted((one, other) => Number(one.isNamed) - Number(other.isNamed))
   const names = sorted.flatMap(({ group, resource, isNamed }) => {
     const plain = plainNames[`${resource}.${group}`]?.()

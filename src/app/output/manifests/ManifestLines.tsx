@@ -14,7 +14,7 @@ import { linesOfVisit, type ManifestVisit } from './use-visit.ts'
 
 interface ManifestLinesProps extends ReturnType<typeof linesOfVisit> {
   readonly objects: readonly ListedObject[]
-  /** It may be that of earlier objects. */
+  /** The latest explanation. After an edit, it belongs to the previous `objects` until the new one is computed. */
   readonly latest: Explanation | 'too-large' | null
   readonly findings: readonly FindingAtLine[]
   readonly isFolded: boolean
@@ -36,7 +36,8 @@ export function ManifestLines({
   const known = latest === 'too-large' ? null : latest
   const explanation = known?.objects === objects ? known : null
   const [opened, setOpened] = useState({ objects, lines: new Set<number>() })
-  // Lines that were in sight stay there while the cursor moves. After an edit, the old text stays until the new one can be folded.
+  // Unfolded lines stay visible while the cursor moves. After an edit, the old text is shown until the new one is explained and can be
+  // folded.
   const open = (lines: readonly number[]): void =>
     setOpened({ objects, lines: new Set([...(opened.objects === objects ? opened.lines : []), ...lines]) })
   const asked = visit.kind === 'cursor' || !explanation ? null : marked
@@ -114,7 +115,7 @@ export function ManifestLines({
 const linesIn = ({ first, folded }: ShownRow): readonly number[] =>
   Array.from({ length: folded }, (_, offset) => first + offset)
 
-/** The editor's numbers for some lines of the manifests. */
+/** Converts line numbers of the manifests to line numbers in the editor, which differ if lines are folded. */
 function rowsWith(rows: readonly ShownRow[], lines: readonly number[]): readonly number[] {
   const wanted = new Set(lines)
   return rows.flatMap(({ first }, index) => (wanted.has(first) ? index + 1 : []))

@@ -122,7 +122,7 @@ interface LastChangesProps {
   readonly onVisit: (visit: ManifestVisit) => void
 }
 
-/** Leads through what the last answer changed. */
+/** Describes a change that the last edit made to the manifests, with buttons for the previous and the next change. */
 function LastChanges({ changes, visit, onVisit }: LastChangesProps): React.JSX.Element {
   const index = visit.kind === 'change' ? visit.index : 0
   const words = changes[index]?.words
@@ -156,7 +156,7 @@ interface ObjectListProps {
 
 const titleOf = ({ kind, name }: ListedObject): string => `${kind} ${name}`
 
-/** Names the object that the pane went to, and leads to the others. */
+/** A combobox that shows the current object and jumps to another. */
 function ObjectList({ objects, shown, changes, onSelect }: ObjectListProps): React.JSX.Element {
   const [typed, setTyped] = useState('')
   const words = typed.toLowerCase().split(' ')

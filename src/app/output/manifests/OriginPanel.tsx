@@ -35,13 +35,13 @@ export function originTitle(setting: Path): string {
     : formatPath(setting.slice(-2))
 }
 
-/** Null for a value that does not fit into a line. */
+/** A value as short text; null for lists, maps and multi-line strings. */
 function shortValue(value: Json | undefined): string | null {
   if (value === undefined || isEmptyValue(value)) return t`not set`
   return typeof value === 'object' || String(value).includes('\n') ? null : valueWords(value)
 }
 
-/** It keeps its height, whatever it says. */
+/** The frame of the panel. Its height does not depend on the content. */
 export const PanelFrame = ({ children }: React.PropsWithChildren): React.JSX.Element => (
   <section className={styles['panel']} aria-label={t`Where this line comes from`} aria-live="polite">
     {children}
@@ -58,7 +58,7 @@ function remarkOn(line: ExplainedLine, { role, path }: SettingTrace): string {
   return line.path[1] === 'kind' ? purposeOfObject(line.object) : ''
 }
 
-/** For a line without an origin. Two of them change with every setting. */
+/** The remark for a line that no single setting decides. The configuration and its checksum get their own, as every setting changes them. */
 function chartRemark({ object, path }: ExplainedLine): string {
   if (path.at(-1) === 'vClusterConfigHash')
     return t`A checksum of the configuration, so that the pods restart when a value changes.`
@@ -73,7 +73,7 @@ interface OriginPanelProps {
   /** The setting whose lines are shown, if the user came from one. */
   readonly setting: Path | undefined
   readonly finding: Finding | undefined
-  /** Goes to one of the places of a setting. */
+  /** Jumps to a run of lines that the setting decides. `place` is an index into the result of `placesOfSetting`. */
   readonly onPlace: (setting: Path, place: number) => void
 }
 

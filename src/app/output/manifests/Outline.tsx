@@ -12,7 +12,7 @@ import styles from './Outline.module.css'
 
 interface OutlineProps {
   readonly objects: readonly ListedObject[]
-  /** Those before the last answer; empty if there was none. */
+  /** The objects before the last edit; empty if there was none. */
   readonly before: readonly ListedObject[]
   readonly explanation: Explanation | null
   readonly findings: readonly FindingAtLine[]
@@ -69,7 +69,7 @@ export function Outline({ objects, before, explanation, findings, onLine }: Outl
   )
 }
 
-/** What each rule allows, with the switches that cause it. */
+/** Lists what each rule of a ClusterRole allows, with the settings that cause the rule. */
 function ClusterRules({
   object,
   explanation,

@@ -4,12 +4,12 @@ import { headLine, type ListedObject, rankOfObject } from './manifest-objects.ts
 
 /** A line of the shown manifests, and where it comes from. */
 export interface ExplainedLine {
-  /** From 1, in the text of all objects. */
+  /** The line number in the text of all objects, starting at 1. */
   readonly number: number
   readonly object: ListedObject
   /** Begins with the index of the object, as in a `SettingTrace`. */
   readonly path: Path
-  /** The most telling first; none if the line is from the chart. */
+  /** The settings that decide the line, most relevant first; empty if the line comes from the chart alone. */
   readonly origins: readonly SettingTrace[]
   readonly isYours: boolean
 }
@@ -22,11 +22,11 @@ export interface Explanation {
   readonly isComplete: boolean
 }
 
-/** The setting that a line of the decoded `config.yaml` is; null for any other line. */
+/** The path of the setting on a line of the decoded `config.yaml`; null for any other line. */
 export const configuredAt = ({ object, path }: Pick<ExplainedLine, 'object' | 'path'>): Path | null =>
   object.isConfiguration && path[2] === 'config.yaml' && path.length > 3 ? path.slice(3) : null
 
-/** The part of a path that the values have. The rest counts the lines of a long text, or is written by the chart. */
+/** The longest prefix of `path` that exists in `values`. The rest is a line index within a multi-line string, or keys that the chart adds. */
 const existing = (values: JsonObject, path: Path): Path =>
   get(values, path) === undefined ? existing(values, path.slice(0, -1)) : path
 
@@ -54,7 +54,7 @@ export function explainLines(
         ? { ...trace, setting: existing(effective, [...trace.setting, ...path.slice(trace.path.length)]) }
         : trace,
     )
-    // The switch for a whole object is named once, at its kind.
+    // A setting that turns on a whole object is shown only at the object's `kind` line.
     if (path[1] !== 'kind') return found.filter((trace) => trace.path.length > 1 || trace.role === 'value')
     return found[0]?.path.length === 1 ? found : [...find(path.slice(0, 1)), ...found]
   }
@@ -79,7 +79,10 @@ const concerns =
   (trace: SettingTrace): boolean =>
     isPrefix(setting, trace.setting) || isPrefix(trace.setting, setting)
 
-/** The runs of lines that a setting decides, workloads first. Where it writes nothing yet, the object to which it would write counts. */
+/**
+ * The runs of consecutive lines that a setting decides, workloads first. If it appears only in `config.yaml` so far, the `kind` line of
+ * each object that it would affect is included.
+ */
 export function placesOfSetting(
   { lines, objects, traces }: Explanation,
   setting: Path,
@@ -103,7 +106,7 @@ export interface FindingAtLine {
   readonly line: number
 }
 
-/** Each error and warning at the first line of its setting, or at its object if that line is missing. */
+/** Places each error and warning at the first line of its setting or, if the setting has no line, at the object that it would affect. */
 export const findingsAtLines = (
   explanation: Explanation,
   findings: readonly Finding[],

@@ -20,8 +20,9 @@ export const allRows = (objects: readonly ListedObject[]): readonly ShownRow[] =
   )
 
 /**
- * Folds what the chart would have written anyway. The user's lines keep the keys above them, and the kind and name of their object.
- * @param opened further lines to show
+ * Folds the lines that do not come from the user's values. The parent keys of the remaining lines stay visible, as do the kind and name of
+ * their object.
+ * @param opened the numbers of further lines to show
  */
 export function foldedRows(
   { objects, lines }: Explanation,

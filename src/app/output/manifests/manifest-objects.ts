@@ -19,7 +19,7 @@ export interface ListedObject extends Manifest {
 export interface ManifestChange {
   /** ID of the object. A removed object is not in the list of manifests. */
   readonly object: string
-  /** In the new text. Empty if lines or the object were removed. */
+  /** The line numbers in the new text. Empty if lines or the object were removed. */
   readonly lines: readonly number[]
   /** For removed lines: the line above them, to scroll to. */
   readonly gap?: number
@@ -81,13 +81,13 @@ export function listObjects(manifests: readonly Manifest[]): readonly ListedObje
 export const isControlPlane = ({ kind, text }: ListedObject): boolean =>
   (kind === 'StatefulSet' || kind === 'Deployment') && text.includes('name: syncer')
 
-/** The hash of the configuration changes with every setting. */
+/** Removes the configuration hash before a comparison, because it changes with every setting. */
 const withoutHash = (text: string): string => text.replace(/^( +vClusterConfigHash:).*/m, '$1')
 
 /** With more changed lines, an object counts as changed as a whole. Comparing them would take quadratic time. */
 const maxEdits = 200
 
-/** What most readers look for comes first. The configuration repeats every setting, so it is last. */
+/** Sort key: workloads first, because most readers look for them. The configuration Secret repeats every setting, so it is last. */
 export const rankOfObject = ({ kind, isConfiguration }: ListedObject): number =>
   isConfiguration ? 2 : Number(!/^(?:Deployment|StatefulSet|CronJob)$/.test(kind))
 

@@ -7,7 +7,7 @@ const replicasOf = ({ object }: ListedObject): string => {
   return count === 1 ? t`1 pod` : t`${count} pods`
 }
 
-/** By the name of the template. */
+/** The description of each object, by the name of its chart template. */
 const purposes: Readonly<Record<string, (object: ListedObject) => string>> = {
   statefulset: (object) =>
     object.kind === 'Deployment'
@@ -61,7 +61,7 @@ const groups: readonly (readonly [templates: RegExp, title: () => string])[] = [
 const groupOf = ({ source }: ListedObject): number =>
   groups.findIndex(([templates]) => templates.test(source))
 
-/** The objects with a heading each. Workloads and roles lead their groups. */
+/** The objects sorted by group, each with the heading of its group. Workloads and roles come first within a group. */
 export function groupObjects(
   objects: readonly ListedObject[],
 ): readonly (ListedObject & { readonly group: string })[] {

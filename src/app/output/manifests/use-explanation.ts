@@ -16,7 +16,7 @@ import type { ListedObject } from './manifest-objects.ts'
 /** The search waits until the user stops typing. */
 const delayMs = 60
 
-/** Input and painting get their turn after this time. */
+/** After this time, the search yields to the main thread, so that the browser can handle input and paint. */
 const sliceMs = 5
 
 function stepsFor({
@@ -40,13 +40,13 @@ function stepsFor({
   )
 }
 
-/** Reports twice: with the user's values, and with the defaults too. */
+/** Traces the origins of all lines. Calls `report` twice: after the user's values are traced, and again after the chart defaults. */
 async function explain(
   objects: readonly ListedObject[],
   signal: AbortSignal,
   report: (explanation: Explanation | 'too-large') => void,
 ): Promise<void> {
-  // Until then, the values may be ahead of the manifests. The page reports what fails to load.
+  // Wait until the manifests match the values. A load failure is ignored here, because the page reports it.
   await whenReady().catch(() => {})
   const state = shownCluster('first')
   const paths: (readonly Path[])[] = []
@@ -75,7 +75,7 @@ async function explain(
   }
 }
 
-/** The latest explanation, which is computed only while a component asks for it. It is outdated unless it has these `objects`. */
+/** The latest explanation, computed only while the calling component is mounted. It is outdated if its `objects` differ from the argument. */
 export function useExplanation(objects: readonly ListedObject[]): Explanation | 'too-large' | null {
   const [latest, setLatest] = useState<Explanation | 'too-large' | null>(null)
   useEffect(() => {

@@ -5,13 +5,13 @@ import { useFieldInUse } from '../../base/state/field-in-use.ts'
 import { type Explanation, placesOfSetting } from './explain-lines.ts'
 import { headLine, isControlPlane, type ListedObject, type ManifestChange } from './manifest-objects.ts'
 
-/** Where the user went since the last edit. The editor scrolls to all of them, except to its own cursor. */
+/** The current position in the manifests: a change, the lines of a setting, or a line. The editor scrolls there, except for `cursor`. */
 export type ManifestVisit =
   | { readonly kind: 'change'; readonly index: number }
   | { readonly kind: 'setting'; readonly setting: Path; readonly place: number }
   | { readonly kind: 'line' | 'cursor'; readonly line: number }
 
-/** The last visit, and how to make another. An edit leads to its first change, and a field in use to its lines. */
+/** The current position and its setter. An edit moves it to the first change, and using a field moves it to that setting's lines. */
 export function useVisit(
   objects: readonly ListedObject[],
   changes: readonly ManifestChange[],
@@ -24,7 +24,7 @@ export function useVisit(
   )
   useEffect(() => {
     useAskedSetting.setState({ path: null })
-    // A clicked control may be reported as in use after its edit, which must stay in view.
+    // A clicked control may be reported as in use only after its edit. Ignore that report, so that the change stays in view.
     let editedIn = document.activeElement
     return useFieldInUse.subscribe(({ path }) => {
       if (!path || document.activeElement === editedIn) return
