@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { tryRun } from '../try-run.fixture.ts'
-import first from './release-1.0.0.json'
-import later from './release-1.2.0.json'
+import release10 from './release-1.0.0.json'
+import release12 from './release-1.2.0.json'
+import release13 from './release-1.3.0.json'
 
 // Version 1.0.0 has the library of the fourth release, and promised its command line too. Each JSON file has what that build printed.
 
@@ -13,8 +14,9 @@ function fieldsOf(value: unknown, path = ''): readonly string[] {
 }
 
 describe.each([
-  ['1.0.0', first],
-  ['1.2.0', later],
+  ['1.0.0', release10],
+  ['1.2.0', release12],
+  ['1.3.0', release13],
 ])('as in %s,', (_, recorded) => {
   test.each(Object.entries(recorded.options))('%s has its options', async (command, options) => {
     const { out, code } = await tryRun([command, '--help'])

@@ -7,14 +7,22 @@ import {
   backupJobOf,
   type Config,
   defaultConfig,
+  type FileHeader,
   type Json,
   readConfig,
+  readFileHeader,
   toStoredConfig,
 } from '../../core/index.ts'
 import { withBudget } from '../steps/high-availability/budgets.ts'
-import { acted, clicked, filled, viewOf } from './wander.fixture.ts'
+import { editFile } from './perform.ts'
+import { acted, clicked, filled, firstVisit, viewOf } from './wander.fixture.ts'
 
-type Line = { id: string; draft: Json } & Record<'link' | 'address', { fragment: string; config: Config }>
+interface Line extends Record<'link' | 'address', { fragment: string; config: Config }> {
+  id: string
+  draft: Json
+  /** Since 1.3.0. */
+  download?: { text: string; header: FileHeader }
+}
 
 /** The files were written by the releases themselves. Never record them again. */
 const recorded = (name: string): unknown[] =>
@@ -25,7 +33,7 @@ const recorded = (name: string): unknown[] =>
     .map((line): unknown => JSON.parse(line))
 
 /** With what each release read from its links. */
-const saved = ['1.1.0', '1.2.0'].flatMap((version) => recorded(`saved-${version}`) as Line[])
+const saved = ['1.1.0', '1.2.0', '1.3.0'].flatMap((version) => recorded(`saved-${version}`) as Line[])
 
 const draftOf = (id: string) => readConfig(saved.find((line) => line.id === id)?.draft) as Config
 const findingsOf = (config: Config, id: string) => viewOf(config).findings.filter(({ rule }) => rule === id)
@@ -39,12 +47,25 @@ test.each(saved)('the draft, link and address $id open whole', ({ id, draft, lin
   })
 })
 
+test.each(saved.flatMap(({ id, download }) => (download ? { id, ...download } : [])))(
+  'the download $id keeps its values and the facts of its header',
+  ({ id, text, header }) => {
+    expect(readFileHeader(text)).toEqual(header)
+    const opened = acted(firstVisit(), { type: 'verbatim', patch: (config) => editFile(config, text, '') })
+    expect(opened.overrides).toEqual(draftOf(id).overrides)
+    const renamed = viewOf(acted(opened, { type: 'edit', patch: { release: { namespace: 'other' } } }))
+    expect(readFileHeader(renamed.valuesYaml)).toEqual({ ...header, namespace: 'other' })
+    expect(renamed.valuesYaml).not.toContain('# Release ')
+  },
+)
+
 test.each([
   ['volume', 'Backup volume size', 'size', '5Gi'],
   ['quota', 'Backups to keep', 'keep', '3'],
   ['s3', 'Region', 'region', 'eu'],
   ['production', 'Region', 'region', 'eu'],
   ['no-bucket', 'Bucket URL', 'bucket', 's3://ab'],
+  ['production of 1.3.0', 'Region', 'region', 'eu'],
 ])('%s takes an edit of %s, and has nothing left to fill in', (id, title, key, text) => {
   const edited = filled(draftOf(id), title, text)
   expect(backupJobOf(edited.overrides)).toEqual({ ...backupJobOf(draftOf(id).overrides), [key]: text })
