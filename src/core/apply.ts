@@ -10,8 +10,9 @@ const isSameStart = (one: ValuesStart, other: ValuesStart): boolean =>
   equals([...one.presetOptions], [...other.presetOptions])
 
 /**
- * Applies a patch to a config, which is never changed in any other way. If the patch replaces all overrides, that happens first; then the
- * edits run in order. Unchanged parts are shared, and the same object is returned if nothing changes.
+ * Applies a patch to a config and returns the result; the input is never mutated. `patch.overrides` first replaces all overrides, then
+ * `patch.edits` run in order. Unchanged fields keep their identity, and `config` itself is returned if nothing changes, so callers can
+ * compare with `===`.
  */
 export function apply(config: Config, patch: Patch): Config {
   const chart = patch.chart ?? config.chart
@@ -71,7 +72,7 @@ const fields = [
   'notSecret',
 ] as const
 
-/** The edit that makes a change. */
+/** Converts one entry of a `diff` to an edit: `set` the new value, or `unset` the path if the value was removed. */
 export const toEdit = ({ path, after }: Pick<PathChange, 'path' | 'after'>): Edit =>
   after === undefined ? { op: 'unset', path } : { op: 'set', path, value: after }
 
@@ -80,7 +81,7 @@ export function applyEdit(overrides: JsonObject, change: Edit): JsonObject {
   return change.op === 'set' ? set(overrides, change.path, change.value) : unset(overrides, change.path)
 }
 
-/** Applies the given fields of a patch; returns the same object if none of them differs. */
+/** Shallow-merges `changes` into `part` (the release or the cluster). Returns `part` itself if no field differs. */
 function merged<Part extends object>(part: Part, changes: Partial<Part> | undefined): Part {
   const differs = Object.entries(changes ?? {}).some(
     ([key, value]) => !Object.is(part[key as keyof Part], value),

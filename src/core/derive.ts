@@ -27,12 +27,12 @@ export { stateOfConfig } from './cluster/running-changes.ts'
 export { runningIds } from './checks/rules/running-cluster.ts'
 export { type DefectWarning, defectsOf } from './chart/facts/defects.ts'
 
-/** Number of rules in one step of the warm-up: about as long as one template. */
+/** The number of rules to run in one step of the warm-up. They take about as long as one template. */
 const slice = 3
 
 /**
- * Runs the parts of `derive` one by one, without a result. JavaScript engines compile a function on its first call; in separate tasks, a
- * slow phone can respond in between, and the first real `derive` is as fast as later ones.
+ * Runs the parts of `derive` one by one and discards the results. JavaScript engines compile a function on its first call. Doing that in
+ * short, separate tasks keeps a slow phone responsive, and makes the first real `derive` as fast as later ones.
  */
 export function* warmUp(config: Config, version: LoadedChart): Generator<undefined> {
   const { catalog, chart } = version
@@ -70,7 +70,7 @@ export function* warmUp(config: Config, version: LoadedChart): Generator<undefin
   yield
 }
 
-/** The config as a new installation, for which rules render nothing else. */
+/** The config as a new installation, so that the rules do not render the running release as well. */
 const asNew = (config: Config): Config => ({
   ...config,
   release: { ...config.release, isUpgrade: false },
@@ -83,11 +83,11 @@ export interface DeriveEnvironment extends RuleEnvironment {
   readonly only?: readonly Rule[]
   /** A team's own rules, and the findings that it has accepted. */
   readonly team?: TeamCheck | undefined
-  /** The set-ups of the wizard, which add requirements on the host cluster. */
+  /** The wizard's set-ups (features that take several settings, such as a proxy), which add requirements on the host cluster. */
   readonly setUps?: readonly Prerequisites[] | undefined
 }
 
-/** Computes everything that the product shows from its only state. Pure and synchronous. */
+/** Computes the `View` of a config: effective values, values file, manifests, findings and host cluster checks. Pure and synchronous. */
 export function derive(
   config: Config,
   version: LoadedChart,
@@ -146,13 +146,13 @@ export function derive(
   }
 }
 
-/** The objects alone, which take a fraction of the time of `derive`. Empty if the chart rejects the values. */
+/** Only the manifests, which take a fraction of the time of `derive`. Empty if the chart rejects the values. */
 export function manifestsFor(config: Config, version: LoadedChart): View['manifests'] {
   const { result } = renderConfig(config, version)
   return result?.ok ? result.manifests : []
 }
 
-/** The config fields that affect everything in a view except its text. */
+/** The config fields that `deriveFrom` compares: if one of them changes, the whole view is computed again. */
 const semanticFields = [
   'chart',
   'release',
@@ -170,8 +170,8 @@ interface Derived {
 }
 
 /**
- * `derive` with reuse of earlier results: if a config differs only in its text (a typed comment, or a temporarily unreadable text), only
- * the text is computed again.
+ * Like `derive`, but reuses the `last` result. If the config differs only in its text (a typed comment, or text that cannot be parsed for
+ * the moment), only the values file and the values to fill in are computed again.
  */
 export function deriveFrom(
   last: Derived | null,
@@ -179,7 +179,7 @@ export function deriveFrom(
   version: LoadedChart,
   environment: DeriveEnvironment = {},
 ): View {
-  // With a team, comments in the text accept findings. For a running cluster, they say which values an address left out.
+  // Comments can affect more: with team rules they accept findings, and for a running cluster they mark the values that a URL left out.
   const readsText = environment.team || last?.view.changes?.isUnknown || isEffectUnknown(config)
   const fields = readsText ? ([...semanticFields, 'text'] as const) : semanticFields
   const alike = last && fields.every((field) => last.config[field] === config[field]) ? last : null
@@ -189,7 +189,7 @@ export function deriveFrom(
   return { ...alike.view, valuesYaml: text, openValues: findValuesToFill(alike.view.effective, text) }
 }
 
-/** The quick part of `derive`: the values and their file. Findings, manifests and all else stay those of `view`. */
+/** A quick first update after an edit: only the values and their file. Findings, manifests and everything else stay those of `view`. */
 export function deriveOptimistic(view: View, config: Config, version: LoadedChart): View {
   const { catalog, minimal, effective } = mergedOf(config, version)
   return { ...view, minimal, effective, valuesYaml: fileText(config, catalog, minimal) }

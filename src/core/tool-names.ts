@@ -25,10 +25,10 @@ export const toolIds = Object.keys(names) as readonly ToolId[]
 
 export const isToolId = (text: unknown): text is ToolId => toolIds.some((id) => id === text)
 
-/** A file that is named after its main object, so that several virtual clusters can share a folder. */
+/** The file name for an object, such as `shop.yaml`. Naming files after their object lets several virtual clusters share a folder. */
 export const objectFile = ({ name }: { readonly name: string }): string =>
   `${name.replaceAll(/[^\w.-]+/g, '-') || 'vcluster'}.yaml`
 
-/** `main.tf` or `shop.yaml`; null if the tool has no such file. */
+/** The name of the file with the installer's own object, such as `main.tf` or `shop.yaml`; null if the tool has no such file. */
 export const mainFileOf = (installer: { readonly tool: ToolId; readonly name: string }): string | null =>
   toolNames[installer.tool].mainFile?.replace('NAME.yaml', objectFile(installer)) ?? null

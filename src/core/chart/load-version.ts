@@ -41,8 +41,8 @@ export async function loadTemplates(minor: string): Promise<ChartTemplates | nul
 }
 
 /**
- * Loads facts and templates of a chart minor version (`0.36`); null if it is not offered. `running`: the minor version of the running
- * virtual cluster, if there is one.
+ * Loads the catalog and templates of a chart minor version (`0.36`); null if it is not supported.
+ * @param running the minor version of the running virtual cluster. If it differs, that chart and those in between are loaded too.
  */
 export async function loadVersion(minor: string, running: string = minor): Promise<LoadedChart | null> {
   const [catalog, templates] = await Promise.all([loadCatalog(minor), loadTemplates(minor)])
@@ -53,14 +53,14 @@ export async function loadVersion(minor: string, running: string = minor): Promi
     : { ...version, running: await loadVersion(running), between: await loadBetween(running, minor) }
 }
 
-/** The minor versions that an upgrade passes, oldest first. */
+/** Loads the minor versions strictly between `from` and `to`, oldest first: 0.34 and 0.35 for an upgrade from 0.33 to 0.36. */
 export async function loadBetween(from: string, to: string): Promise<readonly LoadedChart[]> {
   const between = minors.filter((one) => compareMinors(one, from) > 0 && compareMinors(one, to) < 0)
   const charts = await Promise.all(between.toReversed().map((minor) => loadVersion(minor)))
   return charts.filter((chart) => chart !== null)
 }
 
-/** A chart from the built-in facts and templates. */
+/** Builds a `Chart` from the built-in catalog and templates. */
 function ownChart(catalog: Catalog, chart: ChartTemplates): Chart {
   const { chartVersion } = catalog
   return {
@@ -77,11 +77,11 @@ function ownChart(catalog: Catalog, chart: ChartTemplates): Chart {
         const templates = { [file]: chart.templates[file] as Template }
         renderTemplates({ ...input, values, chart: { ...chart, templates }, chartVersion })
       }
-      // The Secret contains all values as text, so the YAML of each section is generated once.
+      // This Secret contains all values as YAML, which is slow to write, so it is warmed up with one section at a time.
       for (const [key, section] of Object.entries(input.values)) {
         run('config-secret.yaml', { [key]: section })
         yield
-        // The workload contains a hash of that text.
+        // The control plane's pod template contains a hash of that YAML, so hashing is warmed up too.
         ;(input.codec ?? codec).sha256(JSON.stringify(section))
         yield
       }

@@ -10,7 +10,7 @@ import { get } from '../text/values/tree.ts'
 import { describe } from './catalog/fields.ts'
 import { isPlaceholder, placeholdersIn, withoutPlaceholders } from '../text/values/placeholders.ts'
 
-/** The render input for a config. */
+/** Combines the effective `values` with the config's release and Kubernetes version, as `Chart.render` needs them. */
 export const renderInput = (
   { release, cluster }: Config,
   values: JsonObject,
@@ -24,23 +24,29 @@ export const renderInput = (
   codec,
 })
 
-/** A loaded chart: its facts, and the functions that render it. */
+/** A loaded chart version: its catalog (defaults, schema and descriptions of settings), and the functions that render it. */
 export interface LoadedChart {
   readonly catalog: Catalog
   readonly chart: Chart
-  /** The chart of the running virtual cluster, if it is another one. */
+  /** The chart of the running virtual cluster, if that runs another minor version; null if that version is not supported. */
   readonly running?: LoadedChart | null
   /** The charts between the running one and this one, oldest first. */
   readonly between?: readonly LoadedChart[]
 }
 
-/** Merges values with the defaults of exactly this patch release. The chart itself has those of the latest one. */
+/**
+ * Returns a function that merges overrides with the defaults of the catalog's exact patch release. `chart.effective` alone uses those of
+ * the minor version's latest patch release, which can differ.
+ */
 export function mergerOf({ catalog, chart }: LoadedChart): (overrides: JsonObject) => JsonObject {
   const earlier = catalog.own ? null : defaultsAt(catalog.chartVersion)
   return (overrides) => chart.effective(earlier ? mergeValues(earlier, overrides) : overrides)
 }
 
-/** The values of a config as Helm sees them, with the catalog of the installed patch release. */
+/**
+ * Merges a config's overrides with the defaults of the installed patch release, without rendering. Returns that release's `catalog`, the
+ * overrides without repeated defaults (`minimal`), the values that templates see (`effective`), and the merge function (`effectiveOf`).
+ */
 export function mergedOf(config: Config, { catalog, chart }: LoadedChart) {
   const installed = installedCatalog(config, catalog)
   const minimal = minimise(installed.defaults, config.overrides)
@@ -48,14 +54,17 @@ export function mergedOf(config: Config, { catalog, chart }: LoadedChart) {
   return { catalog: installed, minimal, effective: effectiveOf(minimal), effectiveOf }
 }
 
-/** The merged values, the schema's violations, and the rendered objects; null if the values are rejected. */
+/**
+ * Merges, validates and renders a config, like `helm template`. Returns the values as `mergedOf` does, the schema violations
+ * (`rejections`), and the render `result`, which is null if there are violations.
+ */
 export function renderConfig(config: Config, version: LoadedChart, codec?: FastEncodings) {
   const { chart } = version
   const { catalog, minimal, effective, effectiveOf } = mergedOf(config, version)
-  // A user's own chart has its own version.
+  // `catalog.own` marks a chart package that the user supplied, which keeps the version in its Chart.yaml.
   const chartVersion = catalog.own ? undefined : catalog.chartVersion
   const given = chart.rejections(effective)
-  // A placeholder for a number is still a string, so it is replaced by the default to render everything else.
+  // A placeholder such as `replicas: ${REPLICAS}` is a string and fails the schema. Use the default there, so that the rest renders.
   const known = given.length > 0 ? withoutPlaceholders(minimal) : minimal
   const values = known === minimal ? effective : effectiveOf(known)
   const rejections =
@@ -66,7 +75,12 @@ export function renderConfig(config: Config, version: LoadedChart, codec?: FastE
   return { catalog, minimal, effective, rejections, result }
 }
 
-/** The violations in what was left out because of a placeholder: unknown keys, and the other items of lists. */
+/**
+ * The real schema violations that removing the placeholders would hide: an unknown key whose value is a placeholder, or an invalid item in
+ * a list that was removed because another item has a placeholder.
+ * @param values the overrides with placeholders
+ * @param known the same overrides without them
+ */
 function besidePlaceholders(
   rejections: ReturnType<Chart['rejections']>,
   values: JsonObject,

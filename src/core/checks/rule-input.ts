@@ -17,29 +17,29 @@ import { onceFor } from '../text/once-for.ts'
 
 /** Facts about the environment that the rules use, provided by the caller. */
 export interface RuleEnvironment extends Pick<RuleInput, 'unseen' | 'objectsBeside'> {
-  /** The current date, `2026-12-17`, for support dates; default: the date of that list. */
+  /** The current date, such as `2026-12-17`, to compare with end-of-support dates. Default: the day those dates were collected. */
   readonly today?: string
   /** Faster encodings than the built-in ones. */
   readonly codec?: FastEncodings
-  /** Finds values as they are in the file; default: in the text of the config. */
+  /** Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. Default: looks in `config.text`. */
   readonly written?: WrittenScalar
-  /** The values file, whose comments can ask for values; default: the text of the config. */
+  /** The text of the values file, in which "TO FILL IN" comments mark missing values. Default: `config.text`. */
   readonly file?: string | null
   /** Finds values that Kubernetes rejects. The page shows these in its editor instead. */
   readonly kubernetes?: KubernetesCheck
   /** Whether vCluster Platform runs the virtual cluster. */
   readonly hasPlatform?: boolean
-  /** Whether a running cluster is changed by the steps of the plan, which skip no version. */
+  /** Whether a running cluster is upgraded by following the upgrade plan, one minor version at a time, and not in one step. */
   readonly hasPlan?: boolean
-  /** Whether the page asks, where the version is chosen from a list. */
+  /** Whether the caller is the web page, where the user chooses the chart version from a list. */
   readonly isPage?: boolean
-  /** Whether the values may be those of a running virtual cluster, although nothing says so. */
+  /** Whether the values may belong to a running virtual cluster although the config has none, as with a file on the command line. */
   readonly mayBeRunning?: boolean
-  /** The distribution of the chart before 0.20 whose values were converted; null for current values. */
+  /** If the values were converted from a chart before 0.20, that chart's distribution, such as `k3s`; otherwise null. */
   readonly convertedFrom?: string | null
 }
 
-/** Everything that the rules check of a config. `rendered`: the rendered config, if the caller already has it. */
+/** Collects everything that the rules need to check a config. Pass `rendered` if you already have it, to save a render. */
 export function buildRuleInput(
   config: Config,
   version: LoadedChart,
@@ -123,7 +123,7 @@ function renderingOf(result: RenderResult): Rendering {
 const objectsIn = (manifests: readonly Manifest[]): readonly JsonObject[] =>
   manifests.flatMap(({ object }) => (object ? [object] : []))
 
-/** Renders the config with other overrides, once for each of them. */
+/** Returns a function that renders the config with other overrides, cached by the identity of the overrides object. */
 function objectsOf(
   config: Config,
   version: LoadedChart,

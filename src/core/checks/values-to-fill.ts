@@ -35,7 +35,10 @@ export function findMarkedValues(effective: JsonObject, text: string): readonly 
   return all.filter(({ path }) => !missing.has(formatPath(path)))
 }
 
-/** The settings that an address lacked. A chart default does not fill them in, so only the file's own values count. */
+/**
+ * The settings that were left out of the page's URL, from which this file was restored. A chart default does not count as filling them in,
+ * so only the file's own values are read.
+ */
 function findLeftOut(text: string): readonly ValueToFill[] {
   const values = text.includes('the address lacks') ? rememberedDocument(text)?.values : undefined
   return (values ? leftOutSettings(text, values) : []).map(({ path, isPartial }) => ({
@@ -47,7 +50,7 @@ function findLeftOut(text: string): readonly ValueToFill[] {
   }))
 }
 
-/** The addresses of the proxy are one field of the form, so they count once. */
+/** The secrets that were replaced by a placeholder. All proxy variables share one form field, so they count as one value. */
 function secretsToFill(effective: JsonObject): readonly ValueToFill[] {
   const paths = omittedSecrets(effective)
   const ofProxy = paths.filter((path) => /^https?_proxy$/i.test(variableAt(effective, path) ?? ''))
@@ -91,6 +94,6 @@ export function markAsMissing<Finding extends { readonly paths: readonly Path[] 
       })
 }
 
-/** A text in the file names the value better than its key. */
+/** The title of a value to fill in: the description from its comment (`words`), or else its path. */
 const titleOf = (path: Path, words: string): string =>
   words === '' ? formatPath(path) : words.charAt(0).toUpperCase() + words.slice(1)

@@ -1,7 +1,8 @@
 import type { Catalog } from './catalog.ts'
 
 /**
- * Patch releases that are newer than our templates of their minor version. Source: a user's notes, with the digests of these charts.
+ * The newest patch release of each minor version whose templates here come from an earlier patch release.
+ * Source: a user's notes, with the digests of these charts.
  * @checked 2026-12-29
  */
 const laterPatches: Readonly<Record<string, string>> = {

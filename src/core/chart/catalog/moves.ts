@@ -8,9 +8,10 @@ import { movedSettings } from './moved-settings.ts'
 import { otherVersionsOf, releasedMinor } from './other-versions.ts'
 
 /**
- * The migration of one setting that the chart rejects, or its move to the section that it belongs in. Unlike the moves of a migration, the
- * edits also remove what is dropped. Null if it is in effect and the chart has no successor.
- * @param path the rejected setting, or a section of them
+ * Finds the fix for one setting that the chart rejects: migrate it if it comes from an older chart, or move it to the section that it
+ * belongs in. Unlike the edits of `migrateValues`, these also remove the parts that have no successor (`isLossy`).
+ * Returns null if there is nowhere to move it, for example a setting that is in effect and has no successor.
+ * @param path the rejected setting, or a section of rejected settings
  */
 export function moveOf(
   overrides: JsonObject,
@@ -31,7 +32,7 @@ export function moveOf(
       ? null
       : { from: path, to, edits, isLossy: dropped.length > 0 }
   }
-  // A setting of another version is not misplaced.
+  // A key that another chart version has is not a misplaced key, so no other section is searched for it.
   const place = otherVersionsOf(releasedMinor(catalog), path) ? null : deeperPlace(catalog, path)
   if (!place || changesComponent(path, place)) return null
   const isFree = get(overrides, place) === undefined
@@ -42,7 +43,7 @@ export function moveOf(
 export const applyMove = (overrides: JsonObject, { edits }: SettingMove): JsonObject =>
   edits.reduce(applyEdit, overrides)
 
-/** The new paths of a setting or of the section that contained it; empty if there are none. */
+/** The paths that replace a removed setting, or the nearest removed section around it; empty if there are none. */
 export function successorsOf(catalog: Catalog, removed: Path): readonly Path[] {
   for (let length = removed.length; length > 0; length--) {
     const above = removed.slice(0, length)
@@ -60,16 +61,19 @@ function componentAt(path: Path): 'store' | 'dns' | 'other' {
   return path.some((key) => /coredns/i.test(key)) ? 'dns' : 'other'
 }
 
-/** Whether a setting that moves would configure another component, such as etcd instead of the control plane. A respelt key stays in its section. */
+/**
+ * Whether moving a setting from `from` to `to` would configure another component, such as etcd instead of the control plane.
+ * Correcting the spelling of a key within its section never counts.
+ */
 export const changesComponent = (from: Path, to: Path): boolean =>
   componentAt(from) !== componentAt(to) && !equals(from.slice(0, -1), to.slice(0, -1))
 
-/** A misplaced setting is at most this much deeper than where people look for it. */
+/** How many levels `deeperPlace` searches below the section in which the user wrote the key. */
 const maxLevels = 3
 
 /**
- * The path of a setting that is some levels further down: `sync.ingresses` is `sync.toHost.ingresses`, and `persistence.size` is
- * `persistence.volumeClaim.size`. Null if ambiguous; if an object is synced in both directions, the direction to the host wins.
+ * Looks for an unknown key further down in the schema: `sync.ingresses` gives `sync.toHost.ingresses`, and `persistence.size` gives
+ * `persistence.volumeClaim.size`. Null if there is no match, or several. If a resource can be synced in both directions, `toHost` wins.
  */
 function deeperPlace(catalog: Catalog, unknown: Path): Path | null {
   const above = unknown.slice(0, -1)

@@ -1,6 +1,6 @@
 import type { Platform } from './platform.ts'
 
-/** How a manager of nodes labels them. */
+/** The labels that a node provisioner, such as Karpenter or an EKS managed node group, puts on its nodes. */
 interface NodeManager {
   readonly title: string
   readonly platforms: readonly Platform[]
@@ -8,7 +8,7 @@ interface NodeManager {
   readonly pool: string
   /** The labels of nodes that the cloud can reclaim at any time. */
   readonly spot: Readonly<Record<string, string>>
-  /** On this platform, it creates nodes on demand, and then rejects the labels of the other managers. */
+  /** The platform whose automatic mode (EKS Auto Mode, GKE Autopilot) uses this manager, and rejects the labels of the others. */
   readonly automaticOn?: Platform
 }
 
@@ -64,11 +64,11 @@ const ownManagers = (platform: Platform | null, isAutomatic = false): readonly N
 
 export const hasKnownNodeLabels = (platform: Platform | null): boolean => ownManagers(platform).length > 0
 
-/** Any other platform may have any of them. */
+/** The node managers of a platform. For a platform without known labels, all managers: it could use any of them. */
 export const nodeManagersOf = (platform: Platform | null, isAutomatic = false): readonly NodeManager[] =>
   hasKnownNodeLabels(platform) ? ownManagers(platform, isAutomatic) : managers
 
-/** Elsewhere, only the user knows the label, so this is a placeholder. */
+/** The label that holds the node pool's name. If the platform has no known label, a placeholder for the user to replace. */
 export const poolLabelOf = (platform: Platform | null, isAutomatic = false): string =>
   ownManagers(platform, isAutomatic)[0]?.pool ?? 'example.com/your-label'
 
@@ -78,5 +78,5 @@ export const spotLabels: ReadonlyMap<string, string> = new Map(
   managers.flatMap(({ spot }) => Object.entries(spot)),
 )
 
-/** `kubernetes.io/os: linux` describes what an image needs, not a pool. */
+/** Whether a label can identify a node pool. `kubernetes.io/os` and `/arch` cannot: they describe what an image needs. */
 export const canNamePool = (label: string): boolean => !/^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/.test(label)

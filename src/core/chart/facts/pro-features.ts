@@ -3,7 +3,7 @@ import type { Path } from '../../text/json.ts'
 /** Tiers of vCluster Platform in August 2026, lowest first: `free` needs a connected platform, the others are paid. */
 export type Tier = 'free' | 'dev' | 'prod' | 'scale'
 
-/** As the vendor writes them. */
+/** The names of the tiers as the vendor writes them. */
 export const tierNames: Readonly<Record<Tier, string>> = {
   free: 'Free',
   dev: 'Dev',
@@ -118,7 +118,7 @@ export const proFeatures: readonly ProFeature[] = [
   feature('The Netris integration', 'integrations.netris.enabled', 30, 'scale', { isRejected: false }),
 ]
 
-/** One value of its setting needs the licence, not the setting itself. */
+/** Not in `proFeatures`, because only one value of this setting needs a licence: the FIPS image. See `usesFips`. */
 export const fipsFeature = feature('FIPS', 'controlPlane.statefulSet.image.repository', 20, 'scale', {
   isRejected: false,
 })
@@ -135,7 +135,7 @@ const startsWith = (path: Path, start: Path): boolean =>
 export const proFeatureAbove = (path: Path, minor: string): ProFeature | undefined =>
   featuresIn(minor).find((one) => startsWith(path, one.path))
 
-/** The same, also for the options next to its switch. */
+/** Like `proFeatureAbove`, but also matches the siblings of an `enabled` switch: `privateNodes.vpn` belongs to private nodes. */
 export const proFeatureAround = (path: Path, minor: string): ProFeature | undefined =>
   featuresIn(minor).find((one) =>
     startsWith(path, one.path.at(-1) === 'enabled' ? one.path.slice(0, -1) : one.path),

@@ -3,9 +3,9 @@ import { groupBy } from '../../text/values/group-by.ts'
 import { equals, get, read } from '../../text/values/tree.ts'
 import type { Manifest } from '../render/chart.ts'
 
-/** How a trial differs from the real manifests. */
+/** One difference between the real manifests and a trial, which is a render with changed values. */
 export interface TrialDifference {
-  /** Begins with the index of the manifest. A line of a long text counts as a list item. For `added`, it is the parent. */
+  /** Begins with the index of the manifest. A line of a multi-line string counts as a list item. For `added`, the parent's path. */
   readonly path: Path
   readonly kind: 'changed' | 'gone' | 'added'
   readonly before?: Json
@@ -16,8 +16,9 @@ const nameOf = (item: Json): string =>
   read.text(item, ['kind']) + (read.scalar(item, ['name']) || read.scalar(item, ['metadata', 'name']))
 
 /**
- * Pairs the items of two lists by content, then by name, so that a new item does not seem to change all after it. The rest is paired in
- * order if both have the same number left. Returns the index in `after` for each item of `before`.
+ * Pairs the items of two lists by content, then by kind and name, so that an inserted item does not make all later ones look changed.
+ * Leftover items are paired in order if both lists have equally many.
+ * Returns, for each item of `before`, its index in `after`, or undefined if it has no partner.
  */
 function pairItems(before: JsonArray, after: JsonArray): readonly (number | undefined)[] {
   const partners: (number | undefined)[] = before.map(() => undefined)
@@ -64,7 +65,10 @@ function* listDifferences(before: JsonArray, after: JsonArray, path: Path): Gene
   if (added.length > 0) yield { path, kind: 'added', after: added }
 }
 
-/** Objects are paired within their template, so a StatefulSet that becomes a Deployment stays the same object. */
+/**
+ * Lists how the manifests of a trial differ from the real ones. Objects are paired within their template file, so a StatefulSet that
+ * becomes a Deployment counts as one changed object.
+ */
 export function compareTrial(
   real: readonly Manifest[],
   trial: readonly Manifest[],

@@ -7,13 +7,16 @@ import { readValues } from '../../text/values/yaml.ts'
 import type { Manifest } from '../render/chart.ts'
 import type { SettingTrace } from './trace.ts'
 
-/** An image has four settings and an override. More than that would be a list of guesses. */
+/** The most settings to show for one field. An image depends on 4 settings and an override; more would be a list of guesses. */
 const maxSettings = 6
 
 const sources: readonly SettingTrace['source'][] = ['yours', 'default', 'unset']
 const keyOf = (path: Path): string => JSON.stringify(path)
 
-/** The traces of one place, the most telling first. A list is left out beside its own item. */
+/**
+ * Sorts the traces of one manifest field: the user's settings before defaults, then those that decide the value first.
+ * A list or section is left out if a setting inside it has already been chosen.
+ */
 function ranked(traces: readonly SettingTrace[]): readonly SettingTrace[] {
   const sorted = traces.toSorted(
     (a, b) =>
@@ -27,7 +30,10 @@ function ranked(traces: readonly SettingTrace[]): readonly SettingTrace[] {
   return chosen
 }
 
-/** Returns a function that gives the settings behind a place, or else those of the nearest block around it; none if it is from the chart. */
+/**
+ * Returns a lookup from a manifest path to the settings that produce it. A path without traces inherits those of the nearest enclosing
+ * block. The result is empty if the chart hard-codes the field.
+ */
 export function originFinder(traces: readonly SettingTrace[]): (path: Path) => readonly SettingTrace[] {
   const byPath = groupBy(
     traces.filter(({ role }) => role === 'value' || role === 'presence'),
@@ -40,17 +46,17 @@ export function originFinder(traces: readonly SettingTrace[]): (path: Path) => r
   return find
 }
 
-/** Returns a function that gives the line at which a path begins, from 1. */
+/** Returns a lookup from a path to the 1-based line of `text` on which it begins. */
 function lineFinder(text: string): (path: Path) => number {
   const [locate, lines] = [locator(text), text.split('\n')]
   return (path) => {
     const line = locate(path)?.startLine ?? 0
-    // For a long text in a list, the locator gives the line below its dash.
+    // For a block scalar in a list (`- |`), the locator gives the first line of the content, not the line with the dash.
     return /^(?: *- )+\|[-+\d]*$/.test(lines[line - 2] ?? '') ? line - 1 : line
   }
 }
 
-/** The path at each line of a YAML document; empty before its first key. The lines of a long text are numbered like list items. */
+/** The path of each line of a YAML document; empty before the first key. Lines of a multi-line string are numbered like list items. */
 export function pathsOfLines(text: string): readonly Path[] {
   const lineOf = lineFinder(text)
   const starts = new Map<number, Path>()
@@ -72,11 +78,14 @@ export function pathsOfLines(text: string): readonly Path[] {
     })
 }
 
-/** A part of an object, and the settings behind it. The longest matching `path` applies, so a copied block needs one entry. */
+/**
+ * A field or block of a manifest, and the settings that produce it. The longest matching `path` applies, so a block that the chart copies
+ * from the values needs only one entry.
+ */
 export interface FieldOrigin {
   readonly path: Path
   readonly settings: readonly Path[]
-  /** `presence`: the settings only cause this block or object, and the chart writes its content. */
+  /** `value`: the settings decide the content. `presence`: they only decide that it exists, and the chart writes the content. */
   readonly role: 'value' | 'presence'
   /** Whether the first setting differs from the chart's default. */
   readonly isYours: boolean
@@ -93,7 +102,7 @@ export function withOrigins(
 ): readonly ExplainedManifest[] {
   const byManifest = groupBy(traces, ({ path }) => path[0] ?? '')
   return manifests.map((manifest, index) => {
-    // Programs address fields, not the lines of a long text.
+    // The JSON output addresses fields, so a trace of one line in a multi-line string is attributed to the whole string.
     const own = (byManifest.get(String(index)) ?? [])
       .filter(({ role }) => role === 'value' || role === 'presence')
       .map((trace) =>
@@ -128,11 +137,11 @@ export function withOrigins(
 function commentOf({ settings, role, isYours }: FieldOrigin): string {
   const [first = '', ...others] = settings.map(formatPath)
   const names = [`${first} (${isYours ? 'yours' : 'default'})`, ...others].join(', ')
-  // YAML has more line breaks than JSON escapes.
+  // A key may contain a line break that JSON does not escape, such as U+2028, which would end the YAML comment.
   return `${role === 'value' ? 'from' : 'because of'} ${names}`.replaceAll(/[^ -~\p{L}]/gu, '?')
 }
 
-/** The usual YAML, with each origin as a comment on its first line. That of a whole object is at its `kind`. */
+/** The manifests as YAML, with each origin as a comment on the field's first line. A whole object's origin is shown at `kind`. */
 export const explainedYaml = (manifests: readonly ExplainedManifest[]): string =>
   manifests
     .map((manifest) => {

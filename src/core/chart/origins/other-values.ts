@@ -1,7 +1,7 @@
 import { isObject, type Json, type JsonArray, listOf, type Path } from '../../text/json.ts'
 import { equals, get } from '../../text/values/tree.ts'
 
-/** A value that is changed as a whole: a scalar, a list, or a map that the chart leaves to the user, such as `affinity`. */
+/** A setting that is traced as one unit: a scalar, a list, or a free-form map such as `affinity`. */
 export interface TracedSetting {
   readonly path: Path
   readonly value: Json
@@ -9,7 +9,10 @@ export interface TracedSetting {
   readonly usual: Json | undefined
 }
 
-/** The settings in the effective values. Their number hardly grows with the file, because each list and each free map is one. */
+/**
+ * Lists the settings in the effective values (`value`), given the chart defaults (`usual`). A list or free-form map counts as one setting,
+ * so their number hardly grows with the user's file.
+ */
 export function* tracedSettings(
   value: Json,
   usual: Json | undefined,
@@ -24,11 +27,14 @@ export function* tracedSettings(
 
 export const isLongText = (value: Json): boolean => typeof value === 'string' && value.includes('\n')
 
-/** Off or empty: such a value writes nothing, although another one would. */
+/** Whether a value is off or empty. Such a value usually renders nothing, although another value would. */
 export const isUnset = (value: Json | undefined): boolean =>
   value === undefined || [false, null, '', {}, []].some((empty) => equals(value, empty))
 
-/** The values to try instead of a scalar or an empty value. Each list has alternatives, of which the first that renders counts. */
+/**
+ * Groups of values to try in place of a scalar or empty value. Of each group, only the first value that renders is used.
+ * For example, `3` gives `[[4, 2]]` (4, or else 2), and `'auto'` gives `[[true], [false]]` (both are tried).
+ */
 export function otherValues(value: Json): readonly JsonArray[] {
   if (typeof value === 'boolean') return [[!value]]
   if (typeof value === 'number') return [[value + 1, value - 1]]
@@ -36,18 +42,18 @@ export function otherValues(value: Json): readonly JsonArray[] {
   if (Array.isArray(value)) return [[['trial'], [{ name: 'trial' }]]]
   if (isObject(value)) return [[{ trial: 'trial' }, { trial: { enabled: true } }]]
   if (typeof value !== 'string' || value === '') return [['trial', 'v1.30.0']]
-  // A version must stay one: `v1.36.0` becomes `v1.36.1`.
+  // The second alternative is for versions, which must stay valid: `v1.36.0` becomes `v1.36.1`.
   return isLongText(value)
     ? []
     : [[`${value}x`, value.replace(/\d$/, (digit) => (digit === '1' ? '2' : '1'))]]
 }
 
-/** Above all ports. */
+/** Marks are numbered from here, above all port numbers, so that a port is never mistaken for a mark. */
 const firstMark = 700_000
 
 /**
- * Gives each text and number in a list or map its own mark, so that one rendering shows where all of them go. For example,
- * `[{key: gpu}]` becomes `[{key: gpu700000}]`.
+ * Gives each string and number in a list or map a unique mark, so that one render shows where all of them end up. For example,
+ * `[{key: gpu}]` becomes `[{key: gpu700000}]`. `pathsIn` returns the paths of the settings whose marks occur in a rendered value.
  */
 export function markScalars({ value, path }: TracedSetting): {
   readonly marked: Json

@@ -13,17 +13,19 @@ import {
   tracedSettings,
 } from './other-values.ts'
 
-/** What one setting does to one place in the manifests. */
+/** How one setting affects one field or block of the manifests. */
 export interface SettingTrace {
   readonly setting: Path
-  /** Begins with the index of the manifest. A line of a long text counts as a list item. */
+  /** The affected field. Begins with the index of the manifest; a line of a multi-line string counts as a list item. */
   readonly path: Path
   /**
-   * `value`: it decides the value, or the block is its copy. `presence`: the block or object is there because of it. `extension`: its
-   * items would be added to this block. `absence`: another value would write new lines somewhere in this block.
+   * `value`: the setting decides the field's value, or the block is a copy of the setting.
+   * `presence`: the block or object exists because of the setting.
+   * `extension`: the setting is empty, and its items would be added to this block.
+   * `absence`: another value of the setting would add lines somewhere in this block.
    */
   readonly role: 'value' | 'presence' | 'extension' | 'absence'
-  /** `unset`: a default that is off or empty. */
+  /** `yours`: the user changed the setting. `default`: a chart default. `unset`: a chart default that is off or empty. */
   readonly source: 'yours' | 'default' | 'unset'
 }
 
@@ -31,13 +33,13 @@ export interface TraceInput extends Pick<RenderInput, 'release' | 'kubeVersion'>
   readonly overrides: JsonObject
 }
 
-/** Each step renders a few times, so that the page can respond in between. */
+/** Yields the traces of one setting at a time, which takes a few renders, so that the page can respond in between. */
 type TraceSteps = Generator<readonly SettingTrace[]>
 
-/** The time is the number of settings times the size of the values, so both are limited. The chart has about 470 settings itself. */
+/** Tracing time grows with the number of settings times the size of the values, so both are limited. The chart has about 470 settings. */
 export const originLimits = { settings: 1000, characters: 100_000 }
 
-/** Renders other values, and returns how the manifests differ; null if the chart rejects them. */
+/** Renders the chart with other overrides, and returns how the manifests differ from the real ones; null if the chart rejects them. */
 type Trial = (overrides: JsonObject) => readonly TrialDifference[] | null
 
 function trialFor(version: LoadedChart, { overrides, ...input }: TraceInput): Trial {
@@ -49,7 +51,7 @@ function trialFor(version: LoadedChart, { overrides, ...input }: TraceInput): Tr
     return result.ok ? result.manifests : null
   }
   const real = render(overrides) ?? []
-  // What a key without any meaning changes, every setting changes: `config.yaml`, checksums and random passwords.
+  // `config.yaml`, checksums and random passwords change with every setting. A meaningless key finds them, so that they can be ignored.
   const restless = new PathSet(
     compareTrial(real, render({ ...overrides, trial: true }) ?? real).map(({ path }) => path),
   )
@@ -63,8 +65,9 @@ function trialFor(version: LoadedChart, { overrides, ...input }: TraceInput): Tr
 }
 
 /**
- * Finds which setting decides which part of the manifests, by rendering with one changed setting after the other. It knows nothing about
- * the templates, so it works for any chart. Null beyond `originLimits`.
+ * Finds which setting decides which part of the manifests, by changing one setting at a time and rendering again. It knows nothing about
+ * the templates, so it works for any chart. Returns lazy steps for the user's settings and for the chart defaults, or null if the values
+ * exceed `originLimits`.
  */
 export function traceSettings(
   version: LoadedChart,
@@ -116,7 +119,7 @@ function byOtherValues(
     for (const other of alternatives) {
       const found = trial(set(overrides, setting, other))
       if (!found) continue
-      // A switch that is off removes much if it is turned on, such as private nodes. It is not why those lines are there.
+      // Turning on a switch such as private nodes removes many lines. Being off is no useful explanation of those lines, so skip them.
       return found
         .filter(({ kind }) => kind !== 'gone' || source !== 'unset')
         .map((difference) => ({ setting, path: difference.path, role: roleOf(difference, other), source }))
@@ -130,13 +133,13 @@ function roleOf({ kind, after }: TrialDifference, tried: Json | undefined): Sett
   return kind === 'changed' ? 'value' : 'presence'
 }
 
-/** What would be different with the chart's default. */
+/** Traces one of the user's settings by removing it, so that the chart default applies. */
 function byRemoval(
   trial: Trial,
   overrides: JsonObject,
   { path: setting, value, usual }: TracedSetting,
 ): readonly SettingTrace[] {
-  // The other value of a switch has been tried.
+  // `byOtherValues` has already tried the opposite of a boolean, which here is the default.
   if (typeof value === 'boolean' && usual === !value) return []
   return (trial(unset(overrides, setting)) ?? []).map((difference) => {
     const isCopy = difference.kind === 'gone' && (isLongText(value) || equals(difference.before, value))
@@ -150,8 +153,9 @@ function byRemoval(
 }
 
 /**
- * If either of two switches causes a permission, turning one off changes nothing. So each is also turned on by itself, starting from the
- * defaults. `known`: the traces that were found without this.
+ * Finds causes that changing one setting cannot reveal. If two switches each add the same RBAC rule, turning one off changes nothing. So
+ * each of the user's switches is also turned on alone, starting from the chart defaults.
+ * @param known the traces found so far; only the parts of the manifests that they do not explain are examined
  */
 function* bySwitchAlone(
   trial: Trial,
@@ -171,7 +175,7 @@ function* bySwitchAlone(
   if (open.length === 0) return
   for (const { path: setting } of settings.filter(({ value }) => value === true)) {
     const lacking = trial(set({}, setting, true))?.filter(({ kind }) => kind !== 'added')
-    // An object only has to exist, but a part of it must be the same.
+    // A whole object (a path of length 1) only has to exist in the trial. A part of an object must be identical.
     const isThere = (path: Path): boolean =>
       lacking?.every(
         (other) => !isPrefix(other.path, path) && (path.length === 1 || !isPrefix(path, other.path)),
@@ -180,7 +184,10 @@ function* bySwitchAlone(
   }
 }
 
-/** The traces of one step, or the end of a part: that of the user's values, that of all, or of the attempt. */
+/**
+ * The traces of one step, or a marker: `yours` after the user's settings, `all` after the chart defaults, and `too-large` if the values
+ * exceed `originLimits`.
+ */
 export type TraceProgress = readonly SettingTrace[] | 'yours' | 'all' | 'too-large'
 
 /** `traceSettings` as one sequence of plain data, which a worker can send. */

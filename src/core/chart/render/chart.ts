@@ -22,7 +22,7 @@ export interface RenderInput {
   readonly chartVersion?: string | undefined
   /** Faster encodings provided by the host environment. */
   readonly codec?: FastEncodings | undefined
-  /** The result is only compared with other trials, so a chart may leave `config.yaml` and its hash empty. */
+  /** Set when tracing origins. The result is only compared with other trials, so a chart may leave `config.yaml` and its hash empty. */
   readonly isTrial?: true
 }
 
@@ -35,7 +35,7 @@ export type RenderResult =
       readonly path?: readonly string[]
     }
 
-/** Renders values like Helm: for a built-in minor version, or a chart from a package. */
+/** Renders values as Helm would. Implemented by the built-in chart versions, and by chart packages that the user supplies. */
 export interface Chart {
   /** The values that templates see: the defaults with the user's overrides. */
   effective(overrides: JsonObject): JsonObject
@@ -43,7 +43,7 @@ export interface Chart {
   rejections(values: JsonObject): readonly HelmRejection[]
   /** `helm template`. If the chart rejects the values, the result says so; nothing is thrown. */
   render(input: RenderInput): RenderResult
-  /** Runs all code once in small steps, so that the page can respond in between. */
+  /** Runs the rendering code once in small steps, so that the JavaScript engine compiles it while the page can still respond. */
   warmUp(input: RenderInput): Iterable<undefined>
 }
 

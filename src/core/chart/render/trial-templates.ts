@@ -2,12 +2,15 @@ import { onceFor } from '../../text/once-for.ts'
 import { get, read } from '../../text/values/tree.ts'
 import type { ChartTemplates, Template } from './context.ts'
 
-/** Parsing the host manifests takes longer than all other templates, so they are rendered again only if they can have changed. */
+/**
+ * Wraps the template of the host manifests so that it runs again only if one of its inputs has changed. Parsing those manifests takes
+ * longer than all other templates.
+ */
 function unlessUnchanged(template: Template): Template {
   let last: { readonly inputs: readonly unknown[]; readonly objects: ReturnType<Template> } | undefined
   return (context) => {
     const host = read.map(context.values, ['experimental', 'deploy', 'host'])
-    // `.Values.a.b` reads that value. A named template may read all of them.
+    // `.Values.a.b` depends on that value only. `include` and `template` may read any value, so they depend on all of them.
     const references =
       read.text(host, ['manifestsTemplate']).match(/\bValues(?:\.\w+)*|\binclude\b|\btemplate "/g) ?? []
     const inputs = [
@@ -24,7 +27,7 @@ function unlessUnchanged(template: Template): Template {
   }
 }
 
-/** The templates for `RenderInput.isTrial`, of which the search for origins needs hundreds. They take a third of the usual time. */
+/** Cheaper templates for `RenderInput.isTrial`, because tracing origins needs hundreds of renders. They take a third of the usual time. */
 export const trialTemplates = onceFor((chart: ChartTemplates): ChartTemplates => {
   const { 'config-secret.yaml': secret, 'manifests.yaml': manifests } = chart.templates
   return {

@@ -29,7 +29,7 @@ const isKept = (values: JsonObject, path: Path): boolean =>
   read.list(values, [...path, 'drop']).includes('ALL') ||
   read.text(values, [...path, 'type']) === 'Localhost'
 
-/** The values that "restricted" accepts; no fix if the pods need more than other security contexts. */
+/** A fix that sets the security contexts which the "restricted" level requires. No fix if the pods also violate it in other ways. */
 export function meetRestricted(context: RuleContext): Pick<Problem, 'fix'> {
   const { values, cluster, topology } = context
   if (!rejectedPods(context, 'restricted').every(({ faults }) => faults.every(isAboutContexts))) return {}
@@ -58,14 +58,14 @@ export function meetRestricted(context: RuleContext): Pick<Problem, 'fix'> {
   return edits.length === 0 ? {} : { fix: fix.confirm(t`Run without root and privileges`, ...edits) }
 }
 
-/** Whether the level of the whole cluster counts. A label of the namespace replaces it, and kube-system is exempt. */
+/** Whether the cluster-wide Pod Security level applies to the release: a namespace label overrides it, and kube-system is exempt. */
 const hasClusterLevel = ({ host, release }: RuleContext): boolean =>
   release.namespace !== 'kube-system' &&
   !host?.namespaces?.some(({ name, enforce }) => name === release.namespace && enforce)
 
 const ownServers: readonly (Platform | null)[] = ['bare-metal', 'other']
 
-/** The versions of nodes tell RKE2 from other clusters on the user's servers. */
+/** Whether the host cluster is RKE2, or could be: a self-managed cluster whose node versions, which would end in `+rke2…`, are unknown. */
 function mayBeRke2({ host, cluster }: RuleContext): boolean {
   const versions = host?.nodes?.flatMap(({ version }) => version ?? []) ?? []
   if (cluster.platform === 'rke2' || versions.some((version) => version.includes('+rke2'))) return true
@@ -88,7 +88,7 @@ const withHostPath = {
 }
 const atPlatform = { paths: [], field: 'cluster.platform' } as const
 
-/** What a platform rejects in every namespace. The labels of a namespace do not show it. */
+/** Admission policies that a platform enforces in every namespace, so that they cannot be seen in the namespace's labels. */
 export const admission: readonly Rule[] = [
   {
     id: 'aks-automatic-safeguards',

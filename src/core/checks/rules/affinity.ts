@@ -67,7 +67,7 @@ function prefer(context: RuleContext, term: AffinityTerm): Fix {
   )
 }
 
-/** Fixes for a term that needs more nodes than there are. A mere preference has a warning of its own, so it comes last. */
+/** Fixes for a term that needs more nodes than there are. Making it a preference causes another warning, so that fix comes last. */
 function withFewNodes(
   context: RuleContext,
   term: AffinityTerm,
@@ -76,7 +76,7 @@ function withFewNodes(
   const { workload } = term
   const preference = prefer(context, term)
   const { title, patch } = keepApartFix(context, workload)
-  // A plan for more nodes does not change those that were read.
+  // "Plan for N nodes" only changes the stated number, which does not help if the real nodes were read from the host cluster.
   const fits = nodes === context.cluster.nodes && !(patch.cluster && context.host?.nodes)
   if (!fits) return { fix: preference }
   const kept = patch.cluster
@@ -85,7 +85,7 @@ function withFewNodes(
   return { fix: { kind: 'confirm', title, patch: kept }, alternatives: [preference] }
 }
 
-/** Required terms that put the pods of a workload on different nodes, or in different zones. */
+/** The required anti-affinity terms that keep a workload's own pods apart by the topology `key`: on different nodes by default. */
 const strict = (context: RuleContext, key = hostname): readonly AffinityTerm[] =>
   affinityTermsOf(context).filter(
     (term) =>
@@ -103,7 +103,10 @@ function needsNodesText(workload: WorkloadSettings, fit: NodeFit | null, nodes: 
     : t`${replicas} ${pods} need a node each, but the host cluster has only ${nodes}.`
 }
 
-/** Terms that need more zones than the real nodes have. They have no effect on a node without a zone. */
+/**
+ * Reports zone anti-affinity that needs more zones than the host cluster has. Skipped if a usable node has no zone label, because the term
+ * does not limit the pods on such a node.
+ */
 const lackingZones = (context: RuleContext): readonly Problem[] =>
   strict(context, 'topology.kubernetes.io/zone').flatMap(({ workload, path }) => {
     const [names, zones] = [zonesFor(context, workload), zoneCountFor(context, workload)]
@@ -195,7 +198,7 @@ export const affinity: readonly Rule[] = [
           .map((term) => ({ term, fit: nodesFor(context, term.workload) }))
           .map((one) => ({ ...one, nodes: nodeCountFor(context, one.term.workload) }))
           .filter(({ nodes }) => nodes !== null || !hasNodesOnDemand(context.host))
-          // Pods without any node have a finding of their own.
+          // If no node fits at all, another rule reports that.
           .filter(({ term, nodes }) => term.workload.replicas > (nodes ?? 1) && nodes !== 0)
           .map(({ term, fit, nodes }): Problem => {
             const { workload, path } = term

@@ -32,7 +32,7 @@ function check({ values, topology }: RuleContext): readonly Problem[] {
       fix: fix.confirm(t`Match the backup schedule`, edit),
     })
   }
-  // The alerts of 1.2.0 neither fetch the size of etcd nor say that it is missing.
+  // The alerts that version 1.2.0 of this tool wrote have no ServiceMonitor for etcd's size, and no alert for the missing metric.
   const watchesSize = documents.some(isSizeMonitor) || manifest.includes('VClusterEtcdSizeUnknown')
   if (!watchesSize && (topology.store === 'deployed-etcd' || topology.store === 'embedded-etcd')) {
     const current = [alertRulesManifest({ labels, backupPeriod: period }), sizeMonitorManifest(labels)]

@@ -26,7 +26,7 @@ const nodeAffinity = {
   },
 }
 
-/** A title that says why the rules for nodes are not enough. Without any, that of the rule applies. */
+/** A finding title that says why the workload's per-node placement rules are not enough. Without such rules, the rule's title is used. */
 export function sharingTitle(workload: WorkloadSettings): Pick<Problem, 'title'> {
   const rules = placementRules(workload).filter(({ by }) => by === 'node')
   if (rules.length === 0) return {}
@@ -130,7 +130,10 @@ const podAntiAffinity = {
   ],
 }
 
-/** The etcd members if a failed node may cost the quorum, and whether the user's affinity has dropped even the chart's preference. */
+/**
+ * The etcd workload if one failed node may cost its quorum; otherwise null. `isDropped`: the user's affinity has replaced the chart's
+ * preferred anti-affinity, and has none of its own.
+ */
 function looseMembers(
   context: RuleContext,
 ): { readonly workload: WorkloadSettings; readonly isDropped: boolean } | null {

@@ -34,7 +34,7 @@ const spread = (replicas: number, ...constraints: readonly JsonObject[]): Exampl
     },
   })
 
-/** Whether DNS survives a failed node. */
+/** Rules that check whether DNS survives a failed node. */
 export const corednsReplicas: readonly Rule[] = [
   {
     id: 'coredns-antiaffinity-missing',
@@ -45,7 +45,7 @@ export const corednsReplicas: readonly Rule[] = [
     check(context) {
       const { values, cluster, topology } = context
       const workload = dnsOf(context)
-      // Nothing is known about private nodes.
+      // With private nodes, CoreDNS runs on nodes that we know nothing about, and `dnsIn` returns `none`.
       if (!workload || dnsIn(values) !== 'pods' || isHeldApart(context, workload)) return []
       const isSmall = cluster.nodes === 1 && topology.replicas <= 1
       return [

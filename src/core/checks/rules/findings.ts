@@ -22,11 +22,11 @@ import { legacyValuesFormat } from './legacy-format.ts'
 
 const certain = rules.filter(({ settles }) => settles)
 
-/** Whether everything is known about the host cluster that a rule needs. */
+/** Whether all host cluster facts that a rule needs are known. */
 const hasFacts = ({ facts = [] }: Pick<Rule, 'facts'>, { host }: RuleInput): boolean =>
   facts.every((fact) => host !== undefined && host[fact] !== null)
 
-/** A team knows best what its rules are for. */
+/** Whether a rule applies in a deployment mode (Standalone or Docker). A team's own rules apply in every mode. */
 const appliesIn = (mode: RuleInput['deploymentMode'], { team, deploymentModes = [] }: Rule): boolean =>
   !mode || team !== undefined || deploymentModes.includes(mode)
 
@@ -44,7 +44,7 @@ export function runRules(input: RuleInput, asked: readonly Rule[] = rules): read
     .flatMap((rule) => findingsOf(rule, context))
     .filter((finding) => isKnown(finding, later))
   const allOverrides = input.allOverrides ?? input.overrides
-  // An instance of vCluster Platform without values gets them, and so its store, from a template.
+  // A vCluster Platform instance without values gets them from a template that we cannot see, so its backing store is unknown.
   const isOfTemplate = input.hasPlatform && !input.cluster.previous && Object.keys(allOverrides).length === 0
   const kept = withoutRedundant(all, allOverrides).filter(
     ({ rule }) => !isOfTemplate || !aboutStore.has(rule),
@@ -56,7 +56,10 @@ export function runRules(input: RuleInput, asked: readonly Rule[] = rules): read
   ).toSorted(bySeverity)
 }
 
-/** A file in the format before 0.20 is converted as a whole or not at all: with some current settings, no chart could read it. */
+/**
+ * Makes all fixes of a finding need confirmation. Used for files in the format before 0.20, which must be converted as a whole: no chart
+ * could read a mix of old and current settings.
+ */
 const withoutSafeFixes = (finding: Finding): Finding =>
   withFixes(
     finding,
@@ -66,7 +69,7 @@ const withoutSafeFixes = (finding: Finding): Finding =>
   )
 
 function contextOf(input: RuleInput): RuleContext {
-  // The chart renders these templates itself.
+  // `{{ … }}` in a `manifestsTemplate` is not a placeholder: the chart renders it itself.
   const later = placeholdersIn(input.overrides).filter((path) => path.at(-1) !== 'manifestsTemplate')
   const known = later.length > 0 ? withoutLater(input) : input
   return {
@@ -79,7 +82,7 @@ function contextOf(input: RuleInput): RuleContext {
   }
 }
 
-/** Replaces values that are filled in later by their defaults. `allOverrides` keeps the originals, so that fixes do not overwrite them. */
+/** Replaces placeholders, such as `${REPLICAS}`, by the defaults. `allOverrides` keeps them, so that fixes do not overwrite them. */
 function withoutLater(input: RuleInput): RuleInput {
   const { catalog } = input
   const overrides = withoutPlaceholders(input.overrides, [], true)
@@ -93,7 +96,10 @@ function withoutLater(input: RuleInput): RuleInput {
   }
 }
 
-/** Whether the finding depends only on values that are already known. A key is unknown to the chart whatever its value becomes. */
+/**
+ * Whether a finding holds whatever the placeholders (`later`) are replaced with. An unknown key is wrong with any value, so it is reported
+ * unless the key itself looks like a placeholder.
+ */
 const isKnown = ({ rule, paths }: Finding, later: PathSet): boolean =>
   rule === 'value-filled-later' ||
   (rule === 'value-key-unknown' && !/[$%{]/.test(paths[0]?.join('') ?? '')) ||
@@ -167,8 +173,8 @@ const severityOf = ({ severity }: Rule, context: RuleContext): Severity =>
   typeof severity === 'function' ? severity(context) : severity
 
 /**
- * The severities of what a rule finds if no purpose is assumed, by path. An assumed purpose only adds notes: a file must not fail because of
- * something that nobody stated.
+ * Runs a rule as if the purpose were development, and returns each problem's severity, keyed by its paths as JSON. A purpose that is only
+ * assumed may add notes but no warnings: a file must not fail because of something that the user never stated.
  */
 function withoutPurpose(rule: Rule, context: RuleContext): ReadonlyMap<string, Severity> {
   const plain: RuleContext = { ...context, cluster: { ...context.cluster, intent: 'development' } }
@@ -176,7 +182,7 @@ function withoutPurpose(rule: Rule, context: RuleContext): ReadonlyMap<string, S
   return new Map(rule.check(plain).map((one) => [JSON.stringify(one.paths), one.severity ?? severity]))
 }
 
-/** Removes fixes that would overwrite a value filled in later or move one where it has no effect, and marks as `confirm` those that are not safe. */
+/** Removes the fixes that would overwrite a placeholder or move a value into a disabled section, and marks unsafe ones as `confirm`. */
 function withSoundFixes(finding: Finding, context: RuleContext, later: PathSet): Finding {
   const fixes = [finding.fix, ...(finding.alternatives ?? [])].filter((fix) => fix !== undefined)
   const isClear = ({ patch: { edits = [] } }: Fix): boolean =>

@@ -53,7 +53,7 @@ function dns(context: RuleContext): readonly Problem[] {
   ]
 }
 
-/** The manual names an image etcd-fips, but none of its tags. */
+/** vCluster's manual mentions an image etcd-fips but none of its tags, so the fix switches to embedded etcd instead. */
 function store({ values, topology, deployed }: RuleContext): readonly Problem[] {
   const image = read.map(values, pathOf(`${etcd}.deploy.statefulSet.image`))
   if (topology.store !== 'deployed-etcd' || JSON.stringify(image).includes('fips')) return []

@@ -13,7 +13,7 @@ import { withoutRejected } from './fixes.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
 
 /**
- * A rule only sees its own settings, so its word "safe" is checked here by the result. A fix must be confirmed if it removes a rendered
+ * Verifies `safe` fixes by their result, because a rule sees only its own settings. A fix becomes `confirm` if it removes a rendered
  * object, adds one that exists already, moves a setting to another component, or may override values that we cannot see.
  */
 export function checkSafeFixes(findings: readonly Finding[], context: RuleContext): readonly Finding[] {
@@ -47,7 +47,10 @@ const movesToOtherComponent = (fix: Fix, { overrides }: RuleContext): boolean =>
       ),
   )
 
-/** Changing a setting that is written already overrides nothing new. Helm replaces a list as a whole, so the same holds within one. */
+/**
+ * Whether a fix adds a setting that may already be set in a source that we cannot read, such as a Secret. Changing a setting that the file
+ * already has overrides nothing new. Nor does a change inside a list, because Helm replaces lists as a whole.
+ */
 function mayOverrideUnseen(
   fix: Fix,
   { unseen = [], overrides, allOverrides = overrides }: RuleContext,
@@ -61,7 +64,7 @@ function mayOverrideUnseen(
   )
 }
 
-/** Groups fixes that edit different settings. They are usually harmless together, which takes one render instead of one for each. */
+/** Groups fixes that edit different settings. A batch is usually harmless, which one render can show, instead of one render per fix. */
 function batchesOf(fixes: readonly Fix[]): readonly (readonly Fix[])[] {
   const batches: { readonly fixes: Fix[]; readonly places: PathSet }[] = []
   for (const fix of fixes) {
@@ -75,7 +78,7 @@ function batchesOf(fixes: readonly Fix[]): readonly (readonly Fix[])[] {
   return batches.map((batch) => batch.fixes)
 }
 
-/** The fixes of a batch that remove or double an object. */
+/** The fixes of a batch that remove a rendered object, or add a duplicate of one. */
 function harmfulToObjects(batch: readonly Fix[], context: RuleContext): readonly Fix[] {
   const before = context.rendering?.objects ?? objectsWith(context, context.overrides)
   const isHarmful = (...fixes: readonly Fix[]): boolean => {
@@ -111,7 +114,7 @@ function hasTwin(
   const pods = rendered
     .map((other) => workloadOf(other).labels)
     .filter((labels) => Object.keys(labels).length > 0)
-  // Without the name of the release, any label `release` may be its own.
+  // If the release name is only assumed, a selector with any `release` label may mean this release, so that label is ignored.
   const isNamed = !assumed?.includes('name')
   const covers = (budget: JsonObject, labels: Labels): boolean => {
     const selector = withoutPlaceholders(read.map(budget, ['spec', 'selector']))

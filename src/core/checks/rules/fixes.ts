@@ -13,7 +13,10 @@ import { equals, formatPath, get, isPrefix, put, read, unset } from '../../text/
 import type { RuleContext, Fix, Finding } from './rule.ts'
 import { withChangedManifests } from '../../text/values/manifest-text.ts'
 
-/** Checking a fix takes as long as its list or file. Further findings of a rule get theirs when these are fixed. */
+/**
+ * The most findings of one rule that get a fix, because checking each fix takes time in proportion to the size of its list or file. The
+ * remaining findings get their fixes once the first ones are resolved.
+ */
 export const maxFixes = 100
 
 export const editFix = {
@@ -32,13 +35,13 @@ export const editList = {
     if (Array.isArray(get(context.overrides, list))) return editFix.set(path, item)
     return editFix.set(list, read.list(context.values, list).with(Number(path.at(-1)), item))
   },
-  /** Removes items. `path` ends with the index of the first. */
+  /** Removes `count` items, and inserts `instead` in their place. `path` ends with the index of the first item. */
   remove(context: RuleContext, path: Path, count = 1, instead: JsonArray = []): Edit {
     const list = path.slice(0, -1)
     return {
       op: 'set',
       path: list,
-      // Each of thousands of items may have such a fix, and only the first `maxFixes` are read.
+      // Computed lazily: each of thousands of items may have such a fix, and only the first `maxFixes` are read.
       get value() {
         return read.list(context.values, list).toSpliced(Number(path.at(-1)), count, ...instead)
       },
@@ -63,7 +66,7 @@ export function addHostManifest(values: JsonObject, manifest: string): Edit {
   )
 }
 
-/** Puts a text in the place of one of the host manifests. */
+/** Replaces one document (`manifest`) of the multi-document string at `path` with `next`. By default, that is the host manifests. */
 export function changeHostManifest(
   values: JsonObject,
   manifest: string,
@@ -78,7 +81,7 @@ export function changeHostManifest(
   )
 }
 
-/** Scales the control plane to one replica. Its disruption budget would then block node drains, or protect nothing. */
+/** Scales the control plane to 1 replica, and removes its disruption budget, which would block node drains or protect nothing. */
 export function oneReplicaEdits(values: JsonObject): readonly Edit[] {
   const hasBudget = read.flag(values, [...paths.podDisruptionBudget, 'enabled'])
   return [editFix.set(paths.replicas, 1), ...(hasBudget ? [editFix.unset(paths.podDisruptionBudget)] : [])]
@@ -93,7 +96,10 @@ export function slug(name: string, prefix = 'vc-'): string {
   return /^[a-z]/.test(plain) ? plain : `${prefix}${plain}`.replace(/-+$/, '')
 }
 
-/** User input that a fix changes or removes. */
+/**
+ * A value that differs between two versions of the overrides. With the versions swapped, it describes a gain: `before` is then the added
+ * value.
+ */
 interface Loss {
   readonly path: Path
   readonly before: Json
@@ -131,7 +137,10 @@ function isSound({ patch }: Fix, finding: Finding, context: RuleContext): boolea
   )
 }
 
-/** Whether nobody gave the name of the release. For a new virtual cluster, the page installs it under the name that it shows. */
+/**
+ * Whether the release name is only the default, so that a fix must not write it into the values. A new virtual cluster in the web page is
+ * the exception: it will be installed under the name that the page shows.
+ */
 export const isNameUnknown = ({ assumed, isPage, release, deployed }: RuleContext): boolean =>
   assumed?.includes('name') === true &&
   release.name === defaultConfig.release.name &&
@@ -142,7 +151,7 @@ function hasAssumedName({ before: added }: Loss, losses: readonly Loss[], contex
   return isNameUnknown(context) && hasName(added) && !losses.some(({ before }) => hasName(before))
 }
 
-/** Whether a container gets a lower limit than it has, or its first one: nothing tells how much it uses. */
+/** Whether a fix lowers a container's resource limit, or sets the first one. That is unsafe, because the real usage is unknown. */
 function tightensLimit(
   { path, before: added }: Loss,
   losses: readonly Loss[],
@@ -158,7 +167,7 @@ function tightensLimit(
   return !isGiven && amount < (present === undefined ? Infinity : (quantityOf(present) ?? 0))
 }
 
-/** Values of one tree that are missing or different in another. List items may have moved. */
+/** The values of `before` that are missing or different in `after`. A list item that has only changed its position does not count. */
 function lossesIn(before: Json, after: Json | undefined, path: Path = []): readonly Loss[] {
   if (Object.is(before, after)) return []
   if (isObject(before) && (isObject(after) || after === undefined))
@@ -169,7 +178,7 @@ function lossesIn(before: Json, after: Json | undefined, path: Path = []): reado
   return equals(before, after) ? [] : [{ path, before, after }]
 }
 
-/** A text that equal values share, whatever the order of their keys. */
+/** JSON with sorted keys, so that equal values give the same string. */
 const sameText = (value: Json): string =>
   JSON.stringify(value, (_, inner: Json) =>
     isObject(inner)
@@ -197,7 +206,7 @@ function lossesInList(before: JsonArray, after: JsonArray, path: Path): readonly
 const isRespelt = ({ before, after }: Loss): boolean =>
   after !== undefined && textOf(before) !== '' && textOf(before) === textOf(after)
 
-/** The same text in quotes. */
+/** Whether the fix only quotes a value as it is spelt in the file: `1.10` becomes `"1.10"`. */
 const isQuoted = ({ path, before, after }: Loss, { written }: RuleContext): boolean =>
   typeof after === 'string' && written?.(path, before) === after
 
@@ -209,8 +218,8 @@ const textOf = (value: Json): string =>
         .replace(/^v(?=\d)|[^a-z0-9.]/g, '')
 
 /**
- * Whether the value was moved from an unknown or deprecated key to another one. Each value needs a place of its own, because switches have the
- * same value.
+ * Whether a removed value reappears under another key, and its old key was unknown or deprecated. Equal values are counted, so that one
+ * added `true` cannot account for two removed ones.
  */
 function isMoved(
   { path, before }: Loss,
@@ -278,7 +287,7 @@ export function fitting(
   return cut.length > 0 && rejectedAfter(shorter).length === 0 ? shorter : null
 }
 
-/** The part of the values that edits can change: maps without their other keys, and whole lists. */
+/** Reduces `values` to the branches that `edits` touch. Sibling keys are dropped; lists are kept whole. */
 const partAt = (values: JsonObject, edits: readonly Edit[]): JsonObject =>
   partBelow(
     values,
@@ -296,7 +305,7 @@ function partBelow(values: JsonObject, places: readonly Path[]): JsonObject {
   return part
 }
 
-/** Nothing is rendered from values that the schema rejects, so the results of fixes are compared without these settings. */
+/** Removes the settings that the schema rejects. Otherwise nothing would render, and the results of fixes could not be compared. */
 export const withoutRejected = ({ rejections }: RuleContext, values: JsonObject): JsonObject =>
   rejections
     .toReversed()

@@ -9,11 +9,14 @@ import { exampleWith } from './example.ts'
 import type { Example, Rule, RuleContext } from './rule.ts'
 import { editFix, fix } from './fixes.ts'
 
-/** With private nodes, CoreDNS runs on those. */
+/** Whether a workload's pods run on the host cluster. All do, except CoreDNS when it runs on private nodes. */
 export const runsOnHost = ({ values }: RuleContext, { name }: WorkloadSettings): boolean =>
   name !== 'CoreDNS' || dnsIn(values) === 'pods'
 
-/** The real nodes for the pods of a workload. Null if they are not known, created on demand, or the user stated another number. */
+/**
+ * Which of the host cluster's real nodes can run a workload. Null if the nodes were not read or are created on demand, if the user stated a
+ * different node count, or if the workload does not run on the host cluster.
+ */
 export function nodesFor(context: RuleContext, workload: WorkloadSettings): NodeFit | null {
   const { host, cluster } = context
   if (!host?.nodes || hasNodesOnDemand(host)) return null
@@ -21,11 +24,11 @@ export function nodesFor(context: RuleContext, workload: WorkloadSettings): Node
   return isStated || !runsOnHost(context, workload) ? null : findFittingNodes(host, workload)
 }
 
-/** Undefined if it was not read. On AKS, nodes without a zone have the label, too. */
+/** A node's zone: null if it has none, undefined if zones were not read. AKS also labels nodes without a zone, so they get `0`. */
 export const zoneOfNode = ({ host }: RuleContext, { zone }: HostNode): HostNode['zone'] =>
   zone === null && host?.platform === 'aks' ? '0' : zone
 
-/** The zones of the real nodes for the pods of a workload; null if they are not known. */
+/** The zones of the real nodes that can run a workload; null if they are not known. */
 export function zonesFor(context: RuleContext, workload: WorkloadSettings): readonly string[] | null {
   const zones = nodesFor(context, workload)?.fitting.map((one) => zoneOfNode(context, one))
   return zones && !zones.includes(undefined)
@@ -44,7 +47,7 @@ export function nodeNames(nodes: readonly HostNode[]): string {
   return nodes.length > maxNames ? t`${names} and ${nodes.length - maxNames} more` : names
 }
 
-/** Why other nodes do not count: `cordoned: worker-02; not ready: worker-03`. */
+/** Why the remaining nodes cannot run the pods: `cordoned: worker-02; not ready: worker-03`. */
 export const otherNodes = ({ others }: NodeFit): string =>
   [...others].map(([reason, nodes]) => `${reason}: ${nodeNames(nodes)}`).join('; ')
 
@@ -61,7 +64,7 @@ const node = (rest: Partial<HostNode> = {}): HostNode => ({
   memory: '8Gi',
   ...rest,
 })
-/** For examples: one node in each of these zones. */
+/** Nodes for the examples of rules: one in each of the given zones. */
 export const nodesIn = (...zones: readonly string[]): readonly HostNode[] =>
   zones.map((zone, index) => node({ name: `worker-${index + 1}`, zone }))
 const on = (nodes: readonly HostNode[], statefulSet: NonNullable<Example['overrides']>): Example => ({
@@ -97,7 +100,7 @@ export const hostNodes: readonly Rule[] = [
           {
             paths: [get(context.overrides, selector) === undefined ? workload.scheduling : selector],
             message: t`No node can run the ${workload.pods} (${otherNodes(fit)}).`,
-            // The API starts without DNS.
+            // Only a warning for CoreDNS, because the API starts without DNS.
             ...(workload.name === 'CoreDNS' && { severity: 'warning' as const }),
             ...(isSelector && { fix: fix.confirm(t`Remove the node selector`, editFix.unset(selector)) }),
           },

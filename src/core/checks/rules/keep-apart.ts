@@ -20,21 +20,24 @@ import { onceFor } from '../../text/once-for.ts'
 
 const hostname = 'kubernetes.io/hostname'
 
-/** The labels by which a fix selects a workload. From 0.25, a namespace has only one virtual cluster, so an unknown name can be left out. */
+/**
+ * The labels with which a fix selects a workload's pods. If the release name is unknown, `release` is left out from 0.25 on: a namespace
+ * can then hold only one virtual cluster, so the other labels are enough.
+ */
 export function selectorToWrite(context: RuleContext, { selector }: WorkloadSettings): Labels {
   const { release: _, ...others } = selector
   return context.minor >= 25 && isNameUnknown(context) ? others : selector
 }
 
-/** Null if the number is unknown, or grows with the pods. */
+/** The number of host nodes; null if it is unknown, or nodes are created on demand. */
 const knownNodes = ({ cluster, host }: RuleContext): number | null =>
   hasNodesOnDemand(host) ? null : cluster.nodes
 
-/** The chart keeps CoreDNS apart with a spread constraint, and so does the form. */
+/** Edits that put each pod on its own node: required anti-affinity, or for CoreDNS a spread constraint, as in the chart and the form. */
 const apartEdits = (context: RuleContext, workload: WorkloadSettings): readonly Edit[] =>
   workload.name === 'CoreDNS' ? [spreadEvenly(context, workload)] : requireNodes(context, workload)
 
-/** Whether an even spread in place of the other rules for nodes would be enough. */
+/** Whether the workload would survive a failed node if one strict spread constraint (maxSkew 1) replaced its per-node rules. */
 function isSpreadEnough(context: RuleContext, workload: WorkloadSettings): boolean {
   const even: PlacementRule = {
     kind: 'spread',
@@ -64,17 +67,17 @@ export function scaleUpEdits(
   ]
 }
 
-/** Adds a disruption budget for etcd, unless there is one, or another with its name. */
+/** Adds a disruption budget for etcd, unless the host manifests already have one, or another budget with the same name. */
 export const etcdBudgetEdits = ({ values, release }: RuleContext): readonly Edit[] =>
   hasHostBudget(values, 'vcluster-etcd') ||
   hostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
     ? []
     : [addHostManifest(values, budgetManifest('vcluster-etcd'))]
 
-/** A workload belongs to one context. Each of its terms may ask for the fix, which reads all of them. */
+/** Cached by workload, which belongs to exactly one context. Each affinity term may ask for this fix, and computing it reads all terms. */
 const knownFix = onceFor(findFix)
 
-/** The fix after which `isHeldApart` holds. A required term is safe only if there is a node for each replica. */
+/** The fix that keeps a workload's pods apart, so that `isHeldApart` becomes true. It is `safe` only if each replica has a node. */
 export const keepApartFix = (context: RuleContext, workload: WorkloadSettings): Fix =>
   knownFix(workload, context)
 
@@ -94,7 +97,7 @@ function findFix(workload: WorkloadSettings, context: RuleContext): Fix {
   }
 }
 
-/** Adds the required term in place of a preferred one, and keeps all others. */
+/** Adds required node anti-affinity, and removes the preferred term that it supersedes. All other terms stay. */
 function requireNodes(context: RuleContext, workload: WorkloadSettings): readonly Edit[] {
   const lists = [...workload.scheduling, 'affinity', 'podAntiAffinity']
   const [required, preferred] = [
@@ -115,7 +118,7 @@ function requireNodes(context: RuleContext, workload: WorkloadSettings): readonl
   return [added, others.length > 0 ? editFix.set(preferred, others) : editFix.unset(preferred)]
 }
 
-/** Unlike anti-affinity, a spread constraint allows more pods than nodes. */
+/** Replaces the workload's per-node spread constraints with a strict one. Unlike anti-affinity, it allows more pods than nodes. */
 function spreadEvenly(context: RuleContext, workload: WorkloadSettings): Edit {
   const others = spreadConstraintsOf(context)
     .filter((one) => one.workload === workload)
@@ -139,7 +142,7 @@ function spreadEvenly(context: RuleContext, workload: WorkloadSettings): Edit {
   )
 }
 
-/** The number of nodes that the required terms need already. */
+/** The number of nodes that the existing required anti-affinity terms of all workloads already need. */
 const nodesRequired = (context: RuleContext): number =>
   Math.max(
     0,

@@ -72,7 +72,7 @@ export const licence: readonly Rule[] = [
       const held = context.cluster.licence
       if (held === 'paid' || read.text(context.values, repository).endsWith('vcluster-oss')) return []
       const isFree = held === 'free' || (held === null && isConnected(context))
-      // What runs already has its licence.
+      // A feature that the running virtual cluster already uses must have a licence, so it is not reported.
       const running = held === null && context.deployed ? proFeaturesInUse(context.deployed) : []
       const features = proFeaturesInUse(context).filter(
         ({ tier, name }) => (!isFree || tier !== 'free') && !running.some((one) => one.name === name),

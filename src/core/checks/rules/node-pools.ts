@@ -23,7 +23,10 @@ const isSpot = ({ key, operator, values }: LabelNeed): boolean =>
 const isPool = ({ key, operator }: LabelNeed): boolean =>
   (operator === 'In' || operator === 'Exists') && canNamePool(key)
 
-/** The setting that allows only such nodes; null if the pods can also run elsewhere. */
+/**
+ * The `nodeSelector` or `affinity` below `path` that confines pods to nodes for which `matches` holds, such as spot nodes.
+ * Null if the pods can also run elsewhere.
+ */
 function restriction(values: JsonObject, path: Path, matches: (need: LabelNeed) => boolean): Path | null {
   const selector = [...path, 'nodeSelector']
   if (selectorNeeds(read.map(values, selector)).some(matches)) return selector
@@ -88,7 +91,7 @@ function conflictOf({ values }: RuleContext, workload: WorkloadSettings): readon
   ]
 }
 
-/** The nodes that the components run on. */
+/** Rules about the node pools that the components run on. */
 export const nodePools: readonly Rule[] = [
   {
     id: 'etcd-outside-pool',

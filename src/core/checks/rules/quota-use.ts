@@ -14,11 +14,11 @@ import { shown } from './wording.ts'
 
 const quota = pathOf('policies.resourceQuota.quota')
 
-/** The amounts in the user's file, including those that repeat a default. */
+/** The quota as written in the user's file, including amounts that repeat a chart default. */
 export const writtenQuota = ({ allOverrides, overrides }: RuleContext): JsonObject =>
   read.map(allOverrides ?? overrides, quota)
 
-/** Kinds that Helm creates before the quota applies. */
+/** Whether Helm creates this kind no later than the ResourceQuota, so that the quota cannot reject it. */
 const isBefore = (kind: string): boolean => ['Namespace', 'NetworkPolicy', 'ResourceQuota'].includes(kind)
 
 /** The name by which a quota counts objects: `services`, `statefulsets.apps`. */
@@ -46,9 +46,9 @@ function objectsAtRuntime(context: RuleContext): readonly (readonly [resource: s
     .filter((one) => ['', release.namespace].includes(read.text(one, ['namespace'])))
   const names = new Set(exported.map((one) => read.text(one, ['name'])).filter((name) => name !== ''))
   return [
-    // The kubeconfig and the certificates, and the release of Helm, which Argo CD does not store.
+    // The kubeconfig, the certificates, exported kubeconfigs, and Helm's release Secret, which Argo CD does not create.
     ['secrets', 1 + (isFlat ? 1 : 0) + names.size + (tool && toolNames[tool].onlyRenders ? 0 : 1)],
-    // The root certificate of the host cluster; CoreDNS has another one and its configuration.
+    // The host cluster's root certificate. CoreDNS adds 2: the virtual cluster's root certificate, and its configuration.
     ['configmaps', 1 + (dnsIn(values) === 'pods' ? 2 : 0)],
     ['serviceaccounts', 1],
     ['services', hasDns ? 1 : 0],
@@ -75,11 +75,11 @@ function objectsOf(context: RuleContext): ReadonlyMap<string, number> {
   return counts
 }
 
-/** Quota keys that follow from pods and volume claims. */
+/** Matches the quota keys that `quotaShare` computes from pods and volume claims. */
 const ofWorkloads =
   /^(?:(?:requests|limits)\.(?:cpu|memory|ephemeral-storage)|(?:.+\.storageclass\.storage\.k8s\.io\/)?requests\.storage|(?:count|.+\.storageclass\.storage\.k8s\.io)\/persistentvolumeclaims|count\/pods)$/
 
-/** What the virtual cluster itself needs of a quota; null if that is not known. */
+/** How much of a quota key (`written`, in either spelling) the virtual cluster itself uses; null if that is not known. */
 export function quotaNeedOf(context: RuleContext, written: string): number | null {
   const key = usualQuotaKey(written)
   const objects = renderedObjects(context)
@@ -89,7 +89,10 @@ export function quotaNeedOf(context: RuleContext, written: string): number | nul
   return key.startsWith('count/') ? (objectsOf(context).get(key.slice('count/'.length)) ?? 0) : null
 }
 
-/** What a quota leaves for tenants after the virtual cluster itself, in pods of one container with the defaults of the LimitRange. */
+/**
+ * How many tenant pods fit into what the virtual cluster itself leaves of a quota key, assuming one container per pod with the LimitRange
+ * defaults. For `count/services`, the number of Services. Null if it cannot be computed.
+ */
 export function tenantPods(context: RuleContext, key: string): number | null {
   const [, bound, resource = ''] =
     /^(requests|limits)\.(cpu|memory|ephemeral-storage)$/.exec(usualQuotaKey(key)) ?? []
@@ -101,7 +104,7 @@ export function tenantPods(context: RuleContext, key: string): number | null {
   const allowed = quantityOf(get(context.values, [...quota, key]) ?? undefined)
   const needed = allowed === null || !share ? null : quotaNeedOf(context, key)
   if (allowed === null || needed === null) return null
-  // Decimal fractions of a CPU have no exact value.
+  // The epsilon absorbs floating-point error in fractions of a CPU, such as 0.1.
   return Math.floor((allowed - needed) / share + 1e-9)
 }
 

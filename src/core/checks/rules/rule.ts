@@ -24,7 +24,7 @@ export interface Rendering {
   readonly rejection: TemplateRejection | null
   /** The kind of every rendered object, with duplicates. */
   readonly kinds: readonly string[]
-  /** The objects with their templates. */
+  /** The rendered objects, each with the template file that produced it. */
   readonly manifests?: readonly Manifest[]
   /** The rendered objects; empty if the chart does not render. */
   readonly objects: readonly JsonObject[]
@@ -43,32 +43,32 @@ export interface RuleInput {
   readonly values: JsonObject
   /** Values that the user set, to tell them from defaults. */
   readonly overrides: JsonObject
-  /** The same including values that repeat a default, if `overrides` omits them. */
+  /** Like `overrides`, but including values that repeat a chart default. Missing if `overrides` already includes them. */
   readonly allOverrides?: JsonObject
   readonly release: Release
   readonly cluster: Cluster
-  /** Missing if the control plane runs as pods. */
+  /** Standalone or Docker, which have no host cluster. Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode
-  /** Facts that nobody stated: a purpose that follows from the values, and the usual name of the release. */
+  /** Facts that are inferred, because the user did not state them: the release name, and the purpose that the values suggest. */
   readonly assumed?: readonly ('name' | 'purpose')[]
-  /** What kubectl printed about the host cluster. */
+  /** Facts about the host cluster, parsed from kubectl output. */
   readonly host?: HostFacts
   /** The checks of the host cluster that the user has ticked. */
   readonly confirmedChecks?: readonly string[]
-  /** Requirements that the host cluster does not meet, according to these facts. */
+  /** Requirements that the host cluster does not meet, according to `host`. */
   readonly missing?: readonly HostNeed[]
   readonly catalog: Catalog
   /** Store, workload kind, replicas and data location, as derived from the values. */
   readonly topology: Topology
-  /** Result of `validate(catalog, values)`, if the caller already has it. */
+  /** The result of `validateValues(catalog, values)`, if the caller already has it. */
   readonly rejections?: readonly SchemaRejection[]
-  /** Finds values as they are in the user's file. */
+  /** Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. */
   readonly written?: WrittenScalar
-  /** Missing values for which the file has a comment, and which no other setting needs. */
+  /** Missing values that only a "TO FILL IN" comment in the file asks for, and that no other setting requires. */
   readonly marked?: readonly ValueToFill[]
   /** Settings that may be in a source that we cannot read, such as a Secret. The empty path stands for all settings. */
   readonly unseen?: readonly Path[]
-  /** The objects of a kind in the other files of the user's folder. */
+  /** Returns the objects of a kind that other files in the user's folder define, so that a fix does not add a duplicate. */
   readonly objectsBeside?: ((kind: string) => readonly JsonObject[]) | undefined
   /** Today as `2026-12-17`. The default is the day on which the support dates were collected. */
   readonly today?: string
@@ -78,11 +78,14 @@ export interface RuleInput {
   readonly hasPlatform?: boolean
   /** Whether the rule runs in the web page, where the version is chosen from a list. */
   readonly isPage?: boolean
-  /** The distribution of the chart before 0.20 whose values these were. */
+  /** If the values were converted from a chart before 0.20, that chart's distribution, such as `k3s`. */
   readonly convertedFrom?: string
   /** Changes to the running virtual cluster. Missing for a new installation or without a render. */
   readonly changes?: Changes
-  /** Renders the configuration with other overrides. Only if the virtual cluster may run with unknown values: those of the file are assumed. */
+  /**
+   * Renders the configuration with other overrides, to judge what a fix would do to a running virtual cluster. Set only if one may be
+   * running. If its values are unknown, those of the file stand in for them.
+   */
   readonly render?: Changes['render']
   /** Missing if the schema rejects the values, or the caller does not render. */
   readonly rendering?: Rendering
@@ -102,23 +105,29 @@ export interface Deployed {
   readonly topology: Topology
 }
 
-/** Everything a rule can use. Rules render only through these functions, because each render takes milliseconds. */
+/**
+ * The argument of `Rule.check`. A render takes milliseconds, so rules use `rendering`, and render again only with `render` or
+ * `objectsWith`.
+ */
 export interface RuleContext extends RuleInput {
   readonly rejections: readonly SchemaRejection[]
   /** Minor version as a number: 36 for `0.36`. */
   readonly minor: number
-  /** Paths of values that another tool fills in before Helm reads them. The other fields contain the defaults instead. */
+  /** Paths of placeholders, such as `${REPLICAS}`, that another tool fills in before Helm runs. `values` has the chart defaults there. */
   readonly later: readonly Path[]
   /** Null for a new installation. */
   readonly deployed: Deployed | null
 }
 
-/** `safe` is applied with one click: it loses no input, invents none, and does not harm a running virtual cluster. `confirm` is shown as a diff first. */
+/**
+ * A change that resolves a problem. A `safe` fix is applied with one click: it loses no input, invents none, and does not harm a running
+ * virtual cluster. A `confirm` fix is shown as a diff first.
+ */
 export interface Fix {
   readonly kind: 'safe' | 'confirm'
   /** Button label: `Use 3 replicas`. */
   readonly title: string
-  /** The label next to the field that it changes: `Use 3`. */
+  /** A shorter button label, for use next to the form field that the fix changes: `Use 3`. */
   readonly short?: string
   readonly patch: Patch
 }
@@ -141,7 +150,7 @@ export interface Problem {
   readonly paths: readonly Path[]
   /** The field to show the problem at if it is not about values. */
   readonly field?: ContextField
-  /** The unknown fact that decides whether this is a problem. Missing if the fact is known. */
+  /** An unknown fact, such as the number of nodes, that decides whether this really is a problem. Missing if the fact is known. */
   readonly fact?: Fact
   /** Replaces the severity of the rule. */
   readonly severity?: Severity
@@ -151,13 +160,13 @@ export interface Problem {
   readonly message: string
   readonly fix?: Fix
   readonly alternatives?: readonly Fix[]
-  /** Only in the page, whose step Apply shows it. */
+  /** For a change that a plain upgrade cannot make: how to make it anyway. Set only in the web page, which shows it in the Apply step. */
   readonly forward?: WayForward
 }
 
 /**
- * A test input. Everything that is missing has the default of a new configuration. Without `chart`, it applies to every version in the
- * range of the rule.
+ * A configuration on which a rule is tested. Omitted fields have the defaults of a new configuration. Without `chart`, the example applies
+ * to every version in the rule's range.
  */
 export interface Example {
   readonly overrides?: JsonObject
@@ -175,27 +184,31 @@ interface VersionRange {
   readonly to?: string
 }
 
+/** A check of a configuration. `check` returns the problems, and `runRules` adds the rule's texts to each to make a `Finding`. */
 export interface Rule {
   /** What is checked, in kebab-case: `etcd-replicas-even`. Links and CI pipelines refer to it, so it must not change. */
   readonly id: string
   readonly severity: Severity | ((context: RuleContext) => Severity)
   /** All chart versions if it is missing. */
   readonly versions?: VersionRange
-  /** Where it applies besides a host cluster. Most rules are about pods, volumes or Services, so Standalone and Docker skip them. */
+  /** The modes without a host cluster (Standalone, Docker) in which the rule also runs. Default: none, as most rules are about pods. */
   readonly deploymentModes?: readonly DeploymentMode[]
-  /** It judges the store or its storage class, which an instance of vCluster Platform without values gets from a template. */
+  /**
+   * The rule judges the backing store or its storage class. Its findings are dropped for a vCluster Platform instance without values, which
+   * gets its store from a template that we cannot see.
+   */
   readonly isAboutStore?: true
-  /** Hides the finding if several stores or distributions are enabled. */
+  /** The rule needs to know which backing store or distribution is used, so its findings are hidden if several are enabled. */
   readonly needs?: 'store' | 'distro'
   /** Hides the finding until the user changes one of these settings, so that a new configuration has no findings. */
   readonly onlyWith?: readonly Path[]
-  /** Rules that have nothing to add to a finding of this one, whatever settings theirs are about. */
+  /** If this rule has a finding, all findings of these rules are hidden, whichever settings they are about. */
   readonly hides?: readonly RuleId[]
   /** Rules whose findings about the same setting are left out, because this one explains the fault better. */
   readonly replaces?: readonly RuleId[]
   /** Facts about the host cluster that the rule needs. Without them, it is skipped. */
   readonly facts?: readonly (keyof HostFacts)[]
-  /** Rules that guess what this one knows. They are skipped if its facts are known. */
+  /** Rules that only guess at what this rule can tell from `facts`. They are skipped if those facts are known. */
   readonly settles?: readonly RuleId[]
   /** The fault in a few words: `Even number of etcd members`. */
   readonly title: string
@@ -203,14 +216,14 @@ export interface Rule {
   readonly why: string
   /** Public sources: URLs, or `repository path@tag`. */
   readonly docs: readonly string[]
-  /** Whose rule it is, if a team has added it. */
+  /** The name of the team that added the rule; missing for built-in rules. */
   readonly team?: string
   check(context: RuleContext): readonly Problem[]
   /** Inputs that the rule reports (`bad`) and does not report (`good`). They are tested, and shown by `explain`. */
   readonly examples: { readonly bad: readonly Example[]; readonly good: readonly Example[] }
 }
 
-/** A problem with the texts of its rule. */
+/** A problem together with the ID, severity and texts of the rule that found it. */
 export interface Finding extends Problem {
   readonly rule: string
   readonly severity: Severity
@@ -218,14 +231,14 @@ export interface Finding extends Problem {
   readonly title: string
   readonly why: string
   readonly docs: readonly string[]
-  /** Whose rule it is, if a team has added it. */
+  /** The name of the team that added the rule; missing for built-in rules. */
   readonly team?: string
-  /** The team does not allow to accept it. */
+  /** The team lists the rule under `neverAccept`, so this finding cannot be accepted or muted. */
   readonly isBinding?: boolean
-  /** For development, it would be no warning. Only the page asks for this. */
+  /** This warning would be a note, or disappear, if the purpose were development. Set only in the web page. */
   readonly dependsOnPurpose?: true
-  /** It says only that a value of the user is still to fill in, which is not a fault of the configuration. */
+  /** The finding only reports a value that the user has yet to fill in, which is not a fault of the configuration. */
   readonly isOpen?: boolean
-  /** The position, from 1, if the paths do not determine it. */
+  /** The 1-based position in the file, for a finding that `paths` cannot locate. */
   readonly place?: { readonly line: number; readonly column: number; readonly file?: string }
 }

@@ -18,7 +18,7 @@ type Outcome = 'fine' | 'manual' | 'harmful' | 'unknown'
 
 /**
  * Adapts fixes to a virtual cluster that is already installed. Fixes that Kubernetes would reject there must be confirmed, and fixes that
- * would break it are removed. If it is only possible that one is installed, fixes that must be confirmed anyway are left as they are.
+ * would break it are removed. If it is unknown whether one is installed, only `safe` fixes are examined.
  */
 export function fixesForRunning(all: readonly Finding[], context: RuleContext): readonly Finding[] {
   const isRunning = context.deployed !== null || context.release.isUpgrade
@@ -27,7 +27,7 @@ export function fixesForRunning(all: readonly Finding[], context: RuleContext): 
   const outcomeOf = outcomes(context)
   if (!outcomeOf) return all
   const rules = new Set(all.map(({ rule }) => rule))
-  // Many findings of one rule are usually harmless together, which takes one render instead of many.
+  // The fixes of one rule are usually harmless together. Trying them all at once takes one render instead of many.
   const fine = new Set(
     [...rules].filter((rule) => {
       const found = all.filter((one) => one.rule === rule && one.fix && isJudged(one.fix))
@@ -36,7 +36,7 @@ export function fixesForRunning(all: readonly Finding[], context: RuleContext): 
   )
   return all.map((finding) => {
     const { rule, fix, alternatives = [] } = finding
-    // Values that Helm rejects were never installed, and a moved key only makes them take effect.
+    // Helm rejects unknown keys, so such a file was never installed. Moving the key only makes the value take effect.
     const isMoved = !isRunning && rule === 'value-key-unknown'
     if (runningIds.has(rule) || isMoved || !fix) return finding
     const classified = [fix, ...alternatives].map((one) => {
@@ -57,7 +57,7 @@ function adapted(
   classified: readonly ClassifiedFix[],
   { deployed, release }: RuleContext,
 ): Finding {
-  // Only with the running values is a harmful fix certain to be one.
+  // A harmful fix is removed only if the running values are known. Otherwise the harm is a guess, and the fix needs confirmation.
   const kept = classified.filter(({ outcome }) => outcome !== 'harmful' || !deployed)
   const [first, ...others] = kept.map(({ fix, outcome }): Fix => {
     const isSafe = outcome === 'fine' || (outcome === 'unknown' && finding.severity === 'error')
@@ -82,7 +82,7 @@ function withCaution(message: string, outcome: Outcome | undefined): string {
   return message
 }
 
-/** Judges edits by what an upgrade would do; null for a new installation. */
+/** Returns a function that classifies edits by what they would do in an upgrade; null for a new installation. */
 function outcomes(context: RuleContext): ((edits: readonly Edit[]) => Outcome) | null {
   const { changes, overrides } = context
   const render = changes?.render ?? context.render

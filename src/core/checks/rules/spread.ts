@@ -42,7 +42,7 @@ function selectOwnPods(context: RuleContext, constraint: SpreadConstraint) {
 const skewOf = (item: Json): number => Math.max(1, read.number(item, ['maxSkew']) ?? 1)
 const minDomainsOf = (item: Json): number => read.number(item, ['minDomains']) ?? 1
 
-/** Constraints for nodes whose minDomains the nodes do not reach. */
+/** Reports strict per-node spread constraints that leave pods Pending, because there are fewer nodes than `minDomains`. */
 const lackingNodes = (context: RuleContext) =>
   spreadConstraintsOf(context).flatMap((constraint) => {
     const { workload, item, topologyKey, path } = constraint
@@ -69,7 +69,10 @@ export function withSpread(constraint: JsonObject, replicas = 3, etcd = 'deploy'
   )
 }
 
-/** Each rule alone fits, but not both: five pods with a node each cannot spread evenly over zones of 1, 1 and 3 nodes. */
+/**
+ * Reports a zone constraint that can be met alone, but not together with the workload's other placement rules. For example, 5 pods that
+ * need a node each cannot spread evenly over zones of 1, 1 and 3 nodes.
+ */
 const unevenZones = (context: RuleContext) =>
   spreadConstraintsOf(context)
     .filter((constraint) => isStrict(constraint) && constraint.topologyKey === zone)
@@ -103,7 +106,7 @@ export const spreadConstraints: readonly Rule[] = [
           return (
             zones > 1 &&
             minDomainsOf(item) === 1 &&
-            // Leaves out the nodes of a failed zone.
+            // With `Honor`, the scheduler does not count the tainted nodes of a failed zone.
             read.text(item, ['nodeTaintsPolicy']) !== 'Honor' &&
             workload.replicas > (zones - 1) * skewOf(item)
           )
@@ -232,7 +235,7 @@ export const spreadConstraints: readonly Rule[] = [
         .filter((constraint) => isStrict(constraint) && constraint.topologyKey === zone)
         .flatMap((constraint): readonly Problem[] => {
           const { workload, path } = constraint
-          // Pods without any node have a finding of their own.
+          // If no node fits at all, another rule reports that.
           if (nodesFor(context, workload)?.fitting.length === 0) return []
           const zones = zonesFor(context, workload)?.length ?? context.cluster.zones
           if (zones === null)

@@ -11,7 +11,7 @@ import { nodesFor, zonesFor } from './host-nodes.ts'
 import type { RuleContext } from './rule.ts'
 import { onceFor } from '../../text/once-for.ts'
 
-/** The nodes of the picture on which the pods of a workload can run. */
+/** The nodes of the modelled host cluster, as the page's diagram shows it, that can run a workload. */
 function nodesOf(context: RuleContext, workload: WorkloadSettings): readonly SchedulableNode[] {
   const known = { cluster: context.cluster, host: context.host ?? null }
   const planned = plannedHost(known, [...workloadsOf(context), workload])
@@ -19,7 +19,7 @@ function nodesOf(context: RuleContext, workload: WorkloadSettings): readonly Sch
   return planned.nodes.filter(({ name }) => fitting?.has(name) !== false)
 }
 
-/** How many nodes can run the pods of a workload; null if nobody has said how many there are, or they are created on demand. */
+/** How many nodes can run a workload; null if the node count is unknown, or nodes are created on demand. */
 export function nodeCountFor(context: RuleContext, workload: WorkloadSettings): number | null {
   if (isUnsatisfiable(workload)) return 0
   const count =
@@ -28,7 +28,10 @@ export function nodeCountFor(context: RuleContext, workload: WorkloadSettings): 
   return pinnedNodeOf(workload) === null ? count : Math.min(count ?? 1, 1)
 }
 
-/** The placement that the picture draws. A fix can try out other replicas in `workload`, or other `rules`. */
+/**
+ * The most crowded placement of a workload's pods that its strict rules allow, as the page's diagram shows it.
+ * To try out a fix, pass a `workload` with other replicas, or other `rules`.
+ */
 export function worstPlacement(
   context: RuleContext,
   workload: WorkloadSettings,
@@ -40,11 +43,11 @@ export function worstPlacement(
   return worstSpread({ count: modelledPods(replicas), rules, holdsData }, nodesOf(context, workload))
 }
 
-/** Whether strict rules keep so many pods off each node that the others survive its failure. */
+/** Whether strict placement rules guarantee that enough pods survive the failure of any one node. True for a single replica. */
 export const isHeldApart = (context: RuleContext, workload: WorkloadSettings): boolean =>
   workload.replicas <= 1 || worstPlacement(context, workload).crowded.length === 0
 
-/** How many pods the worst placement has on one node. */
+/** A sentence that says how many of the workload's pods share a node in the worst placement. */
 export function sharingText(context: RuleContext, workload: WorkloadSettings): string {
   const { replicas, pods } = workload
   const { together } = worstPlacement(context, workload)
@@ -67,7 +70,7 @@ export const pendingSeverity = onceFor((context: RuleContext): Severity => {
   return isDown ? 'error' : 'warning'
 })
 
-/** The same for zones; 0 if there are none, or nobody has said how many. */
+/** How many zones can run a workload, at most one per usable node; 0 if there are no zones, or their number is unknown. */
 export function zoneCountFor(context: RuleContext, workload: WorkloadSettings): number {
   const zones = zonesFor(context, workload)?.length ?? context.cluster.zones ?? 0
   return Math.min(zones, nodeCountFor(context, workload) ?? zones)

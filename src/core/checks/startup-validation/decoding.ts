@@ -8,6 +8,7 @@ import { places, scalarText, type StartupRejection, type StartupInput } from './
 type Fault = (value: Json) => string | null
 
 interface Setting {
+  /** A path pattern: `[]` matches any list item, and `*` any key. */
   readonly at: string
   readonly fault: Fault
   /** Minor versions, inclusive. */

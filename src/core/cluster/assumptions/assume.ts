@@ -18,12 +18,12 @@ export const isConfirmed = ({ cluster }: Pick<Config, 'cluster'>, fact: FactId):
   cluster.confirmed?.includes(fact) === true
 
 /**
- * The purpose of a virtual cluster: as stated, else production if anything runs more than once. `development` was the silent default of
- * earlier versions, so it counts only if it is confirmed.
+ * The purpose of a virtual cluster: the stated one, or else production if the control plane or etcd has several replicas.
+ * Links and drafts from earlier releases store `development` as a silent default, so it counts as stated only if it is confirmed.
  */
 export function purposeOf({ cluster, overrides }: Pick<Config, 'cluster' | 'overrides'>): Intent {
   if (cluster.intent !== 'development' || isConfirmed({ cluster }, 'purpose')) return cluster.intent
-  // The chart defaults suggest nothing, so the overrides are enough.
+  // The chart defaults have 1 replica, so the overrides are enough.
   const replicas = read.number(overrides, paths.replicas) ?? 1
   const hasEtcd = read.flag(overrides, paths.deployedEtcdEnabled)
   const members = hasEtcd ? (read.number(overrides, paths.etcdReplicas) ?? 1) : 1
@@ -42,7 +42,7 @@ export const renameRelease = (
 ): Partial<Release> =>
   namespace === ownNamespace(name) ? { name: next, namespace: ownNamespace(next) } : { name: next }
 
-/** The `release` labels by which selectors find the pods of vCluster. */
+/** Collects the `release` label values of all `matchLabels` selectors in `value` that select the control plane or etcd. */
 function selected(value: Json): readonly string[] {
   if (Array.isArray(value)) return value.flatMap(selected)
   if (!isObject(value)) return []
@@ -53,18 +53,18 @@ function selected(value: Json): readonly string[] {
   })
 }
 
-/** The release name that all selectors of a values file use; null if there is none. */
+/** The release name that the selectors under `controlPlane` use; null unless they agree on one valid name. */
 function nameIn({ controlPlane = null }: JsonObject): string | null {
   const [name, ...others] = new Set(selected(controlPlane))
   return name !== undefined && others.length === 0 && parseDnsLabel(name).ok ? name : null
 }
 
-/** Whether the release has the prefilled name, or the one that its selectors suggest. */
+/** Whether the release name is a guess: it is not confirmed, and is the default or the name that the selectors in the values use. */
 export const isNameAssumed = (config: Pick<Config, 'cluster' | 'release' | 'overrides'>): boolean =>
   !isConfirmed(config, 'name') &&
   (config.release.name === defaultConfig.release.name || config.release.name === nameIn(config.overrides))
 
-/** The parts of the release that the user has stated. A command with an assumed one could reach another virtual cluster. */
+/** The release name and namespace, as far as the user has stated them. A command with a guessed one could hit another virtual cluster. */
 export function statedRelease(
   config: Parameters<typeof isNameAssumed>[0],
 ): Partial<Pick<Release, 'name' | 'namespace'>> {
@@ -75,7 +75,7 @@ export function statedRelease(
   }
 }
 
-/** A release that nobody named, with the name that the selectors of its values use. */
+/** Renames a release to the name that the selectors in `overrides` use, if there is one. For releases that the user has not named. */
 export function nameBy<Named extends Pick<Release, 'name' | 'namespace'>>(
   overrides: JsonObject,
   release: Named,
@@ -84,7 +84,7 @@ export function nameBy<Named extends Pick<Release, 'name' | 'namespace'>>(
   return name === null || name === release.name ? release : { ...release, ...renameRelease(release, name) }
 }
 
-/** The object from which a tool usually installs a release. */
+/** An `Installer` with the usual name and namespace of the tool's own object, such as a HelmRelease or Application. */
 export const usualInstaller = (tool: ToolId, { name, namespace }: Release): Installer => ({
   tool,
   name,
@@ -93,12 +93,12 @@ export const usualInstaller = (tool: ToolId, { name, namespace }: Release): Inst
 
 type Installed = Pick<Config, 'cluster' | 'release' | 'overrides'>
 
-/** Tools that are assumed if nobody names one, so that they are no evidence against the values. */
+/** The tools that are assumed if the user names none. With these, the values decide the deployment mode. */
 const assumable: readonly ToolId[] = ['helm', 'vcluster']
 
 /**
- * How the cluster runs if it has no host cluster; null if it runs as pods. What runs decides, not what it is changed to. But a Docker cluster
- * is often created without a file, and gets its first settings later.
+ * Standalone or Docker if the virtual cluster has no host cluster; null if it runs as pods. For a running cluster, the running values
+ * decide, not the new ones. The exception is Docker: such a cluster is often created without a file, so the new values can reveal it.
  */
 export function deploymentModeOf({
   cluster: { previous, tool },

@@ -6,13 +6,13 @@ import { installerOf, isConfirmed, usualInstaller } from './assume.ts'
 export const isInstallerAssumed = (config: Config): boolean =>
   !isConfirmed(config, 'installer') && (!config.cluster.previous || installerOf(config).tool === 'helm')
 
-/** Marks facts as confirmed, with the change that says so. */
+/** Extends `patch` so that it also marks `facts` as confirmed by the user. */
 export function confirm({ cluster }: Config, facts: readonly FactId[], patch: Patch = {}): Patch {
   const confirmed = [...new Set([...(cluster.confirmed ?? []), ...facts])]
   return { ...patch, cluster: { ...patch.cluster, confirmed } }
 }
 
-/** States the tool that installs the release, or has installed it. */
+/** A patch that sets and confirms the tool that installs the release, or has installed it. */
 export function installWith(config: Config, tool: ToolId): Patch {
   const { previous } = config.cluster
   const cluster = previous

@@ -1,13 +1,13 @@
 import type { Cluster, Fleet } from '../../config.ts'
 import { toolNames } from '../../tool-names.ts'
 
-/** The fleet, if more than one new virtual cluster gets the values. */
+/** The fleet settings, if the values are for several new virtual clusters and the tool supports that; otherwise null. */
 export const fleetOf = ({ fleet, previous, tool = 'helm' }: Cluster): Fleet | null =>
   fleet && fleet.kind !== 'one' && previous === null && toolNames[tool].hasFleet ? fleet : null
 
 export const maxFleet = 100
 
-/** A name that leaves room for the suffixes of the chart, and that YAML reads as text: the chart writes it without quotes. */
+/** A valid name for a fleet member: short enough for the chart's suffixes, and not a YAML keyword, as the chart does not quote it. */
 export const fleetName = /^(?!(?:y|n|yes|no|on|off|true|false|null)$)[a-z](?:[-a-z0-9]{0,38}[a-z0-9])?$/
 
 /** A Git URL without a login. */
@@ -15,7 +15,7 @@ export const fleetRepository = /^(?:(?:https:\/\/[-\w.]+(?::\d{1,5})?\/|git@[-\w
 
 export const fleetNamespace = (name: string): string => `vcluster-${name}`
 
-/** Stands for the name of each virtual cluster in what the user types. It is a valid name itself, so every field and rule can check the value. */
+/** The user types this where each virtual cluster's own name belongs. It is a valid name itself, so fields and rules can check the value. */
 export const namePlaceholder = 'each-vcluster'
 
 /** Replaces a name where it is not part of a longer word. */

@@ -2,7 +2,10 @@ import { t } from '../../../i18n/index.ts'
 import type { Severity } from '../topology/severity.ts'
 import type { StepName } from './steps.ts'
 
-/** From worst to harmless: silent damage, a rejected change, a restart, no restart. */
+/**
+ * The groups of effects, from worst to harmless. `take-back`: accepted, but causes damage, so it should be reverted.
+ * `refused`: rejected. `restarts`: pods restart. `at-once`: applies without a restart.
+ */
 export const groups = ['take-back', 'refused', 'restarts', 'at-once'] as const
 export type EffectGroup = (typeof groups)[number]
 
@@ -229,7 +232,7 @@ const kindsByGroup = {
     'kubernetes-skips': warning(() => t`Kubernetes skips a minor version.`, 'keep-kubernetes'),
     'kubernetes-minor': info(() => t`Kubernetes is upgraded by one minor version.`),
     downgrade: warning(() => t`vCluster does not support downgrades. Take a snapshot first.`, 'snapshot'),
-    // Only the headline says that the API stays available, because that takes both.
+    // Only the headline says that the API stays available, because that needs both the control plane and etcd to stay up.
     rolling: info(
       () =>
         t`The control-plane pods restart one at a time. New workload pods wait until there is a new leader.`,

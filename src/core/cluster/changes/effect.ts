@@ -20,11 +20,11 @@ export interface ChangeEffect {
 export interface Headline {
   readonly title: string
   readonly short: string
-  /** The worst effect; empty if there is only a restart. */
+  /** The explanation of the worst effect; empty if there is only a restart. */
   readonly detail: string
 }
 
-/** An effect with the defaults of its kind, unless overridden. */
+/** Creates an effect with the default severity and steps of its kind. `known` overrides them, and adds optional fields. */
 export const effect = (
   name: EffectName,
   paths: readonly Path[] = [],
@@ -39,7 +39,7 @@ export const replacedEffect: ChangeEffect = /* @__PURE__ */ effect('release-repl
 
 const names = Object.keys(effectKinds)
 
-/** Sorts several effects of one setting, the worst first. */
+/** The sort key of an effect: lower is worse. */
 export const rankOf = (name: EffectName): number => names.indexOf(name)
 
 export const effectGroupOf = (name: EffectName): EffectGroup => effectKinds[name].group
@@ -47,5 +47,5 @@ export const effectGroupOf = (name: EffectName): EffectGroup => effectKinds[name
 /** What happens, in one short sentence. */
 export const effectSummary = (name: EffectName): string => effectKinds[name].summary()
 
-/** No setting causes this effect: only the files around the release show it. */
+/** The release's Namespace is removed from Git. No setting causes this, so only a comparison of repository files finds it. */
 export const namespacePruned = effect('namespace-pruned')

@@ -36,7 +36,7 @@ const exits: readonly EffectName[] = [
   'account-removed',
 ]
 
-/** Of these, the effects that stop the old pods as well. */
+/** The effects in `exits` that stop the old pods as well. */
 const stopsOld: readonly EffectName[] = ['service-removed', 'account-removed']
 
 /** How the restart affects the API, given the other effects. */
@@ -87,8 +87,8 @@ const security = 'controlPlane.statefulSet.security'
 const scheduling = (key: string): Path => pathOf(`controlPlane.statefulSet.scheduling.${key}`)
 
 /**
- * An existing volume needs a node in its zone, and a user with access to its files. With fsGroup, the kubelet makes them readable and
- * writable for the group.
+ * Warns if the restarted control plane may be unable to use its existing volume: new scheduling rules may exclude the volume's zone, and a
+ * new user may lack access to its files. With fsGroup, the kubelet makes the files readable and writable for the group.
  */
 function fileEffects(before: Workload | null, after: Workload | null): readonly ChangeEffect[] {
   if (!before || !after || before.replicas === 0 || after.replicas === 0) return []
@@ -162,7 +162,7 @@ function settingEffects(from: State, to: State): readonly ChangeEffect[] {
   })
   return [
     ...stays,
-    // Source: vcluster-docs high-availability.mdx, only at the first deployment.
+    // Private nodes can be chosen only at the first deployment. Source: vcluster-docs high-availability.mdx.
     ...(hasNodes(from) === hasNodes(to) ? [] : [effect('node-mode-fixed', [pathOf('privateNodes.enabled')])]),
     ...networkEffects(from, to),
     ...deployedEffects(from, to),
@@ -173,8 +173,8 @@ function settingEffects(from: State, to: State): readonly ChangeEffect[] {
 const domain = 'networking.advanced.clusterDomain'
 
 /**
- * The domain is part of the issuer of all tokens (pkg/k8s/k8s.go), and the certificate contains the first address of the service range
- * (pkg/certs). Both in loft-sh/vcluster.
+ * Warns about a changed cluster domain or Service range. The domain is part of the issuer of all tokens (pkg/k8s/k8s.go), and the
+ * certificate contains the first address of the Service range (pkg/certs). Both in loft-sh/vcluster.
  */
 function networkEffects(from: State, to: State): readonly ChangeEffect[] {
   const ranges = ['serviceCIDR', 'networking.serviceCIDR'].filter(
@@ -190,7 +190,10 @@ const isOn = (value: unknown): boolean => value === true || value === 'true' || 
 
 const gatewayApi = pathOf('sync.toHost.gatewayApi')
 
-/** The switch of the Gateway API stands for two of its kinds. Source: pkg/util/gatewayapi/enabled.go of loft-sh/vcluster. */
+/**
+ * The paths of the synced Gateway API kinds. `gatewayApi.enabled` turns on the first two: gateways and HTTP routes.
+ * Source: pkg/util/gatewayapi/enabled.go of loft-sh/vcluster.
+ */
 const gatewayKinds = (effective: JsonObject): readonly Path[] =>
   ['gateways', 'httpRoutes', 'tlsRoutes', 'backendTLSPolicies']
     .filter(
@@ -211,14 +214,14 @@ function synced({ effective }: State, direction: 'toHost' | 'fromHost'): readonl
   return direction === 'toHost' ? [...kinds, ...gatewayKinds(effective)] : kinds
 }
 
-/** A custom resource stays the same one if only the `/v1` in its key changes. */
+/** Identifies a synced resource type without its API version, so that changing `/v1` in a custom resource's key is no change. */
 const resourceOf = (path: Path): string => path.join('\n').replace(/\/.*$/, '')
 
 const switches = (paths: readonly Path[]): readonly Path[] => paths.map((path) => [...path, 'enabled'])
 
 /**
- * vCluster does not delete objects that were synced before. Source: pkg/setup/cleanup.go of loft-sh/vcluster, which cleans up replicated
- * Services only.
+ * Warns about objects that remain when syncing is turned off: vCluster does not delete them.
+ * Source: pkg/setup/cleanup.go of loft-sh/vcluster, which cleans up replicated Services only.
  */
 function syncEffects(from: State, to: State): readonly ChangeEffect[] {
   const left = (direction: 'toHost' | 'fromHost'): readonly Path[] => {
@@ -227,7 +230,7 @@ function syncEffects(from: State, to: State): readonly ChangeEffect[] {
     return synced(from, direction).filter((path) => !now.has(resourceOf(path)) && knows(to.catalog, path))
   }
   const copies = left('toHost')
-  // The definition of a custom resource is synced from the host cluster.
+  // Syncing a custom resource to the host cluster also copies its CRD into the virtual cluster, where it remains too.
   const imports = [...left('fromHost'), ...copies.filter((path) => path[2] === 'customResources')]
   const section = copies.some((path) => isPrefix(gatewayApi, path)) ? { within: gatewayApi } : {}
   return [
@@ -249,7 +252,7 @@ export interface Changes {
   readonly from: State
   readonly to: State
   readonly effects: readonly ChangeEffect[]
-  /** An address left out values of one state, so `effects` may be incomplete. */
+  /** The running or the new values came from a URL that left some of them out, so `effects` may be incomplete. */
   readonly isUnknown: boolean
   /** The new chart, with the running one and those between them. */
   readonly chart: LoadedChart

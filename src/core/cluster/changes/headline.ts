@@ -4,7 +4,7 @@ import type { EffectGroup, EffectName } from './effect-kinds.ts'
 import { type ChangedValueRow, generalEffects } from './rows.ts'
 import { minorNumberOf, type State } from './state.ts'
 
-/** Whether the steps of the plan make everything possible that Kubernetes would reject in a plain upgrade. */
+/** Whether every rejected change can still be made with the manual steps of the upgrade plan. */
 const isManual = (effects: readonly ChangeEffect[]): boolean =>
   effects.every(
     (one) =>
@@ -53,12 +53,12 @@ const breaks: readonly (readonly [effects: readonly EffectName[], title: () => s
   [['manifests-deleted'], () => t`Objects are deleted from the virtual cluster`],
 ]
 
-/** The number of upgrades, because only those by one minor version are tested. */
+/** How many upgrades the change takes: one per minor version, as only those are tested, plus one if a patch release must come first. */
 export const countUpgrades = (from: State, to: State, effects: readonly ChangeEffect[]): number =>
   Math.max(1, minorNumberOf(to) - minorNumberOf(from)) +
   Number(effects.some(({ effect }) => effect === 'patch-first'))
 
-/** @param upgrades of how many upgrades the change consists */
+/** Summarises a change by its worst row or effect. `upgrades`: how many upgrades the change takes (see `countUpgrades`). */
 export function headline(
   rows: readonly ChangedValueRow[],
   effects: readonly ChangeEffect[],

@@ -1,3 +1,4 @@
+/** Public API for changes to a running virtual cluster; loaded on demand. */
 export {
   compareManifests,
   type ManifestChanges,
@@ -21,5 +22,3 @@ export { kubernetesEdit } from './kubernetes-upgrade-path.ts'
 export { dataLocationOf } from '../topology/data-location.ts'
 export { partialRunningTick } from '../secrets/left-out.ts'
 export { moveToChart } from '../../chart/catalog/move-to-chart.ts'
-
-/** Public API for changes to a running virtual cluster; loaded on demand. */

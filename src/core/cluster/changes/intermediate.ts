@@ -18,7 +18,7 @@ import { etcdTagOf, isEtcdTooOld, kubernetesTagOf } from './versions.ts'
 const k3s: Path = ['controlPlane', 'distro', 'k3s']
 const etcdTag = pathOf('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
 
-/** The running values for a later chart. k3s becomes k8s with the last chart that can convert it. */
+/** Migrates the running overrides to a later chart. k3s is dropped from 0.32 on, the last chart that can convert it to k8s. */
 export const carry = (overrides: JsonObject, catalog: Catalog): Migration =>
   migrateValues(isAtLeast(catalog.minor, '0.32') ? unset(overrides, k3s) : overrides, catalog)
 
@@ -26,7 +26,7 @@ export const carry = (overrides: JsonObject, catalog: Catalog): Migration =>
 export interface IntermediateUpgrade extends Upgrade {
   /** Further changes to its values, which make this upgrade or the next one safe. */
   readonly corrections: readonly Correction[]
-  /** Effects that no value removes: the upgrade is not possible. */
+  /** Effects that no correction of the values can remove. If there are any, this upgrade is not possible. */
   readonly open: readonly ChangeEffect[]
 }
 
@@ -35,11 +35,11 @@ export interface UpgradeCharts {
   /** The new chart, with the running one and those between them. */
   readonly chart: LoadedChart
   readonly render: (chart: LoadedChart, overrides: JsonObject) => State
-  /** Changes to the values of an intermediate version that its findings ask for. */
+  /** Returns the corrections that the rules' findings call for in the values of an intermediate version. */
   readonly repair?: (state: State) => readonly Correction[]
 }
 
-/** The states between the running and the new one, oldest first: one for each minor version, because only those upgrades are tested. */
+/** The upgrades that lead up to the final one, oldest first: one per minor version, because only those upgrades are tested. */
 export function intermediateUpgrades(
   from: State,
   to: State,
@@ -54,7 +54,7 @@ export function intermediateUpgrades(
   const first = between[0]?.[1] ?? to
   const needsPatch = isEtcdTooOld(from, first)
   const needsConversion = distroEffects(from, first).some((one) => one.effect === 'distro-converted-late')
-  // Both are done with the latest patch release of the running chart.
+  // Updating etcd and converting k3s are both done with the latest patch release of the running chart.
   const isPrepared = running && !running.catalog.own && (needsPatch || needsConversion)
   const patch = isPrepared ? [carriedTo({ ...running, catalog: atPatch(running.catalog, undefined) })] : []
   const states = [...patch, ...between]
@@ -92,7 +92,7 @@ export function intermediateUpgrades(
 }
 
 /**
- * The effects of going through the intermediate versions to the new state. It ends at one that cannot be reached.
+ * The combined effects of the intermediate upgrades and the final one. Stops at the first upgrade that is not possible.
  * @param invalid new settings that the rules report as errors
  */
 export function effectsAlong(
@@ -112,8 +112,8 @@ const correctionFor = (title: string, edit: Edit | null): readonly Correction[] 
 const imageTag = pathOf('controlPlane.statefulSet.image.tag')
 
 /**
- * The image is the vCluster program, so a tag that was pinned to the running chart must follow each later chart: `0.33.4-fips` becomes
- * `0.34.7-fips`. A digest belongs to the old image, and is dropped.
+ * Moves an image tag that was pinned to the running chart along with each later chart, because the image is vCluster itself: `0.33.4-fips`
+ * becomes `0.34.7-fips`. A digest belongs to the old image, and is dropped.
  */
 export function imageForChart(running: State, { overrides, catalog }: State): readonly Correction[] {
   const tag = read.text(overrides, imageTag)
@@ -137,6 +137,6 @@ function etcdInBetween(before: State, between: State, next: State, wanted: State
     : []
 }
 
-/** All that the intermediate upgrades take from the new state: they are the same for any state with the same key. */
+/** A cache key with everything that the intermediate upgrades read from the new state: equal keys give equal upgrades. */
 export const intermediateKey = (to: State): string =>
   [to.catalog.minor, distroOfState(to), to.topology.store, kubernetesTagOf(to), etcdTagOf(to)].join(' ')

@@ -17,7 +17,7 @@ export function previousOf(
   release: Release,
   tool: ToolId = 'helm',
 ): Previous & { readonly installer: Installer } {
-  // Links and drafts have no place for these.
+  // Links and drafts cannot store these two fields, so they are dropped.
   const { isProtected: _, tracksDigest: __, ...stated } = installer ?? { tool }
   return {
     chart,

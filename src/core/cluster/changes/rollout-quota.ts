@@ -8,7 +8,8 @@ import { isRestarted, type State, workloadsOfState } from './state.ts'
 const quota = pathOf('policies.resourceQuota.quota')
 
 /**
- * A Deployment that may stop no pod starts the new one first, so both count against the quota. Workloads may take even more of it.
+ * Reports the quota keys that block a rollout. A Deployment with `maxUnavailable: 0` starts the new pod before it stops the old one, so
+ * both count against the quota. Tenant workloads, which are not counted here, may use more.
  * Measured with the controllers of Kubernetes 1.34.
  * @param running the control plane before the change
  */

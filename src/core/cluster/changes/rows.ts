@@ -30,9 +30,9 @@ export interface ChangedValueRow {
   /** Reverts the change with one click. */
   readonly keep: Correction | null
   readonly forward?: WayForward | undefined
-  /** What the change takes away for good, as a title; missing if nothing. */
+  /** A title for what the change permanently removes; missing if it removes nothing. */
   readonly loss?: string
-  /** The new version has the setting under another name, or it was off and is gone. `explanation` tells which. */
+  /** The new version has renamed the setting, or removed it while it had no effect. `explanation` tells which. */
   readonly isMoved?: true
 }
 
@@ -92,7 +92,7 @@ function shownAt({ effective }: State, path: Path): string {
   return words.length > longest ? `${words.slice(0, longest)}…` : words
 }
 
-/** The settings of the running values that the new values have under the names of the new chart. */
+/** The running settings that the new chart has renamed or removed, and that the new values have migrated accordingly. */
 const movesOf = (from: State, to: State): readonly SettingMove[] =>
   from.catalog.minor === to.catalog.minor
     ? []
@@ -122,7 +122,7 @@ function movedRow(move: SettingMove): ChangedValueRow {
   }
 }
 
-/** Adds the Kubernetes upgrade path to the version row, if it takes several upgrades and no effect is about that. */
+/** Adds a note to the version row if Kubernetes moves by 2 or more minor versions, unless an effect already reports that. */
 function withKubernetes(
   row: ChangedValueRow,
   from: State,
@@ -163,7 +163,7 @@ export function rowsOf(
     places.set(key, place)
   }
   const isNewChart = from.catalog.chartVersion !== to.catalog.chartVersion
-  // With the same chart, an effect without a setting follows from the Kubernetes version.
+  // An effect without a setting of its own goes to the version row. If the chart stays the same, the Kubernetes version usually caused it.
   const cause = isNewChart ? null : (changed.find((path) => isPrefix(distro, path)) ?? changed[0] ?? null)
   for (const effect of own)
     add(effect === namespacePruned ? null : (placeOf(effect, from, to, changed) ?? cause), [effect])
@@ -184,7 +184,7 @@ export function rowsOf(
     .toSorted((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group))
 }
 
-/** Adds what the change of a setting takes away. The version row contains what its defaults take away. */
+/** Adds to a setting's row the permanent loss that its change causes. The version row, which has no path, stays as it is. */
 function withLoss(row: ChangedValueRow, losses: readonly Loss[]): ChangedValueRow {
   const own = losses.find(
     ({ path }) => row.path !== null && (isPrefix(row.path, path) || isPrefix(path, row.path)),

@@ -24,16 +24,16 @@ import type { PlacedInstallation } from './losses.ts'
 import type { PlacedComponent, PlacedWorkload } from './placement.ts'
 import { allowedNodes, modelledPods, type PlannedHost, plannedHost } from './planned-host.ts'
 
-/** A configuration on the known nodes, or on as many as it needs. */
+/** A virtual cluster's workloads and the host nodes for them: the known nodes, or as many as the workloads need. */
 export interface PlannedInstallation extends PlacedInstallation, PlannedHost {
   /** Workloads run on private nodes, so the host does not affect DNS and running pods. */
   readonly hasOwnNodes: boolean
 }
 
 interface HostOptions {
-  /** Includes empty nodes. */
+  /** Models all nodes, including the empty ones that are otherwise left out for speed. */
   readonly allNodes?: boolean
-  /** Number of other nodes, whose taints keep the pods off; null if unknown. */
+  /** The number of additional nodes whose taints keep these pods off; null if unknown. */
   readonly tainted?: number | null
 }
 
@@ -89,7 +89,7 @@ function placedAs(
   tainted: number | null,
 ): Omit<PlacedWorkload, 'holdsData' | 'budget'> {
   const countsTainted = tainted !== 0 && !avoidsControlPlanes(workload)
-  // An empty node that the pods cannot use has the same effect as too few nodes for minDomains.
+  // A spread constraint counts a tainted node as empty, which caps the other nodes at maxSkew pods. An unmet minDomains does the same.
   const isShort = (rule: PlacementRule): boolean =>
     countsTainted && tainted !== null && rule.kind === 'spread' && rule.by === 'node' && !rule.honorsTaints
   return {
@@ -117,7 +117,10 @@ const reach: Readonly<Record<StorageKind, PlacedWorkload['disk']>> = {
   local: 'node',
 }
 
-/** The narrowest limit of the pod's volumes. Unknown storage classes count as zonal, like most disks. */
+/**
+ * Where a pod can still reach all of its volumes: the most restrictive one decides. Unknown storage classes count as zonal, like most
+ * disks.
+ */
 function diskOf(workload: Workload, known: Pick<Config, 'cluster' | 'host'>): PlacedWorkload['disk'] {
   const { platform } = known.cluster
   const claims = workload.claimTemplates.map((claim) => {
@@ -133,7 +136,7 @@ function diskOf(workload: Workload, known: Pick<Config, 'cluster' | 'host'>): Pl
 
 function reachOfOwnVolume(workload: Workload, { cluster }: Pick<Config, 'cluster'>): PlacedWorkload['disk'] {
   const data = dataLocationOf(workload)
-  // A hostPath does not hold its pod on the node.
+  // A hostPath does not tie a pod to its node: unless the pod is pinned or there is only one node, it can restart without its data.
   if (data.kind === 'hostPath') return data.node !== null || cluster.nodes === 1 ? 'node' : 'none'
   if (data.kind !== 'other') return data.kind === 'claim' ? 'zone' : 'none'
   const has = (...kinds: readonly string[]): boolean => kinds.some((kind) => Object.hasOwn(data.volume, kind))

@@ -10,7 +10,7 @@ export interface SchedulableNode {
 
 export type PlacedComponent = 'controlPlane' | 'etcd' | 'coredns'
 
-/** A workload as far as it decides where pods run, and when they run again. */
+/** The properties of a workload that decide where its pods run, and how soon they recover from a failure. */
 export interface PlacedWorkload {
   readonly part: PlacedComponent
   /** Prefix of its pod names. */
@@ -25,7 +25,7 @@ export interface PlacedWorkload {
    * the same time. `none`: no volume outlives the pod.
    */
   readonly disk: 'none' | 'shared' | 'any' | Domain
-  /** Seconds until its pods are evicted from a silent node; infinite if they tolerate it. */
+  /** Seconds until its pods are evicted from an unreachable node; infinite if they tolerate that forever. */
   readonly toleration: number
   readonly start: SecondsRange
   readonly rules: readonly PlacementRule[]
@@ -106,7 +106,7 @@ export interface Host {
 
 export const noNodes: ReadonlySet<string> = new Set()
 
-/** The scheduler does not count other nodes, not even as empty ones. */
+/** The nodes that the workload's selectors and requests allow. The scheduler does not count the others, not even as empty domains. */
 const fittingOf = (
   { fitting }: PodConstraints,
   nodes: readonly SchedulableNode[],
@@ -138,7 +138,7 @@ function choose(
   const load = { node: tally('node', all), zone: tally('zone', all) }
   const near = (by: Domain, node: SchedulableNode): number => counts[by].get(domainOf(by, node)) ?? 0
   const preferences = rules.filter(({ isStrict }) => !isStrict)
-  // Measured with CoreDNS, whose only rule this is: its pods are usually in different zones.
+  // Measured with CoreDNS, which has only a strict per-node rule: its pods usually end up in different zones anyway.
   const isOnlyByNode = rules.every(({ isStrict, by }) => isStrict && by === 'node')
   const score = (node: SchedulableNode): readonly number[] => [
     preferences.reduce((total, { by, weight }) => total + weight * near(by, node), 0),
@@ -162,7 +162,7 @@ function isLess(one: readonly number[], other: readonly number[]): boolean {
 
 export const hasNode = (pod: Pod): pod is Pod & Placed => pod.node !== null
 
-/** The probable node of a pod that starts now; null if it stays Pending. A volume keeps it near the node that it ran on. */
+/** The probable node of a pod that starts now; null if it stays Pending. An existing volume limits it to its previous node or zone. */
 export function nodeFor(
   { workload, node: home }: Pod,
   others: readonly Pod[],
@@ -177,8 +177,8 @@ export function nodeFor(
 }
 
 /**
- * The allowed node with most pods of the workload, or else in the zone with most. Constraints that honour taints do not count: they ignore
- * drained nodes, and moved pods do not return.
+ * Picks the next node for a worst-case placement: the allowed node with the most pods of the workload, or else one in the zone with the
+ * most. Spread constraints that honour taints are ignored: they let pods crowd together during a drain, and those pods do not move back.
  */
 function fullestNode(
   workload: PodConstraints,
@@ -201,7 +201,7 @@ function fullestNode(
   return best
 }
 
-/** The node of each pod that finds one, if they are as close together as strict rules allow. */
+/** The node of each pod when the pods are packed as closely as strict rules allow. Pods that would stay Pending are left out. */
 export function packedNodes(
   workload: PodConstraints,
   nodes: readonly SchedulableNode[],
@@ -215,7 +215,10 @@ export function packedNodes(
   return own.map(({ node }) => node)
 }
 
-/** The probable placement of the pods, or the worst one of packed workloads. The host scheduler decides, and also considers other pods. */
+/**
+ * Assigns each pod its probable node, or the worst-case node if its workload has `isPacked`. This is only an estimate: the real scheduler
+ * also considers other pods.
+ */
 export function place(
   nodes: readonly SchedulableNode[],
   workloads: readonly PlacedWorkload[],

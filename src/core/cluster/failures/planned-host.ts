@@ -8,7 +8,7 @@ import type { PodConstraints, SchedulableNode } from './placement.ts'
 /** The nodes on which pods are placed. */
 export interface PlannedHost {
   readonly nodes: readonly SchedulableNode[]
-  /** What the user has not described, so that it is as large as the pods need. */
+  /** The counts that the user has not stated. They are assumed to be as large as the pods need. */
   readonly assumed: readonly ('nodes' | 'zones')[]
   /** Number of host nodes. `nodes` may omit some of the empty ones. */
   readonly size: number
@@ -25,7 +25,7 @@ export const modelledPods = (replicas: number): number => Math.min(maxPods, Math
 
 type KnownHost = Pick<Config, 'cluster' | 'host'>
 
-/** Undefined if no nodes were read, or the user has stated other numbers. */
+/** The real nodes that can run a control plane. Undefined if no nodes were read, or the user has stated other node or zone counts. */
 function usualNodes({ cluster, host }: KnownHost): readonly SchedulableNode[] | undefined {
   const read = host && hostClusterOf(host)
   return read
@@ -39,7 +39,7 @@ function realFit({ cluster, host }: KnownHost, workload: Workload): readonly str
   return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
 }
 
-/** The nodes that the selectors, tolerations and requests of a workload allow, unless those are all. */
+/** The nodes that a workload's selectors, tolerations and requests allow, as `fitting`. Returns `{}` if all nodes are allowed. */
 export function allowedNodes(
   known: KnownHost,
   { nodes }: PlannedHost,
@@ -47,7 +47,7 @@ export function allowedNodes(
 ): Pick<PodConstraints, 'fitting'> {
   if (isUnsatisfiable(workload)) return { fitting: new Set() }
   const names = realFit(known, workload) ?? nodes.map(({ name }) => name)
-  // If the pin names none of the nodes, the first stands for it.
+  // A pinned pod gets one node. If the pin matches no known node, the first node stands in for it.
   const allowed = pinnedNodeOf(workload) === null ? names : names.slice(0, 1)
   return allowed.length < nodes.length ? { fitting: new Set(allowed) } : {}
 }
@@ -69,8 +69,8 @@ function realNodesFor(
 }
 
 /**
- * The real nodes, or else the stated number, distributed evenly over the zones. Unknown numbers are as large as the pods need. `allNodes`
- * includes the empty ones.
+ * Models the host cluster: the real nodes if they were read, or else the stated number of nodes, distributed evenly over the zones. Unknown
+ * counts are as large as the pods need. Large clusters are cut short for speed, unless `allNodes` is set.
  */
 export function plannedHost(
   { cluster, host }: KnownHost,
@@ -79,7 +79,7 @@ export function plannedHost(
 ): PlannedHost {
   const replicas = workloads.map((workload) => workload.replicas)
   const rules = workloads.flatMap(placementRules)
-  // The real number, even if there are more pods than the model has.
+  // The real replica count, not limited by `maxPods`.
   const needed = Math.floor(Math.max(0, ...replicas))
   const isGrowing = hasNodesOnDemand(host)
   const real = realNodesFor({ cluster, host }, workloads)

@@ -11,7 +11,10 @@ import { place, type PlacedWorkload } from './placement.ts'
 
 const outOfService = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'
 
-/** Manual steps after a failure, in order; empty if everything recovers automatically. Pass only the stated parts of the release. */
+/**
+ * Manual steps after a failure, in order; empty if everything recovers automatically. Pass only the parts of the release that the user has
+ * stated (`statedRelease`): commands show NAME and NAMESPACE for the others.
+ */
 export function toDoAfter(
   installation: PlannedInstallation,
   failure: Failure,
@@ -24,7 +27,7 @@ export function toDoAfter(
   if ('upgrade' in failure) return afterUpgrade(installation, namespace)
   const stuck = stuckAfter(installation, failure)
   if ('drain' in failure) return afterDrain(installation, failure, stuck.length > 0)
-  // Workloads with a volume wait on a silent node, even if the control plane recovers automatically.
+  // Tenant pods with a volume stay on an unreachable node, even if the control plane recovers automatically.
   const hasWaiting = 'nodes' in failure && failure.nodes.length > 0 && !installation.hasOwnNodes
   return [
     ...(stuck.length > 0 || hasWaiting ? afterLostNodes(installation, failure, stuck) : []),
@@ -34,7 +37,9 @@ export function toDoAfter(
   ]
 }
 
-/** With vCluster 0.36.1, syncing resumed after 84 seconds. The out-of-service taint did not help. */
+/**
+ * The step for a leader that hangs on etcd. With vCluster 0.36.1, syncing resumed after 84 seconds. The out-of-service taint did not help.
+ */
 const replaceLeader = (namespace: string): ToDo => ({
   text: t`If no new pods start after 3 minutes, delete the leading control-plane pod, even if it is Ready. With several replicas, HOLDER starts with its name:`,
   command: inlineCommand('kubectl get', 'leases', ['--namespace', namespace]),
@@ -149,7 +154,10 @@ function bringBack(installation: PlannedInstallation, gone: readonly string[], i
   )
 }
 
-/** The taint takes a node out of service and releases its pods and volumes at once. If the machine still runs, this damages data. */
+/**
+ * The steps for a node that does not come back. The out-of-service taint releases its pods and volumes at once, which damages data if the
+ * machine still runs.
+ */
 function giveUp(gone: readonly string[], stuck: readonly Stuck[], zone: string | null): readonly ToDo[] {
   if (stuck.some(({ workload }) => workload.disk === 'node'))
     return [

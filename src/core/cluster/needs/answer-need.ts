@@ -2,7 +2,7 @@ import type { HostFacts } from '../host/host-facts.ts'
 import type { HostNeed } from './check.ts'
 import { meetsLabels } from './node-labels.ts'
 
-/** The lists of names that answer a requirement. */
+/** For each cluster-scoped kind, the names of its objects in the host cluster's facts. */
 const namesOf: Readonly<Record<string, (host: HostFacts) => readonly string[] | undefined | null>> = {
   CSIDriver: ({ csiDrivers }) => csiDrivers,
   IngressClass: ({ ingressClasses }) => ingressClasses,
@@ -22,7 +22,7 @@ const namesIn = (host: HostFacts, kind: string): readonly string[] | undefined |
 export function answerNeed(host: HostFacts | null, need: HostNeed, ownNamespace: string): boolean | null {
   const { kind, name, namespace } = need
   if (!host) return null
-  // The facts list no objects in namespaces, but an object cannot exist without its namespace.
+  // The facts do not list namespaced objects. We can only tell that one is missing because its whole namespace is.
   if (namespace !== null)
     return namespace !== ownNamespace && namesIn(host, 'Namespace')?.includes(namespace) === false
       ? false

@@ -8,7 +8,7 @@ export interface LabelNeed {
   readonly values: readonly string[]
 }
 
-/** What a check asks for, so that the contents of the cluster can answer it. */
+/** What a check requires, in a form that `answerNeed` can compare with the host cluster's facts. */
 export interface HostNeed {
   /** The kind of the object: `StorageClass`, `Secret`, `Node`. `StorageClassList` asks for any class. `Registry` and `Chart` are outside the cluster. */
   readonly kind: string
@@ -20,7 +20,7 @@ export interface HostNeed {
   readonly keys?: readonly string[]
   /** The service account that a RoleBinding must name. */
   readonly subject?: string
-  /** The labels of a node, or of an item of a list. One of these lists must match as a whole. */
+  /** Label requirements for a node, or for an item of a `…List`. The inner lists are alternatives: all requirements of one must match. */
   readonly labels?: readonly (readonly LabelNeed[])[]
   /** Whether all nodes must have the labels, not only one. */
   readonly isForAll?: boolean
@@ -50,19 +50,19 @@ export interface HostCheck {
     readonly text: string
     /** `preparation`: commands that this installation always needs first. */
     readonly kind: 'manifest' | 'commands' | 'preparation'
-    /** The same for another kind of cluster, as long as nothing tells which one it is. */
+    /** The same help for another kind of host cluster, shown while it is unknown which kind the user has. */
     readonly other?: { readonly label: string; readonly text: string }
   }
-  /** The rule with the same advice. */
+  /** The ID of the rule that gives the same advice. */
   readonly rule?: string
 }
 
-/** A check with what facts about the host cluster say; null if they do not tell, or there are none. */
+/** A check with its answer from the host cluster's facts. `isMet` is null if there are no facts, or they do not tell. */
 export interface AnsweredCheck extends HostCheck {
   readonly isMet: boolean | null
 }
 
-/** Classes and other objects without a namespace. */
+/** The check titles for cluster-scoped objects, by kind. */
 const titles = {
   CSIDriver: (name: string) => t`The CSI driver ${name} is installed`,
   IngressClass: (name: string) => t`The ingress class ${name} exists`,
@@ -72,7 +72,7 @@ const titles = {
   StorageClass: (name: string) => t`The storage class ${name} exists`,
 }
 
-/** Asks for software in the host cluster, which its facts cannot confirm. */
+/** Creates a check for software in the host cluster, which the facts cannot confirm. `parts`: the arguments of `kubectl get`. */
 export const softwareCheck = (
   name: string,
   title: string,
@@ -84,7 +84,7 @@ export const softwareCheck = (
   command: commandText('kubectl get', ...parts),
 })
 
-/** Asks for an object without a namespace. */
+/** Creates a check that a cluster-scoped object exists. */
 export function clusterObject(kind: keyof typeof titles, name: string): HostCheck {
   const id = `${kind.toLowerCase()}/${name}`
   return {
@@ -96,8 +96,8 @@ export function clusterObject(kind: keyof typeof titles, name: string): HostChec
 }
 
 /**
- * Asks for an object in a namespace, and for its keys if it is a Secret or ConfigMap. `kubectl describe` shows the keys of a Secret, but not
- * their values.
+ * Creates a check that a namespaced object exists, and that it has `keys` if it is a Secret or ConfigMap. `kubectl describe` shows the keys
+ * of a Secret, but not their values.
  */
 export function namespacedObject(
   kind: string,
@@ -121,14 +121,16 @@ export function namespacedObject(
   }
 }
 
-/** Commands that create what the installation needs. */
+/** Wraps commands (`text`) that create a required object as the help of a check. */
 export const preparation = (text: string): NonNullable<HostCheck['help']> => ({
   label: t`How to create it`,
   kind: 'preparation',
   text,
 })
 
-/** Asks for a Secret with these keys, and shows how to create it with their placeholders. */
+/**
+ * Creates a check for a Secret, with the command that creates it. `placeholders` maps each key to sample text: `{ password: 'PASSWORD' }`.
+ */
 export function secretToCreate(
   name: string,
   namespace: string,

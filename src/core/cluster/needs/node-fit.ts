@@ -18,14 +18,14 @@ export interface NodeFit {
 
 type Pods = Pick<Workload, 'pod' | 'containers' | 'initContainers'>
 
-/** What is not known about a node does not rule it out. Null if nodes were not read. */
+/** Sorts the host cluster's nodes by whether they can run the pods. Unknown properties never rule a node out. Null if nodes were not read. */
 export function findFittingNodes({ nodes }: HostFacts, pods: Pods): NodeFit | null {
   if (!nodes) return null
   // Without other nodes, pods run on the control-plane nodes of the host.
   const hasWorkers = nodes.some(({ isControlPlane }) => !isControlPlane)
   const needs = nodeNeedsOf(pods.pod)
   const asked = podRequests(pods)
-  // The label with the host name is not read. It usually equals the node's name, but a pin to an unknown name proves nothing.
+  // The facts lack the label kubernetes.io/hostname. It usually equals the node's name, so a pin that matches no name is ignored.
   const pinned = nodes.find(({ name }) => name === pinnedNodeOf(pods))
   const reasonFor = (node: HostNode): string | null =>
     stateOf(node) ??

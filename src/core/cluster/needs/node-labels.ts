@@ -1,7 +1,7 @@
 import type { HostNode } from '../host/host-facts.ts'
 import type { LabelNeed } from './check.ts'
 
-/** The facts behind labels that every cluster sets. */
+/** The well-known node labels, and the field of `HostNode` that holds each value. */
 const knownLabels: Readonly<Record<string, 'arch' | 'os' | 'machine' | 'zone'>> = {
   'kubernetes.io/arch': 'arch',
   'beta.kubernetes.io/arch': 'arch',

@@ -17,7 +17,7 @@ const alwaysThere = ['kubernetes.io/hostname', 'kubernetes.io/os', 'kubernetes.i
 
 const controlPlaneLabels = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master']
 
-/** Whether every cluster of the platform has such a node. vCluster itself runs on Linux only. */
+/** Whether every cluster of the platform has a node that meets the requirement, so no check is needed. vCluster runs on Linux only. */
 function isAlwaysMet({ key, operator, values }: LabelNeed, platform: Platform | null): boolean {
   const { isCloud = false } = platformFacts(platform)
   if (operator === 'Exists') return alwaysThere.includes(key) || (isCloud && cloudLabels.includes(key))
@@ -58,7 +58,7 @@ function checksOf(workload: Workload, platform: Platform | null): readonly HostC
 
 const zoneLabel = 'topology.kubernetes.io/zone'
 
-/** With fewer zones than minDomains, each takes at most maxSkew pods. */
+/** How many zones a strict zone rule needs. With fewer zones than minDomains, a spread constraint allows maxSkew pods per zone. */
 const zonesNeeded = ({ kind, minDomains, skew }: PlacementRule, replicas: number): number =>
   kind === 'apart' ? replicas : Math.min(minDomains, Math.ceil(replicas / skew))
 
@@ -94,7 +94,7 @@ const needsOwnNode = ({ pod, labels }: Workload): boolean =>
       (term) => term['topologyKey'] === 'kubernetes.io/hostname' && selects(term['labelSelector'], labels),
     )
 
-/** What a node must match: the selector, together with any one of the affinity terms. */
+/** A pod's node requirements as alternatives: each has the node selector and one required affinity term. A node must meet one of them. */
 export function nodeNeedsOf(pod: JsonObject): readonly (readonly LabelNeed[])[] {
   const selected = selectorNeeds(read.map(pod, ['nodeSelector']))
   const terms = read.maps(pod, ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms'])
@@ -103,7 +103,7 @@ export function nodeNeedsOf(pod: JsonObject): readonly (readonly LabelNeed[])[] 
   return needs.length === 0 ? [selected] : needs.map((all) => [...selected, ...all])
 }
 
-/** The labels of a simple selector. */
+/** Converts a map of labels, as in `nodeSelector`, to requirements. */
 export const selectorNeeds = (labels: JsonObject): readonly LabelNeed[] =>
   Object.keys(labels).map((key) => ({ key, operator: 'In', values: [read.scalar(labels, [key])] }))
 
@@ -120,7 +120,7 @@ const operators: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', '
 
 const isOperator = (text: string): text is LabelNeed['operator'] => operators.includes(text)
 
-/** `matchFields` can only name a node, whose label usually has the same value. */
+/** The requirements of one selector term. `matchFields` can only select a node's name, which usually equals its hostname label. */
 const termNeeds = (term: JsonObject): readonly LabelNeed[] => [
   ...read.maps(term, ['matchExpressions']).flatMap((one) => labelNeed(one, read.text(one, ['key']))),
   ...read.maps(term, ['matchFields']).flatMap((one) => labelNeed(one, 'kubernetes.io/hostname')),
@@ -142,7 +142,7 @@ function selectorText({ key, operator, values }: LabelNeed): string {
   return `${key} ${operator === 'In' ? 'in' : 'notin'} (${values.join(',')})`
 }
 
-/** Asks for a node with these labels. For alternatives, the command shows the labels of all nodes: a selector has no "or". */
+/** Creates a check that a node has these labels. `--selector` has no "or", so for alternatives the command shows the labels of all nodes. */
 export function matchingNode(labels: readonly (readonly LabelNeed[])[]): HostCheck {
   const selectors = labels.map(labelSelectorText)
   const [selector = ''] = selectors
@@ -161,7 +161,7 @@ export function matchingNode(labels: readonly (readonly LabelNeed[])[]): HostChe
       }
 }
 
-/** The count is part of the id, so that a tick for 1 node does not confirm 3. */
+/** Like `matchingNode`, for `count` nodes. The count is part of the ID, so that ticking the check for 1 node does not confirm 3. */
 function matchingNodes(labels: readonly (readonly LabelNeed[])[], count: number): HostCheck {
   const check = matchingNode(labels)
   if (count <= 1) return check
@@ -183,7 +183,7 @@ function topologyKeys(pod: JsonObject): readonly string[] {
   const rules = [
     ...read
       .maps(pod, ['topologySpreadConstraints'])
-      // Kubernetes requires this field; the strict value is what it meant before it had another.
+      // Kubernetes requires this field. A missing one counts as DoNotSchedule, the original behaviour.
       .filter((constraint) => constraint['whenUnsatisfiable'] !== 'ScheduleAnyway'),
     ...read.maps(pod, ['affinity', 'podAffinity', affinityLists.required]),
     ...read.maps(pod, ['affinity', 'podAntiAffinity', affinityLists.required]),

@@ -5,14 +5,14 @@ import { commandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { clusterObject, type HostCheck, namespacedObject, preparation, secretToCreate } from './check.ts'
 
-/** What the checks of references depend on. */
+/** The input for the checks of the objects that pods refer to. */
 export interface ReferenceInput {
   readonly release: Release
   /** The private registry of the images, if there is one. */
   readonly registry: string | undefined
 }
 
-/** References in volumes and environment variables of a pod: kind, source and the path of the name. */
+/** Where a volume or environment variable can refer to an object: its kind, the path of the reference, and the field with its name. */
 const references: readonly { kind: string; source: Path; name: string }[] = [
   { kind: 'Secret', source: ['secret'], name: 'secretName' },
   // In a projected volume, a Secret has another field for its name.
@@ -26,7 +26,7 @@ const references: readonly { kind: string; source: Path; name: string }[] = [
   { kind: 'Secret', source: ['csi', 'nodePublishSecretRef'], name: 'name' },
 ]
 
-/** The Secrets to which the form moves passwords. Install creates them; any other one may belong to an operator. */
+/** The Secrets to which the form moves passwords. The Install step shows how to create these; any other Secret may belong to an operator. */
 export const passwordSecrets = { proxy: 'proxy-login', controlPlane: 'control-plane-env', etcd: 'etcd-env' }
 
 /** The objects and classes without which a pod is not created, or does not start. */
@@ -83,7 +83,7 @@ function referredBy(workload: Workload): readonly Reference[] {
   return [...found.values()]
 }
 
-/** Registry credentials in the pods' service accounts. */
+/** Checks for the image pull Secrets of a ServiceAccount; empty for other kinds. */
 export const loginChecks = (object: JsonObject, ground: ReferenceInput): readonly HostCheck[] =>
   object['kind'] === 'ServiceAccount' ? pullChecks(object, ground, ground.release.namespace) : []
 

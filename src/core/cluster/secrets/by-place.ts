@@ -4,23 +4,23 @@ import { commentsIn } from '../../text/values/comments.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { fitsPlace, isSafeName, isSection, itemPlace, keyPlace, type KnownPlace, topPlace } from './places.ts'
 
-/** Text in a place that could hold a secret. */
+/** Text in a setting or field that could hold a secret. */
 export interface FreeText {
-  /** Outside the values, it begins with `comments`, `mutes`, `invalidText`, `release` or `cluster`. */
+  /** A path in the values. Other text has a path that begins with `comments`, `mutes`, `unread`, `release` or `cluster`. */
   readonly path: Path
   readonly text: string
 }
 
 export interface SplitConfig {
-  /** Only what cannot be a secret, by its place. */
+  /** The config reduced to the values that cannot be secrets, judged by the setting that holds them. */
   readonly safe: Config
   readonly freeText: readonly FreeText[]
-  /** The settings that `safe` lacks in whole or in part, as dotted paths without any key of the user. Empty text for unknown settings. */
+  /** The settings that `safe` lacks in whole or in part, as dotted paths without user-chosen keys. An unknown setting gives `''`. */
   readonly missing: readonly string[]
 }
 
 interface Walk {
-  /** Keys and values that the wizard wrote, by `signatureOf`. */
+  /** The signatures (`signatureOf`) of the keys and values that the wizard itself wrote, which are therefore safe. */
   readonly written: ReadonlySet<string>
   readonly freeText: FreeText[]
   readonly missing: Set<string>
@@ -55,7 +55,9 @@ function below(at: Position, key: string): Position {
   return { path: [...at.path, key], keys, place, setting, isFixed: !isNamed }
 }
 
-/** The safe part of a value; undefined if it has none. A list is kept whole or not at all, because a part of an item means something else. */
+/**
+ * The safe part of a value; undefined if it has none. A list is kept whole or not at all, because a partial item would change its meaning.
+ */
 function keep(value: Json, at: Position, walk: Walk): Json | undefined {
   const before = walk.freeText.length
   if (Array.isArray(value) && value.length > 0) {
@@ -94,7 +96,7 @@ function keepName(name: string, path: Path, otherwise: string, { freeText }: Wal
   return otherwise
 }
 
-/** The user's own file is in no link, so it is not listed as free text. */
+/** The safe part of the running release. The user's own file is never put into a link, so it is dropped and not listed as free text. */
 function keepPrevious(installed: Previous, walk: Walk): Previous {
   const { file: _, label: __, installer, ...previous } = installed
   const path = ['cluster', 'previous']
@@ -120,8 +122,9 @@ function keepKubeVersion(version: string | null, { freeText }: Walk): string | n
 }
 
 /**
- * Separates what cannot be a secret by its place (switches, numbers, choices, quantities, names of objects, hosts, images, labels, and text that the wizard wrote)
- * from everything else. What a value looks like never makes it safe in another place.
+ * Splits a config into the values that cannot be secrets and the free text that could be. The setting that holds a value decides: switches,
+ * numbers, choices, quantities, object names, hosts, images and labels are safe, and so is text that the wizard wrote. A value that merely
+ * looks harmless, such as a number in an environment variable, is not.
  */
 export function splitByPlace(config: Config): SplitConfig {
   const { release, cluster, start, invalidText } = config
@@ -156,7 +159,7 @@ export function splitByPlace(config: Config): SplitConfig {
       text,
     })),
     ...Object.entries(config.mutes).map(([rule, text]) => ({ path: ['mutes', rule], text })),
-    // Addresses store this name as a missing part.
+    // `unread` stands for `invalidText`. URLs store this name in their list of missing parts, so it must not change.
     { path: ['unread'], text: invalidText ?? '' },
   ].filter(({ text }) => text !== '')
   return { safe, freeText: [...walk.freeText, ...others], missing: [...walk.missing] }

@@ -9,13 +9,13 @@ import { type ClassifiedScalar, classifyScalars } from './walk.ts'
 import { secretsOfArgument } from './arguments.ts'
 import { searchQuoted } from './quoted.ts'
 
-/** How often a text may be embedded in another. Below that, only patterns apply. */
+/** The deepest nesting of embedded texts, such as JSON in YAML in a ConfigMap, that is parsed. Deeper ones are only searched by pattern. */
 const deepest = 8
-/** Structure can only reveal a secret if one of these occurs in it. */
+/** A quick test that saves parsing: the structure of a text can reveal a secret only if this matches. */
 const hint =
   /pass|pw|psk|pat\b|token|secret|cred|key|auth|salt|cookie|seed|pepper|docker|data|dsn|db.?ur|:\/\/|user|[@;]|:[\d*]+:[a-z*]|\\u/i
 
-/** The secrets of a scalar of the values or of a text: all of it, a part of an address, or what is embedded in it. */
+/** Finds the secrets in a scalar: the whole value, a part of a URL or connection string, or secrets in a document embedded in it. */
 export function secretsOfScalar(
   { text, name, reason }: ClassifiedScalar<unknown>,
   depth = 0,
@@ -24,7 +24,7 @@ export function secretsOfScalar(
   if (reason !== null && text.includes('{{')) return literalsIn(text, reason)
   if (isDataSource(name, text)) return secretsOfDataSource(text)
   if (isName(name, text)) return []
-  // A password with ` #` or `: ` would fall apart as YAML.
+  // A single line is also searched as a whole, because parsing it as YAML would split a password that contains ` #` or `: `.
   const whole = text.includes('\n') ? [] : [...secretsOfValue(text), ...secretsOfArgument(name, text)]
   return [...whole, ...secretsOfText(text, depth + 1)]
 }
@@ -39,7 +39,7 @@ const literalsIn = (template: string, reason: SecretReason): SecretSpan[] =>
     }),
   )
 
-/** The secrets of any text. Its structure is read where it has one, and patterns search the rest. */
+/** Finds the secrets in any text. It is parsed as YAML or JSON where possible, and the rest is searched by pattern. */
 function secretsOfText(text: string, depth = 0): readonly SecretSpan[] {
   if (depth > deepest || !/:\s|":|\n|#/.test(text) || !hint.test(text)) return secretsByPattern(text)
   const parsed = parseStructure(text)
@@ -51,7 +51,7 @@ function secretsOfText(text: string, depth = 0): readonly SecretSpan[] {
   const comments = commentsOutside(text, [...keys, ...scalars.map(({ node }) => node)])
   return [
     scalars.flatMap((scalar) => (isParsed || isWorthReading(scalar) ? inScalar(text, scalar, depth) : [])),
-    // A line of a log may be valid YAML by chance, and then its "key" is a sentence.
+    // A log line may be valid YAML by chance. Its "key" is then a sentence, which can contain a secret too.
     search(
       keys.map((key) => withValue(text, key)),
       secretsByPattern,
@@ -79,7 +79,7 @@ const isWorthReading = ({ node, name, text, reason }: ClassifiedScalar<TextBranc
   text.includes('\n') ||
   isDataSource(name, text)
 
-/** `token: not found in the request` is a message or an explanation. */
+/** Whether a value under a secret-like key is only prose, as in `token: not found in the request`. */
 const isSentence = ({ node, name, text, reason }: ClassifiedScalar<TextBranch>): boolean =>
   reason === 'name says secret' &&
   node.quote === '' &&
@@ -116,7 +116,7 @@ function inScalar(
   ]
 }
 
-/** A comment behind a secret often has the previous one: `password: abc # was Tr0ub4dor`. */
+/** Finds secrets in the comment after a secret, which often has the previous one: `password: abc # was Tr0ub4dor`. */
 function inRemark(source: string, node: TextBranch, reason: SecretReason): SecretSpan[] {
   const from = node.end + node.quote.length
   const remark = /^[ \t]+#.*/.exec(source.slice(from, from + 300))?.[0] ?? ''
@@ -159,7 +159,7 @@ function commentsOutside(text: string, scalars: readonly Extent[]): readonly Ext
   return comments
 }
 
-/** The comments without their signs, with those on consecutive lines together. */
+/** Groups the comments on consecutive lines into blocks. Each extent starts after the `#`. */
 function blocksOf(text: string, comments: readonly Extent[]): readonly (readonly Extent[])[] {
   const blocks: Extent[][] = []
   let previous = 0
@@ -175,13 +175,13 @@ function blocksOf(text: string, comments: readonly Extent[]): readonly (readonly
   return blocks
 }
 
-/** Lines that are commented out get their meaning from those around them: `# value: abc` below `name: DB_PASSWORD`. */
+/** Finds secrets in commented-out lines, which only the surrounding lines reveal: `# value: abc` below `name: DB_PASSWORD`. */
 function inDisabledLines(text: string, comments: readonly Extent[]): SecretSpan[] {
   const lines = comments.filter(({ start, end }) =>
     /^#(?:[ \t]*(?:- |[\w./-]+: )| {2,}\S)/.test(text.slice(start, end)),
   )
   if (lines.length === 0 || !/\b(?:value|data|stringData):|- +["']?--/.test(text)) return []
-  // Editors add `#` or `# `.
+  // Editors comment out a line with `#` or with `# `, so both are tried.
   return [1, 2].flatMap((width) => {
     const starts = lines.map(({ start }) => start + (text[start + 1] === ' ' ? width : 1))
     const parts = [0, ...starts].map((start, index) => ({ start, end: lines[index]?.start ?? text.length }))
@@ -211,7 +211,7 @@ const bySiblings = (text: string): SecretSpan[] =>
         : [],
     )
 
-/** The secrets of a text that may contain diffs or quotations, whose lines are read without their first column. */
+/** Finds the secrets in a text that may contain diffs or Markdown quotes. Their lines are read without the leading `+`, `-` or `>`. */
 export function secretsOfReport(text: string): readonly SecretSpan[] {
   const spans: (readonly SecretSpan[])[] = []
   let at = 0
@@ -222,7 +222,7 @@ export function secretsOfReport(text: string): readonly SecretSpan[] {
       /^\+/m.test(run) || /(?:^|\n)(?:@@.*|`+diff)\r?\n$/.test(text.slice(Math.max(0, index - 200), index))
     if (!isDiff && !run.startsWith('>')) continue
     const lines = [...run.matchAll(/.+(?:\r?\n|$)/gm)]
-    // The old and the new side of a diff are texts of their own.
+    // The old and the new side of a diff are searched separately.
     for (const other of isDiff ? ['+', '-'] : ['+']) {
       const side = lines.filter(([line]) => !line.startsWith(other))
       const parts = side.map((line) => ({
@@ -231,7 +231,7 @@ export function secretsOfReport(text: string): readonly SecretSpan[] {
       }))
       spans.push(searchParts(text, parts, secretsOfText))
     }
-    // Without a header, it may be YAML with a line that starts like this.
+    // Without a diff header, the lines may be plain YAML, so they are also searched with the surrounding text.
     if (!/(?:@@.*|diff)\r?\n$/.test(text.slice(Math.max(0, index - 200), index))) continue
     spans.push(shiftSpans(secretsOfText(text.slice(at, index)), at))
     at = index + run.length

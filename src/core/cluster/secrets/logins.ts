@@ -7,29 +7,32 @@ const variable = new RegExp(
   'gi',
 )
 
-/** Variables and templates become digits, which are valid in a host, a port and a path. */
+/** Replaces variables and templates by as many zeros. Digits are valid in a host, a port and a path, and all offsets stay the same. */
 export const withoutVariables = (text: string): string =>
   text.replaceAll(variable, (found) => '0'.repeat(found.length))
 
 export const schemeOf = (address: string): string =>
   /^(?:jdbc:)?[a-z][\w+.-]{0,30}:\/\//i.exec(address)?.[0] ?? ''
 
-/** With these, a login without a colon is a user. With others, such as NATS, Redis and Git over HTTP, it can be a token. */
+/** Schemes in which `name@host` has a user name. With others, such as NATS, Redis and Git over HTTP, the name can be a token. */
 const withUsers = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
 const userName = /^(?:[\w.@\\+-]|%40|%5c){0,100}$/i
 
-/** A host and its path, in which an `@` marks a version or a person. With a port, it could also be a user and a password. */
+/**
+ * Matches a host followed by a path, where an `@` marks a version or a person and not a login: `example.com/app@v1`.
+ * Most hosts with a port do not match, because `name:1234` could also be a user and a password.
+ */
 const hostWithPath =
   /^(?:[a-z\d-]+(?:\.[a-z\d-]+)+|0*|\[[\da-f:.]+\](?::\d+)?|(?:localhost|[\d.]{7,15}):\d+)[/?]|^[a-z\d.-]+\.[a-z]+ /
 
-/** What only looks like a login: addresses of mail and Git, and subjects of RBAC and IAM. */
+/** Texts that only look like `user:password@host`: mail and Git addresses, and RBAC and IAM subjects. */
 const notLogin = /^(?:mailto:|git@|arn:|(?:system|group|serviceAccount):[\w:.-]+@[\w.-]+$)/
 
-/** An e-mail address behind a role or an identity provider, alone or among tags: `env:prod owner:jane@corp.example`. */
+/** An e-mail address after a role or an identity provider, alone or among tags: `env:prod owner:jane@corp.example`. */
 const taggedMail =
   /^(?:[\w.-]+:[\w./-]+[ ,]){0,50}(?:oidc|sso|owners?|team|contact|maintainer|author|e-?mail|oncall|\w{1,20}[-_]by):[a-z][a-z._+-]*@[a-z\d.-]+\.[a-z]+(?:[ ,][^@=]*)?$/i
 
-/** All before the `@` is a secret, except for what is certainly the name of a user. */
+/** Finds the secret in `login`, the part of an address before the `@`. All of it counts, except for what is certainly a user name. */
 function inLogin(scheme: string, login: string): SecretSpan[] {
   const plain = withoutVariables(login)
   if (scheme !== '' && !/^(?:nats|tls|redis)/i.test(scheme) && hostWithPath.test(plain)) return []
@@ -41,7 +44,10 @@ function inLogin(scheme: string, login: string): SecretSpan[] {
   return isUser || !isSecretValue(login) ? [] : [addressSpan(0, login.length)]
 }
 
-/** Without an `@`, the login may be unfinished, so a colon must be followed by a port. */
+/**
+ * Finds the password in an address without an `@`, which may be cut off: `postgres://app:hunter2`. Anything but a port after the colon
+ * counts.
+ */
 function inUnfinished(scheme: string, rest: string): SecretSpan[] {
   const plain = withoutVariables(rest)
   const start = /^[\w.%-]*:/.exec(plain)?.[0].length

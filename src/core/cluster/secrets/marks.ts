@@ -8,14 +8,14 @@ export function markAt(values: JsonObject, path: Path): NotSecret | null {
   return typeof value === 'string' || typeof value === 'number' ? { path, value } : null
 }
 
-/** The marks whose values have not changed. The others contain an earlier value, so they must not leave the tab. */
+/** The "Not a secret" marks whose values are unchanged. A stale mark contains an earlier value, so it must not leave the browser tab. */
 export const currentMarks = ({
   overrides,
   notSecret = [],
 }: Pick<Config, 'overrides' | 'notSecret'>): readonly NotSecret[] =>
   notSecret.filter(({ path, value }) => markAt(overrides, path)?.value === value)
 
-/** The marks for redacted values. The original ones contain the whole text, with the secrets beside the released parts. */
+/** Rebuilds the marks from the redacted values. An original mark holds the whole string, including the secrets that were not marked. */
 export const redactedMarks = (marks: readonly NotSecret[], redacted: JsonObject): readonly NotSecret[] =>
   [...new Map(marks.map(({ path }) => [formatPath(path), path])).values()].flatMap(
     (path) => markAt(redacted, path) ?? [],

@@ -6,22 +6,22 @@ const secretWord =
 const lastWord =
   /(?:^|[-_.])(?:pass|pwd?|psk|creds)$|[-_.](?:pat|auth|salt)$|^(?:pgpass|dbpass|requirepass|masterauth|bindpw|rootpw)$/i
 const lastCamelWord = /[a-z\d](?:Pass|Pwd?|PAT|Pat|Creds)$/
-/** Variables such as `STRIPE_KEY`, unless they name the key of a map, or a public one. */
+/** Variables such as `STRIPE_KEY`, but not public keys or lookup keys such as `PUBLIC_KEY` and `TOPOLOGY_KEY`. */
 const keyVariable =
   /^[A-Z\d_]+(?<!PUBLIC|PUB|CACHE|PARTITION|SORT|TOPOLOGY|LABEL|TAINT|ANNOTATION|PRIMARY|ROUTING|OBJECT)_KEY$/
 /** Suffixes of names that refer to an object, a file or a setting about a secret. */
 const harmless =
   /(?:names?|namespaces?|refs?|secrets|files?|paths?|dir|enabled|format|mounts?|class|type|createrbac|ttl|seconds|duration|period|interval|timeout|lifetime|expiration|expiry|expires|audiences?|issuer|ur[il]|endpoint|version|provider|method|mode|kind|store|labels?|annotations?|prefix|suffix|policy|length|selector|template|syncs|id|arn|header|field|alg|algo|algorithms?)$/i
-/** Secret names that match the harmless suffixes. */
+/** Names that hold a secret although they end in a `harmless` suffix: `accessKeyId`. */
 const despite = /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secretid$/i
 /** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
 const reference =
   /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
 const keyInSecret = /secret[-_]?key$/i
-/** Names that as often have a file or the name of a key as their value. */
+/** Names whose value is as often a file path or the name of a key as the secret itself. */
 const keyOrFile = /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
 
-/** Only the end of a longer name is read. */
+/** Only this many characters at the end of a name are examined. */
 export const longestName = 300
 
 /**
@@ -39,7 +39,7 @@ export function isSecretName(name: string): boolean {
 export const isPasswordName = (name: string): boolean => /pass(?:wor[dt]|wd|phrase|code)?$|pwd?$/i.test(name)
 
 const keyword = /^(?:true|false|yes|no|on|off|none|null|~|auto|enabled|disabled|required|optional|\*+|…)$/i
-/** Stands for a value in a Secret or ConfigMap that the files do not have: `${Secret db, key url}`. */
+/** The pattern of our stand-in for a value in a Secret or ConfigMap that is not among the files: `${Secret db, key url}`. */
 export const objectReference = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
 const wholeReference = new RegExp(`^${objectReference}$`)
 
@@ -65,7 +65,7 @@ export function isSecretValue(text: string): boolean {
   )
 }
 
-/** Whether a word is unlike those of a sentence: it has letters and digits, or capitals and signs in odd places. */
+/** Whether a word looks generated: 6 or more characters with a letter, and with a digit, an inner symbol or odd capitals (`aBCd`). */
 export const looksRandom = (word: string): boolean =>
   word.length >= 6 &&
   !/\s/.test(word) &&
@@ -80,26 +80,31 @@ const nameKey =
   /^(?:name|namespace)$|(?:release|[cC]lass|[sS]ecret|[aA]ccount|[sS]ervice|[cC]luster|[cC]laim)Name$|Namespace$/
 const subject = /^[\w-]+:[\w:.+-]+@[\w.-]+\.[a-z]+$/i
 
-/** Whether a key asks for a name and has one: of an object, or of a subject of RBAC such as `okta:admins@corp.example`. */
+/**
+ * Whether the key is a name field and the value looks like a name: of an object, or of an RBAC subject such as `okta:admins@corp.example`.
+ */
 export const isName = (key: string, value: string): boolean =>
   nameKey.test(key) && (looksLikeObjectName(value) || subject.test(value))
 
 export const isFilePath = (text: string): boolean => /^[.~]?\/[a-z\d._/-]*$/.test(text)
 
-/** Small numbers and durations are settings about secrets. */
+/** Whether a value is a small number or a duration. Under a secret-like name, that is usually a setting such as a lifetime. */
 export const isMeasure = (text: string): boolean => /^(?:\d{1,4}|(?:\d{1,6}(?:ms|[smhd])){1,4})$/.test(text)
 
-/** `tls.key` or `postgresAdminPassword`, but no other long run of letters. */
+/** Whether a value looks like the name of a key in a Secret, such as `tls.key` or `postgresAdminPassword`, and not like random letters. */
 const isKeyName = (text: string): boolean =>
   /^[a-z][a-z._-]{0,40}$/i.test(text) &&
   (!/[a-z]{20}/i.test(text) || /(?:Key|Password|Token|Secret|String|Name|Id|Url)$/.test(text))
 
-/** `routing_key` and `erlangCookie` are secrets, `topologyKey` and `sessionCookie: sid` are not. Only the value tells. */
+/**
+ * Whether a name is ambiguous, so that the value must decide: `routing_key` and `erlangCookie` hold secrets, but `topologyKey` and
+ * `sessionCookie: sid` do not.
+ */
 export const mayNameKey = (name: string): boolean =>
   /(?:[-_.]key|cookie|seed|pepper|salt)$/i.test(name.replace(/(?<=[a-z])Key$/, '_key')) &&
   !/pub|site|host|cache|kms/i.test(name)
 
-/** Hexadecimal, base64, a UUID or a run of capitals: long, and without the words of a name or a path. */
+/** Whether a value looks like hexadecimal, base64, a UUID or a run of capitals: long, and unlike the words of a name or a path. */
 export const isGenerated = (text: string): boolean =>
   /^[\w+/-]{16,}={0,2}$/.test(text) &&
   (/^[A-Z]+$/.test(text) || (text.match(/\d[a-z]|[a-z]\d/gi)?.length ?? 0) >= 3)
@@ -108,7 +113,7 @@ export const isGenerated = (text: string): boolean =>
 const algorithm =
   /^(?:[HREP]S(?:256|384|512)|(?:scram-|hmac-)?sha-?(?:1|256|512)|md5|[bs]crypt|argon2(?:id?)?|pbkdf2|aes-?(?:128|256)?-?(?:gcm|cbc)|ed25519|ecdsa|rsa)$/i
 
-/** A password may begin with a slash too, so only the usual folders and endings count. */
+/** Whether a value is the path of a mounted file. A password may begin with a slash too, so only the usual folders and extensions count. */
 const isMountedFile = (text: string): boolean =>
   /^[.~]?(?:\/[\w.-]+)+$/.test(text) &&
   /^\/(?:etc|var|run|mnt|opt|home|root|tmp|vault|secrets?|config|data|app)\/|\.(?:json|ya?ml|pem|key|crt|txt|conf)$/.test(

@@ -13,7 +13,7 @@ import {
 } from './names.ts'
 import type { SecretReason, SecretSpan } from './spans.ts'
 
-/** Secrets that their form or the text before them reveals. The first group is the secret, and ends the match. */
+/** Patterns for secrets that are recognised by their format or the preceding text. Group 1 is the secret, and must end the match. */
 const shapes: readonly (readonly [SecretReason, RegExp])[] = [
   [
     'private key',
@@ -80,7 +80,7 @@ interface Candidate {
   readonly secret: string
   readonly isFlag: boolean
   readonly isQuoted: boolean
-  /** Whether the line, or the entry of a map, ends behind it. */
+  /** Whether the value is the last thing on its line, or in its map entry. */
   readonly isLast: boolean
 }
 
@@ -97,9 +97,9 @@ function isSecret({ name, separator, secret, isFlag, isQuoted, isLast }: Candida
   if (separator.includes('=')) return isQuoted || isLast || looksRandom(secret)
   const isPassword = isPasswordName(name)
   if (separator.startsWith(':') && (isQuoted || (isPassword && isLast))) return true
-  // A line of a configuration, such as `Splunk_Token abc123`. No sentence has such a word.
+  // A configuration line, such as `Splunk_Token abc123`. Prose has no words with an underscore or hyphen before a generated value.
   if (separator.trim() === '' && isLast && /\w[_-]\w/.test(name) && isGenerated(secret)) return true
-  // Messages name Secrets and tokens all the time.
+  // Log messages often mention a Secret or token by its object name, which is not a secret.
   if (!isPassword && looksLikeObjectName(secret) && (/secret$/i.test(name) || /[-/]/.test(secret)))
     return false
   if (separator.startsWith(':')) return looksRandom(secret) && (isPassword || separator !== ':')
@@ -136,7 +136,7 @@ function afterNames(text: string): SecretSpan[] {
     const isLast = /^(?:[,}]|\s*(?:[\n#]|$))/.test(text.slice(end, end + 20))
     const isFlag = dashes !== undefined
     const isHit = isSecret({ name, separator, secret, isFlag, isQuoted: quoted !== undefined, isLast })
-    // A long value is not read again for each name in it. In doubt, it is a secret.
+    // A long value counts as a secret without further search: rereading it for each name inside it would take quadratic time.
     if (!isHit && match[0].length < longestHarmless) continue
     spans.push({ start, end, reason: isFlag ? 'flag' : 'name says secret' })
     read = value.lastIndex

@@ -42,7 +42,7 @@ const canBeSecret = ({ node, name, reason }: ClassifiedScalar<ValueBranch>): boo
 interface Found {
   readonly scalar: ClassifiedScalar<ValueBranch>
   readonly spans: readonly SecretSpan[]
-  /** Its parts that are marked as no secrets. */
+  /** The parts of the value that the user has marked "Not a secret". `undefined` stands for the whole value. */
   readonly released: readonly NotSecret['part'][]
 }
 
@@ -76,13 +76,13 @@ const isCertain = (span: SecretSpan): boolean => span.guessedAfter === undefined
 const certainSecrets = (found: readonly Found[]): string[] =>
   found.flatMap(({ scalar, spans }) => textsIn(scalar.text, spans.filter(isCertain)))
 
-/** Finds the secrets of some values in other texts. */
+/** Returns a search that finds the secrets of `values` wherever another text repeats them. */
 const copiesOf = (values: readonly JsonObject[], marks?: readonly NotSecret[]): Search =>
   copySearch(values.flatMap((tree) => certainSecrets(searchValues(branchOf(tree), marks))))
 
 type Search = (text: string) => readonly SecretSpan[]
 
-/** A replacement can make a broken text readable, which then shows more. */
+/** The most rounds of redaction. Replacing a secret can make a broken text parseable, which can reveal further secrets. */
 const maxRounds = 4
 
 function hideAll(text: string, first: readonly SecretSpan[], search: Search): Hidden | null {
@@ -95,11 +95,11 @@ function hideAll(text: string, first: readonly SecretSpan[], search: Search): Hi
   return hidden
 }
 
-/** Passwords such as `postgres` or `cluster-1` are also the names of other things. */
+/** Whether a secret is distinctive enough to hide its copies. Passwords such as `postgres` or `cluster-1` also name other things. */
 const isUnique = (secret: string): boolean =>
   secret.length >= 8 && looksRandom(secret) && !/^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/.test(secret)
 
-/** Also finds the secrets that an anchor has put under a harmless key. */
+/** Like `searchValues`, but also finds copies of those secrets under harmless keys, as a YAML alias creates them. */
 function searchWithCopies(root: ValueBranch, marks?: readonly NotSecret[]): readonly Found[] {
   const found = searchValues(root, marks)
   const copies = copySearch(certainSecrets(found).filter(isUnique))
@@ -111,7 +111,7 @@ function searchWithCopies(root: ValueBranch, marks?: readonly NotSecret[]): read
   })
 }
 
-/** Returns a function that lists the secrets in the value at a path, for the user to release one by one. */
+/** Returns a function that lists the secrets in the value at a path, so that the user can mark each one "Not a secret". */
 export function secretParts(
   values: JsonObject,
   marks?: readonly NotSecret[],
@@ -172,7 +172,7 @@ export function redactConfig(config: Config): RedactedConfig {
     omitted.length + marks.length > 0 ? reviseText(text, values, {}) : text
   const revised = revise(config.text)
   const text = hide(revised, copies)
-  // A password may also be the name of something, which the text must keep.
+  // Hiding copies may also hit a name that equals a password. Writing the redacted values into the text again restores that name.
   const shown = text === revised ? text : redactText(revise(text))
   return {
     config: {
@@ -180,7 +180,7 @@ export function redactConfig(config: Config): RedactedConfig {
       ...(marks.length > 0 && { notSecret: redactedMarks(marks, values) }),
       cluster: withoutDeployedSecrets(config.cluster, marks),
       overrides: values,
-      // The search of a text knows no marks, so their values are written again.
+      // Redacting a text ignores the "Not a secret" marks, so the marked values are written back into it.
       text: marks.length > 0 ? revise(shown) : shown,
       invalidText: config.invalidText === null ? null : hide(config.invalidText, copies),
       mutes: hideInMutes(config.mutes, copies),
@@ -211,14 +211,14 @@ const hideInMutes = (mutes: Mutes, copies: Search): Mutes =>
 const hide = (text: string, copies: Search): string =>
   hideAll(text, [...secretsOfReport(text), ...copies(text)], secretsOfReport)?.text ?? text
 
-/** A text with every secret replaced by the placeholder, also those of the values that it contains. */
+/** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
 export const hideSecrets = (text: string, values: readonly JsonObject[]): string =>
   hide(text, copiesOf(values))
 
 /** Any text with every secret replaced by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
 export const redactText = (text: string): string => hideSecrets(text, [])
 
-/** The secrets of a text or of values, as they are written there. A guess comes with the text before it: `&magic=abc`. */
+/** The secrets of a text or of values, as they are written there. A guessed secret includes the text before it: `&magic=abc`. */
 export const listSecrets = (input: string | JsonObject): readonly string[] =>
   typeof input === 'string'
     ? textsIn(input, secretsOfReport(input))

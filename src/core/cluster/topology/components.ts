@@ -7,7 +7,7 @@ import { paths } from './paths.ts'
 import { type Settings, topologyOf } from './topology.ts'
 import { controlPlaneIn, etcdIn, hasDnsPods, syncedCoredns, type Workload, workloadOf } from './workloads.ts'
 
-/** The pods of a virtual cluster. Rules, picture, What if, step list and summary all take them from here. */
+/** The workloads of a virtual cluster. The rules, diagram, "What if" view, step list and summary all read this one model. */
 export interface ClusterComponents {
   readonly controlPlane: Workload
   /** Null without deployed etcd. */
@@ -33,7 +33,9 @@ export function componentsIn(
   }
 }
 
-/** While Helm rejects the values, there are no objects. This stands in for one, so that the other findings and the step list stay. */
+/**
+ * Approximates a workload from its settings. Nothing renders while Helm rejects the values, but findings and the step list still need one.
+ */
 function unrendered(settings: JsonObject, hasClaim: boolean): Workload {
   const { size = null, storageClass = null } = read.map(settings, ['persistence', 'volumeClaim'])
   const claim = {
@@ -56,7 +58,7 @@ function unrendered(settings: JsonObject, hasClaim: boolean): Workload {
   })
 }
 
-/** The same for a view. */
+/** `componentsIn` for a derived `View`. `chart` is a minor version such as `0.36`. */
 export const componentsOfView = (
   chart: string,
   { effective, manifests }: { readonly effective: JsonObject; readonly manifests: readonly Manifest[] },

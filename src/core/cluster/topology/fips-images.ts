@@ -40,7 +40,7 @@ export function missingFipsImages(
   return images.length > 0 && fipsTag(text(key)) !== text(key) ? [[k8s(key), fipsTag(text(key))]] : []
 }
 
-/** The settings that lead back to the usual images of Kubernetes, from those of any chart. */
+/** The settings that switch from FIPS images of Kubernetes back to the usual ones, for any chart version. `undefined` means unset. */
 export const usualImages = (overrides: JsonObject, defaults: JsonObject): readonly Setting[] => {
   const images = ['image', ...components.map((name) => `${name}.image`)]
   const repositories = images

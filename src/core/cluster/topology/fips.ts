@@ -4,6 +4,6 @@ import { pathOf, read } from '../../text/values/tree.ts'
 export const fipsSwitch = pathOf('controlPlane.statefulSet.image.repository')
 export const fipsRepository = 'loft-sh/vcluster-pro-fips'
 
-/** Whether the values ask for the FIPS build. Standalone has no setting for it, so there this image stands for the option `--fips`. */
+/** Whether the values select the FIPS build. Standalone has no such setting, so there this image stands for the option `--fips`. */
 export const usesFips = (values: JsonObject): boolean =>
   read.text(values, fipsSwitch).endsWith('vcluster-pro-fips')

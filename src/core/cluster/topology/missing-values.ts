@@ -14,16 +14,16 @@ interface UserValue {
   readonly help: () => string
   /** What it is, for the comment in the values file; in English, like the keys. */
   readonly words: string
-  /** It has no key of its own: the last part of its path is a variable within the setting. */
+  /** The value has no key of its own: the last part of its path names a placeholder inside the setting, such as BUCKET. */
   readonly isVariable?: true
-  /** Where the effective values need one and have none. */
+  /** Returns the paths at which the effective values need this value and lack it. */
   readonly find: (values: JsonObject) => readonly Path[]
 }
 
 const ingress = pathOf('controlPlane.ingress')
 const route = pathOf('controlPlane.tlsRoute')
 
-/** Whether an Ingress or TLSRoute is enabled without a host of the user: the one in the chart defaults is only an example. */
+/** Whether the Ingress or TLSRoute at `path` is enabled, but still has the example host of the chart defaults. */
 export const lacksHost = (values: JsonObject, path: Path): boolean =>
   read.flag(values, [...path, 'enabled']) && read.text(values, [...path, 'host']) === 'my-host.com'
 
@@ -44,7 +44,7 @@ const endpoint = [...paths.externalEtcd, 'endpoint']
 const lacksEtcd = (values: JsonObject): boolean =>
   read.flag(values, paths.externalEtcdEnabled) && read.text(values, endpoint).trim() === ''
 
-/** The data volumes that name no volume claim. */
+/** The `claimName` paths of the `dataVolume` entries that refer to a volume claim without naming one. */
 export const claimsToName = (values: JsonObject): readonly Path[] =>
   read.list(values, paths.dataVolume).flatMap((volume, index) => {
     const claim = isObject(volume) ? volume['persistentVolumeClaim'] : undefined
@@ -54,7 +54,10 @@ export const claimsToName = (values: JsonObject): readonly Path[] =>
 
 const apiArgs = [...paths.k8s, 'apiServer', 'extraArgs']
 
-/** The flags that every other OIDC flag needs. They have no item yet, so their paths end with their names. */
+/**
+ * The required OIDC flags that are missing although another OIDC flag is set. A missing flag has no list index, so its path ends with its
+ * name: `…extraArgs.--oidc-client-id`.
+ */
 export function missingOidcFlags(values: JsonObject, names = ['issuer-url', 'client-id']): readonly Path[] {
   const args = read.list(values, apiArgs).filter((arg) => typeof arg === 'string')
   const has = (flag: string): boolean =>
@@ -66,7 +69,7 @@ export function missingOidcFlags(values: JsonObject, names = ['issuer-url', 'cli
 
 const nodeSelector = pathOf('controlPlane.statefulSet.scheduling.nodeSelector')
 
-/** Other labels may well be empty, such as `node-role.kubernetes.io/infra`. */
+/** Whether a node pool label in the node selector has an empty value. Other labels, such as `node-role.kubernetes.io/infra`, may be empty. */
 const lacksPool = (values: JsonObject): boolean =>
   poolLabels.some((label) => read.map(values, nodeSelector)[label] === '')
 

@@ -23,7 +23,10 @@ const limitRangeDefaults: Readonly<Record<Bound, Path>> = {
   limits: pathOf('policies.limitRange.default'),
 }
 
-/** What one container takes of a quota. A missing request equals the container's limit; only then do the defaults of the LimitRange apply. */
+/**
+ * How much of a resource one container counts against a quota. A missing request equals the container's limit; only if that is missing too
+ * do the defaults of the LimitRange apply.
+ */
 export function containerShare(
   values: JsonObject,
   container: JsonObject,
@@ -43,8 +46,8 @@ export const isCreatedIn = (object: JsonObject, namespace: string): boolean =>
   ['', namespace].includes(read.text(object, ['metadata', 'namespace']))
 
 /**
- * What the pods and volume claims of the virtual cluster itself take of the quota of its namespace, by the key of the quota: all rendered
- * workloads, including the user's own manifests, CoreDNS, and the claim for backups.
+ * How much of the namespace's quota the virtual cluster's own pods and volume claims use, by quota key. Counts all rendered workloads,
+ * including the user's own manifests, CoreDNS, and the claim for backups.
  */
 export function quotaShare(
   rendered: readonly JsonObject[],

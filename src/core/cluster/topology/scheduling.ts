@@ -8,7 +8,7 @@ import type { Settings } from './topology.ts'
 import { dnsLabels, type Labels, type Workload } from './workloads.ts'
 import { onceFor } from '../../text/once-for.ts'
 
-/** A component with the places of its settings, for findings and fixes. */
+/** A workload with the paths of its settings in the values, for findings and fixes. */
 export interface WorkloadSettings extends Workload {
   readonly name: 'control plane' | 'etcd' | 'CoreDNS'
   /** Plural for messages, translated: `control-plane pods`. */

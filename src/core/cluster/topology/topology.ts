@@ -15,10 +15,13 @@ export function releaseNameLimit({ etcd, kind }: Topology): number {
 
 export type Store = 'sqlite' | 'deployed-etcd' | 'embedded-etcd' | 'external-etcd' | 'external-database'
 
-/** What the chart derives from the values, as far as rules need it. */
+/** The shape of the installation as the chart derives it from the values: backing store, workload kind, replicas and data volume. */
 export interface Topology {
   readonly store: Store
-  /** The store that the values enable. The chart and the limit of replicas follow it, even if an address names another one. */
+  /**
+   * The store that the `enabled` switches select, which the chart and the replica limit follow. It differs from `store` if SQLite is
+   * selected, but a data source or k3s flag points to an external store.
+   */
   readonly declared: Store
   /** All enabled stores; more than one is a conflict. Embedded SQLite counts only if it is enabled explicitly. */
   readonly stores: readonly Store[]
@@ -58,7 +61,7 @@ const datastore = /^(?:K3S_DATASTORE_ENDPOINT$|--datastore-endpoint(?:=|$))/
 const isStore = (item: Json): boolean =>
   datastore.test(typeof item === 'string' ? item : read.text(item, ['name']))
 
-/** Settings that may contain the store of k3s, with the path of the one that does; null if there is none. */
+/** The path of the `env` or `extraArgs` list that sets the datastore endpoint of k3s; null if none does. */
 export function k3sStorePath(values: JsonObject): Path | null {
   const k3s = pathOf('controlPlane.distro.k3s')
   const lists = [
@@ -69,7 +72,7 @@ export function k3sStorePath(values: JsonObject): Path | null {
   return lists.find((path) => read.list(values, path).some(isStore)) ?? null
 }
 
-/** The store that runs instead of SQLite, because the embedded database or k3s got another address; the chart does not know about it. */
+/** The store that really runs when the switches select SQLite. A data source or k3s endpoint can point elsewhere, unknown to the chart. */
 function actualStore(values: JsonObject, version: number): Store {
   const isK3s = version < 33 && read.flag(values, pathOf('controlPlane.distro.k3s.enabled'))
   const path = isK3s ? k3sStorePath(values) : null

@@ -138,7 +138,10 @@ export function imageOf(workload: Workload | null, names: readonly string[]): st
   )
 }
 
-/** Where the files of a volume are: in a claim of each pod, in a claim that exists, in the pod itself, or in another place. */
+/**
+ * Where a volume keeps its files. `claims`: in a claim per pod, from a template. `claim`: in an existing claim.
+ * `emptyDir`: in the pod, so they are deleted with it. `other`: elsewhere, such as a hostPath.
+ */
 export type VolumeStorage =
   | { readonly kind: 'claims'; readonly template: string }
   | { readonly kind: 'claim'; readonly name: string }
@@ -164,6 +167,6 @@ export function volumeOf({ claimTemplates, pod }: Workload, name: string): Volum
   return claim === '' ? { kind: 'other', volume } : { kind: 'claim', name: claim }
 }
 
-/** Kubernetes would delete the claims together with such a StatefulSet. */
+/** Whether Kubernetes deletes the StatefulSet's volume claims when the StatefulSet is deleted. */
 export const ownsClaims = (object: JsonObject): boolean =>
   read.text(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) === 'Delete'
