@@ -10,10 +10,10 @@ import type { Change } from '../core/text/shell/changes.ts'
 import { verbatim } from '../core/text/shell/compose.ts'
 import { type EtcdAccess, etcdctl, usualEtcd } from '../core/operate/runbook/stores/etcd-access.ts'
 
-/** How commands and values reach the cluster. */
+/** Everything needed to adapt the commands of a diagnosis to the user's installation. */
 export interface CommandContext {
   readonly installer: Installer
-  /** The file or an option names the installer, and not only the text. */
+  /** The installer comes from the user's file or a command-line option, and is not only inferred from the pasted output. */
   readonly isInstallerKnown: boolean
   /** Set if there is no host cluster, and so no installer either. */
   readonly deploymentMode?: DeploymentMode | null
@@ -22,11 +22,11 @@ export interface CommandContext {
   readonly names: CommandNames
   /** etcd runs within the pods of the control plane, which have no etcdctl. */
   readonly isEmbedded: boolean
-  /** The kubectl context of the host cluster in the text. The current one is often that of the virtual cluster. */
+  /** The host cluster's kubectl context, if the pasted output shows it. The user's current context is often the virtual cluster. */
   readonly context?: string | undefined
-  /** The text proves the cause and the cluster, so commands may change something. */
+  /** The pasted output proves both the cause and the affected cluster, so steps may include commands that change something. */
   readonly mayChange: boolean
-  /** A section of the runbook of this cluster; empty without its values. */
+  /** Returns a section of this cluster's runbook; empty if its values are unknown. */
   readonly sectionOf: (id: 'back-up' | 'restore') => readonly RunbookBlock[]
 }
 
@@ -47,7 +47,10 @@ const contextOption: Readonly<Record<string, string>> = {
   vcluster: '--context',
 }
 
-/** A command of the tables. `fillIn` replaces the names in each word, so a name can never become several words. */
+/**
+ * Parses a command template from the symptom tables. `fillIn` replaces variables such as `$NS` in each word after splitting, so a name can
+ * never become several words.
+ */
 function parseCommand(
   text: string,
   fillIn: (word: string) => string,
@@ -61,14 +64,14 @@ function parseCommand(
   return command(program, ...own, ...options, ...(others.length > 0 ? [inner(...others)] : []))
 }
 
-/** The most that a command of the tables changes. */
+/** What a command template from the symptom tables can change at most. `log` is a pseudo-command that only reads the log. */
 export function changeOfCommand(text: string): Change {
   return text === 'log' ? 'nothing' : (parseCommand(text, (word) => word).calls[0]?.changes ?? 'cluster')
 }
 
 const contextWord = (context: string): string => wordIfValid('context', context) ?? 'CONTEXT'
 
-/** A command of the tables with names, quoted for a shell. */
+/** Fills `names` into a command template from the symptom tables, adds the kubectl context, and quotes the result for a shell. */
 export function printCommand(text: string, names: CommandNames, context?: string): Command {
   const option = contextOption[wordsIn(text)[0] ?? '']
   const options: readonly Option[] =
@@ -87,7 +90,7 @@ export const diagnosedEtcd = ({ names, isEmbedded, context }: EtcdContext): Etcd
     isEmbedded,
   )
 
-/** Runs in a member that works. The addresses of the other members exist only within the host cluster. */
+/** Runs an etcdctl command in a healthy member's pod, because the members' addresses can be reached only inside the host cluster. */
 function inEtcd(text: string, etcdContext: EtcdContext): Command {
   const { names, isEmbedded } = etcdContext
   const [, verb = '', ...parts] = wordsIn(text).filter(
@@ -102,7 +105,10 @@ function inEtcd(text: string, etcdContext: EtcdContext): Command {
   )
 }
 
-/** A command of the tables as this installation needs it. Without a record of Helm, the Argo CD Application has the values. */
+/**
+ * Adapts a command template from the symptom tables to this installation. Argo CD stores no Helm release, so `helm get`, `history` and
+ * `list` are replaced by reading the Application.
+ */
 export function adaptCommand(
   text: string,
   commandContext: EtcdContext & Pick<CommandContext, 'installer' | 'deploymentMode'>,

@@ -23,12 +23,12 @@ export interface WordedStep {
   readonly runbook?: RepairStep['runbook']
 }
 
-/** The same before its commands become text. */
+/** A `WordedStep` whose commands are not yet printed as text. */
 type Step = Pick<ToolStep, 'text' | 'commands'> & Pick<RepairStep, 'runbook'>
 
 const sentence = (text: string): string => (/[.:]$/.test(text) ? text : `${text}.`)
 
-/** A step with the tool that installed the release. */
+/** Converts a step of the installing tool, and appends its note to its text. */
 const wordedStepOf = ({ text, commands, note }: ToolStep): Step => ({
   text: note === undefined ? text : `${sentence(text)} ${note}`,
   commands,
@@ -48,7 +48,7 @@ function wordedBlocks(lead: string, blocks: readonly RunbookBlock[]): readonly S
   return texts.length > 0 ? [...steps, { text: texts.map(sentence).join(' '), commands: [] }] : steps
 }
 
-/** The procedure of a step; empty if it has none, or one that needs the values of the cluster. */
+/** The runbook procedure that a repair step refers to; empty if there is none, or it needs the cluster's values and they are unknown. */
 function procedureOf(
   { runbook, members }: RepairStep,
   commandContext: CommandContext,
@@ -56,23 +56,23 @@ function procedureOf(
   const { names, installer, isEmbedded, sectionOf } = commandContext
   const etcd = diagnosedEtcd(commandContext)
   const { healthy } = names.members
-  // A damaged member may still be ready.
+  // Back up from the member that is known to be healthy: a damaged member may still be ready, and could be picked otherwise.
   if (runbook === 'back-up' && healthy !== null && !isEmbedded) return backUpEtcd(etcd, `pod/${healthy}`)
   if (members === 'back-up-one') return backUpMember(etcd)
   if (members === 'replace-one')
     return withPause(replaceMember(etcd, names.members.broken, healthy), installer)
   if (members === 'rejoin' && isEmbedded) return replaceMember(etcd, null, null)
-  // After a failure, only people know whether a machine is off.
+  // The runbook's failure steps are never inlined: only a person can tell whether a machine is really off.
   return runbook === undefined || runbook === 'failures' ? [] : sectionOf(runbook)
 }
 
-/** All members of a StatefulSet need the same size. */
+/** Repeats a `kubectl patch pvc` command for each volume claim, because all members of a StatefulSet need the same size. */
 const forEachClaim = (text: string, { names }: CommandContext): readonly string[] =>
   text.startsWith('kubectl patch pvc/$PVC ')
     ? names.claims.map((claim) => text.replace('$PVC', claim))
     : [text]
 
-/** A step of the tables. */
+/** Expands a step from the symptom tables with names and commands. The last parameter has the installer's steps that replace `apply`. */
 function wordStep(
   step: RepairStep,
   commandContext: CommandContext,
@@ -129,7 +129,7 @@ export function stepsFor(
   const tool = operationsOf({ ...installer, tool: deploymentMode ?? installer.tool })
   const all = steps.flatMap(({ commands = [] }) => commands)
   const gitOps = all.some((one) => isUndone(adaptCommand(one, commandContext))) ? tool.gitOps : undefined
-  // Without the object of Flux or Argo CD, its commands may be about another one. They follow Git anyway.
+  // If the Flux or Argo CD object is unknown, commands for it could hit another one. Both tools follow Git, so a commit is enough.
   const isLeftToGit = !deploymentMode && isGitOps(installer) && !isInstallerKnown && !gitOps
   const applied: readonly ToolStep[] = isLeftToGit
     ? [{ text: t`Commit the changed values.`, commands: [] }]
@@ -146,7 +146,7 @@ export function stepsFor(
   const formatted = steps.map((step) => wordStep(step, commandContext, apply))
   const edited = steps.findLastIndex(({ edits = false }) => edits) + 1
   const isApplied = all.includes('apply')
-  // Commands after an edit prepare the cluster for it.
+  // Commands that follow an edit of the values prepare the cluster for it, so the values are applied after them.
   const isLast = formatted
     .slice(edited)
     .flat()

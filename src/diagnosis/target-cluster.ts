@@ -8,19 +8,20 @@ import type { DiagnosisContext } from './causes/problems.ts'
 import { wordIfValid } from './names.ts'
 import type { DiagnosisInput } from './question.ts'
 
-/** Which cluster a problem belongs to, and whether the file and the options are about the same one. */
+/** Which virtual cluster a problem belongs to, and whether the user's file and options refer to the same one. */
 export interface DiagnosedCluster {
   readonly cluster: VirtualCluster | null
-  /** On the host cluster. */
+  /** The namespace on the host cluster. */
   readonly namespace: string | undefined
   /** The object does not belong to vCluster. */
   readonly isOther: boolean
-  /** The text and the file or options are about different clusters. */
+  /** The pasted output is about another cluster than the user's file or options. */
   readonly isConflict: boolean
-  /** Commands have the name of a cluster, or words in capitals if the text names no object at all. */
+  /** Commands can name their target: the cluster is known, or the output names no object at all, so placeholders such as NAME are used. */
   readonly isNamed: boolean
+  /** The cluster uses embedded etcd. */
   readonly isEmbedded: boolean
-  /** Where commands run, if the text says so. */
+  /** The kubectl context of the command whose output shows the problem, if the pasted text has one. */
   readonly context: string | undefined
   readonly installer: Installer
 }
@@ -73,7 +74,7 @@ export function diagnosedClusterOf(
   }
 }
 
-/** The tool that a text is about. */
+/** Guesses the installing tool from the pasted output; Helm unless it mentions Flux or Argo CD. */
 function toolIn(text: string): ToolId {
   if (/HelmRelease|helm-controller|Helm (?:install|upgrade) failed for release|\bflux /.test(text))
     return 'flux'
@@ -87,7 +88,7 @@ const objectKinds: Partial<Record<ToolId, string>> = {
   'argo-cd': 'application',
 }
 
-/** The object of Flux or Argo CD has the name that the text shows, else that of the release. */
+/** The installer to name in commands. Its object's name comes from the user's file or options, else the pasted output, else the release. */
 function installerOf(
   { installer }: DiagnosisInput,
   { objects }: Evidence,
@@ -101,7 +102,7 @@ function installerOf(
       kind === objectKinds[tool] && (installs ? installs.name === release.name : name.includes(release.name)),
   )
   const own = shown.length === 1 ? shown[0] : undefined
-  // Its usual namespace is a guess as long as only the text speaks of Argo CD.
+  // If only the pasted output mentions Argo CD, even the usual namespace `argocd` would be a guess, so a placeholder is used.
   const usual = installer ? 'argocd' : 'NAMESPACE'
   const namespace = tool === 'argo-cd' ? usual : release.namespace
   return {

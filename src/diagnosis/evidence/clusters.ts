@@ -1,6 +1,6 @@
 import { type Evidence, podWithNamespace } from './evidence.ts'
 
-/** A virtual cluster that the text, the file or an option names. */
+/** A virtual cluster that is named in the pasted output, the user's file or a command-line option. */
 export interface VirtualCluster {
   readonly name: string
   namespace: string | undefined
@@ -22,7 +22,7 @@ export const syncedName =
 /** The context that `vcluster connect` creates: vcluster_NAME_NAMESPACE_CONTEXT. */
 export const connectedContext = /^vcluster_([a-z0-9-]+?)_([a-z0-9-]+?)(?:_|$)/
 
-/** vCluster cuts a name that would be too long, and ends it with a hash. What remains of the cluster's name is no name. */
+/** Whether vCluster has truncated a synced name and appended a hash. The cluster name at its end is then incomplete. */
 export const isShortened = (name: string): boolean =>
   name.length >= 62 && name.length <= 63 && /-[0-9a-f]{10}$/.test(name)
 
@@ -30,7 +30,7 @@ export const isShortened = (name: string): boolean =>
 const clusterOfSynced = (name: string): string | undefined =>
   isShortened(name) ? undefined : syncedName.exec(name.slice(-200))?.groups?.['cluster']
 
-/** The StatefulSet or Deployment of a pod or ReplicaSet: its name without number or random end. */
+/** The name of the workload that owns a pod or ReplicaSet: its own name without the ordinal or random suffix. */
 const workloadOf = (name: string): string =>
   name.replace(/-[0-9a-f]{6,10}-[a-z0-9]{5}$|-[0-9a-f]{8,10}$|-\d+$/, '')
 
@@ -52,13 +52,13 @@ const messages: readonly RegExp[] = [
   /pods? "(?<name>[a-z0-9-]+)-\d+" is forbidden.*\b(?:syncer|loft-sh\/vcluster)\b/g,
 ]
 
-/** Only lines with one of these can match in a long log. */
+/** A quick filter for long logs: only matching lines are searched for names of virtual clusters. */
 const mayName = /serviceaccount:|-x-|with chart/
 
-/** Longer texts are logs, in which only few messages count. */
+/** A text with more lines than this is treated as a log, and filtered with `mayName`. */
 const longText = 20_000
 
-/** The virtual clusters that a text proves. The end of a name proves nothing: any StatefulSet has a pod `web-0`. */
+/** The virtual clusters that the pasted output proves to exist. A name such as `web-0` is no proof: any StatefulSet has such a pod. */
 export function provenClusters(evidence: Evidence): VirtualClusters {
   const clusters = new Map<string, VirtualCluster>()
   const add = (name: string | undefined, namespace?: string): void => {
@@ -101,11 +101,11 @@ function addFromObjects({ objects, rows, named, sectionAt }: Evidence, add: Add)
       add(kind === 'statefulset' || kind === 'deployment' ? name : workloadOf(name), namespace)
     else if (kind === 'release' && /^vcluster-v?\d/.test(row['CHART'] ?? '')) add(name, namespace)
     else if (kind === 'vcluster') add(name, namespace)
-    // The Service of a control plane also stands in for the kubelets.
+    // A control plane's Service is recognised by its ports: 443 for the API, and 10250, where it stands in for the kubelets.
     else if (kind === 'service' && /^443(?::\d+)?\/TCP,10250\b/.test(row['PORT(S)'] ?? ''))
       add(name, namespace)
   }
-  // The vCluster CLI and most pipelines name the namespace or the Application like this.
+  // The vCluster CLI and most pipelines name the namespace or the Application `vcluster-NAME`.
   for (const { name, images, kind, line, ...object } of [...objects, ...rows.values()]) {
     const namespace = object.namespace ?? sectionAt(line).command?.namespace
     const usual = namespace?.replace(/^vcluster-/, '')
@@ -132,7 +132,7 @@ function addFromCommands({ sections, raw: lines }: Evidence, add: Add): void {
   }
 }
 
-/** Lines about a pod that only a control plane can be. */
+/** Patterns for lines that can only be about a control-plane pod. Group 1 is the name of the virtual cluster. */
 const ofControlPlane: readonly RegExp[] = [
   /pod\/([a-z0-9-]+)-\d+\s+(?:Stopping|Created|Started) container:? "?(?:syncer|vcluster)\b/,
   // While it waits, the vCluster CLI reports no other pods.

@@ -2,21 +2,24 @@ import { isObject, type JsonObject, parseJson } from '../../core/text/json.ts'
 import { get, read } from '../../core/text/values/tree.ts'
 import { parseYaml } from '../../core/text/values/yaml.ts'
 
-/** Lines of a text, each with the line that it comes from. */
+/** The lines of a rewritten text, each with the number of the original line that it comes from. */
 export interface NumberedLines {
   readonly lines: readonly string[]
-  /** The number in the original text, from 0. */
+  /** For each of `lines`, its 0-based line number in the original text. */
   readonly origins: readonly number[]
 }
 
-/** Replaces Kubernetes objects in JSON or YAML by what `kubectl describe` would show, so that there is one form to read. `escaped` has the same lines with their backslashes. */
+/**
+ * Rewrites Kubernetes objects in JSON or YAML as `kubectl describe` would show them, so that later code reads only one format.
+ * @param escaped the same lines with their backslash escapes intact
+ */
 export function describeObjects(lines: readonly string[], escaped: readonly string[]): NumberedLines {
   const found: NumberedLines & { lines: string[]; origins: number[] } = { lines: [], origins: [] }
   const add = (line: string, origin: number): void => {
     found.lines.push(line)
     found.origins.push(origin)
   }
-  // Broken objects must not be read again and again.
+  // Limits the lines that are parsed in total, so that many broken objects cannot cause quadratic time.
   let budget = 3 * lines.length
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index] ?? ''
@@ -40,7 +43,7 @@ const jsonStart = /^\s*\{\s*$|^\s*\{\s*"(?:apiVersion|kind|items|metadata)"/
 const yamlStart = /^(?:apiVersion|kind): /
 const yamlLine = /^(?:$|\s|- |(?!error:)[a-z]\w*:(?: |$))/
 
-/** The last line of an object that begins here; null if none does. Logs in JSON are no objects. */
+/** The last line of the Kubernetes object that begins at `start`; null if none begins there. JSON log lines do not count. */
 function endOfObject(lines: readonly string[], escaped: readonly string[], start: number): number | null {
   const first = lines[start] ?? ''
   let end = start
@@ -75,7 +78,7 @@ const indented = (lines: readonly string[]): readonly string[] => lines.map((lin
 const nested = (title: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [`${title}:`, ...indented(lines)]
 
-/** An object, or those in a list. */
+/** Describes an object, or each item if it is a List. */
 const describeAll = (object: JsonObject): readonly string[] =>
   Array.isArray(get(object, ['items']))
     ? read.maps(object, ['items']).flatMap((one) => describe(one))
@@ -124,7 +127,7 @@ function describe(object: JsonObject): readonly string[] {
   ]
 }
 
-/** What an Argo CD Application installs and where, and why single objects were not synced. */
+/** Describes the chart and destination of an Argo CD Application, and the errors of resources that were not synced. */
 function describeApplication(application: JsonObject): readonly string[] {
   const sources = [read.map(application, ['spec', 'source']), ...read.maps(application, ['spec', 'sources'])]
   const results = read.maps(application, ['status', 'operationState', 'syncResult', 'resources'])
@@ -157,7 +160,7 @@ function describeReplicas(object: JsonObject): string {
   return desired !== '' && isApplied ? `${desired} desired | ${ready} available` : ''
 }
 
-/** A table with one row. The API group events.k8s.io has other names for the same fields. */
+/** Describes an Event as a table with one row, like `kubectl get events`. The API group events.k8s.io has other names for the same fields. */
 function describeEvent(event: JsonObject): readonly string[] {
   const text = (...path: string[]): string => read.scalar(event, path).replaceAll(/\s/g, ' ')
   const about = (key: string): string => text('involvedObject', key) || text('regarding', key)

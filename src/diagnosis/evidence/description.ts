@@ -15,13 +15,13 @@ type Fields = ReadonlyMap<string, Field>
 /** An object as `kubectl describe` prints it. */
 export interface Description {
   readonly object: SeenObject
-  /** The lines that are no messages, counted from its first one. */
+  /** The indices of the lines that report no fault, such as specs and healthy conditions. Symptoms are not matched against them. */
   readonly silent: readonly number[]
 }
 
 const fieldLine = /^\s*([A-Z][\w -]{0,40}):(?:\s+|$)/
 
-/** The fields that begin in the column of the first line. Of two with one name, the first counts. */
+/** The fields with the same indentation as the first line. If a name occurs twice, the first field counts. */
 function fieldsIn(lines: readonly string[]): Fields {
   const fields = new Map<string, Field>()
   const indent = indentOf(lines[0] ?? '')
@@ -37,7 +37,7 @@ function fieldsIn(lines: readonly string[]): Fields {
   return fields
 }
 
-/** A field that only this kind has, or that no later one in the list has. */
+/** Infers an object's kind from a field of its description. The first match wins, so shared fields come after the specific ones. */
 const kindByField: readonly (readonly [field: string, kind: string])[] = [
   ['StrategyType', 'deployment'],
   ['NewReplicaSet', 'deployment'],
@@ -62,7 +62,7 @@ const kindByField: readonly (readonly [field: string, kind: string])[] = [
   ['QoS Class', 'pod'],
 ]
 
-/** For kinds without a field of their own, and for descriptions of which much was left out. */
+/** Fallback patterns for kinds without a distinctive field, and for descriptions that were pasted only in part. */
 const kindByText: readonly (readonly [RegExp, string])[] = [
   [/^Type: +(?:ClusterIP|NodePort|LoadBalancer|ExternalName)$/m, 'service'],
   [/^Type: .*\n+Data\n====/m, 'secret'],
@@ -89,7 +89,7 @@ function kindOf(fields: Fields, lines: readonly string[], typedKind: string): st
 
 const conditionRow = /^\s+([A-Za-z][\w./-]*)\s+(True|False|Unknown)\b/
 
-/** The condition Ready. Custom resources list the fields of each condition, with the type last. */
+/** Whether the Ready condition is true; undefined if there is none. Custom resources print each condition as fields, with `Type` last. */
 function readyCondition(fields: Fields): boolean | undefined {
   const [, inTable] =
     /^ +Ready +(True|False|Unknown)\b/m.exec(fields.get('Conditions')?.lines.join('\n') ?? '') ?? []
@@ -133,7 +133,7 @@ function describedHealth(kind: string, fields: Fields): Health {
   return { status, isReady: /^(?:Bound|Active)$/.test(status) || isReady }
 }
 
-/** Seconds after which a ready container has left its last crash behind. */
+/** Seconds after which a ready container's last crash no longer counts as a current fault. */
 const settled = 600
 
 /** Whether the events show a recent restart; undefined without events. */
@@ -143,13 +143,16 @@ const hasRestarted = (fields: Fields, object: SeenObject): boolean | undefined =
     return event !== null && /^(?:Started|BackOff)$/.test(event.reason) && event.age < settled
   })
 
-/** Without events, so many restarts suggest that they go on. */
+/** If there are no events to tell, this many restarts suggest that the container is still restarting. */
 const manyRestarts = 3
 
 const numbersFrom = (start: number, end: number): number[] =>
   Array.from({ length: end - start }, (_, at) => start + at)
 
-/** All lines about containers but their states. Anything that is no field of a container stays a message. */
+/**
+ * The line indices to ignore in a Containers field: all fields of each container, except its state, reason, message and exit code.
+ * "Last State" is ignored only if the container has recovered. Lines that are not fields are kept, as they may be messages.
+ */
 function silentInContainers({ start, lines }: Field, isRestarting: boolean | undefined): number[] {
   const silent = [[start]]
   for (let first = 1; first < lines.length;) {
@@ -167,7 +170,7 @@ function silentInContainers({ start, lines }: Field, isRestarting: boolean | und
   return silent.flat()
 }
 
-/** Fields that report what happened. */
+/** Names of the fields that report events or state, and so can contain a symptom. */
 const reporting =
   /^(?:Name|Events|Taints|Unschedulable|Warning)$|^(?!Pods ).*(?:Status|State|Phase|Reason|Message|Error)/
 
@@ -202,7 +205,7 @@ const valueIn = (lines: readonly string[], key: string): string | undefined =>
     ?.split(':')[1]
     ?.trim()
 
-/** An Application is in the namespace of Argo CD, and its release in that of its destination. */
+/** The vCluster release that an Argo CD Application installs, if any. It is in the destination namespace, not in the Application's own. */
 function installedBy(fields: Fields): SeenObject['installs'] {
   const spec = fields.get('Spec')?.lines ?? []
   if (!spec.some((line) => /^\s*Chart:\s+vcluster$/.test(line))) return undefined
@@ -212,7 +215,11 @@ function installedBy(fields: Fields): SeenObject['installs'] {
   }
 }
 
-/** Reads the lines from "Name:" on. `typedKind` is the kind in the command above it, or empty. */
+/**
+ * Parses `kubectl describe` output, from its "Name:" line on.
+ * @param line the number of that line in the whole text
+ * @param typedKind the kind in the command above the output; empty if unknown
+ */
 export function readDescription(lines: readonly string[], line: number, typedKind: string): Description {
   const fields = fieldsIn(lines)
   const kind = kindOf(fields, lines, typedKind)

@@ -6,7 +6,10 @@ export interface Health {
   status?: string
   /** Undefined if the text does not say, or if the object has no such state. */
   isReady?: boolean | undefined
-  /** Of a StatefulSet, Deployment or ReplicaSet. Some descriptions only count running pods: unless that is too few, `isReady` stays undefined. */
+  /**
+   * For a StatefulSet, Deployment or ReplicaSet. Some descriptions count only running pods, which may not be ready: `isReady` is then false
+   * if there are too few, and otherwise undefined.
+   */
   replicas?: { readonly desired: number; readonly ready: number }
 }
 

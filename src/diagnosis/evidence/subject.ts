@@ -7,7 +7,7 @@ export interface LineSubject extends ObjectOwner {
   readonly name?: string | undefined
   /** Empty if unknown. */
   readonly kind: string
-  /** On the host cluster. */
+  /** The object's namespace on the host cluster. */
   readonly namespace?: string | undefined
   /** Its namespace in the virtual cluster, if the output is from there. */
   readonly inside?: string | undefined
@@ -47,7 +47,7 @@ function namedIn(line: string): Named {
   }
 }
 
-/** Events that were copied without their object follow the one of the scheduler, which names the pod. */
+/** Finds the pod of events that were pasted without their object: the scheduler's "Successfully assigned" event above them names it. */
 function scheduledBefore(number: number, { raw }: Evidence): Named | null {
   for (const line of raw.slice(Math.max(0, number - 20), number + 1).toReversed()) {
     if (!/^\s*(?:Normal|Warning)\s/.test(line)) break
@@ -56,20 +56,20 @@ function scheduledBefore(number: number, { raw }: Evidence): Named | null {
   return null
 }
 
-/** Helm names a chart above the faults that its schema finds. */
+/** Whether a line is a Helm schema error of another chart than vCluster. Helm prints the chart's name above its errors. */
 function isFaultOfOtherChart(number: number, { raw }: Evidence): boolean {
   const above = raw.slice(Math.max(0, number - 20), number + 1).join('\n')
   return /following chart\(s\):\n[\w-]+:\n/.test(above) && !/vcluster|controlPlane/i.test(above)
 }
 
-/** Finds out what a line is about: the line itself counts, then its row, then the command of its section. */
+/** Finds the object that line `number` is about. Sources, in order: the line itself, its table row, and its section's object or command. */
 export function subjectOf(number: number, evidence: Evidence, clusters: VirtualClusters): LineSubject {
   const line = evidence.lines[number] ?? ''
   const section = evidence.sectionAt(number)
   const row = evidence.rows.get(number)
   const { command } = section
   if (isFaultOfOtherChart(number, evidence)) return { kind: 'release', role: 'other', isTenant: false }
-  // A denied request to a virtual cluster names a namespace in there, not that of the release.
+  // A request that a virtual cluster denied names a namespace inside that cluster, not the namespace of the release.
   const isDeniedInside =
     line.includes('User "system:anonymous"') ||
     (command?.tool === 'vcluster' && command.verb === 'connect' && line.includes('forbidden: User '))
@@ -113,10 +113,13 @@ function kindOf(
   return name !== undefined && name === podWithNamespace.exec(line)?.[1] ? 'pod' : ''
 }
 
-/** Other objects than pods. A message that has one with a synced name is about a workload. */
+/** Matches a quoted object that is not a pod. If it has a synced name (`…-x-…`), the message is about a tenant's workload. */
 const otherObject = /\b(?:configmap|secret|persistentvolumeclaim|service)s? "([a-z0-9.-]{1,253})"/i
 
-/** The syncer creates only objects of tenants, and adds its init container only to their pods. */
+/**
+ * Messages that must be about a tenant's workload: the syncer creates only tenants' objects, and adds its init container only to their
+ * pods.
+ */
 const aboutWorkload =
   /(?:\bSyncError\b|\spod-syncer\s|Error syncing to |"controller": "pod").{0,1000}(?:create object|is forbidden|is invalid|denied the request)|container: vcluster-rewrite-hosts/
 

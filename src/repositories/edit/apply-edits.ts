@@ -14,7 +14,7 @@ import type { NamedFile } from '../upgrades/identify.ts'
 import type { LineEdit } from './line-edits.ts'
 import { contentOfBlock, type ValuesPlace } from './places.ts'
 
-/** Sets or removes a value in a block of YAML. */
+/** Sets the value at `path` in a block of YAML, or removes it if `value` is undefined. */
 export interface KeyEdit extends ValuesPlace {
   readonly path: Path
   readonly value: Json | undefined
@@ -26,7 +26,7 @@ export type FileEdit = KeyEdit | LineEdit
 export function editedText(file: NamedFile, edits: readonly FileEdit[]): string {
   const lines = file.text.split('\n')
   for (const edit of edits) if ('line' in edit) lines[edit.line - 1] = edit.text
-  // A literal block is part of the document around it, so it is edited first. Offsets then change, but not the order of the blocks.
+  // Literal blocks (`|`) are edited before the documents that contain them. That shifts offsets, so blocks are found by their order.
   const keyEdits = edits.filter((edit) => 'block' in edit)
   const order = new Map(blocksOf(file).map((block, index) => [block, index]))
   const editBlocks = (text: string, isLiteral: boolean): string => {
@@ -43,7 +43,7 @@ export function editedText(file: NamedFile, edits: readonly FileEdit[]): string 
   return editBlocks(editBlocks(lines.join('\n'), true), false)
 }
 
-/** The key of the values stays when its last setting goes, because a template may need it. */
+/** Applies an edit below `at`. The key at `at`, such as `values`, stays even if it becomes empty, because a template may need it. */
 function withEdit(document: JsonObject, { at, path, value }: KeyEdit): JsonObject {
   const values = applyEdit(read.map(document, at), toEdit({ path, after: value }))
   return at.length === 0 ? values : set(document, at, values)

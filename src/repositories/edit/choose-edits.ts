@@ -28,14 +28,17 @@ export interface ClusterTask {
   readonly version: string | null
   /** The defaults of the new chart. */
   readonly defaults: JsonObject
-  /** Texts that look like secrets, but may go into Git. */
+  /** Texts that look like secrets, but that the user has marked "Not a secret", so they may go into Git. */
   readonly released: readonly string[]
 }
 
-/** Why a change is left to the user. `secret`: it would put one into Git. `unseen`: it may be among values that we cannot read. */
+/**
+ * Why a change must be made by hand. `secret`: it would put a secret into Git. `unseen`: the setting may be among values that we cannot
+ * read. `shared`: the edit would also change other virtual clusters. `indirect`: there is no plain YAML to edit, as with a variable.
+ */
 export type EditObstacle = 'secret' | 'unseen' | 'shared' | 'indirect'
 
-/** Tells whether an edit would reach virtual clusters that do not want it. */
+/** Returns helpers that tell whether an edit of a shared file would also change virtual clusters that should not get it. */
 export function sharingOf(clusters: readonly OpenedCluster[], tasks: readonly ClusterTask[]) {
   const evaluated = clusters.flatMap(({ found }) => found ?? [])
   const taskOf = new Map(tasks.map((task) => [task.cluster.found, task]))
@@ -49,7 +52,7 @@ export function sharingOf(clusters: readonly OpenedCluster[], tasks: readonly Cl
   const answers = new Map<string, boolean>()
   return {
     usersOf,
-    /** Each user of the place wants this value, or has its own somewhere else. */
+    /** Whether each virtual cluster that reads `place` either wants this change, or sets the value somewhere else. */
     suitsAll(place: ValuesPlace, { path, after }: PathChange): boolean {
       const suits = (found: FoundInRepository): boolean => {
         const wanted = taskOf.get(found)?.changes.find((change) => equals(change.path, path))
@@ -71,7 +74,7 @@ export function sharingOf(clusters: readonly OpenedCluster[], tasks: readonly Cl
 
 export type Sharing = ReturnType<typeof sharingOf>
 
-/** What no place can solve: a new secret without a private file, or a new setting beside values that we cannot read. */
+/** An obstacle that no choice of file avoids: a new secret without a private file, or a new setting that unreadable values may have. */
 export function obstacleOfChange(task: ClusterTask, change: PathChange): EditObstacle | null {
   const { cluster } = task
   const hasPrivateFile =
@@ -84,7 +87,7 @@ export function obstacleOfChange(task: ClusterTask, change: PathChange): EditObs
 const secretsAt = (path: Path, value: Json | undefined): readonly string[] =>
   value === undefined ? [] : listSecrets(set({}, path, value))
 
-/** A secret that only moves, as in a migration, is in the files already. */
+/** Whether a change introduces a secret. One that only moves to another key, as in a migration, is in the files already. */
 const addsSecret = ({ changes, released }: ClusterTask, { path, after }: PathChange): boolean =>
   secretsAt(path, after).some(
     (secret) =>
@@ -93,9 +96,10 @@ const addsSecret = ({ changes, released }: ClusterTask, { path, after }: PathCha
   )
 
 /**
- * The edit for one change. A value is replaced where it is set, and a new one goes beside its nearest relative, if that suits everybody
- * who reads the place. Otherwise, it goes into the cluster's own file.
- * @param attempt above 0 if the earlier choices gave a wrong result: the number of the own place to try
+ * Chooses where to write one change, or returns why it cannot be written. An existing value is replaced where it is set. A new value goes
+ * into the most widely shared place in which it suits all virtual clusters, preferably beside related settings. Otherwise, it goes into a
+ * place that only this cluster reads.
+ * @param attempt 0 at first. After a wrong result, N selects the Nth place that only this cluster reads.
  */
 export function chooseEdit(
   found: FoundInRepository,
@@ -108,7 +112,7 @@ export function chooseEdit(
   const source = sourceOf(found, path)
   if (before !== undefined) {
     if (!source) return parameterEdit(found, change) ?? 'indirect'
-    // The written value has a variable, which the edit would replace with its present content.
+    // The file's text differs from the evaluated value, so it contains a variable, which an edit would overwrite.
     if (!equals(get(contentOfBlock(source.block) ?? {}, [...source.at, ...path]), before)) return 'indirect'
   }
   const places = writablePlaces(found)
@@ -126,11 +130,11 @@ export function chooseEdit(
   if (attempt === 0 && inPlace) return { ...inPlace, path, value: after }
   const place = attempt > 0 ? own[attempt - 1] : source ? own[0] : suitable[0]
   if (!place) return ranked.length > suitable.length ? 'shared' : 'indirect'
-  // Another file still has the setting, so only an explicit default takes it back.
+  // A removal cannot be written here while another file still sets the value, so it is overridden with the chart default.
   return { ...place, path, value: after === undefined ? (get(task.defaults, path) ?? null) : after }
 }
 
-/** How many keys of a path a place has already. */
+/** How many leading keys of `path` already exist in a place: 2 for `a.b.c` if the place has `a.b`. */
 const depthIn = ({ block, at }: ValuesPlace, path: Path): number =>
   path.filter(
     (_, index) => get(contentOfBlock(block) ?? {}, [...at, ...path.slice(0, index + 1)]) !== undefined,

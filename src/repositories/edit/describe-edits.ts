@@ -36,7 +36,9 @@ export const patchOfFiles = (files: readonly ChangedFile[]): string =>
     )
     .join('')
 
-/** What to do with a setting, without its secrets. */
+/**
+ * An instruction for changing one setting by hand. It never shows a secret. `wrapper`: the key under which a wrapper chart has the values.
+ */
 function changeInstruction({ path, after }: PathChange, wrapper?: string): string {
   const name = formatPath(wrapper === undefined ? path : [wrapper, ...path])
   if (after === undefined) return t`Remove ${name}.`
@@ -52,7 +54,7 @@ const reasons: Readonly<Record<EditObstacle, () => string>> = {
   indirect: () => t`It comes from a variable, a template or a place that cannot be edited here.`,
 }
 
-/** Which settings to change by hand and where, one in each sentence. */
+/** Instructions for the changes that could not be written: one per setting, with the file and line where known. */
 export function instructionsFor({
   cluster: { found, file, input },
   changes,
@@ -78,7 +80,7 @@ export function instructionsFor({
   ]
 }
 
-/** The plan for a tool whose files we have not seen. Each upgrade says which settings to change. */
+/** The upgrade plan when we do not have the user's files: instead of a patch, each upgrade lists the settings to change. */
 export function planByHand(input: PlanInput): Plan {
   const patches = planOf(input).upgrades.map(({ id, from, to }): readonly [string, FilePatch] => {
     const version = to.catalog.chartVersion
@@ -93,7 +95,7 @@ export function planByHand(input: PlanInput): Plan {
   return planOf({ ...input, patches: new Map(patches) })
 }
 
-/** A changed file with the byte order mark that it has on the disk. */
+/** Restores the byte order mark that a changed file has on disk, so that the patch applies. */
 export function asStored(changed: ChangedFile, files: readonly NamedFile[]): ChangedFile {
   const mark = files.find(({ name }) => name === changed.name)?.hasByteOrderMark ? '\ufeff' : ''
   return { ...changed, before: mark + changed.before, after: mark + changed.after }

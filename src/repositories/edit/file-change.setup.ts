@@ -9,7 +9,7 @@ import { apply, type Config, defaultConfig, noStart } from '../../core/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { planFileChange } from './file-change.ts'
 import { clustersIn } from './write-back.ts'
-/** Opens a virtual cluster of some files as the page does, changes it, and returns what Apply shows. */
+/** Test helper: opens a virtual cluster from `files` as the page does, applies `change`, and returns what the Apply step shows. */
 export async function changeInFiles(
   files: readonly NamedFile[],
   label: string,
@@ -37,7 +37,7 @@ export async function changeInFiles(
   return { config, ...(await planFileChange({ files, label, isForAll, input })) }
 }
 
-/** The files after the real `git apply`. */
+/** Applies the patches with the real `git apply` in a temporary folder, and returns the resulting files. */
 export function afterGitApply(
   files: readonly NamedFile[],
   patches: readonly { readonly text: string }[],

@@ -27,11 +27,11 @@ export { clusterOfConfig, findSource } from './find-source.ts'
 
 /** A change that the user has made in the form, for a virtual cluster of the opened files. */
 export interface FileChangeRequest extends ClusterSource {
-  /** Whether the change is also for those that share a file with it. */
+  /** Whether to apply the change to all virtual clusters that share a file with this one (its relatives). */
   readonly isForAll: boolean
   /** The change of this virtual cluster. */
   readonly input: PlanInput
-  /** Awaited before each plan. It can reject to end work that nobody needs any more. */
+  /** Awaited before each plan is computed, so that the page can respond. It can reject to cancel work that is no longer needed. */
   readonly pause?: () => Promise<void>
 }
 
@@ -43,23 +43,23 @@ export interface ChangedMember {
 }
 
 export interface FileChange {
-  /** The requested one first. */
+  /** The virtual clusters that change, the requested one first. */
   readonly members: readonly ChangedMember[]
-  /** The labels of those that share a file with it. */
+  /** The labels of the other virtual clusters that share a file with the requested one. */
   readonly relatives: readonly string[]
-  /** Why they cannot take this change together; null if they can. */
+  /** Why the relatives cannot all get this change; null if they can. */
   readonly whyNotAll: string | null
   readonly steps: readonly PlanStep[]
   readonly isPasted: boolean
-  /** One for each upgrade that could be written, with the files as they are afterwards. For a pasted file, it is the whole new file. */
+  /** One patch per upgrade that could be written, with the files that it changes. For a pasted file, `text` is the whole new file. */
   readonly patches: readonly {
     readonly name: string
     readonly text: string
     readonly files: readonly ChangedFile[]
   }[]
-  /** The files from before the first to after the last required upgrade. Empty if there are `instructions`. */
+  /** Each changed file before the first and after the last required upgrade. Empty if there are `instructions`. */
   readonly files: readonly ChangedFile[]
-  /** What to change by hand, because it cannot be proved. */
+  /** What to change by hand, because no edit could be verified to give the wanted result. */
   readonly instructions: readonly string[]
 }
 
@@ -73,7 +73,7 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   const drafts = await membersOf(request, request.isForAll && whyNotAll === null ? relatives : [cluster])
   const { edits, ...written } = await writeUpgrades(request, drafts)
   const members: ChangedMember[] = []
-  // The first plans gave the states to write. These name the patches.
+  // The draft plans supplied the states to write. Plan again, so that the steps can refer to the resulting patches.
   for (const draft of drafts) {
     await request.pause?.()
     members.push({ ...draft, plan: planOf({ ...draft.input, patches: edits }) })
@@ -157,13 +157,16 @@ async function inputFor(
   return { config, chart, from, to, installer: previous.installer }
 }
 
-/** If the user has typed a chart default, the line gets that value instead of being removed. */
+/** The values to write for `state`. If the user has typed a chart default, the line gets that value instead of being removed. */
 function wantedValues(written: JsonObject, { config, to }: PlanInput, state: State): JsonObject {
   const isFormState = state.catalog.minor === to.catalog.minor && equals(state.overrides, to.overrides)
   return keepingDefaults(written, isFormState ? { ...state, overrides: config.overrides } : state)
 }
 
-/** Writes one upgrade after the other. From the first that cannot be written, the reader edits by hand, so later patches would not fit. */
+/**
+ * Makes one patch per upgrade, in order. Once an upgrade must be edited by hand, all later ones get instructions too, because their patches
+ * would not apply to a hand-edited file.
+ */
 async function writeUpgrades(request: FileChangeRequest, members: readonly ChangedMember[]) {
   const upgrades = inCommonOrder(members.map(({ plan }) => plan.upgrades))
   const stem = members.length > 1 ? 'vclusters' : request.input.config.release.name
@@ -216,7 +219,7 @@ function asWholeFile([file]: readonly ChangedFile[], suffix: string) {
   return { name, text: file?.after ?? '', edit: { name: null, files: [], instructions } }
 }
 
-/** What each member has after one of the upgrades. */
+/** The values and chart version that each member should have after the upgrade `id`. */
 async function wantedAt(
   id: string,
   files: readonly NamedFile[],

@@ -16,8 +16,8 @@ export interface ClusterSource {
 }
 
 /**
- * The virtual cluster in some files that a config describes as running: with the same names, tool, version and values. Links and drafts
- * have placeholders instead of secrets, which match any secret.
+ * Finds the virtual cluster in `files` that is the config's running one: with the same name, namespace, tool, version and values.
+ * Links and drafts have placeholders instead of secrets, which match any secret.
  */
 export async function clusterOfConfig(
   files: readonly NamedFile[],
@@ -39,7 +39,7 @@ export async function clusterOfConfig(
         : input.isFile && operationsOf(installer).takesValuesFile) &&
       (input.version === null || input.version === (previous.version ?? input.version)) &&
       (input.chart?.minor ?? previous.chart) === previous.chart &&
-      // Others are the output of a command, which nothing installs from.
+      // These kinds are saved command output, from which nothing is installed.
       !['helm-output', 'helm-release', 'config-secret'].includes(input.kind),
   )
   const running = redact(previous.values, notSecret).values
@@ -47,7 +47,10 @@ export async function clusterOfConfig(
   return same.find(({ label }) => label === previous.label) ?? (same.length === 1 ? (same[0] ?? null) : null)
 }
 
-/** Drafts of 1.3 may have an object that the page made up to carry the values. It lacks the source of the chart. */
+/**
+ * Whether `file` is not the user's own, but an object that version 1.3 of the page generated to carry the values in a draft.
+ * Such an object has no chart source, and has exactly our formatting.
+ */
 function isMadeUp(file: string): boolean {
   const content = readValues(file)
   return !/repoURL|sourceRef|chartRef/.test(file) && content.ok && file === `${toYaml(content.values)}\n`

@@ -9,7 +9,10 @@ import { isWritable } from './places.ts'
 export const versionPlace = ({ version, versionRange }: FoundCluster): FileLine | null =>
   (version ?? versionRange)?.at ?? null
 
-/** A range for the next minor version in the same form: `0.34.x`, `~0.34.2`. Null for others, which a person has to decide about. */
+/**
+ * Moves a version range to the minor version of `version`, in the same form: for 0.35.1, `0.34.x` gives `0.35.x`, and `~0.34.2` gives
+ * `~0.35.1`. Null for other forms, such as `>=0.34`, which a person has to decide.
+ */
 function widened(range: string, version: string): string | null {
   const [whole, sign = '', patch = ''] = /^([~^]?v?)\d+\.\d+(\.(?:\d+|[xX*]))?$/.exec(range) ?? []
   if (whole === undefined) return null
@@ -17,7 +20,7 @@ function widened(range: string, version: string): string | null {
   return `${sign}${/\d/.test(patch) ? version : `${minor}${patch}`}`
 }
 
-/** A new text for one line, for what is not written as a key of the values: a version, a parameter, or the value of a JSON patch. */
+/** Replaces one line. Used for values that are not YAML keys of the values: a version, a parameter, or the value of a JSON patch. */
 export interface LineEdit {
   readonly file: NamedFile
   /** From 1. */
@@ -27,7 +30,10 @@ export interface LineEdit {
 
 const linesOf = onceFor(({ text }: NamedFile) => text.split('\n'))
 
-/** Replaces the first whole word `old` after `key`, or else the first in the line. Other fields of that line may have the same text. */
+/**
+ * Replaces the whole word `old` in a line with `next`. Other fields of the line may have the same text, so the first occurrence after `key`
+ * is preferred. Null if the word is not there, or the file cannot be written.
+ */
 function replaceWord(file: NamedFile, line: number, key: RegExp, old: string, next: string): LineEdit | null {
   const text = linesOf(file)[line - 1] ?? ''
   const starts = [...text.matchAll(/(?<![\w.])/g)].map(({ index }) => index)
@@ -40,7 +46,7 @@ function replaceWord(file: NamedFile, line: number, key: RegExp, old: string, ne
     : { file, line, text: text.slice(0, at) + next + text.slice(at + old.length) }
 }
 
-/** Null if the line that determines the version does not contain it as such. */
+/** The edit that sets the chart version; null if its line does not contain the version literally, or cannot be changed. */
 export function versionEdit(found: FoundInRepository, version: string): LineEdit | null {
   const old = found.version ?? found.versionRange
   if (!old) return null
@@ -51,16 +57,16 @@ export function versionEdit(found: FoundInRepository, version: string): LineEdit
   return next === null ? null : replaceWord(found.fileAt(old.at.file), old.at.line, key, old.value, next)
 }
 
-/** Text that means the same in YAML, in a shell and in Terraform. */
+/** The value as a word that needs no quotes in YAML, a shell or a Terraform string; null if it is not such a word. */
 const plainWord = (value: Json | undefined): string | null =>
   value !== undefined && typeof value !== 'object' && /^[\w./-]+$/.test(String(value)) ? String(value) : null
 
-/** A parameter has its name within so many lines of its value. */
+/** How many lines a parameter's name may be away from its value. */
 const reach = 2
 
 /**
- * Changes a value such as that of `--set volumeClaim.size=5Gi`. The name of the setting must be beside it: otherwise, it is a variable,
- * which other applications may use as well.
+ * Changes a value that is passed as a parameter, such as `--set volumeClaim.size=5Gi`. The setting's name must be near the value.
+ * Otherwise, the value is in a variable that other applications may use too, and the result is null.
  */
 export function parameterEdit(
   found: FoundInRepository,

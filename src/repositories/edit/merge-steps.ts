@@ -4,8 +4,8 @@ import { write } from '../../core/operate/runbook/write.ts'
 import { t } from '../../i18n/index.ts'
 
 /**
- * The plans of several virtual clusters as one. They share their files, so each step is done for all of them before the next one: nobody
- * is upgraded by a commit before everybody has a backup.
+ * Merges the plans of several virtual clusters. They share their files, so one commit upgrades all of them. Each step is therefore done for
+ * all before the next one: every cluster has its backup before that commit.
  */
 export function mergeSteps(
   plans: readonly { readonly label: string; readonly steps: readonly PlanStep[] }[],
@@ -40,7 +40,10 @@ export function inCommonOrder<Item extends { readonly id: string }>(
 const usesGit = (block: RunbookBlock | undefined): boolean =>
   block?.kind === 'command' && block.calls.some(({ program }) => program === 'git')
 
-/** What concerns the files, and what all have in common, is said once. */
+/**
+ * Merges one step of several plans. Everything up to the last Git command, and repeated remarks, appear only once.
+ * The rest is listed under each virtual cluster's label.
+ */
 function mergeBlocks(
   parts: readonly { readonly label: string; readonly blocks: readonly RunbookBlock[] }[],
 ): readonly RunbookBlock[] {

@@ -11,7 +11,7 @@ import {
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { FoundInRepository } from '../upgrades/open-clusters.ts'
 
-/** YAML in a file that has some values of a virtual cluster below `at`. */
+/** A block of YAML that holds some of a virtual cluster's values under the path `at`, such as `spec.values` in a HelmRelease. */
 export interface ValueBlock {
   readonly file: NamedFile
   readonly block: YamlBlock
@@ -32,7 +32,7 @@ function* pathsIn(node: Traced, path: Path): Generator<Path> {
   if (node.kind === 'map') for (const [key, value] of node.entries) yield* pathsIn(value, [...path, key])
 }
 
-/** All places from which a virtual cluster takes values. */
+/** All blocks from which a virtual cluster takes values. */
 export function valueSourcesOf(found: FoundInRepository): readonly ValueBlock[] {
   const sources = new Map<string, ValueBlock>()
   for (const path of pathsIn(found.values, [])) {
@@ -50,11 +50,14 @@ export interface ValuesPlace extends Omit<ValueBlock, 'block'> {
 export const placeKey = ({ file, block, at }: ValuesPlace): string =>
   JSON.stringify([file.name, block.start, at])
 
-/** SOPS and Helm's lock files have a checksum, and another encoding would not survive the edit. */
+/** Whether we can edit a file. SOPS files and Helm's lock files have a checksum, and an encoding other than UTF-8 would be lost. */
 export const isWritable = ({ name, encoding = 'utf-8', text }: NamedFile): boolean =>
   encoding === 'utf-8' && !name.endsWith('.lock') && !/^sops:/m.test(text)
 
-/** A zip file can have any name in it. Such a path would leave the folder, or read as an option or as another line of a patch. */
+/**
+ * Whether a file name is unsafe in a patch or command: it could leave the folder, enter `.git`, or be read as an option or as another line.
+ * Names from a zip file can contain anything.
+ */
 export const isUnsafePath = (name: string): boolean => /^[-/:]|(?:^|\/)\.(?:\.|git)\/|[\p{Cc}\\]/iu.test(name)
 
 /** The content of a block; null if it is not a map. */
@@ -64,8 +67,8 @@ export const contentOfBlock = onceFor(({ text }: BlockExtent): JsonObject | null
 })
 
 /**
- * All places from which a virtual cluster takes values, and then those where it probably would: beside its version or name, and in a
- * values file that is still empty. The latter are guesses, which `writeBack` proves or drops.
+ * The places to which a virtual cluster's values can be written: first those that already have values, then likely ones, such as next to
+ * its version or name, or an empty values file. The latter are guesses, which `writeBack` verifies.
  */
 export const writablePlaces = onceFor((found: FoundInRepository): readonly ValuesPlace[] => {
   const sources = valueSourcesOf(found)
@@ -91,17 +94,17 @@ export const writablePlaces = onceFor((found: FoundInRepository): readonly Value
 })
 
 /**
- * Where a document takes values, if it has the version or the name of a virtual cluster at `key`. For example, an Application with
- * `spec.source.targetRevision` takes them at `spec.source.helm.valuesObject`.
+ * The paths at which a document probably accepts values, given that it has a virtual cluster's version or name at `key`. For example, an
+ * Application with `spec.source.targetRevision` accepts them at `spec.source.helm.valuesObject`.
  */
 function valuesKeysNear(document: JsonObject, key: Path): readonly Path[] {
   const parent = key.slice(0, -1)
   if (document['kind'] === 'HelmRelease') return [['spec', 'values']]
-  // `valuesObject` would replace a text in `values`.
+  // Argo CD ignores `helm.values` if `helm.valuesObject` exists, so adding it would drop those values.
   if (key.at(-1) === 'targetRevision')
     return get(document, [...parent, 'helm', 'values']) ? [] : [[...parent, 'helm', 'valuesObject']]
   if (parent[0] === 'helmCharts' && parent.length === 2) return [[...parent, 'valuesInline']]
-  // The parameters for an ApplicationSet, such as `overrides: {}`.
+  // In the parameters for an ApplicationSet, any empty map may take the values, such as `overrides: {}`.
   return Object.entries(read.map(document, parent)).flatMap(([name, value]) =>
     equals(value, {}) ? [[...parent, name]] : [],
   )

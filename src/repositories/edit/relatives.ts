@@ -17,7 +17,7 @@ import type { OpenedCluster } from '../upgrades/open-clusters.ts'
 const pathsOf = ({ found }: OpenedCluster): readonly string[] =>
   found ? [...clusterFiles(found), ...(found.chain ?? []).slice(0, 1).map(({ file }) => file)] : []
 
-/** The installed virtual clusters that share a file with one of them, which comes first. */
+/** `cluster`, followed by its relatives: the other installed virtual clusters of the same tool that share a file with it. */
 export function relativesOf(
   clusters: readonly OpenedCluster[],
   cluster: OpenedCluster,
@@ -31,9 +31,9 @@ export function relativesOf(
   return [cluster, ...clusters.filter(isRelated)]
 }
 
-/** A value of one virtual cluster as it would be for another: `release: red` in a selector becomes `release: blue`. */
+/** Adapts a value from the release `from` to the release `to`: `release: red` in a selector becomes `release: blue`. */
 function renamed(value: Json | undefined, from: Release, to: Release): Json | undefined {
-  // A name such as "prod" may also be the name of a storage class, so a text that is only that name stays.
+  // A name such as "prod" may also be the name of a storage class, so a value that is only that name is left alone.
   if (value === undefined || value === from.name) return value
   const rename = (text: string): string =>
     text
@@ -59,8 +59,8 @@ const lineOf = ({ found }: OpenedCluster, path: Path): FileLine | undefined =>
   getTraced(found?.values, path)?.at
 
 /**
- * The values of a relative after the changes that the user has made for the first one. As with an edit of the shared file, a setting that
- * the relative has chosen for itself stays.
+ * The values of a relative (the last parameter) after the `changes` that the user has made for the first virtual cluster. As with an edit
+ * of the shared file, a setting that the relative overrides for itself stays.
  */
 export function followChanges(
   changes: readonly PathChange[],

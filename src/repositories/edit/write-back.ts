@@ -36,13 +36,13 @@ export interface WantedCluster {
   readonly values: JsonObject
   /** The new chart version, if it changes. */
   readonly version?: string | undefined
-  /** Texts that the user has marked as no secrets. */
+  /** Texts that the user has marked "Not a secret". */
   readonly released?: readonly string[]
 }
 
 /** A virtual cluster whose change was not written at all. */
 export interface UnwrittenCluster extends ClusterTask {
-  /** What is in the way, by setting; a null path stands for the version. Empty if all edits were possible, but gave another result. */
+  /** The obstacle for each setting; a null path stands for the version. Empty if all edits were possible, but gave a wrong result. */
   readonly obstacles: readonly { readonly path: Path | null; readonly obstacle: EditObstacle }[]
 }
 
@@ -60,13 +60,13 @@ export const clustersIn = onceFor(async (files: readonly NamedFile[]): Promise<r
   return clusters
 })
 
-/** Each attempt evaluates all files again. */
+/** How many choices of places to try for one virtual cluster. Few, because each attempt evaluates all files again. */
 const maxAttempts = 4
 
 /**
- * Writes changes back to the user's files, for the page, `lint --fix` and the upgrade table. The result is proved by evaluating the files
- * again: each changed virtual cluster has what was wanted, and all others have what they had. A virtual cluster gets all of its changes
- * or none.
+ * Writes changes back to the user's files, for the page, `lint --fix` and the upgrade table. The result is verified by evaluating the files
+ * again: each changed virtual cluster must have the wanted state, and all others must be unchanged. A virtual cluster gets all of its
+ * changes or none.
  */
 export async function writeBack(
   files: readonly NamedFile[],
@@ -81,7 +81,7 @@ export async function writeBack(
       attempts.delete(task)
       unwritten.push({ ...task, obstacles })
     }
-    // Without these, a shared edit may no longer suit everybody.
+    // Draft again without the blocked tasks: a shared edit may now reach a cluster that no longer changes.
     if (blocked.size > 0) continue
     const edited = files.map((file) => (texts.has(file) ? { ...file, text: texts.get(file) ?? '' } : file))
     const suspects = suspectsOf(clusters, await clustersIn(edited), [...attempts.keys()])
@@ -116,11 +116,11 @@ export async function tasksOf(
   return tasks
 }
 
-/** A range has every patch release of its minor version. */
+/** Whether the files already select `version`. A range counts as having every patch release of its minor version. */
 const hasVersion = (input: ImportedRelease, version: string): boolean =>
   input.version === null ? input.chart?.minor === minorIn(version) : input.version === version
 
-/** The new texts for the present attempt of each task, unless some tasks are blocked. */
+/** Edits the files for the current attempt of each task. Returns the new `texts`, and the tasks that are `blocked` with their obstacles. */
 async function draftTexts(clusters: readonly OpenedCluster[], attempts: ReadonlyMap<ClusterTask, number>) {
   const sharing = sharingOf(clusters, [...attempts.keys()])
   const blocked = new Map<ClusterTask, UnwrittenCluster['obstacles']>()
@@ -172,7 +172,10 @@ function editsOf(
   ]
 }
 
-/** For values that are no plain YAML in their file, such as a here-document of Terraform, and for files that are read by themselves. */
+/**
+ * The fallback that rewrites a virtual cluster's file by itself, without the rest of the repository. Used for values that are not plain
+ * YAML, such as a Terraform heredoc, and for files that were read on their own. Null if that is not possible.
+ */
 async function rewriteAlone(
   { cluster: { input, release, label }, values, version }: ClusterTask,
   text: string,
@@ -180,13 +183,16 @@ async function rewriteAlone(
   if (input.isFile) return patchText(version === null ? text : withHeaderVersion(text, version), values)
   const options = { release: release ?? input.release.name ?? label, around: input.taken }
   const alone = await readInput(text, options)
-  // Otherwise, the file would get copies of what variables and other files set.
+  // If the file alone gives other values, some come from variables or other files, and rewriting would copy them into this one.
   if (!alone.ok || !equals(alone.values, input.values)) return null
   const rewritten = await rewriteFile(text, { ...options, values, version })
   return rewritten?.open.length === 0 ? rewritten.text : null
 }
 
-/** The tasks that may be to blame for a virtual cluster that does not evaluate to what it should; empty if all do. */
+/**
+ * Compares the virtual clusters before and after the edits, and returns the tasks that may have caused a wrong result; empty if none is
+ * wrong.
+ */
 function suspectsOf(
   before: readonly OpenedCluster[],
   after: readonly OpenedCluster[],
@@ -222,7 +228,10 @@ function isAsWanted(
   )
 }
 
-/** Plans and the form leave out settings that repeat a chart default. This puts those of the user's files back, so that their lines stay. */
+/**
+ * Plans and the form omit settings that repeat a chart default. This restores those that the user's files have (`written`), so that their
+ * lines are not deleted.
+ */
 export const keepingDefaults = (
   written: JsonObject,
   { overrides, catalog }: Pick<State, 'overrides' | 'catalog'>,

@@ -11,7 +11,7 @@ export interface MissingValues {
   readonly sealed: string | null
 }
 
-/** An object that installs a release or another such object. */
+/** A Flux or Argo CD object that installs a release or another such object, with its file and content. */
 export interface OwnerLink extends ReleaseOwner {
   readonly file: string
   readonly fields: ObjectFields
@@ -27,26 +27,29 @@ export interface FoundCluster {
   readonly version: TracedText | null
   /** `0.34.x`, if the tool chooses the version. */
   readonly versionRange: TracedText | null
-  /** The script or module that gets the version from an expression. */
+  /** The file of the script or module, if it computes the chart version from an expression. */
   readonly computedVersionIn?: string
   /** The team's settings, merged, without chart defaults. */
   readonly values: TracedMap
   /** The values files that a command or module names, in order, including those without values. */
   readonly valuesFiles?: readonly string[]
-  /** The script or Helmfile that installs it, if that sets more than `valuesFiles` have. */
+  /** The script or Helmfile that installs the release, if it sets values beyond those in `valuesFiles`. */
   readonly script?: string | undefined
   readonly missing: readonly MissingValues[]
-  /** What a script or module leaves open about the values. */
+  /** Notes about values that a script or module sets, but that could not be determined. */
   readonly notes?: readonly ImportNote[]
   /** Whether some values come from a Secret. They can be secret under any name. */
   readonly hasSecret?: boolean | undefined
   /** The file with the object that installs it: a HelmRelease, an Application, or a kustomization.yaml. */
   readonly file: string
-  /** Tells clusters of the same name apart in two versions of a repository: the file where their installation starts, and the host cluster. */
+  /**
+   * Tells apart clusters of the same name when two versions of a repository are compared. Made of the file in which the installation
+   * starts, and the host cluster.
+   */
   readonly origin?: string
   /** The name and namespace of the HelmRelease or Application, for commands. */
   readonly installer?: Omit<InstalledBy, 'tool'> | undefined
-  /** The objects of Flux and Argo CD that lead to it, the nearest first. */
+  /** The Flux and Argo CD objects that install it, directly or through each other, the nearest first. */
   readonly chain?: readonly OwnerLink[]
   /** Its Namespace, if one of the objects in the repository applies it. */
   readonly namespaceObject?: { readonly fields: ObjectFields; readonly owner: OwnerLink } | undefined
@@ -70,9 +73,9 @@ export interface Unevaluated {
   readonly reason: string
   /** From 1. */
   readonly line?: number
-  /** The files that belong to it: a change to one of them has an unknown effect. Set by `evaluateRepository`. */
+  /** The files that this part uses: a change to one of them has an unknown effect. Set by `evaluateRepository`. */
   readonly files?: readonly string[]
-  /** It is known to concern vCluster. Otherwise, `relevantGaps` decides that. */
+  /** The part is known to concern vCluster. If this is missing, `relevantGaps` decides. */
   readonly isAboutVcluster?: true
   /** Nothing is known to be broken or missing: the part needs something that is not in the folder, or that we do not run. */
   readonly mayBeCorrect?: boolean
@@ -86,13 +89,13 @@ export function versionFields(version: TracedText | null): Pick<FoundCluster, 'v
   return { version: isExact ? version : null, versionRange: isExact ? null : version }
 }
 
-/** The texts and values that determine a virtual cluster. */
+/** The traced values that define a virtual cluster: its name, namespace and version, and each leaf of its values. */
 export const clusterLeaves = ({ name, namespace, version, versionRange, values }: FoundCluster): Traced[] => [
   ...[name, namespace, version, versionRange].filter((text) => text !== null),
   ...[...leavesOf(values)].map(([, leaf]) => leaf),
 ]
 
-/** The files that determine something about a virtual cluster. */
+/** The files that contribute to a virtual cluster: its own file, those that set one of its values, and its values files. May repeat. */
 export const clusterFiles = (cluster: FoundCluster): readonly string[] => [
   cluster.file,
   ...clusterLeaves(cluster).map(({ at }) => at.file),

@@ -34,7 +34,7 @@ export { type BlockExtent, repeatedKeysOf, type YamlBlock } from './yaml-blocks.
 /** The virtual clusters of a repository, evaluated as Flux, Argo CD, Kustomize and Helm do. */
 export interface EvaluatedRepository {
   readonly clusters: readonly FoundCluster[]
-  /** Those that nothing installs: commented out, excluded or applied by hand. */
+  /** Virtual clusters that nothing installs: commented out, excluded or applied by hand. */
   readonly spare: readonly FoundCluster[]
   /** The parts that are not evaluated, if they can hide or change a virtual cluster. */
   readonly unevaluated: readonly Unevaluated[]
@@ -42,7 +42,10 @@ export interface EvaluatedRepository {
   readonly otherGaps: number
   /** Whether a file belongs to one of `unevaluated`. */
   readonly isInGap: (path: string) => boolean
-  /** Whether virtual clusters take values from files of this name in the neighbouring folders, or are built on its folder. */
+  /**
+   * Whether a file looks like one of a set that is in use: a file of the same name in a sibling folder supplies values, or its folder is a
+   * Kustomize base of a virtual cluster.
+   */
   readonly hasUsedPeer: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
   readonly isChartCopy: (path: string) => boolean
@@ -50,13 +53,13 @@ export interface EvaluatedRepository {
   readonly inChart: (folder: string, values: TracedMap) => readonly FoundCluster[]
   /** Whether the repository says what is installed. */
   readonly hasStructure: boolean
-  /** Whether a file contains only what is evaluated here, so that nobody has to look at it alone. */
+  /** Whether this evaluation covers everything in a file, so that it need not be read again on its own. */
   readonly covers: (path: string) => boolean
 }
 
 /**
- * Evaluates the files of a repository together. `starts.ts` finds where to begin, `install.ts` follows what each start installs, and
- * `find-clusters.ts` decides which of them run.
+ * Evaluates the files of a repository together. `starts.ts` finds the root objects, `install.ts` follows what each of them installs, and
+ * `find-clusters.ts` decides which virtual clusters are really installed.
  * @param files texts by path, from the root of the repository
  */
 export function evaluateRepository(
@@ -89,10 +92,10 @@ export function evaluateRepository(
   }
 }
 
-/** `teams/a/values.yaml` without the name of its folder. */
+/** Replaces the name of a file's folder by a wildcard, so that `teams/a/values.yaml` and `teams/b/values.yaml` give the same pattern. */
 const peerPattern = (path: string): string => path.split('/').toSpliced(-2, 1, '*').join('/')
 
-/** Clusters that share an object are told apart by the file with their own name or namespace. */
+/** If several clusters come from one file, such as an ApplicationSet, gives each the file that has its own name or namespace. */
 function withOwnFiles(clusters: readonly FoundCluster[]): readonly FoundCluster[] {
   const byFile = groupBy(clusters, ({ file }) => file)
   return clusters.map((cluster) => {
@@ -102,7 +105,10 @@ function withOwnFiles(clusters: readonly FoundCluster[]): readonly FoundCluster[
   })
 }
 
-/** Objects of vCluster Platform, Cluster API and k3s, and commands, are only read from plain files. */
+/**
+ * Reports templates that contain `vcluster create`, or objects of vCluster Platform, Cluster API or k3s. We read these only from plain
+ * files.
+ */
 function reportTemplates(repository: Repository): void {
   for (const [file, text] of repository.files)
     if (

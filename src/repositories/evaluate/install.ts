@@ -14,10 +14,10 @@ import { namePath, namespacePath, objectTitle, type Repository } from './read-fo
 import { tracedFields } from './traced-fields.ts'
 import { placeText, setInMap, stringIn, textIn, type TracedMap, type TracedText } from './traced.ts'
 
-/** All that follows from some objects. */
+/** Everything that gets installed, directly or indirectly, when some objects are applied. */
 export interface AppliedObjects {
   readonly clusters: readonly InstalledCluster[]
-  /** The files and charts that are installed, and the places of the Flux Kustomizations among them. */
+  /** The paths of the installed files and charts, and the file and line of each applied Flux Kustomization. */
   readonly paths: ReadonlySet<string>
   /** The releases, Applications and Flux Kustomizations that other objects install. */
   readonly children: readonly TracedMap[]
@@ -25,9 +25,9 @@ export interface AppliedObjects {
 
 export interface InstalledCluster {
   readonly cluster: FoundCluster
-  /** Names its host cluster. Empty for the one to which the given objects are applied. */
+  /** Identifies its host cluster. Empty for the cluster to which `applyObjects` applies its objects. */
   readonly host: string
-  /** The object that installs it, and the given one that leads to it. */
+  /** `by` is the object that installs it directly. `origin` is the object passed to `applyObjects` that leads to it. */
   readonly by: TracedMap
   readonly origin: TracedMap
 }
@@ -35,7 +35,7 @@ export interface InstalledCluster {
 /** An object that installs others. */
 interface Task {
   readonly object: TracedMap
-  /** Names the host cluster that has the object. Empty for the first one. */
+  /** Identifies the host cluster that has the object. Empty for the cluster to which `applyObjects` applies its objects. */
   readonly host: string
   readonly parent: Task | null
   /** The Application through which an ApplicationSet installs. */
@@ -69,7 +69,10 @@ export function applyObjects(
   return { clusters: clusters.map(withNamespace), paths, children }
 }
 
-/** A chart of Applications may be used on several levels, but one that installs itself under new names would never end. */
+/**
+ * How often the same object may occur among its own ancestors. A chart of Applications may be used on several levels, but one that installs
+ * itself under new names would never end.
+ */
 const maxRepetitions = 3
 
 class Installer implements AppliedObjects {
@@ -93,7 +96,7 @@ class Installer implements AppliedObjects {
     this.storeOf = memoize(() => new ObjectStore(fallback))
   }
 
-  /** An object that is applied twice exists once, in the form in which it is applied last. */
+  /** Queues the objects that install something, and stores the others. If an object is queued twice, the later one wins. */
   add(objects: readonly TracedMap[], host: string, parent: Task | null): void {
     this.repository.spend(objects.length)
     const { applications, kustomizations, releases } = this.waiting
@@ -122,7 +125,7 @@ class Installer implements AppliedObjects {
     }
   }
 
-  /** Runs the tasks that are next. False if there are none. */
+  /** Runs the next batch of waiting tasks. Returns false if none were left. */
   step(): boolean {
     const queue = Object.values(this.waiting).find(({ size }) => size > 0)
     if (!queue) return false
@@ -136,7 +139,7 @@ class Installer implements AppliedObjects {
     return true
   }
 
-  /** The Flux Kustomizations that lack the least. Others may get their variables from these. */
+  /** The Flux Kustomizations with the fewest unmet needs. They run first, because they may create variables that the others need. */
   private readiest(tasks: readonly Task[]): readonly Task[] {
     this.repository.spend(tasks.length)
     const needs = tasks.map(({ object, host }) => unmetNeeds(object, this.storeOf(host)))
@@ -219,7 +222,10 @@ class Installer implements AppliedObjects {
   }
 }
 
-/** One file can create several objects, and several files can use the same name. Argo CD has its Applications in one namespace. */
+/**
+ * Identifies a task. Position and name are both needed: one file can create several objects, and several files can use the same name. The
+ * namespace is ignored for Argo CD, which keeps its Applications in one.
+ */
 const keyOf = ({ object, host }: Task): string =>
   [
     host,
@@ -228,20 +234,20 @@ const keyOf = ({ object, host }: Task): string =>
     objectTitle(object),
   ].join('\n')
 
-/** The object of a task, and those that lead to it. */
+/** The object of a task, followed by those of its ancestors, the nearest first. */
 function lineageOf(task: Task): readonly TracedMap[] {
   const objects = []
   for (let one: Task | null = task; one; one = one.parent) objects.push(one.object)
   return objects
 }
 
-/** The same with the Applications of ApplicationSets. */
+/** Like `lineageOf`, but also with the Application that each ApplicationSet generates. */
 const ownersOf = ({ object, application = object, parent }: Task): readonly TracedMap[] => [
   ...new Set([application, object]),
   ...(parent ? ownersOf(parent) : []),
 ]
 
-/** Argo CD and Helm create objects without a namespace in that of the release. */
+/** Gives an object without a namespace that of its release, as Argo CD and Helm do. */
 const inNamespace = (object: TracedMap, namespace: TracedText | null): TracedMap =>
   namespace && !isArgoObject(object) && !textIn(object, namespacePath)
     ? setInMap(object, namespacePath, namespace)

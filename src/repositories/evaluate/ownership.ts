@@ -4,7 +4,7 @@ import type { FoundCluster, OwnerLink } from './found-cluster.ts'
 import { tracedFields } from './traced-fields.ts'
 import type { TracedMap } from './traced.ts'
 
-/** The objects of Flux and Argo CD among those that install each other, the nearest first. */
+/** The Flux and Argo CD objects in a `lineage`, which lists objects that install each other, the nearest first. */
 export const ownerLinks = (lineage: readonly TracedMap[]): readonly OwnerLink[] =>
   lineage.flatMap((object, index): OwnerLink[] => {
     const fields = tracedFields(object)
@@ -26,7 +26,10 @@ export const ownerLinks = (lineage: readonly TracedMap[]): readonly OwnerLink[] 
     ]
   })
 
-/** Adds the objects that lead to a virtual cluster, the nearest first. A chart that Kustomize renders belongs to the Application above it. */
+/**
+ * Adds to a virtual cluster the objects that install it (`chain`). If the nearest is an Application, Argo CD becomes its installer, also
+ * for a chart that Kustomize renders.
+ */
 export function withOwners(cluster: FoundCluster, lineage: readonly TracedMap[]): FoundCluster {
   const chain = ownerLinks(lineage)
   const [own, ...owners] = chain.map(({ kind, name, namespace }) => ({ kind, name, namespace }))

@@ -31,7 +31,10 @@ interface Entry {
 
 export type BlockExtent = Pick<YamlBlock, 'text' | 'indent' | 'start' | 'end'>
 
-/** @param above the number of lines before the text */
+/**
+ * Appends all keys and list items of a block to `entries`, including those in its literal blocks (`|`).
+ * @param above the number of lines in the file before the block
+ */
 function addEntries(extent: BlockExtent, above: number, entries: Entry[]): void {
   const { text } = extent
   const [root] = rootsOf(text)
@@ -88,7 +91,10 @@ export const blocksOf = onceFor((file: TextFile): readonly BlockExtent[] => {
   return blocks.size > 0 ? [...blocks] : [{ text: file.text, indent: 0, start: 0, end: file.text.length }]
 })
 
-/** The block that has a key on this line whose path ends with `path`, and the keys above. */
+/**
+ * Finds the key on `line` whose path ends with `path`. Returns its block, and the keys before that ending as `at`.
+ * For example, `sync.toHost` in a HelmRelease gives `at: ['spec', 'values']`.
+ */
 export function blockWith(
   file: TextFile,
   line: number,
@@ -100,7 +106,7 @@ export function blockWith(
   return entry ? { block: entry.block, at: entry.path.slice(0, -path.length) } : null
 }
 
-/** More would not be read. */
+/** The most duplicate keys to report for one block; nobody would read more. */
 const maxRepeated = 50
 
 /** Keys that appear again in their map, with the line of the repetition. */

@@ -21,7 +21,7 @@ function versionKey({ found }: SurveyedCluster): string | null {
   return place ? placeText(place) : null
 }
 
-/** For each cluster whose version is in the same line as that of others: all of them, itself included. */
+/** Maps each cluster that shares its version line with others to the whole group, itself included. */
 export function versionGroups(
   clusters: readonly SurveyedCluster[],
 ): ReadonlyMap<SurveyedCluster, readonly SurveyedCluster[]> {
@@ -37,7 +37,7 @@ const nextState = ({ label, input, next }: Upgradable): WantedCluster => ({
   version: next.version,
 })
 
-/** The next step of a virtual cluster in the user's files. Those that have their version in the same line take the step together. */
+/** Writes a virtual cluster's next step into the user's files. Clusters that share its version line take their steps with it. */
 export function changeOf(
   files: readonly NamedFile[],
   clusters: readonly SurveyedCluster[],

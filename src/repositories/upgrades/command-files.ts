@@ -3,7 +3,9 @@ import type { Installer } from '../../core/index.ts'
 import { folderOf } from '../../core/text/basics.ts'
 import type { OpenedCluster } from './open-clusters.ts'
 
-/** The user's files that commands must name for a virtual cluster, and whether its tool acts by itself. */
+/**
+ * The `Installer` fields that come from the user's files: the file names for commands, and whether the tool syncs or rolls back on its own.
+ */
 export function commandFilesOf({
   file,
   found,

@@ -8,7 +8,7 @@ import type { RemovalOutcome } from './pruning.ts'
 import { removalOutcome } from './removal.ts'
 import { type ClusterState, repositoryState, type RepositoryVersion } from './repository-state.ts'
 
-/** Why the effect on a virtual cluster is unknown. `old-state`, `new-state`: that version is not evaluated completely. */
+/** Why the effect on a virtual cluster is unknown. `old-state`, `new-state`: that version of the repository is not fully evaluated. */
 export type UnknownReason =
   | 'old-state'
   | 'new-state'
@@ -19,20 +19,20 @@ export type UnknownReason =
 
 /** A virtual cluster that a change of the repository affects. `before` is null if it is added, `after` if it is removed. */
 export interface ClusterDifference {
-  /** Unique in the answer. */
+  /** Unique within one comparison. */
   readonly label: string
   readonly before: ClusterState | null
   readonly after: ClusterState | null
   /** The new state, or else the old one. */
   readonly state: ClusterState
-  /** Encrypted texts that change. Nobody can tell what they change. */
+  /** The names of encrypted values whose text has changed. Their effect cannot be determined. */
   readonly missing: readonly string[]
-  /** Of a removed one: how the virtual cluster that replaces it differs. */
+  /** For a removed cluster: how the virtual cluster that replaces it differs. */
   readonly identity: readonly IdentityChange[]
   readonly unknown: readonly UnknownReason[]
-  /** Its Namespace leaves Git, and nothing keeps its owner from deleting it. */
+  /** Its Namespace is removed from Git, and nothing stops Flux or Argo CD from deleting it. */
   readonly losesNamespace?: boolean
-  /** Of a removed one: what Flux or Argo CD does with it. */
+  /** For a removed cluster: what Flux or Argo CD does with it. */
   readonly removal?: RemovalOutcome | null
 }
 
@@ -52,7 +52,7 @@ export async function compareRepositories(
 ): Promise<RepositoryDifference> {
   const [old, current] = [await repositoryState(before), await repositoryState(after)]
   const gaps = changedGaps(old, current)
-  // A gap that stays as it is hides the same in both versions.
+  // A gap is a part that is not evaluated. Only changed gaps matter: an unchanged one hides the same clusters in both versions.
   const hidden = (state: ClusterState): Hidden => ({
     before: gaps.some(({ isOld }) => isOld) || mayBeInLoop(state, old.clusters),
     after: gaps.some(({ isNew }) => isNew) || mayBeInLoop(state, current.clusters),
@@ -69,7 +69,7 @@ export async function compareRepositories(
     ...current.clusters.filter((state) => !taken.has(state)).map((state) => added(state, hidden(state))),
   ].filter((one) => (one.before !== null && one.after !== null) || !isEmptyBlock(one.state))
   const unchanged = pairs.filter((pair) => pair.differences.length === 0)
-  // Also a namesake that stays as it is must not be mistaken for the one that changes.
+  // Unchanged clusters get labels too, so that one with the same name is not mistaken for the one that changes.
   const labels = uniqueLabels(
     [...differences, ...unchanged].map(({ state }) => ({ ...state, host: state.identity.destination })),
   )
@@ -85,7 +85,10 @@ export async function compareRepositories(
   }
 }
 
-/** A loop without items is listed so that it is checked. It comes and goes with its last item. */
+/**
+ * Whether this is a Terraform loop without items. It is listed only so that its values are checked, so its appearing or disappearing is not
+ * reported as a change.
+ */
 const isEmptyBlock = ({ identity, isInstalled }: ClusterState): boolean =>
   identity.tool === 'terraform' && isInstalled === false
 
@@ -109,14 +112,14 @@ const fileOf = ({ origin, path }: ClusterState): string => `${origin} ${path}`
 const objectOf = (state: ClusterState): string =>
   `${state.identity.objectNamespace ?? ''}/${state.identity.objectName ?? state.name} ${state.origin}`
 
-/** The new state of each virtual cluster that has one. */
+/** Maps each virtual cluster of the old version to the same cluster in the new version, if it is still there. */
 function partnersOf(
   old: readonly ClusterState[],
   current: readonly ClusterState[],
 ): ReadonlyMap<ClusterState, ClusterState> {
   const left = new Set(current)
   const partners = new Map<ClusterState, ClusterState>()
-  // All exact partners first: a removed cluster must not take that of its namesake on another host cluster.
+  // The most exact key goes first, so that a removed cluster is not paired with one of the same name on another host cluster.
   for (const keyOf of [placeOf, installedNameOf, nameOf]) {
     const free = new Map([...groupBy([...left], keyOf)].map(([key, states]) => [key, states.toReversed()]))
     for (const state of old) {
@@ -146,7 +149,10 @@ function partnersOf(
 
 type Difference = Omit<ClusterDifference, 'label'>
 
-/** Whether a virtual cluster that a version seems to lack may be in a part that is not evaluated. `inputs`: such a part of its own file changes. */
+/**
+ * Whether a virtual cluster that seems to be missing `before` or `after` the change may be hidden in a part that is not evaluated.
+ * `inputs`: such a part of the cluster's own file has changed.
+ */
 type Hidden = Readonly<{ before: boolean; after: boolean; inputs?: boolean }>
 
 const plain = { before: null, after: null, missing: [], identity: [], unknown: [] }
@@ -165,7 +171,7 @@ const removed = (state: ClusterState, hidden: Hidden): Difference => ({
   unknown: state.isInstalled === null ? ['old-state'] : hidden.after ? ['new-state'] : [],
 })
 
-/** A change of identity is a removal and a new installation. */
+/** Compares a virtual cluster in two versions. A change of identity is reported as a removal and a new installation. */
 function differencesOf(
   before: ClusterState,
   after: ClusterState | null,
@@ -173,7 +179,7 @@ function differencesOf(
 ): readonly Difference[] {
   if (!after || (before.isInstalled === true && after.isInstalled === false)) return [removed(before, hidden)]
   if (before.isInstalled === false && after.isInstalled === true) return [added(after, hidden)]
-  // Without its overlays, a release has other values, so a comparison would show changes that nobody made.
+  // One side is not fully evaluated, and may lack its overlays. Comparing the values would show changes that nobody made.
   if ((before.isInstalled === null) !== (after.isInstalled === null))
     return [after.isInstalled === null ? removed(before, everything) : added(after, everything)]
   const identity = identityChanges(before.identity, after.identity)

@@ -18,8 +18,9 @@ import {
 } from '../evaluate/traced.ts'
 
 /**
- * Adds the virtual clusters of our own downloads with secrets, which no file in Git describes: a values file with its second file, and
- * the files for an ApplicationSet that is itself in the private folder. If the private part is absent, its values are missing.
+ * Adds the virtual clusters of this tool's own downloads that contain secrets, as no file in Git installs those. There are two layouts: a
+ * values file with a second file for its secrets, and the files for an ApplicationSet that is itself in the private folder. In the latter,
+ * the values in the ApplicationSet are reported as missing.
  * @param texts by path, from the root of the repository
  */
 export function withDownloads(

@@ -21,13 +21,13 @@ export interface NamedFile {
   /** Null if it is not text. */
   readonly encoding?: FileEncoding | null | undefined
   readonly hasByteOrderMark?: true
-  /** Why it has no text. `mayHideCluster` says whether a report names it, `unreadMessage` how. */
+  /** Why the file was not read. `mayHideCluster` decides whether a report mentions it, and `unreadMessage` gives the wording. */
   readonly unread?: UnreadReason | undefined
   /** The name of the file or folder that a `link` points to. */
   readonly target?: string | undefined
 }
 
-/** Next to the values files, a team keeps its rules, and Terraform its variables. */
+/** Files that often lie next to values files, but are never one: a team's rules, and Terraform variables. */
 const isOther = /(?:^|[/\\])vcluster-wizard\.yaml$|\.tfvars$/
 
 /** Whether a file looks like values of vCluster, without parsing it. */
@@ -40,7 +40,7 @@ export const hasValuesKeys = ({ name, text }: NamedFile): boolean =>
 export interface FileContext {
   /** The user named it as a file about vCluster. */
   readonly isChosen?: boolean
-  /** Its path in the repository, if its name has folders around that. */
+  /** Its path within the repository. The file's `name` may also include folders above the repository. */
   readonly path?: string
   /** The text of the Chart.yaml in the same folder. */
   readonly chart?: string | undefined
@@ -48,7 +48,7 @@ export interface FileContext {
   readonly around?: readonly JsonObject[]
 }
 
-/** Reads a file if it is about vCluster; null for all others. The one place that decides this, for folders, the hook and editors. */
+/** Reads a file if it is about vCluster; null otherwise. Folders, the Git hook and editors all use this one decision. */
 export async function identify(
   file: NamedFile,
   { isChosen = false, path = file.name, chart, around = [] }: FileContext = {},
@@ -56,7 +56,7 @@ export async function identify(
   const { name, text, encoding } = file
   if (isOther.test(name) || !mentionsVcluster(`${name}\n${text}`)) return null
   const isOfOtherChart = !isChosen && chart !== undefined && !wrapsVcluster(chart)
-  // The defaults of a chart, even of a copy of vCluster's, are nobody's virtual cluster.
+  // The values.yaml of a chart, even of a copy of vCluster's, holds defaults and does not describe a virtual cluster.
   if (isOfOtherChart && /(?:^|[/\\])values\.yaml$/.test(name)) return null
   const top = parsed(text)
   if (isOfPlatform(top) && !hasRelease(top)) return null
@@ -66,7 +66,7 @@ export async function identify(
     if (isChosen || addsPlugin(top, text)) return input
     if (input.kind === 'legacy-values') return areOldValues(top, hint) ? input : null
     if (input.kind === 'values') return (await areOurValues(input.values, hint)) ? input : null
-    // A ConfigMap or Secret may have values that only share general keys with a chart before 0.20.
+    // Embedded values that look like those of a chart before 0.20 may be another chart's, so they need a section typical of vCluster.
     const isGuess = /^(?:ConfigMap|Secret)\b/.test(input.title) && input.converted !== null
     return isGuess && text.includes(': |') && !oldSectionInText.test(text) ? null : input
   }
@@ -80,7 +80,7 @@ export async function identify(
   return (await areOurValues(top, hint)) ? input : null
 }
 
-/** The Chart.yaml may be broken. */
+/** Whether a Chart.yaml has vCluster as a dependency. It is searched as text, because it may not be valid YAML. */
 const wrapsVcluster = (chart: string): boolean => installsVcluster(chart.slice(chart.indexOf('dependencies')))
 
 /** Empty if the text is not a map. */
@@ -93,19 +93,19 @@ function parsed(text: string): JsonObject {
 const isOfPlatform = (values: JsonObject): boolean =>
   'admin' in values || 'loftHost' in values || get(values, ['config', 'loftHost']) !== undefined
 
-/** Authors of a plugin publish its values as a file of their own. */
+/** Whether these are the values of a vCluster plugin, which its authors publish as a separate file. */
 const addsPlugin = ({ plugin }: JsonObject, text: string): boolean =>
   isObject(plugin) &&
   Object.values(plugin).some((one) => isObject(one) && 'image' in one) &&
   namesVcluster(text)
 
-/** `file`: it has the usual name of vCluster's values. `path`: the word is somewhere else in its path. */
+/** What a file's path suggests. `file`: it has a usual name, such as vcluster.yaml. `path`: "vcluster" is elsewhere in the path. */
 type NameHint = 'file' | 'path' | 'none'
 
 const nameHint = (path: string): NameHint =>
   /(?:^|[/\\])vcluster(?:[-_.]values)?\.ya?ml$/i.test(path) ? 'file' : namesVcluster(path) ? 'path' : 'none'
 
-/** Values before 0.20 share most of their keys with all charts, such as `replicas` and `service`. */
+/** The sections that identify values from before 0.20. Most of their other keys, such as `replicas` and `service`, occur in any chart. */
 const oldSections = ['syncer', 'mapServices', 'multiNamespaceMode', 'embeddedEtcd']
 const likelyOldSections = [
   ...oldSections,
@@ -121,7 +121,10 @@ const oldSectionInText = new RegExp(`^[ \\t]+(?:${oldSections.join('|')}|vcluste
 const areOldValues = (values: JsonObject, hint: NameHint): boolean =>
   hint === 'file' || (hint === 'path' ? likelyOldSections : oldSections).some((key) => key in values)
 
-/** Much other software has `controlPlane`, `sync` or `networking`, so the keys in and beside them decide. */
+/**
+ * Whether values are vCluster's. Much other software has `controlPlane`, `sync` or `networking` too, so the keys in and beside those
+ * sections decide.
+ */
 async function areOurValues(values: JsonObject, hint: NameHint): Promise<boolean> {
   if ('apiVersion' in values) return false
   const tree = await lifetimeTree()
@@ -148,6 +151,6 @@ async function areOurValues(values: JsonObject, hint: NameHint): Promise<boolean
   return sections.includes('controlPlane') && hasOnlyOurs && (unknown === 0 || lead > 0)
 }
 
-/** A misspelt key counts as the one it means. Short words are too similar to each other. */
+/** The known key that `key` stands for, allowing for typos; null if there is none. Short keys must match exactly, as they are too alike. */
 const meantKey = (key: string, { below }: Lifetimes): string | null =>
   below.has(key) ? key : key.length > 5 ? nearestKey(key, [...below.keys()]) : null

@@ -6,12 +6,12 @@ import { storeOf } from '../../core/cluster/changes/stores.ts'
 import { type ImportedRelease, objectsOf } from '../../core/exchange/import/index.ts'
 import { read } from '../../core/text/values/tree.ts'
 
-/** What a tool recognises a release by. Unknown parts are missing. */
+/** The fields by which a tool identifies a release: changing one installs a different release. Unknown fields are omitted. */
 export interface Identity {
   readonly tool?: ToolId | undefined
   readonly name?: string | undefined
   readonly namespace?: string | undefined
-  /** Of the HelmRelease or Application. */
+  /** The name of the HelmRelease or Application. */
   readonly objectName?: string | undefined
   readonly objectNamespace?: string | undefined
   readonly storageNamespace?: string | undefined
@@ -21,7 +21,7 @@ export interface Identity {
 
 type Field = Exclude<keyof Identity, 'tool'>
 
-/** A part of the identity that differs. Null: the file leaves it to the place where it is applied. */
+/** A field of the identity that differs. Null: the file sets no namespace, so it is decided when the file is applied. */
 export interface IdentityChange {
   readonly field: Field
   readonly before: string | null
@@ -37,7 +37,7 @@ export const identityTitles: Readonly<Record<Field, () => string>> = {
   destination: () => t`Destination cluster`,
 }
 
-/** Whether a text describes what runs, and not how a tool installs it. */
+/** Whether an import is output from the running cluster, and not a file that a tool installs from. */
 export const isLiveText = ({ kind }: Pick<ImportedRelease, 'kind'>): boolean =>
   kind === 'config-secret' || kind === 'helm-output'
 
@@ -69,7 +69,7 @@ function withDefaults(one: Identity, other: Identity): { readonly [F in Field]?:
   return { ...one, namespace: namespace ?? own, storageNamespace: storageNamespace ?? own }
 }
 
-/** The differences that make a tool install another release. What only one side knows is no difference. */
+/** The differences that make a tool install another release. A field that only one side knows does not count. */
 export function identityChanges(from: Identity, to: Identity): readonly IdentityChange[] {
   const [old, next] = [withDefaults(from, to), withDefaults(to, from)]
   return (Object.keys(identityTitles) as Field[]).flatMap((field) => {

@@ -13,7 +13,7 @@ export interface FileSpan extends LineSpan {
 
 export const startOfSpan = ({ file, line }: FileSpan): FileLine => ({ file, line: line + 1 })
 
-/** The lines, from 1, of each word of a text, without comments. Our own files for a loop have their version in one, which counts. */
+/** Maps each word of a text to its 1-based lines. Comments are skipped, except the one in which our generated files state their version. */
 function wordLines(text: string): ReadonlyMap<string, readonly number[]> {
   const words = new Map<string, number[]>()
   for (const [index, line] of text.split('\n').entries())
@@ -30,7 +30,10 @@ function wordLines(text: string): ReadonlyMap<string, readonly number[]> {
   return words
 }
 
-/** Finds the line of a name or version: in its commands or blocks, else the only line of the other files that has it. */
+/**
+ * Finds the line on which a name or version (`word`) is written: in one of `spans`, or else in the files `others`, if exactly one of their
+ * lines has it.
+ */
 export type WordFinder = (
   word: string,
   spans: readonly FileSpan[],
@@ -61,7 +64,7 @@ export interface JoinedFile {
   readonly find: Locator
 }
 
-/** Merged values with the line of each: in the last file that has it, else in the installer. */
+/** Attaches a source line to each merged value: its line in the last of `files` that sets it, or else in the installer's own file. */
 export function traceValues(
   values: JsonObject,
   files: readonly JoinedFile[],

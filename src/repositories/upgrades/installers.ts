@@ -57,11 +57,11 @@ export function withInstallers(
   for (const { installation, paths } of all) {
     const { release, own, call } = installation
     const joined = joinValues(installation, paths, read)
-    // A guide only gives a name to values that nothing else installs. Its other commands are examples.
+    // A command in a guide, such as a README, counts only if it names a values file that nothing else installs. Others are examples.
     const last = joined.files.at(-1)?.file
     if (isGuide(own.file) && (last === undefined || covers(last))) continue
     for (const { file } of [own, call ?? own, ...joined.files]) files.add(file)
-    // A Makefile and a workflow often repeat the command of a script. Each call of a module is another cluster.
+    // The key removes duplicates, as a Makefile or workflow often repeats a script's command. Each call of a module stays separate.
     const key = JSON.stringify([
       release.release,
       release.release.name ?? namePattern(release.sources.writtenName ?? ''),
@@ -103,10 +103,13 @@ interface JoinedValues extends Pick<JoinedFile, 'values'> {
   readonly notes: readonly ImportNote[]
 }
 
-/** The file of each path in an installer. `isGuessed`: it is not at that path. */
+/**
+ * Maps each values file path as the installer writes it to a file of the repository. `isGuessed`: nothing is at that path, so a likely file
+ * was chosen.
+ */
 type ResolvedPaths = ReadonlyMap<string, { readonly path: string; readonly isGuessed?: true }>
 
-/** The files that a release names. If a variable in one path stands for several files, there is a release for each. */
+/** Resolves the values files of an installation. If a variable in a path matches several files, returns one result for each of them. */
 function pathsOf(
   { release, own, call }: InstallationInFile,
   texts: ReadonlyMap<string, string>,
@@ -183,13 +186,13 @@ function clusterOfInstallation(
     script: isPlainCommand ? undefined : start.file,
     missing: [],
     notes,
-    // Without a name, it is called after its values file.
+    // A release without a name is named after its `file`, for which the last values file is the better choice.
     file: name || call ? start.file : (files.at(-1)?.file ?? start.file),
     origin: start.file,
   }
 }
 
-/** For each file, a script or module that names it and mentions a version. The nearest one counts. */
+/** Maps each YAML file to a script or module that names it and mentions a version. One in the same folder is preferred. */
 export function versionFiles(files: readonly NamedFile[]): ReadonlyMap<NamedFile, NamedFile> {
   const byPath = new Map(files.map((file) => [joinPath(file.name), file]))
   const found = new Map<NamedFile, NamedFile>()

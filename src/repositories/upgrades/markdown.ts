@@ -11,14 +11,14 @@ export interface ChangedFile {
   readonly name: string
   readonly before: string
   readonly after: string
-  /** Whether it contains values of a Secret. Its lines are not shown to others then. */
+  /** Whether the file contains values of a Secret. If so, its lines are left out of the Markdown. */
   readonly hasSecret?: true | undefined
 }
 
 /** GitHub rejects longer comments. */
 const longestComment = 65_536
 
-/** Cuts Markdown at a line end so that it fits into a comment. What matters comes first. `reserved`: room for what follows. */
+/** Cuts Markdown at a line end so that it fits into a GitHub comment. `reserved`: the characters to leave free for text that follows. */
 export function withinComment(text: string, reserved = 0): string {
   const room = longestComment - reserved
   if (text.length <= room) return text
@@ -26,13 +26,13 @@ export function withinComment(text: string, reserved = 0): string {
   return text.slice(0, Math.max(0, text.lastIndexOf('\n', room - note.length))) + note
 }
 
-/** More rows would hide those that matter, which come first. */
+/** The most rows in the table of changed settings. The worst changes come first, and more rows would bury them. */
 const maxRows = 100
 
 /** Changed lines with those around them. Each begins with `+`, `-` or a space. */
 export type Hunk = Readonly<StructuredPatchHunk>
 
-/** The search for the shortest diff takes time in the square of its length. */
+/** Finding the shortest diff takes quadratic time. Beyond this many edits, `wholeHunk` is used instead. */
 const maxEdits = 1000
 
 /** The changed lines of a file. `context`: the number of lines around them. */
@@ -77,8 +77,8 @@ const references: Readonly<Record<string, string>> = {
 }
 
 /**
- * The diff as a block of code. GitHub and GitLab mention nobody and link nothing in it, but tools that read comments line by line do: signs
- * that would be active are written as character references.
+ * The diff as an HTML code block. GitHub and GitLab create no mentions or links inside it, but bots that read comments line by line do, so
+ * `@` and `#` before a word are written as character references.
  */
 const diffBlock = (diff: string): string =>
   `<pre lang="diff">\n${diff.replaceAll(/[&<>]|[@#](?=\w)/g, (sign) => references[sign] ?? sign)}</pre>\n`

@@ -33,9 +33,9 @@ export interface Blocker {
   readonly title: string
   /** What is changed, or must be decided. */
   readonly text: string
-  /** A person has to decide: the fix loses something or cannot be undone, or there is none. */
+  /** A person has to decide: the fix loses something or cannot be undone, or there is no fix. */
   readonly isOpen: boolean
-  /** Whole sets of values are not in the file, so any setting may be in them. */
+  /** The file refers to values that we cannot read, such as those in a Secret, so any setting may be there. */
   readonly isElsewhere?: true
 }
 
@@ -56,7 +56,7 @@ export interface NextStep {
   readonly plan: Plan
 }
 
-/** Null as the next step: the cluster runs the latest version, or there is no safe step. */
+/** The upgrade prospects of a virtual cluster. `next` is null if it runs the latest version, or there is no safe step. */
 export interface Outlook {
   readonly blockers: readonly Blocker[]
   readonly next: NextStep | null
@@ -139,7 +139,7 @@ export async function outlookOf(running: Running, latest: string, codec?: FastEn
       ...running.commandFiles,
     },
   })
-  // With values from elsewhere, the rendered cluster is not the one that runs.
+  // If some values are in sources that we cannot read, the rendered cluster is not the one that runs, so its effects are ignored.
   const isPartial = input.notes.some(({ isOpen }) => isOpen)
   const corrections = isPartial ? [] : plan.steps.filter(({ edits }) => edits)
   const last = isPartial ? render(to, adapted.values) : plan.to
@@ -187,7 +187,9 @@ const laterConversion = (): string =>
 const endOfK0s = (): string =>
   t`0.26 removes k0s, which cannot be converted. Create a second virtual cluster, and migrate the workloads.`
 
-/** A Kubernetes version in the values stays when the chart is upgraded, and is older than that of the latest chart. */
+/**
+ * A note if the values pin a Kubernetes version that is older than the default of the given chart: upgrading the chart will not change it.
+ */
 function keptKubernetes(from: State, { catalog }: LoadedChart): readonly string[] {
   const { path } = kubernetesEdit(from, '')
   const [tag, usual] = [get(from.overrides, path), get(catalog.defaults, k8sTag)]

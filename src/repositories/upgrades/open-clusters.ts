@@ -30,26 +30,26 @@ import { otherReleases, usedLines } from './other-releases.ts'
 import { tokenLines, unevaluatedInstaller, unknownManifest } from './unevaluated-installers.ts'
 import { isBeyondLimits, mayHideCluster, unreadMessage } from './unread.ts'
 
-/** A virtual cluster that files install, before anything is said about it. */
+/** A virtual cluster found in the files, before any check or upgrade advice. */
 export interface OpenedCluster {
   readonly file: NamedFile
   readonly input: ImportedRelease
   /** Identifies it in a file that installs several. */
   readonly release: string | null
-  /** What all files of the repository say about it; null if one file installs it. */
+  /** The result of evaluating the whole repository for it; null if it was read from a single file. */
   readonly found: FoundInRepository | null
-  /** Its name, and what tells it from others of that name. Unique in the answer. */
+  /** Its name, plus whatever tells it apart from others of that name. Unique within one result. */
   readonly label: string
   /** False if it is commented out, excluded or applied by hand. Null if that is unknown, because a part is not evaluated. */
   readonly isInstalled: boolean | null
 }
 
-/** The result of evaluating a repository, with the files that its places refer to. */
+/** A `FoundCluster` with a lookup from the paths in its traced values to the user's files. */
 export interface FoundInRepository extends FoundCluster {
   readonly fileAt: (path: string) => NamedFile
 }
 
-/** A file about vCluster that cannot be read, or a part of the repository that is not evaluated. The place is from 1. */
+/** A file about vCluster that cannot be read, or a part of the repository that is not evaluated. Line and column start at 1. */
 export interface Fault extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
   readonly file: NamedFile
   /** The file can be read, but not evaluated here. */
@@ -58,39 +58,39 @@ export interface Fault extends Pick<ImportFailure, 'line' | 'column' | 'message'
   readonly mayBeCorrect?: boolean
   /** Nothing installs it, so it hides no virtual cluster. */
   readonly isUninstalled?: true
-  /** Of a part that is not evaluated: the files whose change has an unknown effect, with `file`. */
+  /** For a part that is not evaluated: the files, including `file`, in which a change has an unknown effect. */
   readonly files?: readonly NamedFile[]
 }
 
-/** What some of the files contain. */
+/** One batch of results from `openClusters`. */
 export interface OpenedFiles {
   readonly clusters: readonly OpenedCluster[]
   /** Of the parts that are not evaluated, only those that can hide or change a virtual cluster. */
   readonly faults: readonly Fault[]
-  /** Each file about vCluster is in exactly one part, once. */
+  /** What became of each file about vCluster. Each file appears in exactly one batch, once. */
   readonly accounts: readonly FileAccount[]
   /** The number of parts that are not evaluated, and have nothing to do with vCluster. */
   readonly otherGaps: number
   /** The number of files that are about something else. */
   readonly others: number
-  /** The number of files that are finished. */
+  /** Progress: roughly how many files are done. */
   readonly read: number
 }
 
-/** What files install by themselves. */
+/** The results of reading files one by one, without the rest of the repository. */
 interface SingleFiles {
   readonly clusters: readonly Omit<OpenedCluster, 'label'>[]
   readonly faults: readonly Fault[]
 }
 
-/** The files as a repository, and their names as the user sees them. */
+/** An evaluated repository, with conversions between its paths and the user's files. */
 interface OpenedRepository extends EvaluatedRepository {
-  /** The file at a path, as in the places of values. */
+  /** The file at a path relative to the repository's root. For an unknown path, an empty file with `encoding: null`. */
   readonly fileAt: (path: string) => NamedFile
   readonly pathOf: (file: NamedFile) => string
 }
 
-/** Evaluates files together. The folder to which their paths refer may be anywhere above them. */
+/** Evaluates files as one repository. Its root, to which paths in the files refer, is detected and may be any folder above them. */
 function evaluateFiles(files: readonly NamedFile[]): OpenedRepository {
   const texts = new Map(
     files.flatMap(({ name, text, encoding }) => (encoding === null ? [] : [[joinPath(name), text] as const])),
@@ -117,8 +117,8 @@ function evaluateFiles(files: readonly NamedFile[]): OpenedRepository {
 }
 
 /**
- * The virtual clusters in files, in parts that take a moment each: first those of the repository as a whole, then those that single files of
- * other tools install.
+ * Finds the virtual clusters in `files`, and yields them in small batches so that the page can respond: first those from evaluating the
+ * repository as a whole, then those that single files of other tools install.
  */
 export async function* openClusters(files: readonly NamedFile[]): AsyncGenerator<OpenedFiles> {
   const repository = evaluateFiles(files)
@@ -189,11 +189,11 @@ export async function* openClusters(files: readonly NamedFile[]): AsyncGenerator
   yield part({ faults: failures, accounts, others }, labels.length)
 }
 
-/** A part that is not evaluated may install the files that belong to it. */
+/** `isInstalled` for a cluster that nothing visibly installs: false, or null if one of its files belongs to a part that is not evaluated. */
 const notInstalled = ({ isInGap }: EvaluatedRepository, paths: readonly string[]): false | null =>
   paths.some(isInGap) ? null : false
 
-/** A file that may be correct, but is not evaluated. */
+/** Creates the fault for a gap: a file that may be correct, but is not evaluated. */
 export const gapIn = (file: NamedFile, message: string, details?: Partial<Fault>): Fault => ({
   file,
   line: 1,
@@ -209,7 +209,7 @@ const faultsIn = ({ unevaluated, fileAt }: OpenedRepository): readonly Fault[] =
     gapIn(fileAt(file), reason, { line, files: files.map(fileAt), mayBeCorrect }),
   )
 
-/** Replaces the syntax errors at tokens with one gap for each file, which names it as a template. */
+/** Replaces the faults on lines with template tokens (see `tokenLines`) by one gap per file, which says that the file is a template. */
 const withTokenTemplates = (faults: readonly Fault[]): readonly Fault[] =>
   [...groupBy(faults, ({ file }) => file.name).values()].flatMap((group) => {
     const tokens = tokenLines(group[0]?.file.text ?? '')
@@ -220,7 +220,7 @@ const withTokenTemplates = (faults: readonly Fault[]): readonly Fault[] =>
     return [...rest, { ...first, ...gapIn(first.file, message, { line: first.line }) }]
   })
 
-/** The virtual clusters that the repository does not have as a whole, and the `parts` from which they take values. */
+/** Reads the files that the repository's evaluation does not cover, one by one. `parts`: the other files from which they take values. */
 async function openSingleFiles(
   files: readonly NamedFile[],
   repository: OpenedRepository,
@@ -257,7 +257,7 @@ async function openSingleFiles(
     holders,
   )
   return {
-    // Values files that others refer to are no clusters of their own.
+    // A values file that another file refers to is not a virtual cluster of its own.
     clusters: clusters.filter(({ file, input }) => input.installer !== null || !parts.has(file)),
     faults: [...faults, ...files.flatMap((file) => unreadFault(file, repository))],
     parts,
@@ -273,10 +273,10 @@ function unreadFault(file: NamedFile, { pathOf, fileAt }: OpenedRepository): rea
     : []
 }
 
-/** What Helm and kubectl print about a release, in whatever file it was saved. */
+/** Matches the chart name in saved output of Helm or kubectl, such as `vcluster-0.36.1`, whatever the file's extension. */
 const ofRelease = /\bvcluster(?:-k8s|-k0s|-eks|-pro)?-\d+\.\d+\.\d/
 
-/** Files that can install vCluster by themselves, or list releases. The evaluation of a repository reads others, too. */
+/** Whether a file is worth reading on its own: it could install vCluster or list releases. A repository's evaluation reads others too. */
 const isSource = ({ name, text }: NamedFile): boolean =>
   /\.(?:ya?ml(?:\.example|\.sample)?|tf|tfvars|gotmpl)$/i.test(name) ||
   !/\.\w+$/.test(name) ||
@@ -286,7 +286,7 @@ const evaluatedKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'con
 
 /**
  * The virtual clusters that one file installs.
- * @param rest the documents that are left, if the evaluation has dealt with others
+ * @param rest the file's remaining documents, if the repository's evaluation has already handled the others
  */
 async function openFile(
   file: NamedFile,
@@ -307,7 +307,7 @@ async function openFile(
   if (unknown !== null) return { faults: [gapIn(file, unknown)] }
   if (!found || isForOtherChart(found, file, repository)) return {}
   const clusterOf = (input: ImportedRelease, release: string | null): Omit<OpenedCluster, 'label'> => {
-    // The evaluation would have found these, if something installed them.
+    // The repository's evaluation would have found such a file if anything installed it.
     const isLeftOut =
       repository.hasStructure &&
       /\.ya?ml$/.test(path) &&
@@ -343,7 +343,7 @@ async function openFile(
   return { clusters, faults }
 }
 
-/** Whether an Application that is named as not evaluated has only values for a chart of the repository that is not vCluster's. */
+/** Whether an Application that could not be evaluated only passes values to a local chart, and none of them are for vCluster. */
 function isForOtherChart(found: ImportResult, file: NamedFile, repository: OpenedRepository): boolean {
   if (!found.ok || found.kind !== 'argo-cd' || !repository.isInGap(repository.pathOf(file))) return false
   if (/^[ \t]+vcluster:|name: ["']?vcluster\./m.test(file.text)) return false

@@ -7,7 +7,10 @@ import type { FoundCluster, OwnerLink } from '../evaluate/found-cluster.ts'
 
 /** What happens to a virtual cluster that leaves the repository, and the object that decides it. */
 export interface RemovalOutcome {
-  /** `by-hand`: after a manual sync. `by-policy`: kept, unless the controller overrides it. `unowned`: no known object deletes it. */
+  /**
+   * `by-hand`: deleted only after a manual sync or confirmation. `by-policy`: kept, unless the controller overrides the ApplicationSet's
+   * policy. `unowned`: no known object deletes it.
+   */
   readonly kind: 'uninstalled' | 'kept' | 'by-hand' | 'by-policy' | 'unowned'
   readonly by: OwnerLink
   readonly setting?: string
@@ -28,7 +31,7 @@ const guards: Partial<Record<OwnerLink['kind'], readonly (readonly [key: string,
   HelmRelease: [['helm.sh/resource-policy', 'keep']],
 }
 
-/** The annotation or label that protects an object from its owner. */
+/** The outcome if an annotation or label on `link` stops `owner` from pruning or deleting it; null if there is no such guard. */
 export function guardOf(link: OwnerLink, owner: OwnerLink, verb: 'Prune' | 'Delete'): RemovalOutcome | null {
   if (owner.kind === 'Application') {
     const options = valueAt(link, 'metadata', 'annotations', 'argocd.argoproj.io/sync-options').split(
@@ -44,7 +47,7 @@ export function guardOf(link: OwnerLink, owner: OwnerLink, verb: 'Prune' | 'Dele
   return guard ? kept(link, guard.join(': ')) : null
 }
 
-/** Null if deleting the object also deletes what it installed. */
+/** What happens to the objects that `link` installed when `link` itself is deleted; null if they are deleted with it. */
 export function whenDeleted(link: OwnerLink, owner: OwnerLink | undefined): RemovalOutcome | null {
   if (link.kind === 'Application') {
     const finalizers = listAt(link, 'metadata', 'finalizers')
@@ -61,7 +64,7 @@ export function whenDeleted(link: OwnerLink, owner: OwnerLink | undefined): Remo
   return policy === 'MirrorPrune' ? whenDropped(link) : null
 }
 
-/** Null if the object deletes what leaves its files. */
+/** What happens to an object that is removed from the files that `by` applies; null if `by` prunes it automatically. */
 export function whenDropped(by: OwnerLink): RemovalOutcome | null {
   const policy = (...path: readonly string[]): string => valueAt(by, 'spec', 'syncPolicy', ...path)
   if (by.kind === 'Kustomization')
@@ -76,14 +79,14 @@ export function whenDropped(by: OwnerLink): RemovalOutcome | null {
     : null
 }
 
-/** Whether the owner of a Namespace would delete it if it left Git. */
+/** Whether the owner of a Namespace would delete it if it were removed from Git, automatically or after a manual sync. */
 export const isPrunable = ({ fields, owner }: NonNullable<FoundCluster['namespaceObject']>): boolean =>
   [guardOf({ ...owner, fields }, owner, 'Prune'), whenDropped(owner)].every(
     (outcome) => outcome?.kind !== 'kept',
   )
 
 /**
- * The Namespaces in some files by name, and whether each is prunable. Nothing shows what applies these files, so we assume a
+ * Maps the name of each Namespace in `texts` to whether it is prunable. Nothing shows what applies these files, so we assume a
  * Kustomization that prunes.
  */
 export function writtenNamespaces(texts: readonly string[]): ReadonlyMap<string, boolean> {

@@ -10,7 +10,7 @@ const writtenIn = ({ files }: RepositoryState, { file, kind, name }: OwnerLink):
     (one) => one['kind'] === kind && read.text(one, ['metadata', 'name']) === name,
   )
 
-/** An object after the change; null if it is removed as well. */
+/** The same Flux or Argo CD object (`link`) in the new version of the repository; null if it is removed as well. */
 function successorOf(
   link: OwnerLink,
   { origin }: ClusterState,
@@ -28,11 +28,14 @@ function successorOf(
   if (installed) return installed
   const written = writtenIn(current, link)
   if (!written || among(current.clusters.filter(({ isInstalled }) => isInstalled === false))) return null
-  // The evaluated object also has the patches of its overlays.
+  // If the file's object is unchanged, keep the evaluated one, which also has the patches of its overlays.
   return equals(written, writtenIn(old, link) ?? null) ? link : { ...link, fields: jsonFields(written) }
 }
 
-/** The nearest owner that remains must prune, and each object below it must pass the deletion on. Null without Flux or Argo CD. */
+/**
+ * What happens to a virtual cluster that is removed from Git; null without Flux or Argo CD. It is uninstalled only if the nearest remaining
+ * owner prunes, and each removed object below that owner passes the deletion on.
+ */
 export function removalOutcome(
   state: ClusterState,
   old: RepositoryState,

@@ -19,7 +19,7 @@ export interface ClusterState extends Pick<OpenedCluster, 'file' | 'input' | 'is
   readonly identity: Identity
   /** Whether its Namespace would be deleted if it left Git; undefined if it is not in Git. */
   readonly isNamespacePrunable: boolean | undefined
-  /** Its owners, with their files below the folder. */
+  /** The Flux and Argo CD objects that install it, the nearest first, with file paths relative to the folder. */
   readonly chain: NonNullable<FoundCluster['chain']>
   /** The path of its file below the folder. */
   readonly path: string
@@ -35,6 +35,7 @@ export interface ClusterState extends Pick<OpenedCluster, 'file' | 'input' | 'is
   readonly sealed: ReadonlyMap<string, string>
   /** Names of the values that it refers to, but that cannot be read. */
   readonly references: ReadonlySet<string>
+  /** The inputs of its installer that are not evaluated. */
   readonly open: readonly OpenInputs[]
   /** The paths of the files that its values are read from. */
   readonly evaluated: readonly string[]
@@ -79,7 +80,7 @@ export async function repositoryState({ folder, files }: RepositoryVersion): Pro
   }
 }
 
-/** A Namespace that a Kustomization no longer lists has left Git, even if its file is still there. */
+/** The value of `isNamespacePrunable`. A Namespace that a Kustomization no longer lists has left Git, even if its file is still there. */
 function namespaceOf(
   { found, input }: OpenedCluster,
   written: ReadonlyMap<string, boolean>,

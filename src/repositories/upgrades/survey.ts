@@ -51,10 +51,10 @@ export interface SurveyOptions {
   readonly today: string
   /** The running version of clusters whose files have none. */
   readonly chart?: string | undefined
-  /** What runs. It has the versions of clusters whose files have none. */
+  /** The virtual clusters that run in the host cluster. They supply the version if a cluster's files have none. */
   readonly running?: readonly RunningVirtualCluster[] | undefined
   readonly codec?: FastEncodings
-  /** Receives what is known after each file. Returns whether to go on. */
+  /** Called with the survey so far after each batch of `openClusters`, and with the number of files read. Return false to stop. */
   readonly onProgress?: (fleet: Survey, read: number) => boolean | Promise<boolean>
 }
 
@@ -97,14 +97,14 @@ export async function surveyClusters(files: readonly NamedFile[], options: Surve
   return fleet
 }
 
-/** What does not run needs no upgrade, so it is only named. */
+/** A virtual cluster that nothing installs needs no upgrade, so it is reported as a fault and not listed. */
 const uninstalledFault = ({ file, label, found }: OpenedCluster): Fault =>
   gapIn(file, t`Nothing in this repository installs ${label}.`, {
     line: found && found.name.at.file === found.file ? found.name.at.line : 1,
     isUninstalled: true,
   })
 
-/** The template of an ApplicationSet stands for any number of virtual clusters, or for none. */
+/** Whether this is only the template of an ApplicationSet, which may stand for any number of virtual clusters, or for none. */
 const isTemplateOfSet = ({ found, input }: OpenedCluster): boolean =>
   found === null && input.kind === 'argo-cd' && input.title.includes('ApplicationSet')
 
@@ -208,7 +208,7 @@ function unknownVersion(
   return { title: t`Version unknown`, text, isOpen: true }
 }
 
-/** Whole sets of values that the file only refers to. Any setting may be in them. */
+/** A blocker for each source of values that the file refers to, but that we cannot read. Any setting may be in such a source. */
 const missing = ({ notes }: ImportedRelease): readonly Blocker[] =>
   notes
     .filter(({ isOpen }) => isOpen)

@@ -34,7 +34,7 @@ export function nextText({ next, state }: SurveyedCluster): readonly [what: stri
   return [version, how.filter((one) => one !== '').join(', ')]
 }
 
-/** What became of the files about vCluster; null if there are none. */
+/** Sentences that count how many files about vCluster were checked, not checked or not installed; null if there are no such files. */
 export function accountSentence({ accounts }: Pick<Survey, 'accounts'>): string | null {
   if (accounts.length === 0) return null
   const { cluster, alone, unchecked, uninstalled } = countAccounts(accounts)

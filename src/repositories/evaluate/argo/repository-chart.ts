@@ -29,23 +29,23 @@ import { NotEvaluated } from './not-evaluated.ts'
 /** A chart in the repository, with the values that it is installed with. */
 export interface RepositoryChart {
   readonly folder: string
-  /** Of the chart and its user, merged. */
+  /** The chart's values.yaml, merged with the values of whatever installs it. */
   readonly values: TracedMap
 }
 
-/** A vCluster chart that another one contains. */
+/** A vCluster chart that is a dependency of another chart. */
 export interface ContainedCluster {
   readonly version: TracedText | null
   readonly values: TracedMap
 }
 
-/** Charts that contain each other are deeper than any real ones. */
+/** The limit for nested charts. Real charts are never this deep, so reaching it means that charts contain each other. */
 const deepest = 10
 
 export const isChartFolder = ({ files }: Repository, folder: string): boolean =>
   files.has(joinPath(folder, 'Chart.yaml'))
 
-/** The chart in a folder. Values of its user win over its own. */
+/** Opens the chart in `folder`. The given `values` override its values.yaml. */
 export function openRepositoryChart(
   repository: Repository,
   folder: string,
@@ -54,7 +54,7 @@ export function openRepositoryChart(
   return { folder, values: withFilesBelow(values, [joinPath(folder, 'values.yaml')], repository) }
 }
 
-/** Values, with those of some files below them. */
+/** Merges `values` over the values in `files`. Later files override earlier ones. */
 export function withFilesBelow(
   values: TracedMap,
   files: readonly string[],
@@ -94,7 +94,10 @@ export function containedClusters(
   })
 }
 
-/** Only the values that the conditions name are converted: a chart may have a dependency and values for each of many tenants. */
+/**
+ * Whether a dependency's `condition` and `tags` enable it. Only the values that they name are converted to JSON, for speed: a chart may
+ * have a dependency and values for each of many tenants.
+ */
 function isOn(dependency: TracedMap, values: TracedMap): boolean {
   const conditions = conditionsOf(dependency)
   const keys = ['tags', ...conditions.condition.split(',').map((path) => path.trim().split('.')[0] ?? '')]
@@ -144,7 +147,7 @@ function localFolder(repository: Repository, folder: string, dependency: TracedM
 export const localCharts = (repository: Repository, folder: string): readonly string[] =>
   dependenciesIn(repository, folder).flatMap((entry) => localFolder(repository, folder, entry) ?? [])
 
-/** A chart whose own templates are those of vCluster: a copy of the published one. */
+/** The version of the chart in `folder` if it is a copy of the published vCluster chart; otherwise null. */
 export function copiedVersion(repository: Repository, folder: string): TracedText | null {
   const [head] = repository.documents(joinPath(folder, 'Chart.yaml'))
   if (!isVclusterChart(stringIn(head, ['name']))) return null
@@ -196,7 +199,7 @@ const installersByChart = onceFor(() => new Map<string, boolean>())
 export function hasInstallers(repository: Repository, folder: string): boolean {
   const charts = installersByChart(repository)
   if (!charts.has(folder)) {
-    // Ends a circle of charts.
+    // A provisional answer, which stops the recursion if charts contain each other.
     charts.set(folder, false)
     const templates = filesBelowFolder(repository, joinPath(folder, 'templates'))
     charts.set(
@@ -212,7 +215,7 @@ export function hasInstallers(repository: Repository, folder: string): boolean {
 /**
  * The exact version of a dependency in the lock file. A version that the chart does not allow is reported and left out, because the next
  * lock file cannot have it.
- * @param index a chart can contain another one several times
+ * @param index which occurrence of this dependency, from 0: a chart can depend on another one several times
  */
 function lockedVersion(
   repository: Repository,
