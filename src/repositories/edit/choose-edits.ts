@@ -84,6 +84,17 @@ export function obstacleOfChange(task: ClusterTask, change: PathChange): EditObs
   return change.before === undefined && new PathSet(unseen).overlaps(change.path) ? 'unseen' : null
 }
 
+/** Turns the chosen edit into an obstacle if it would write a new secret to a file that is committed, such as a `--set` in a script. */
+export function keepSecretPrivate(
+  task: ClusterTask,
+  change: PathChange,
+  edit: FileEdit | EditObstacle,
+): FileEdit | EditObstacle {
+  // For `indirect`, `writeBack` may still rewrite the cluster's own file.
+  const file = edit === 'indirect' ? task.cluster.file : typeof edit === 'string' ? null : edit.file
+  return file && !isPrivate(file.name) && addsSecret(task, change) ? 'secret' : edit
+}
+
 const secretsAt = (path: Path, value: Json | undefined): readonly string[] =>
   value === undefined ? [] : listSecrets(set({}, path, value))
 

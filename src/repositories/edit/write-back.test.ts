@@ -97,3 +97,26 @@ test.each(['a/../../red.yaml', '-red.yaml', 'a\n+++ b/red.yaml'])(
     expect([patches.length, instructions.length]).toEqual([0, 1])
   },
 )
+
+test('a new password never goes into a script, although there is a private file', async () => {
+  const password = (value: string) => ({ plugins: { demo: { config: { password: value } } } })
+  const texts = {
+    'install.sh':
+      'helm upgrade --install red vcluster --repo https://charts.loft.sh --version 0.35.3 -n red -f do-not-commit/values.yaml --set plugins.demo.config.password=changeme\n',
+    'do-not-commit/values.yaml': '{}\n',
+  }
+  const { changed, unwritten } = await writeBack(filesOf(texts), [
+    { label: 'red', values: password('Xk93jfQp2Lw8') },
+  ])
+  expect([changed, unwritten[0]?.obstacles[0]?.obstacle]).toEqual([[], 'secret'])
+})
+
+test.each(['last\n', 'last', ''])(
+  'Git applies a patch of more lines than the diff searches, before %j',
+  (end) => {
+    const text = (word: string) =>
+      `first\n${Array.from({ length: 600 }, (_, line) => word + line).join('\n')}${end && `\n${end}`}`
+    const patch = patchOfFiles([{ name: 'a', before: text('old'), after: text('new') }])
+    expect(afterGitApply([{ name: 'a', text: text('old') }], [{ text: patch }])[0]?.text).toBe(text('new'))
+  },
+)

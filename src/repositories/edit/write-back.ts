@@ -23,6 +23,7 @@ import {
   chooseEdit,
   type ClusterTask,
   type EditObstacle,
+  keepSecretPrivate,
   obstacleOfChange,
   type Sharing,
   sharingOf,
@@ -162,7 +163,7 @@ function editsOf(
     path: change.path,
     edit:
       obstacleOfChange(task, change) ??
-      (found ? chooseEdit(found, task, change, sharing, attempt) : 'indirect'),
+      keepSecretPrivate(task, change, found ? chooseEdit(found, task, change, sharing, attempt) : 'indirect'),
   }))
   if (version === null) return ofValues
   const edit = found && versionEdit(found, version)

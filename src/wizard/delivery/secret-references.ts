@@ -3,15 +3,19 @@ import { isGitOps } from '../../core/exchange/installers/index.ts'
 import {
   apply,
   type Config,
+  controlPlaneEnv,
+  equals,
   fleetOf,
   get,
   installerOf,
   type JsonObject,
   listOf,
   passwordSecrets,
+  type Path,
   set,
   variableAt,
 } from '../../core/index.ts'
+import { read } from '../../core/text/values/tree.ts'
 import { secretVariable } from '../form/variable-rows.ts'
 import { withLoginSecret } from '../steps/start/proxy.ts'
 
@@ -23,22 +27,42 @@ export function withSecretReferences(config: Config): JsonObject | null {
   if (!isGitOps(installerOf(config)) || fleetOf(config.cluster)?.kind === 'pull-requests') return null
   const variables = redact(config.overrides, config.notSecret).omitted.flatMap(({ path }) => {
     const name = variableAt(config.overrides, path)
+    const value = read.text(config.overrides, path)
     // Kubernetes does not expand `$(NAME)` in the value from a Secret.
-    const isPlain = path.at(-1) === 'value' && !JSON.stringify(get(config.overrides, path)).includes('$(')
-    return name !== null && isPlain && path[0] === 'controlPlane' ? [{ name, path }] : []
+    const isPlain = path.at(-1) === 'value' && !value.includes('$(')
+    return name !== null && isPlain && path[0] === 'controlPlane' ? [{ name, value, path }] : []
   })
   if (variables.length === 0) return null
-  const others = variables.filter(({ name, path }) => !/^https?_proxy$/i.test(name) || path.includes('etcd'))
-  const overrides = others.reduce((values, { name, path }) => {
-    const reference = secretVariable(
-      name,
-      passwordSecrets[path.includes('etcd') ? 'etcd' : 'controlPlane'],
-      name,
-    )
-    const list = path.slice(0, -2)
-    return set(values, list, listOf(get(values, list)).with(Number(path.at(-2)), reference))
-  }, config.overrides)
-  return others.length === variables.length
-    ? overrides
-    : withLoginSecret(apply(config, { overrides }), passwordSecrets.proxy).overrides
+  const proxies = proxiesWithOneLogin(variables)
+  const overrides = variables
+    .filter((variable) => !proxies.includes(variable))
+    .reduce(withReference, config.overrides)
+  return proxies.length > 0
+    ? withLoginSecret(apply(config, { overrides }), passwordSecrets.proxy).overrides
+    : overrides
+}
+
+interface Variable {
+  readonly name: string
+  readonly value: string
+  /** The path of its `value`. */
+  readonly path: Path
+}
+
+/** The proxy URLs of the control plane, which stay in the values without their login. Empty if they have different logins. */
+function proxiesWithOneLogin(variables: readonly Variable[]): readonly Variable[] {
+  const proxies = variables.filter(
+    ({ name, path }) => /^https?_proxy$/i.test(name) && equals(path.slice(0, -2), controlPlaneEnv),
+  )
+  const logins = new Set(proxies.map(({ value }) => /\/\/(.*)@/.exec(value)?.[1]))
+  return logins.size === 1 ? proxies : []
+}
+
+/** The key is the name of the variable. An extra container puts its own name first, as in `exporter.DB_PASSWORD`, since its value may differ. */
+function withReference(values: JsonObject, { name, path }: Variable): JsonObject {
+  const list = path.slice(0, -2)
+  const container = read.text(values, [...path.slice(0, -3), 'name'])
+  const secret = passwordSecrets[path.includes('etcd') ? 'etcd' : 'controlPlane']
+  const reference = secretVariable(name, secret, container ? `${container}.${name}` : name)
+  return set(values, list, listOf(get(values, list)).with(Number(path.at(-2)), reference))
 }

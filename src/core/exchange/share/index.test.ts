@@ -167,6 +167,18 @@ describe('notes of the sender', () => {
     expect(omitted.map(({ path }) => path.at(-1))).toEqual(['dataSource', 'note'])
   })
 
+  test('a bare copy of a new or a running password leaves the note and the reasons', () => {
+    const words = 'from oldTiger77q to newZebra42x'
+    const previous = { chart: '0.36', values: withPassword('oldTiger77q') }
+    const cluster = { ...defaultConfig.cluster, previous }
+    const rotated = { ...config, overrides: withPassword('newZebra42x'), cluster, mutes: { a: words } }
+    const hidden = 'from REPLACE-ME to REPLACE-ME'
+    expect(open(encodeLink(rotated, defaultConfig, {}, { note: words }).fragment)).toMatchObject({
+      note: hidden,
+      config: { mutes: { a: hidden } },
+    })
+  })
+
   test('are limited: a long note is cut, and a long file loses its comments', () => {
     const long = { ...config, text: `${text}# ${'x'.repeat(140_000)}\n` }
     const { fragment, hasComments } = encodeLink(long, defaultConfig, {}, { ...notes, note: 'x'.repeat(900) })

@@ -4,9 +4,9 @@ import { t } from '../../../i18n/index.ts'
 import { minors } from '../../chart/catalog/catalog.ts'
 import { noStart, type Cluster, type Config, type Previous, type Release } from '../../config.ts'
 import { compareMinors, isPackageId } from '../../text/formats/minor.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { reviseText } from '../../revise-text.ts'
-import { formatPath, equals, get } from '../../text/values/tree.ts'
+import { formatPath, equals } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { omittedSecrets } from '../../text/values/placeholders.ts'
 import {
@@ -223,39 +223,48 @@ function withoutFile(previous: Previous): Previous {
 
 /** The config with its secrets replaced by placeholders, and the list of those secrets. */
 function withoutSecrets(config: Config): { readonly config: Config; readonly omitted: readonly Omission[] } {
-  const own = redact(config.overrides, config.notSecret)
   const { previous } = config.cluster
-  // Each reason is nested under `why`: directly under a rule ID such as `db-plaintext-password`, it would be taken for a secret.
-  const reasons = Object.entries(config.mutes).map(([rule, why]) => [rule, { why }])
-  const runningMarks = currentMarks(config).map((mark) => ({
-    ...mark,
-    path: ['cluster', 'previous', 'values', ...mark.path],
+  const marks = currentMarks(config)
+  const own = redact(config.overrides, config.notSecret)
+  const running = previous && redact(previous.values, marks)
+  const reasons = Object.entries(config.mutes).map(([rule, reason]) => ({
+    rule,
+    ...hideInProse(reason, ['mutes', rule], config),
   }))
-  const others = redact(
-    {
-      mutes: Object.fromEntries(reasons),
-      ...(previous && { cluster: { previous: { values: previous.values } } }),
-    },
-    runningMarks,
-  )
-  const values = previous && (get(others.values, ['cluster', 'previous', 'values']) as JsonObject)
   return {
     config: {
       ...config,
       overrides: own.values,
-      notSecret: redactedMarks(currentMarks(config), own.values),
-      cluster: { ...config.cluster, previous: previous && values && withoutFile({ ...previous, values }) },
-      mutes: Object.fromEntries(
-        Object.keys(config.mutes).map((rule) => [rule, get(others.values, ['mutes', rule, 'why']) as string]),
-      ),
+      notSecret: redactedMarks(marks, own.values),
+      cluster: {
+        ...config.cluster,
+        previous: previous && running && withoutFile({ ...previous, values: running.values }),
+      },
+      mutes: Object.fromEntries(reasons.map(({ rule, text }) => [rule, text])),
     },
     omitted: [
       ...own.omitted,
-      ...others.omitted.map((one) =>
-        one.path[0] === 'mutes' ? { ...one, path: one.path.slice(0, 2) } : one,
-      ),
+      ...reasons.flatMap(({ omitted }) => omitted),
+      ...(running?.omitted ?? []).map(({ path, ...rest }) => ({
+        ...rest,
+        path: ['cluster', 'previous', 'values', ...path],
+      })),
     ],
   }
+}
+
+/**
+ * Hides secrets in a text that the user wrote about the values, such as the note. This includes a bare copy of a password from the new or
+ * the running values, as in "we rotate hunter2x soon".
+ */
+function hideInProse(
+  input: string,
+  path: Path,
+  { overrides, cluster }: Config,
+): { readonly text: string; readonly omitted: readonly Omission[] } {
+  const text = hideSecrets(input, [overrides, cluster.previous?.values ?? {}])
+  const [found] = redact({ note: input }).omitted
+  return { text, omitted: text === input ? [] : [{ path, reason: found?.reason ?? 'name says secret' }] }
 }
 
 function obstacleOf(sparse: SparseConfig, fragment: string): string | null {
@@ -274,17 +283,6 @@ function fileOf(config: Config, overrides: JsonObject): string | null {
   return read.ok && equals(read.values, overrides) ? text : null
 }
 
-/** The sender's note with its secrets hidden and cut to the limit. `omitted` has one entry if anything was hidden. */
-function noteOf(
-  input: string,
-  { overrides }: Config,
-): { readonly note: string; readonly omitted: readonly Omission[] } {
-  const note = hideSecrets(input.trim(), [overrides]).slice(0, noteLimits.note)
-  const [found] = redact({ note: input }).omitted
-  const isSame = note === input.trim().slice(0, noteLimits.note)
-  return { note, omitted: isSame ? [] : [{ path: ['note'], reason: found?.reason ?? 'name says secret' }] }
-}
-
 /**
  * The URL fragment that restores a config without its secrets: chart, release, host cluster, values, mutes, and the place in the wizard.
  * `base`: the configuration that an empty link represents.
@@ -296,7 +294,8 @@ export function encodeLink(
   { note: given = '', withComments = false }: SenderNotes = {},
 ): EncodedLink {
   const { config: shown, omitted } = withoutSecrets(config)
-  const { note, omitted: fromNote } = noteOf(given, config)
+  const { text, omitted: fromNote } = hideInProse(given.trim(), ['note'], config)
+  const note = text.slice(0, noteLimits.note)
   const file = withComments ? fileOf(config, shown.overrides) : null
   const missing = stillMissing(config)
   const sparse = {
