@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { type Finding, fleetOf, installWith, isToolId } from '../../core/index.ts'
+import { diff, type Finding, fleetOf, installWith, isToolId } from '../../core/index.ts'
 import {
   fleetSupportOf,
   hostlessOf,
@@ -118,9 +118,11 @@ function OpenValues(): React.JSX.Element | null {
  */
 function ClassesToCreate(): React.JSX.Element | null {
   const checks = useWizard(({ view }) => view.checks)
+  const running = useWizard(({ config }) => config.cluster.previous?.values)
   const { shell } = useChoices()
+  const isInUse = (name: string): boolean => diff(running ?? {}, {}).some(({ before }) => before === name)
   const remedies = checks.flatMap((check) =>
-    check.help?.kind === 'manifest' ? remediesFor(check, shell) : [],
+    check.help?.kind === 'manifest' && !isInUse(check.needs.name) ? remediesFor(check, shell) : [],
   )
   if (remedies.length === 0) return null
   return (

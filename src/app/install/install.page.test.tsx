@@ -175,6 +175,21 @@ test.each([null, { chart: defaultConfig.chart, values: {} }])(
   },
 )
 
+test('does not offer to create the class that a running virtual cluster uses', async () => {
+  const values = { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass: 'gp3' } } } } }
+  const cluster = {
+    ...named.cluster,
+    platform: 'eks',
+    previous: { chart: defaultConfig.chart, values },
+  } as const
+  await openPage({
+    config: { ...named, overrides: { ...values, logging: { encoding: 'json' } }, cluster },
+    at: 'install',
+  })
+  await screen.findByText('Check what runs')
+  expect(screen.queryByText(/Create gp3/)).toBeNull()
+})
+
 test('an invalid OCI address has an error at its field once it is left, and stops the files', async () => {
   const page = await openInstall(named)
   await choice(page, 'Flux')

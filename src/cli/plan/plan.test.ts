@@ -385,6 +385,19 @@ describe('without a host cluster', () => {
   })
 
   test.each([
+    [workers('{name: a}'), '0.38', /--values=b\s+(?:\\\s+)?--values=do-not-commit\/s/],
+    [standalone, '0.38', /Merge b, do-not-commit\/s into merged.yaml/],
+    [standalone, '0.37', /Merge b, do-not-commit\/s into merged.yaml[^]*merged.yaml[^]*install-standalone/],
+  ])('the file with the secrets is applied too: %s from %s', async (a, chart, expected) => {
+    const files = { a, b: `${a}\nlogging: {encoding: json}`, 'do-not-commit/s': 'platform: {project: p}' }
+    const { out } = await tryRun(
+      `plan --from a --to b --to do-not-commit/s --from-chart ${chart} --chart 0.38`.split(' '),
+      files,
+    )
+    expect(out).toMatch(expected)
+  })
+
+  test.each([
     [
       'a removed worker',
       workers('{name: a}', '{name: b}'),

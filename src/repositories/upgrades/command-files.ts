@@ -22,9 +22,11 @@ export function commandFilesOf({
       ['syncPolicy', 'automated'],
       ['upgrade', 'remediation'],
     ]
+    const isSwitchedOff = own.fields.text('spec', 'syncPolicy', 'automated', 'enabled')?.value === 'false'
     return {
       fileName: nameOf(top),
-      ...(automatic.some((path) => own.fields.has('spec', ...path)) && { isAutomatic: true }),
+      ...(!isSwitchedOff &&
+        automatic.some((path) => own.fields.has('spec', ...path)) && { isAutomatic: true }),
     }
   }
   if (found.installer?.isRendered) return { chartFolder: folderOf(nameOf(found.file)) || '.' }

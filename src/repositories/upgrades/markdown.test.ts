@@ -7,8 +7,8 @@ const file = (letter: string): string =>
 test('thousands of changed lines are one hunk', () => {
   const [hunk, ...others] = hunksOf(file('a'), file('b'))
   expect(others).toEqual([])
-  expect(hunk).toMatchObject({ oldStart: 2, oldLines: 10_000, newStart: 2, newLines: 10_000 })
-  expect([hunk?.lines[0], hunk?.lines.at(-1)]).toEqual(['-a0', '+b9999'])
+  expect(hunk).toMatchObject({ oldStart: 1, oldLines: 10_002, newStart: 1, newLines: 10_002 })
+  expect([hunk?.lines[1], hunk?.lines.at(-2)]).toEqual(['-a0', '+b9999'])
 })
 
 test('Markdown is cut at a line end to fit into a comment, and says so', () => {

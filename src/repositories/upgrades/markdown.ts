@@ -38,26 +38,34 @@ const maxEdits = 1000
 /** The changed lines of a file. `context`: the number of lines around them. */
 export const hunksOf = (before: string, after: string, context = 3): readonly Hunk[] =>
   structuredPatch('', '', before, after, '', '', { context, maxEditLength: maxEdits })?.hunks ?? [
-    wholeHunk(before, after),
+    wholeHunk(before, after, context),
   ]
 
-const splitLines = (text: string): readonly string[] =>
-  text === '' ? [] : text.replace(/\n$/, '').split('\n')
+/** The lines of a text, each with its line break. */
+const splitLines = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? []
 
-/** Replaces everything from the first changed line to the last. */
-function wholeHunk(before: string, after: string): Hunk {
+const marked = (sign: string, lines: readonly string[]): string[] =>
+  lines.flatMap((line) =>
+    line.endsWith('\n') ? sign + line.slice(0, -1) : [sign + line, '\\ No newline at end of file'],
+  )
+
+/** Replaces everything from the first changed line to the last. `git apply` rejects a hunk without the lines around it. */
+function wholeHunk(before: string, after: string, context: number): Hunk {
   const [old, next] = [splitLines(before), splitLines(after)]
   const shortest = Math.min(old.length, next.length)
   let [start, end] = [0, 0]
   while (start < shortest && old[start] === next[start]) start++
   while (start + end < shortest && old.at(-1 - end) === next.at(-1 - end)) end++
   const [removed, added] = [old.slice(start, old.length - end), next.slice(start, next.length - end)]
+  const above = old.slice(Math.max(0, start - context), start)
+  const below = old.slice(old.length - end).slice(0, context)
+  const [firstLine, around] = [start - above.length + 1, above.length + below.length]
   return {
-    oldStart: start + 1,
-    oldLines: removed.length,
-    newStart: start + 1,
-    newLines: added.length,
-    lines: [...removed.map((line) => `-${line}`), ...added.map((line) => `+${line}`)],
+    oldStart: firstLine,
+    oldLines: removed.length + around,
+    newStart: firstLine,
+    newLines: added.length + around,
+    lines: [...marked(' ', above), ...marked('-', removed), ...marked('+', added), ...marked(' ', below)],
   }
 }
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { replaceName } from '../../cluster/assumptions/fleet.ts'
+import { namePlaceholder, replaceName } from '../../cluster/assumptions/fleet.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { Installer } from '../../config.ts'
 import { versionComment } from '../../text/values/file-header.ts'
@@ -72,7 +72,8 @@ export const unattendedMemberNotes = (input: FleetInput): readonly string[] =>
 /** The values files of one virtual cluster, as seen from the root of the repository. */
 export function memberFiles({ name, kind, secrets }: FleetMember): Pick<Installer, 'valuesFiles'> {
   const text = JSON.stringify(secrets)
-  const isOwn = kind === 'several' && replaceName(text, name, '') !== text
+  const isOwn =
+    kind === 'several' && [name, namePlaceholder].some((word) => replaceName(text, word, '') !== text)
   return {
     valuesFiles: [
       `${fleetFolder}/values.yaml`,

@@ -115,6 +115,11 @@ test('Terraform with inline values, and with a separate file', async () => {
     text: inside.replace('0.35.3', '0.36.1').replace('true', 'false'),
     open: [],
   })
+  for (const template of ['${HOME}', '"%{ if a }"'])
+    expect(await rewriteFile(inside, wanted(`telemetry:\n  machineID: ${template}\n`))).toHaveProperty(
+      'open',
+      ['values'],
+    )
   const beside = terraform('values = [file("values.yaml")]')
   expect(await rewriteFile(beside, wanted('telemetry:\n  enabled: false\n'))).toEqual({
     text: beside.replace('0.35.3', '0.36.1'),

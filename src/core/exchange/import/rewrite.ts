@@ -77,10 +77,10 @@ export async function replaceValues(
   return { text: patchText(converted === null ? (text ?? '') : file, values), isExact: isFile }
 }
 
-const signsIn = (text: string): number => text.match(/[$`\\]/g)?.length ?? 0
+const signsIn = (text: string): number => text.match(/[$`\\]|%\{/g)?.length ?? 0
 
 /**
- * Whether the file has an unquoted here-document and the change adds `$`, a backtick or a backslash, which a shell or Terraform may expand.
+ * Whether the file has an unquoted here-document and the change adds `$`, `%{`, a backtick or a backslash, which a shell or Terraform may expand.
  */
 const isExpanded = (file: string, changed: string): boolean =>
   /<<-?[ \t]*\w/.test(file) && signsIn(changed) > signsIn(file)
@@ -172,6 +172,7 @@ async function withValues(
       ? writeIn(file, now.origin, text)
       : null
   for (const candidate of [written, changeIn(file, now, values)])
-    if (candidate !== null && equals((await read(candidate))?.values, values)) return candidate
+    if (candidate !== null && !isExpanded(file, candidate) && equals((await read(candidate))?.values, values))
+      return candidate
   return null
 }

@@ -189,8 +189,11 @@ function changeSteps(
     ...step,
     blocks: [...pointOfNoReturn(upgrade), ...step.blocks],
   }))
+  const laterFiles =
+    input.files?.secrets !== undefined && file === input.files.wanted ? [input.files.secrets] : []
   if (input.from.deploymentMode) {
-    const commands: Commands = (variables) => applyWithoutHost(input, from, to, { file, ...variables })
+    const commands: Commands = (variables) =>
+      applyWithoutHost(input, from, to, { file, laterFiles, ...variables })
     return [...edit, { id: 'upgrade', title: t`Apply the new values`, blocks: commands({}), commands }]
   }
   const [before, after] = [planFacts(input, from), planFacts(input, to)]
@@ -211,8 +214,7 @@ function changeSteps(
     effects,
     installer,
     file,
-    laterFiles:
-      input.files?.secrets !== undefined && file === input.files.wanted ? [input.files.secrets] : [],
+    laterFiles,
     rollback,
     obsolete: obsoleteObjects(before.view.manifests, after.view.manifests),
     isPaused: firstByHand !== undefined,

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { State } from '../../cluster/changes/state.ts'
 import { inDocker } from '../../exchange/installers/docker/commands.ts'
-import { serviceCommand } from '../../exchange/installers/standalone/commands.ts'
+import { mergedForStandalone, serviceCommand } from '../../exchange/installers/standalone/commands.ts'
 import { tools } from '../../exchange/installers/tools.ts'
 import { hostlessOf } from '../../exchange/targets/target.ts'
 import { command, type Command } from '../../text/shell/command.ts'
@@ -50,7 +50,11 @@ export function applyWithoutHost(
   input: PlanInput,
   from: State,
   { catalog, overrides }: State,
-  { file = 'values.yaml', version = catalog.chartVersion }: Pick<AppliedChange, 'file' | 'version'>,
+  {
+    file = 'values.yaml',
+    laterFiles = [],
+    version = catalog.chartVersion,
+  }: Pick<AppliedChange, 'file' | 'laterFiles' | 'version'>,
 ): readonly RunbookBlock[] {
   const [installer, release] = [shownInstaller(input), shownRelease(input)]
   const { deploymentMode } = input.from
@@ -58,11 +62,15 @@ export function applyWithoutHost(
   const chart = { chartVersion: version }
   // With Standalone, `apply` only replaces the settings, so a new version needs the `upgrade` command instead.
   const hostless = hostlessOf(tools[installer.tool])
-  const changed = { installer, release, chart, file, isPaused: false }
+  const merge = mergedForStandalone(file, laterFiles)
+  const changed = { installer, release, chart, file, laterFiles, isPaused: false }
   return [
     ...(isNewVersion && deploymentMode === installer.tool ? [upgradeWarning({ deploymentMode })] : []),
     ...(isNewVersion && hostless?.saveOnServer
-      ? [write.command(hostless.upgrade(release.name, chart, file, overrides))]
+      ? [
+          ...toolBlocks(merge.steps),
+          write.command(hostless.upgrade(release.name, chart, merge.file, overrides)),
+        ]
       : toolBlocks(tools[installer.tool].operations.apply({ ...changed, purpose: 'upgrade' }))),
     write.command(look(input), t`The same result as before.`),
   ]

@@ -233,3 +233,11 @@ test.each([
     isRenewed,
   )
 })
+
+test('an upgrade takes the chart from the same registry as the installation', async () => {
+  const overrides = {
+    controlPlane: { advanced: { defaultImageRegistry: 'reg.example' } },
+    telemetry: { enabled: false },
+  }
+  expect(commandsIn(await blocksOf('upgrade', '0.36', { overrides })).join()).toContain('oci://reg.example/')
+})

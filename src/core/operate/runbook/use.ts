@@ -2,6 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { operationsOf, ownedInstallerOf } from '../../exchange/installers/tools.ts'
 import { type Command, inner } from '../../text/shell/command.ts'
 import { connectCommand } from '../../exchange/targets/commands.ts'
+import { placed } from '../../exchange/targets/own-registry.ts'
 import { privateFilesWarning } from './install.ts'
 import { flagAt, type RunbookFacts } from './runbook-context.ts'
 import { kubectl, type SectionWriter, toolBlocks, write } from './write.ts'
@@ -50,7 +51,8 @@ export const firstPod: SectionWriter = (facts) => ({
 export const upgradeSection: SectionWriter = (facts) => {
   const { config, catalog } = facts
   const installer = ownedInstallerOf(config)
-  const changed = { release: config.release, installer, chart: catalog, file: 'values.yaml', isPaused: false }
+  const chart = placed(config, catalog)
+  const changed = { release: config.release, installer, chart, file: 'values.yaml', isPaused: false }
   return {
     id: 'upgrade',
     title: t`Upgrade`,

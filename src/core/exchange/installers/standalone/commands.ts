@@ -151,23 +151,29 @@ export const upgradeStandalone = (
     serviceCommand('restart'),
   )
 
+/** The one values file that Standalone reads, and the step that creates it if the values are in several. */
+export function mergedForStandalone(
+  file: Word,
+  laterFiles: readonly string[],
+): { readonly file: Word; readonly steps: ReturnType<Operations['apply']> } {
+  if (laterFiles.length === 0) return { file, steps: [] }
+  const text = t`Standalone reads only one file. Merge ${[wordText(file), ...laterFiles].join(', ')} into merged.yaml.`
+  return { file: 'merged.yaml', steps: [{ text, commands: [] }] }
+}
+
 export const standaloneOperations: Operations = {
   gitOps: null,
   takesValuesFile: true,
-  apply: ({ file, laterFiles = [] }) => [
-    ...(laterFiles.length > 0
-      ? [
-          {
-            text: t`Standalone reads only one file. Merge ${[wordText(file), ...laterFiles].join(', ')} into merged.yaml.`,
-            commands: [],
-          },
-        ]
-      : []),
-    {
-      text: t`Apply the changed values as root on each control-plane machine, one at a time.`,
-      commands: [copySettings(laterFiles.length > 0 ? 'merged.yaml' : file), serviceCommand('restart')],
-    },
-  ],
+  apply({ file, laterFiles = [] }) {
+    const merged = mergedForStandalone(file, laterFiles)
+    return [
+      ...merged.steps,
+      {
+        text: t`Apply the changed values as root on each control-plane machine, one at a time.`,
+        commands: [copySettings(merged.file), serviceCommand('restart')],
+      },
+    ]
+  },
   remove: ({ release: { name } }) => [
     {
       text: t`Remove each worker, with the name of its node.`,
