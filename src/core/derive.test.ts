@@ -22,6 +22,10 @@ const typed = (text: string): Patch => patchOfText(start, text, start.text)
 const patches: readonly (readonly [what: string, patch: Patch])[] = [
   ['nothing', {}],
   ['a comment', typed(`${start.text}# more\n`)],
+  [
+    'a value to fill in',
+    typed(`${start.text}# controlPlane.advanced.defaultImageRegistry: TO FILL IN, yours\n`),
+  ],
   ['a text that cannot be read', typed(`${start.text}rbac\n`)],
   ['a value in the text', typed(start.text.replace('3', '4'))],
   [

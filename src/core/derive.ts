@@ -18,6 +18,7 @@ import { aboutNodes } from './cluster/assumptions/node-plan.ts'
 import { mirrorCommands } from './exchange/targets/own-registry.ts'
 import type { TeamCheck } from './checks/team/team-check.ts'
 import type { Prerequisites } from './cluster/needs/prerequisites.ts'
+import { equals } from './text/values/tree.ts'
 import { valuesYaml } from './text/values/write-yaml.ts'
 
 export { exampleConfig } from './checks/rules/example-config.ts'
@@ -171,7 +172,7 @@ interface Derived {
 
 /**
  * Like `derive`, but reuses the `last` result. If the config differs only in its text (a typed comment, or text that cannot be parsed for
- * the moment), only the values file and the values to fill in are computed again.
+ * the moment), only the values file is computed again.
  */
 export function deriveFrom(
   last: Derived | null,
@@ -186,7 +187,12 @@ export function deriveFrom(
   if (!alike) return derive(config, version, environment)
   const text = fileText(config, version.catalog, alike.view.minimal)
   if (text === alike.view.valuesYaml) return alike.view
-  return { ...alike.view, valuesYaml: text, openValues: findValuesToFill(alike.view.effective, text) }
+  // A comment with "TO FILL IN" is also a finding.
+  const isSame = equals(
+    findValuesToFill(alike.view.effective, text).map(({ path }) => path),
+    alike.view.openValues.map(({ path }) => path),
+  )
+  return isSame ? { ...alike.view, valuesYaml: text } : derive(config, version, environment)
 }
 
 /** A quick first update after an edit: only the values and their file. Findings, manifests and everything else stay those of `view`. */
