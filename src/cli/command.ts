@@ -232,7 +232,8 @@ export async function readBytes(io: InputIo, file: string): Promise<Uint8Array> 
     if (!bytes) throw new Error(`${file} cannot be read: only texts are accepted here`)
     return await bytes
   } catch (error) {
-    throw new UsageError(errorMessage(error), { cause: error })
+    const reason = errorMessage(error)
+    throw new UsageError(reason.startsWith('ENOENT') ? `${file} does not exist` : reason, { cause: error })
   }
 }
 

@@ -102,7 +102,7 @@ describe('usage errors', () => {
   test.each([
     [['one', 'two'], 'takes one file'],
     [['-f', '-'], 'not both'],
-    [['missing.txt'], 'ENOENT'],
+    [['missing.txt'], 'missing.txt does not exist'],
     [['-o', 'yaml'], '--output takes text, json'],
   ])('%j', async (args, message) => {
     const { code, err } = await diagnose(args)
