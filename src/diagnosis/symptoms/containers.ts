@@ -205,7 +205,7 @@ export const containerSymptoms: readonly Symptom[] = [
         rule: 'etcd-image-too-old',
         check:
           'kubectl get pods --selector=app=vcluster-etcd,release=$VC --output=jsonpath={.items[*].spec.containers[0].image} --namespace=$NS',
-        expected: 'The version is below 3.5.12.',
+        expected: 'The version is below 3.5.11.',
         steps: [
           {
             text: 'Remove controlPlane.backingStore.etcd.deploy.statefulSet.image.tag, or set it to 3.5.26.',
