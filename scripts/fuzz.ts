@@ -106,7 +106,7 @@ function requireMessage(message: string): void {
 const core = join(import.meta.dirname, '../src/core')
 const values = readCases(join(core, 'chart/corpus/cases/0.36.jsonl.gz')).map((record) => record.values)
 const imports = readdirSync(join(core, 'exchange/import/cases'))
-  .filter((name) => !name.endsWith('.json') || name !== 'expected.json')
+  .filter((name) => name !== 'expected.json')
   .map((name) => readFileSync(join(core, 'exchange/import/cases', name), 'latin1'))
   .filter((text) => text.length < 20_000)
 const links = ['codec-1', 'codec-2'].flatMap((name) =>

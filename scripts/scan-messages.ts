@@ -81,11 +81,7 @@ const technical =
   /^(className|id|key|type|role|href|htmlFor|name|icon|variant|size|tone|look|autoComplete|inputMode|rel|target|d|viewBox|fill|stroke|transform|lang|dir|data-.*|aria-(live|current|haspopup|controls|labelledby|describedby|autocomplete|orientation|sort|relevant))$/
 
 function childrenOf(node: Node, isMessage: boolean): readonly Node[] {
-  if (
-    /^(Import|Export(All|Named)Declaration.*source)|^TS/.test(node.type) &&
-    !/^TS(As|Satisfies|NonNull)/.test(node.type)
-  )
-    return []
+  if (/^(Import|TS)/.test(node.type) && !/^TS(As|Satisfies|NonNull)/.test(node.type)) return []
   if (node.type === 'JSXAttribute' && technical.test(String((node['name'] as Node)['name']))) return []
   // Computed keys, such as `styles['name']`, and the messages of exceptions are not text for readers.
   if (node.type === 'MemberExpression' && node['computed'] === true) return [node['object']].filter(isNode)
