@@ -166,7 +166,7 @@ test('takes the guide’s settings through the form without a dead end @journey'
     expect(file).toContain(line)
 })
 
-test('each mistake of the guide has a warning with its name, and a changed line @journey', async ({
+test('each mistake of the guide has a warning with its name, and a changed line', async ({
   wizard,
   page,
 }) => {
