@@ -26,7 +26,7 @@ const leastScore = 0.85
 async function mutantsOf(sources: readonly string[]): Promise<readonly Mutant[]> {
   const silent = new Proxy({} as Logger, { get: () => () => false })
   const files = sources
-    .map((path) => `src/core/${path}`)
+    .map((path) => `src/${path}`)
     .map((name) => ({ name, content: readFileSync(name, 'utf8'), mutate: true }))
   const { mutants } = await new Instrumenter(silent).instrument(files, {
     plugins: null,

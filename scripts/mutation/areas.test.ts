@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { areas } from './areas.ts'
 
 function exists(pattern: string): boolean {
-  const { dir, base } = posix.parse(posix.join('src/core', pattern))
+  const { dir, base } = posix.parse(posix.join('src', pattern))
   const name = new RegExp(`^${base.replace('*', '.*')}$`)
   return readdirSync(dir).some((file) => name.test(file))
 }

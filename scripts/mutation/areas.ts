@@ -1,4 +1,4 @@
-/** Code that can lose data or leak a secret. Paths are patterns, relative to `src/core`. */
+/** Code that does the main job, or can lose data or leak a secret. Paths are patterns, relative to `src`. */
 interface Area {
   readonly sources: readonly string[]
   /** The quickest first, because the first failure ends the run of a mutant. */
@@ -18,47 +18,113 @@ export const stepRules = `kubernetes-version kubernetes-tag
 export const areas: Readonly<Record<string, Area>> = {
   backups: {
     sources: [
-      ...modules('operate/runbook', 'back-up stores/backup-job stores/procedure stores/etcd-access'),
-      ...modules('cluster', 'needs/backup-job topology/backup-method'),
-      ...modules('chart/generators', 'backup-job backup-scripts backup-settings'),
+      ...modules('core/operate/runbook', 'back-up stores/backup-job stores/procedure stores/etcd-access'),
+      ...modules('core/cluster', 'needs/backup-job topology/backup-method'),
+      ...modules('core/chart/generators', 'backup-job backup-scripts backup-settings'),
     ],
     tests: [
-      'chart/generators/backup-job',
-      'cluster/needs/backup-job',
-      'operate/runbook/stores/*',
-      '../wizard/steps/persistence/etcd-backups',
+      'core/chart/generators/backup-job',
+      'core/cluster/needs/backup-job',
+      'core/operate/runbook/stores/*',
+      'wizard/steps/persistence/etcd-backups',
     ],
   },
   restores: {
-    sources: modules('operate/runbook/stores', 'etcd etcd-members database snapshots volumes'),
-    tests: ['operate/runbook/stores/*'],
+    sources: modules('core/operate/runbook/stores', 'etcd etcd-members database snapshots volumes'),
+    tests: ['core/operate/runbook/stores/*'],
   },
   plans: {
     sources: modules(
-      'operate/plan',
+      'core/operate/plan',
       'plan preparations backups automation upgrades upgrade-steps effect-steps way-back without-host',
     ),
-    tests: ['scenarios.contract', 'upgrade-steps', 'plan'].map((name) => `operate/plan/${name}`),
+    tests: ['scenarios.contract', 'upgrade-steps', 'plan'].map((name) => `core/operate/plan/${name}`),
   },
   fleets: {
     sources: [
-      ...modules('exchange/fleet', 'cluster-files index loop pull-request-workflow split steps writer'),
+      ...modules('core/exchange/fleet', 'cluster-files index loop pull-request-workflow split steps writer'),
       ...modules(
-        'exchange/installers',
+        'core/exchange/installers',
         'argo-cd/several argo-cd/pull-requests flux/several terraform/several',
       ),
     ],
-    tests: ['exchange/fleet/*', '../wizard/actions/fleet*', '../wizard/delivery/deliver.contract'],
+    tests: ['core/exchange/fleet/*', 'wizard/actions/fleet*', 'wizard/delivery/deliver.contract'],
   },
   redaction: {
     sources: modules(
-      'cluster/secrets',
+      'core/cluster/secrets',
       'redact by-place in-text read-structure walk names patterns addresses logins parameters arguments quoted spans',
     ),
-    tests: ['cluster/secrets/in-text', 'cluster/secrets/*', '../wizard/actions/no-password.contract'],
+    tests: ['core/cluster/secrets/in-text', 'core/cluster/secrets/*', 'wizard/actions/no-password.contract'],
   },
   rules: {
-    sources: modules('checks/rules', stepRules),
-    tests: ['checks/rules/outcomes/*', 'checks/rules/rules.contract'],
+    sources: modules('core/checks/rules', stepRules),
+    tests: ['core/checks/rules/outcomes/*', 'core/checks/rules/rules.contract'],
+  },
+  form: {
+    sources: [
+      ...modules('wizard/actions', 'perform choose rebase consequences'),
+      ...modules(
+        'wizard/steps',
+        `start/purpose distro/distribution distro/version
+        backing-store/choice backing-store/with-store backing-store/prepare-fix
+        high-availability/choice high-availability/pods high-availability/budgets high-availability/zones
+        scheduling/anti-affinity scheduling/which-nodes scheduling/node-pool scheduling/spot-nodes`,
+      ),
+    ],
+    tests: [
+      'wizard/steps/scheduling/*',
+      'wizard/steps/start/purpose',
+      'wizard/steps/high-availability/zones',
+      'wizard/steps/high-availability/choice',
+      ...['perform', 'choose', 'rebase.contract', 'old-work.contract'].map(
+        (name) => `wizard/actions/${name}`,
+      ),
+    ],
+  },
+  downloads: {
+    sources: [
+      ...modules('wizard/delivery', 'deliver file-notes guides secret-references secrets'),
+      ...modules('core/exchange/installers', 'argo-cd/files flux/files terraform/files'),
+      'core/text/values/file-header.ts',
+    ],
+    tests: [
+      'core/exchange/installers/terraform/files',
+      ...['targets', 'given-values', 'tools.contract', 'schemas.contract'].map(
+        (name) => `core/exchange/targets/${name}`,
+      ),
+      'wizard/delivery/*',
+      'wizard/steps/start/open-file',
+    ],
+  },
+  summary: {
+    sources: [
+      ...modules('wizard/summary', 'differences facts keep-secrets markdown replay settings summarise'),
+      ...modules('wizard/steps', 'summaries figures'),
+    ],
+    tests: ['wizard/steps/summaries', 'wizard/summary/*'],
+  },
+  links: {
+    sources: modules('core/exchange/share', 'index address bytes contents passages stored-keys'),
+    tests: ['core/exchange/share/*'],
+  },
+  templates: {
+    sources: modules(
+      'core/chart/render',
+      `context v0.20 v0.24 v0.30 v0.36 templates/statefulset templates/container templates/volumes
+      templates/etcd templates/services templates/policies templates/rbac`,
+    ),
+    tests: ['core/chart/render/templates/*', 'core/chart/corpus/corpus'],
+  },
+  'write-back': {
+    sources: modules(
+      'repositories/edit',
+      'write-back apply-edits choose-edits find-source line-edits places relatives',
+    ),
+    tests: ['repositories/edit/*', 'wizard/delivery/second-change.contract'],
+  },
+  origins: {
+    sources: modules('core/chart/origins', 'origins trace compare other-values'),
+    tests: ['core/chart/origins/*'],
   },
 }

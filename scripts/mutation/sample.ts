@@ -34,14 +34,15 @@ export const wording: Ignorer = {
       typed.test(findParent.call(path, (one) => 'key' in one.node)?.node.key?.name ?? '')
     )
       return 'type'
-    const isText = key === 'docs' || (['title', 'why'].includes(key) && node.value?.type === 'StringLiteral')
+    const isText =
+      key === 'docs' || (['title', 'why', 'help'].includes(key) && node.value?.type === 'StringLiteral')
     return isText || parent.tag?.name === 't' ? 'wording' : undefined
   },
 }
 
 /** As Stryker's option `mutate` takes it. */
 export const rangeOf = ({ fileName, location: { start, end } }: Mutant): string =>
-  `${fileName.slice(fileName.lastIndexOf('src/core'))}:${start.line + 1}:${start.column}-${end.line + 1}:${end.column}`
+  `${fileName.slice(fileName.lastIndexOf('src/'))}:${start.line + 1}:${start.column}-${end.line + 1}:${end.column}`
 
 /** Orders mutants at random. A sample consists of the first ones. */
 export const lotOf = (mutant: Mutant): string =>

@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { areas, stepRules } from './areas.ts'
 
 const patterns = (areas[process.env['MUTATION_AREA'] ?? '']?.tests ?? []).map((name) =>
-  posix.join('src/core', `${name}.test.ts`),
+  posix.join('src', `${name}.test.ts`),
 )
 
 const rankOf = ({ moduleId }: TestSpecification): number =>

@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest'
 import { minors } from '../catalog/catalog.ts'
 import { loadVersion } from '../load-version.ts'
 import { compareCase, type CorpusCase } from './compare-case.ts'
-import { endsOf } from '../../../test-depth.setup.ts'
 
 const folder = join(import.meta.dirname, 'cases')
 const files = readdirSync(folder).toSorted()
@@ -13,7 +12,7 @@ const files = readdirSync(folder).toSorted()
 test('every chart version has recorded cases', () =>
   expect(files.map((file) => file.replace('.jsonl.gz', ''))).toEqual(minors.toSorted()))
 
-describe.each(endsOf(files))('%s', async (file) => {
+describe.each(files)('%s', async (file) => {
   const version = await loadVersion(file.replace('.jsonl.gz', ''))
   const lines = gunzipSync(readFileSync(join(folder, file)))
     .toString('utf8')
