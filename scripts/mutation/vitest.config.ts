@@ -3,9 +3,8 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { areas, stepRules } from './areas.ts'
 
-const patterns = (areas[process.env['MUTATION_AREA'] ?? '']?.tests ?? []).map((name) =>
-  posix.join('src', `${name}.test.ts`),
-)
+const { sources = [], tests = [] } = areas[process.env['MUTATION_AREA'] ?? ''] ?? {}
+const patterns = tests.map((name) => posix.join('src', `${name}.test.ts`))
 
 const rankOf = ({ moduleId }: TestSpecification): number =>
   patterns.findIndex((pattern) => moduleId.includes(pattern.replace(/[*{].*/, '')))
@@ -19,7 +18,8 @@ class InListedOrder extends BaseSequencer {
 export default defineConfig({
   test: {
     include: patterns,
-    setupFiles: ['src/properties.setup.ts'],
+    // If a test were the first to import a source, Stryker would run only that test for the faults in its constants.
+    setupFiles: ['src/properties.setup.ts', ...sources.map((path) => posix.join('src', path))],
     env: { RULE_MODULES: stepRules },
     sequence: { sequencer: InListedOrder },
     isolate: false,
