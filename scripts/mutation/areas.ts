@@ -73,13 +73,19 @@ export const areas: Readonly<Record<string, Area>> = {
       ),
     ],
     tests: [
-      'wizard/steps/scheduling/*',
-      'wizard/steps/start/purpose',
-      'wizard/steps/high-availability/zones',
-      'wizard/steps/high-availability/choice',
-      ...['perform', 'choose', 'rebase.contract', 'old-work.contract'].map(
-        (name) => `wizard/actions/${name}`,
+      ...['scheduling/*', 'backing-store/*', 'distro/version', 'start/purpose'].map(
+        (name) => `wizard/steps/${name}`,
       ),
+      ...['budgets', 'zones', 'choice'].map((name) => `wizard/steps/high-availability/${name}`),
+      ...[
+        'perform',
+        'choose',
+        'typed-wins.contract',
+        'old-work.contract',
+        'rebase.contract',
+        'take-back.contract',
+        'wander.contract',
+      ].map((name) => `wizard/actions/${name}`),
     ],
   },
   downloads: {

@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { areas, stepRules } from './areas.ts'
 
-const { sources = [], tests = [] } = areas[process.env['MUTATION_AREA'] ?? ''] ?? {}
+const { sources, tests } = areas[process.env['MUTATION_AREA'] ?? ''] ?? { sources: [], tests: [] }
 const patterns = tests.map((name) => posix.join('src', `${name}.test.ts`))
 
 const rankOf = ({ moduleId }: TestSpecification): number =>

@@ -2,18 +2,9 @@ import { expect, test } from 'vitest'
 import { apply, type Config } from '../../core/index.ts'
 import { instructionsFor, patchOfFiles } from './describe-edits.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
+import { filesOf, logs, release } from './files.fixture.ts'
 import { clustersIn, type WantedCluster, writeBack } from './write-back.ts'
 
-const filesOf = (texts: Readonly<Record<string, string>>) =>
-  Object.entries(texts).map(([name, text]) => ({ name, text }))
-const logs = (encoding: string) => ({ logging: { encoding } })
-
-const release = (name: string, rest: string) => `apiVersion: helm.toolkit.fluxcd.io/v2
-kind: HelmRelease
-metadata: {name: ${name}, namespace: ${name}}
-spec:
-  chart: {spec: {chart: vcluster, version: 0.35.3}} # pinned
-${rest}`
 const withLogs = '  values:\n    logging:\n      encoding: console # for people\n'
 
 /** The changed lines, or else the instructions. */

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { type Config, defaultConfig, noStart } from '../../core/index.ts'
-import { valueAt } from '../form/conditions.ts'
+import { editAt, valueAt } from '../form/conditions.ts'
 import { filledIn } from '../steps/access/access.fixture.ts'
 import { proxyAddress } from '../steps/start/proxy.ts'
+import type { Action } from './action.ts'
+import { earlierAnswers } from './aside.ts'
 import {
   acted,
   clicked,
@@ -124,3 +126,70 @@ test.each([
 
 test('a typed value that equals its default is not kept', () =>
   expect(at(typed(firstVisit(), replicas, 1), replicas)).toBeUndefined())
+
+const flags = 'controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs'
+const namesEtcd = (config: Config) =>
+  JSON.stringify(at(config, 'controlPlane.statefulSet.env')).includes('-etcd')
+
+test('set-ups follow an edit and a field, but not typed text', () => {
+  const before = behindProxy(clicked(firstVisit(), 'store: sqlite'))
+  const edits = [editAt('controlPlane.backingStore.etcd.deploy.enabled', true)]
+  const actions: Action[] = [
+    { type: 'edit', patch: { edits } },
+    { type: 'field', edits: () => [...edits, editAt(flags, ['--a'])] },
+    { type: 'verbatim', patch: () => ({ edits }) },
+  ]
+  const results = actions.map((action) => acted(before, action))
+  expect(results.map(namesEtcd)).toEqual([true, true, false])
+  expect(results.map((config) => at(config, flags))).toEqual([undefined, ['--a'], undefined])
+})
+
+test('a new name reaches the namespace and the selectors', () => {
+  const named = acted(firstVisit(), { type: 'name', name: 'shop' })
+  expect(named.release).toMatchObject({ name: 'shop', namespace: 'vcluster-shop' })
+  expect(JSON.stringify(named.overrides)).not.toContain('my-vcluster')
+})
+
+test('an edit of the chart equals the answer', () =>
+  expect(resultOf(acted(firstVisit(), { type: 'edit', patch: { chart: '0.30' } }))).toEqual(
+    resultOf(clicked(firstVisit(), 'chart: 0.30')),
+  ))
+
+test.each([false, undefined])(
+  'a switch that questions depend on is rebased when it is set back to %s',
+  (off) => {
+    const path = 'controlPlane.coredns.embedded'
+    const back = typed(clicked(typed(firstVisit(), path, true), 'failures: two'), path, off)
+    expect(resultOf(back)).toEqual(resultOf(clicked(firstVisit(), 'failures: two')))
+  },
+)
+
+test('the backup job waits while there is no etcd, also with edits that are no answers', () => {
+  const job = clicked(firstVisit(), 'etcd-backups: volume')
+  const withEtcd = (config: Config, isOn: boolean) =>
+    acted(config, {
+      type: 'edit',
+      patch: { edits: [editAt('controlPlane.backingStore.etcd.deploy.enabled', isOn)] },
+    })
+  const without = withEtcd(job, false)
+  expect(JSON.stringify(without.overrides)).not.toContain('CronJob')
+  expect(withEtcd(without, true)).toMatchObject({ overrides: job.overrides, aside: job.aside })
+})
+
+test('an answer that is given again changes nothing, and each earlier answer is saved once', () => {
+  const config = clicked(firstVisit(), 'store: sqlite', 'store: embedded-etcd', 'store: sqlite')
+  expect(clicked(config, 'store: sqlite')).toBe(config)
+  expect(earlierAnswers(config, 'store').map(({ answer }) => answer)).toEqual([
+    'embedded-etcd',
+    'deployed-etcd',
+  ])
+})
+
+test('the known nodes return with their platform', () => {
+  const known = acted(clicked(firstVisit(), 'platform: eks'), {
+    type: 'edit',
+    patch: { cluster: { nodes: 6, zones: 3 } },
+  })
+  const back = clicked(known, 'platform: kind', 'platform: eks')
+  expect(back.cluster).toMatchObject({ nodes: 6, zones: 3 })
+})

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest'
-import { type Config, topologyOf, budgetManifest } from '../../../core/index.ts'
+import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
+import {
+  apply,
+  budgetManifest,
+  type Config,
+  defaultConfig,
+  noStart,
+  topologyOf,
+} from '../../../core/index.ts'
 import {
   acted,
   clicked,
@@ -10,7 +18,9 @@ import {
   typed,
   viewOf,
 } from '../../actions/wander.fixture.ts'
-import { replicasOf } from '../../form/components.ts'
+import { homes, replicasOf } from '../../form/components.ts'
+import { valueAt } from '../../form/conditions.ts'
+import { availabilityText, replicaCounts } from './choice.ts'
 import { failureAnswer } from './failures.ts'
 import { pairwise, sampleOf } from '../../../test-depth.setup.ts'
 
@@ -110,4 +120,58 @@ test('another chart keeps a budget that was typed without a last line break', ()
     budgetManifest('vcluster-etcd').trimEnd(),
   )
   expect(faultsOf(clicked(old, 'chart: 0.38'))).toEqual([])
+})
+
+const plain = apply(defaultConfig, { start: noStart })
+const members = `${homes.etcd}.highAvailability.replicas`
+
+test.each([
+  [{ 'controlPlane.coredns.enabled': false }, 'external-database 2 1'],
+  [{ 'privateNodes.enabled': true }, 'external-database 2 2'],
+  [{}, 'external-database 3 2'],
+])('with %j and a database, One gives %s', (settings, shape) => {
+  const overrides = nestedValues({ ...settings, 'controlPlane.backingStore.database.external.enabled': true })
+  expect(shapeOf(clicked(apply(plain, { overrides }), 'failures: one'))).toBe(shape)
+})
+
+test.each(['deployed-etcd', 'embedded-etcd'])(
+  'with %s, One gives the values of its starting point',
+  (store) => {
+    const preset = store === 'deployed-etcd' ? 'ha' : 'ha-embedded'
+    expect(resultOf(clicked(plain, `store: ${store}`, 'failures: one'))).toEqual(
+      resultOf(clicked(plain, `preset: ${preset}`)),
+    )
+  },
+)
+
+test('None removes our scheduling rules and budgets, but not rules of the user', () => {
+  const spread = `${homes.controlPlane}.scheduling.topologySpreadConstraints`
+  const own = [{ maxSkew: 2, topologyKey: 'rack', whenUnsatisfiable: 'ScheduleAnyway' }]
+  const { overrides } = clicked(typed(firstVisit(), spread, own), 'failures: none')
+  expect(valueAt(overrides, spread)).toEqual(own)
+  expect(JSON.stringify(overrides)).not.toMatch(/affinity|Budget|kubernetes\.io/)
+})
+
+test('a larger answer brings back no setting that the user has removed', () => {
+  const resources = `${homes.controlPlane}.resources`
+  const two = clicked(typed(firstVisit(), resources, undefined), 'failures: two')
+  expect(valueAt(two.overrides, resources)).toBeUndefined()
+})
+
+test('several replicas cannot share an existing volume', () => {
+  const { overrides } = clicked(firstVisit(), 'preset: own-volume', 'store: embedded-etcd', 'failures: one')
+  expect(JSON.stringify(overrides)).not.toContain('dataVolume')
+})
+
+test.each<[Config, string, string]>([
+  [plain, 'One replica', 'Stops if a node fails'],
+  [firstVisit(), '3 replicas, etcd × 3', 'One node may fail'],
+  [clicked(firstVisit(), 'failures: two'), '3 replicas, etcd × 5', 'Two nodes may fail'],
+  [apply(firstVisit(), { cluster: { nodes: 2 } }), '3 replicas, etcd × 3', '2 of 3 nodes'],
+  [typed(firstVisit(), members, 0), '3 replicas, etcd × 0', 'The API is down'],
+  [typed(plain, `${homes.coredns}.replicas`, 0), 'One replica', 'DNS is down'],
+  [typed(plain, 'typo', 1), 'One replica', 'One replica'],
+])('the step list says what the pods can survive (%#)', (config, counts, availability) => {
+  const view = viewOf(config)
+  expect([replicaCounts(view, config), availabilityText({ config, view })]).toEqual([counts, availability])
 })

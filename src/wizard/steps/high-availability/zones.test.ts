@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { installationOf, worstCaseOf } from '../../../core/cluster/failures/index.ts'
 import { apply, type Config, type JsonObject } from '../../../core/index.ts'
 import { clicked, firstVisit, inputOf, resultOf, typed, viewOf } from '../../actions/wander.fixture.ts'
-import { homes } from '../../form/components.ts'
+import { homes, type PartId, replicasPath } from '../../form/components.ts'
 import { zoneSwitch } from './zones.ts'
 
 const on = clicked(firstVisit(), 'zone-failure: on')
@@ -62,3 +62,23 @@ test('Install then asks for three zones', () => {
   )
   expect(titles).toEqual([[], ['The nodes are in 3 zones']])
 })
+
+const pods = (part: PartId, count: number) => typed(on, replicasPath(part), count)
+
+test.each<[Config, string | null]>([
+  [on, null],
+  [apply(on, { cluster: { zones: 3 } }), null],
+  [apply(on, { cluster: { zones: 2 } }), 'Needs a host cluster with 3 zones.'],
+  [typed(on, 'typo', 1), 'Needs values that Helm accepts.'],
+  [clicked(on, 'store: sqlite'), 'Needs several replicas, which SQLite cannot have.'],
+  [pods('etcd', 4), 'Needs 3 or 5 etcd members, so that two zones have a majority.'],
+  [pods('coredns', 1), 'Needs at least 2 CoreDNS replicas.'],
+  [pods('controlPlane', 1), 'Needs at least 2 control-plane replicas.'],
+])('the switch says why it cannot be on (%#)', (config, obstacle) => {
+  const input = inputOf(config)
+  expect(zoneSwitch.obstacle?.(config, input.view)).toBe(obstacle)
+  expect([answerOf(config), zoneSwitch.brief?.(input)]).toEqual(obstacle ? ['off', ''] : ['on', 'or a zone'])
+})
+
+test('turned off in a file, the spread is preferred again', () =>
+  expect(resultOf(clicked(apply(on, { aside: [] }), 'zone-failure: off'))).toEqual(resultOf(firstVisit())))

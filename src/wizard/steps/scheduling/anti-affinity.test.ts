@@ -1,31 +1,142 @@
-import { expect, test } from 'vitest'
-import { derive, type LoadedChart } from '../../../core/derive.ts'
-import { apply, defaultConfig, get } from '../../../core/index.ts'
-import { loadVersion } from '../../../core/chart/load-version.ts'
-import { spreadOver } from './anti-affinity.ts'
+import { describe, expect, test } from 'vitest'
+import { apply, defaultConfig, type Json, type Patch } from '../../../core/index.ts'
+import { inputOf } from '../../actions/wander.fixture.ts'
+import { nodeRules } from '../../form/components.ts'
+import { editAt, valueAt } from '../../form/conditions.ts'
+import type { QuestionEntry } from '../../form/step.ts'
+import { keepingEtcdApart, spreadOver } from './anti-affinity.ts'
 
-const loaded = await loadVersion('0.36')
-if (!loaded) throw new Error('No chart 0.36')
-const version: LoadedChart = loaded
+const [host, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']
+const release = 'my-vcluster'
 
-const path = 'controlPlane.statefulSet.scheduling.topologySpreadConstraints'
-const zones = spreadOver({ choice: 'zones', app: 'vcluster', path, over: 'zones', help: '' })
+const inputWith = ({ paths: [path = ''] }: QuestionEntry, value: Json | undefined, patch: Patch = {}) =>
+  inputOf(apply(defaultConfig, { ...patch, edits: [editAt(path, value)] }))
 
-/** The strictness after a series of answers. */
-function written(zoneCount: number | null, ...answers: readonly string[]) {
-  const start = apply(defaultConfig, { cluster: { zones: zoneCount } })
-  const { overrides } = answers.reduce(
-    (config, answer) =>
-      apply(config, {
-        edits: zones.write({ config, view: derive(config, version), catalog: version.catalog }, answer),
-      }),
-    start,
-  )
-  return ['whenUnsatisfiable', 'minDomains'].map((key) => get(overrides, [...path.split('.'), '0', key]))
+/** The setting of a question after an answer, which must then be the one that is shown. */
+function answered(entry: QuestionEntry, value: Json | undefined, answer: string, patch?: Patch) {
+  const input = inputWith(entry, value, patch)
+  const next = apply(input.config, { edits: entry.write(input, answer) })
+  expect(entry.read(inputOf(next))).toBe(answer)
+  return valueAt(next.overrides, entry.paths[0] ?? '')
 }
 
-test('a strict rule requires three zones if there are that many', () => {
-  expect(written(3, 'always')).toEqual(['DoNotSchedule', 3])
-  expect(written(2, 'always')).toEqual(['DoNotSchedule', undefined])
-  expect(written(3, 'always', 'if-possible')).toEqual(['ScheduleAnyway', undefined])
+const term = (app: string, fields = {}) => ({
+  labelSelector: { matchLabels: { app, release } },
+  topologyKey: host,
+  ...fields,
+})
+const weighted = (podAffinityTerm: Json, weight = 100) => ({ weight, podAffinityTerm })
+const apart = (required: Json[], preferred: Json[] = []) => ({
+  podAntiAffinity: {
+    ...(required.length > 0 && { requiredDuringSchedulingIgnoredDuringExecution: required }),
+    ...(preferred.length > 0 && { preferredDuringSchedulingIgnoredDuringExecution: preferred }),
+  },
+})
+const [ours, member, foreign] = [term('vcluster'), term('vcluster-etcd'), term('database')]
+const ofGuide = term('vcluster', { labelSelector: { matchLabels: { app: 'vcluster' } } })
+const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [] }
+
+describe('anti-affinity', () => {
+  const { controlPlane, etcd } = nodeRules
+
+  test('etcd cannot do without, and each answer has a title', () => {
+    const answers = [controlPlane, etcd, nodeRules.coredns].map((entry) =>
+      entry.answers(inputOf(defaultConfig)).map(({ value, title }) => `${value}: ${title}`),
+    )
+    const all = ['always: Required', 'if-possible: Preferred', 'none: None']
+    expect(answers).toEqual([all, all.slice(0, 2), all])
+  })
+
+  test.each<[string, QuestionEntry, Json | undefined, string | null]>([
+    ['no rules', controlPlane, undefined, 'none'],
+    ['only rules about nodes', controlPlane, { nodeAffinity }, 'none'],
+    ['the term of the guide', controlPlane, apart([ofGuide]), 'always'],
+    ['a second term', controlPlane, apart([foreign], [weighted(foreign), weighted(ours)]), 'if-possible'],
+    ['both strengths', controlPlane, apart([ours], [weighted(ours)]), 'always'],
+    ['another app', controlPlane, apart([foreign]), null],
+    ['zones instead of nodes', controlPlane, apart([term('vcluster', { topologyKey: zone })]), null],
+    ['a term for other namespaces', controlPlane, apart([term('vcluster', { namespaces: ['a'] })]), null],
+    ...[
+      { matchLabels: { app: 'vcluster', tier: 'a' } },
+      { matchLabels: { app: 'vcluster', release, tier: 'a' } },
+      { matchLabels: { app: 'vcluster' }, matchExpressions: [] },
+    ].map((labelSelector): [string, QuestionEntry, Json, null] => [
+      'a narrower selector',
+      controlPlane,
+      apart([term('vcluster', { labelSelector })]),
+      null,
+    ]),
+    ['the preference of the chart', etcd, undefined, 'if-possible'],
+    ['rules that replace that preference', etcd, { nodeAffinity }, null],
+  ])('is read from %s', (_, entry, affinity, answer) =>
+    expect(entry.read(inputWith(entry, affinity))).toBe(answer),
+  )
+
+  test.each<[QuestionEntry, Json | undefined, string, Json | undefined]>([
+    [controlPlane, undefined, 'always', apart([ours])],
+    [controlPlane, undefined, 'none', undefined],
+    [controlPlane, apart([ours]), 'if-possible', apart([], [weighted(ours)])],
+    [controlPlane, apart([ours]), 'none', undefined],
+    [controlPlane, { nodeAffinity, ...apart([ours]) }, 'none', { nodeAffinity }],
+    [controlPlane, apart([foreign], [weighted(ours)]), 'always', apart([foreign, ours])],
+    [controlPlane, apart([foreign, ours]), 'if-possible', apart([foreign], [weighted(ours)])],
+    [controlPlane, apart([ofGuide, foreign]), 'always', apart([ours, foreign])],
+    [controlPlane, apart([], [weighted(ofGuide, 7)]), 'if-possible', apart([], [weighted(ours, 7)])],
+    [etcd, undefined, 'always', apart([member])],
+    [etcd, apart([member]), 'if-possible', undefined],
+    [etcd, { nodeAffinity }, 'if-possible', { nodeAffinity, ...apart([], [weighted(member)]) }],
+  ])('an answer changes only our term (%#)', (entry, before, answer, after) =>
+    expect(answered(entry, before, answer)).toEqual(after),
+  )
+
+  const preference = apart([], [weighted(member)])
+  test.each<[Json | undefined, Json | undefined]>([
+    [undefined, undefined],
+    [preference, undefined],
+    [{ nodeAffinity }, { nodeAffinity, ...preference }],
+    [apart([member], [weighted(member)]), apart([member])],
+    [apart([member], [weighted(foreign)]), apart([member], [weighted(foreign)])],
+    [apart([foreign], [weighted(member)]), apart([foreign], [weighted(member)])],
+  ])('the preference of etcd is written only where other rules would replace it (%#)', (before, after) =>
+    expect(keepingEtcdApart(before, release)).toEqual(after),
+  )
+})
+
+describe('topology spread', () => {
+  const path = 'controlPlane.statefulSet.scheduling.topologySpreadConstraints'
+  const zones = spreadOver({ choice: 'zones', app: 'vcluster', path, over: 'zones', help: '' })
+  const strict = (app: string, fields = {}) =>
+    term(app, { maxSkew: 1, topologyKey: zone, whenUnsatisfiable: 'DoNotSchedule', ...fields })
+  const soft = (app: string, fields = {}) => strict(app, { whenUnsatisfiable: 'ScheduleAnyway', ...fields })
+  const others = [strict('database'), strict('vcluster', { topologyKey: host })]
+
+  test.each<[number | null, Json[], string, Json[]]>([
+    [3, [], 'always', [strict('vcluster', { minDomains: 3 })]],
+    [2, [], 'always', [strict('vcluster')]],
+    [null, others, 'if-possible', [...others, soft('vcluster')]],
+    [3, [strict('vcluster', { minDomains: 3 })], 'if-possible', [soft('vcluster')]],
+    [3, [strict('vcluster', { minDomains: 2 })], 'always', [strict('vcluster', { minDomains: 2 })]],
+    [
+      2,
+      [soft('vcluster', { maxSkew: 2 }), ...others],
+      'always',
+      [strict('vcluster', { maxSkew: 2 }), ...others],
+    ],
+    [2, [...others, soft('vcluster'), strict('vcluster')], 'if-possible', [...others, soft('vcluster')]],
+    [2, [strict('vcluster'), ...others], 'none', others],
+  ])('with %s zones, an answer changes only our constraint (%#)', (count, before, answer, after) =>
+    expect(answered(zones, before, answer, { cluster: { zones: count } })).toEqual(after),
+  )
+
+  test.each([
+    ['0.21', 'kube-dns'],
+    ['0.22', 'vcluster-kube-dns'],
+  ])('CoreDNS of %s is selected as %s, and its rule for nodes comes first', (chart, label) => {
+    const labelSelector = { matchLabels: { 'k8s-app': label } }
+    const rest = [strict('', { labelSelector }), strict('database', { topologyKey: host })]
+    const overNodes = strict('', { labelSelector, topologyKey: host })
+    const patch = { chart, cluster: { zones: 3 } }
+    expect(answered(nodeRules.coredns, rest, 'always', patch)).toEqual([overNodes, ...rest])
+    expect(answered(nodeRules.coredns, [overNodes], 'none', patch)).toEqual([])
+  })
 })

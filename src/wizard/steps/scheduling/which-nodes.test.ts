@@ -1,8 +1,20 @@
 import { expect, test } from 'vitest'
-import { type Config, get } from '../../../core/index.ts'
-import { acted, charts, clicked, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
+import type { HostFacts } from '../../../core/cluster/host/index.ts'
+import { apply, type Config, get } from '../../../core/index.ts'
+import {
+  acted,
+  charts,
+  clicked,
+  faultsOf,
+  firstVisit,
+  inputOf,
+  typed,
+  viewOf,
+} from '../../actions/wander.fixture.ts'
+import { homes } from '../../form/components.ts'
+import { valueAt } from '../../form/conditions.ts'
 import { writePart } from '../../form/field-value.ts'
-import type { FieldEntry } from '../../form/step.ts'
+import type { FieldEntry, QuestionEntry } from '../../form/step.ts'
 import { summarise } from '../../summary/summarise.ts'
 import { nodesRow } from './which-nodes.ts'
 
@@ -92,4 +104,79 @@ test('CoreDNS leaves the pool while the tenants have their own', () => {
   expect(ofPods(both, 'nodeSelector').at(-1)).toEqual({})
   expect(faultsOf(both)).toEqual([])
   expect(typed(both, labels, undefined).overrides).toEqual(pooled.overrides)
+})
+
+const [ownSelector, etcdSelector] = [homes.controlPlane, homes.etcd].map(
+  (home) => `${home}.scheduling.nodeSelector`,
+) as [string, string]
+const onEks = clicked(firstVisit(), 'platform: eks')
+const pooled = enter(clicked(onEks, 'which-nodes: pool'), 'Node pool', 'system')
+const noSpot = clicked(onEks, 'which-nodes: no-spot')
+
+/** The answer, the line in the step list, the rows below the question, and the note. */
+function rowsOf(config: Config) {
+  const [input, question] = [inputOf(config), nodesRow.entries[0] as QuestionEntry]
+  const rows = nodesRow.more?.filter(({ when }) => when?.(config, input.view))
+  const parts = rows?.map((row) =>
+    'choice' in row
+      ? row.answers(input).map(({ value, title }) => (value === row.read(input) ? `[${title}]` : title))
+      : row.title,
+  )
+  return [question.read(input), question.brief?.(input), parts, nodesRow.note?.(config, input.view)]
+    .flat(2)
+    .filter(Boolean)
+    .join(', ')
+}
+
+const poolRows = 'Node pool, Label of the pool, Taint of the pool'
+const autoMode = { csiDrivers: ['ebs.csi.eks.amazonaws.com'] } as unknown as HostFacts
+
+test.each<[Config, string]>([
+  [onEks, 'any'],
+  [pooled, `pool, [Node groups], Auto Mode, ${poolRows}`],
+  [noSpot, 'no-spot, no spot nodes, [Node groups], Auto Mode'],
+  [clicked(noSpot, 'node-manager: automatic'), 'no-spot, no spot nodes, Node groups, [Auto Mode]'],
+  [
+    clicked(apply(onEks, { host: autoMode }), 'which-nodes: pool'),
+    `pool, Node groups, [Auto Mode], ${poolRows}`,
+  ],
+  [clicked(pooled, 'platform: gke'), `pool, [Node pools], Autopilot, ${poolRows}`],
+  [clicked(noSpot, 'platform: aks'), 'no-spot, no spot nodes'],
+  [clicked(noSpot, 'platform: other'), 'no-spot, no spot nodes, Label of spot nodes'],
+  [typed(pooled, etcdSelector, { 'eks.amazonaws.com/nodegroup': 'other' }), ''],
+  [
+    typed(pooled, 'sync.fromHost.nodes.selector.labels', { a: 'b' }),
+    `pool, [Node groups], Auto Mode, ${poolRows}, CoreDNS runs on the tenants’ nodes instead.`,
+  ],
+  [clicked(small, 'chart: 0.21'), 'any'],
+  [clicked(small, 'chart: 0.20'), 'any, CoreDNS follows only from vCluster 0.21.'],
+])('the page shows the answer, and only the rows that apply to it (%#)', (config, rows) =>
+  expect(rowsOf(config)).toBe(rows),
+)
+
+test.each([
+  ['eks.amazonaws.com/nodegroup', 'gke', 'cloud.google.com/gke-nodepool'],
+  ['karpenter.sh/nodepool', 'aks', 'karpenter.sh/nodepool'],
+  ['karpenter.sh/nodepool', 'gke', 'cloud.google.com/gke-nodepool'],
+  ['team', 'gke', 'team'],
+])('the label %s moves to %s as %s', (label, platform, moved) => {
+  const config = clicked(enter(pooled, 'Label of the pool', label), `platform: ${platform}`)
+  expect([ownSelector, etcdSelector].map((path) => valueAt(config.overrides, path))).toEqual([
+    { [moved]: 'system' },
+    { [moved]: 'system' },
+  ])
+})
+
+test('a label of spot nodes that the user typed reaches components that come later', () => {
+  const plain = clicked(firstVisit(), 'preset: try-out', 'which-nodes: no-spot')
+  const config = clicked(enter(plain, 'Label of spot nodes', 'cheap=yes'), 'store: deployed-etcd')
+  expect(JSON.stringify(config.overrides).match(/"cheap"/g)).toHaveLength(3)
+  expect(JSON.stringify(valueAt(config.overrides, homes.etcd))).toContain('preferredDuringScheduling')
+})
+
+test('CoreDNS of 0.20 gets no rules, because it has no such settings', () => {
+  const [before, since] = ['0.20', '0.21'].map((chart) =>
+    valueAt(clicked(small, `chart: ${chart}`, 'which-nodes: no-spot').overrides, `${homes.coredns}.affinity`),
+  )
+  expect([before, since]).toEqual([undefined, { nodeAffinity: expect.anything() }])
 })

@@ -21,3 +21,13 @@ test('a starting point brings its purpose, unless the user has stated one', () =
 test('a detour leaves no trace in the facts', () => {
   expect(clicked(firstVisit(), 'store: sqlite', 'store: deployed-etcd').cluster).toEqual(firstVisit().cluster)
 })
+
+test('a held purpose survives other edits, and keeps the other confirmed facts', () => {
+  const named = acted(firstVisit(), { type: 'edit', patch: confirm(firstVisit(), ['name']) })
+  const held = clicked(named, 'store: sqlite', 'quota: on')
+  expect([purposeOf(held), held.cluster.confirmed]).toEqual(['production', ['name', 'purpose']])
+  expect(clicked(held, 'store: deployed-etcd').cluster).toEqual(named.cluster)
+})
+
+test('the values of a team bring their purpose', () =>
+  expect(purposeOf(acted(firstVisit(), { type: 'team', title: 'Ours', values: {} }))).toBe('development'))

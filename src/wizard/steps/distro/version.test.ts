@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest'
+import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
+import {
+  apply,
+  type Config,
+  defaultConfig,
+  type JsonObject,
+  noStart,
+  type Patch,
+} from '../../../core/index.ts'
+import { chartsFor } from '../../actions/perform.ts'
+import { charts, clicked, firstVisit, inputOf } from '../../actions/wander.fixture.ts'
+import { valueAt } from '../../form/conditions.ts'
+import { hasBudgets } from '../high-availability/budgets.ts'
+import { distribution, distroText, obstacleTo } from './distribution.ts'
+import { versionChoice } from './version.ts'
+
+const file = (settings: JsonObject, patch: Patch = {}): Config =>
+  apply(defaultConfig, { start: noStart, overrides: nestedValues(settings), ...patch })
+const running = (chart: string, values: JsonObject = {}): Patch => ({
+  chart,
+  cluster: { previous: { chart, values } },
+})
+
+test.each([
+  [['distro: k3s'], 'k3s@0.32'],
+  [['chart: 0.30', 'distro: k3s'], 'k3s@0.30'],
+  [['chart: 0.36', 'distro: k3s', 'distro: k8s'], 'k8s@0.36'],
+  [['chart: 0.30', 'distro: k0s', 'distro: k3s'], 'k3s@0.30'],
+  [['chart: 0.30', 'distro: k3s', 'distro: k0s', 'distro: k3s'], 'k3s@0.30'],
+  // The user has chosen these charts, so they stay.
+  [['distro: k3s', 'chart: 0.30', 'distro: k8s'], 'k8s@0.30'],
+  [['distro: k3s', 'chart: 0.30', 'chart: 0.32', 'distro: k8s'], 'k8s@0.32'],
+])('%j gives %s', (clicks, answer) =>
+  expect(versionChoice.read(inputOf(clicked(file({}), ...clicks)))).toBe(answer),
+)
+
+test('only the chosen distribution has settings', () => {
+  const k0s = clicked(file({ 'controlPlane.distro.k8s.image.tag': 'v1.30.2' }), 'distro: k3s', 'distro: k0s')
+  expect(k0s.overrides).toEqual(nestedValues({ 'controlPlane.distro.k0s.enabled': true }))
+  expect(distribution.read(inputOf(k0s))).toBe('k0s')
+  expect(distribution.answers(inputOf(k0s)).map(({ value }) => value)).toEqual(['k8s', 'k3s', 'k0s'])
+})
+
+test('an action names every chart that it reads', () => {
+  const config = clicked(file({}), 'chart: 0.36')
+  expect([
+    chartsFor(config, { type: 'answer', control: 'distro', answer: 'k3s' }),
+    chartsFor(config, { type: 'edit', patch: () => ({ chart: '0.30' }) }),
+    chartsFor(config, { type: 'fix', patch: { chart: 'mine@1.0' } }),
+    chartsFor(config, { type: 'edit', patch: {} }),
+    chartsFor(config, { type: 'answer', control: 'store', answer: 'sqlite' }),
+  ]).toEqual([...['0.32', '0.30', 'mine@1.0'].map((chart) => ['0.36', chart, defaultConfig.chart]), [], []])
+})
+
+test.each([
+  ['policies.networkPolicy.workload.ingress', [{}], false],
+  ['my.typo', true, true],
+  ['privateNodes.enabled', true, true],
+  ['controlPlane.standalone.enabled', true, true],
+  ['controlPlane.backingStore.etcd.external.enabled', true, true],
+])('on an older chart, %s stays only if its error must be seen', (path, value, stays) => {
+  const write = (config: Config) => versionChoice.write(inputOf(config), 'k8s@0.24', charts)
+  expect(valueAt(write(file({ [path]: value })).overrides, path) !== undefined).toBe(stays)
+})
+
+test('a running cluster loses no setting on an older chart', () => {
+  const gateway = clicked(file({}), 'api-access: gateway').overrides
+  const config = apply(file({}, running('0.38', gateway)), { overrides: gateway })
+  expect(clicked(config, 'chart: 0.30').overrides).toEqual(gateway)
+  expect(clicked(apply(file({}), { overrides: gateway }), 'chart: 0.37').overrides).toEqual(gateway)
+})
+
+test.each(['on', 'off'])('disruption budgets stay %s on another chart', (answer) => {
+  const config = clicked(firstVisit(), `disruption-budgets: ${answer}`, 'chart: 0.30')
+  expect(hasBudgets(config.overrides)).toBe(answer === 'on')
+})
+
+test.each([
+  [file({}), null],
+  [file({}, running('0.32')), null],
+  [file({}, running('0.33')), 'downgrade'],
+  [file({}, { release: { isUpgrade: true } }), 'downgrade'],
+  [file({ 'controlPlane.standalone.enabled': true }), 'no-host'],
+])('chart 0.32 is an option unless it is a downgrade, or there is no host cluster (%#)', (config, obstacle) =>
+  expect(obstacleTo('0.32', config)).toBe(obstacle),
+)
+
+test.each([
+  [
+    { 'controlPlane.distro.k8s.version': 'v1.29.4', 'controlPlane.distro.k8s.image.tag': 'v1.30.2' },
+    'k8s 1.29',
+  ],
+  [{ 'controlPlane.distro.k8s.image.tag': 'v10.30.2' }, 'k8s 10.30'],
+  [{ 'controlPlane.distro.k3s.enabled': true, 'controlPlane.distro.k3s.image.tag': '' }, 'k3s'],
+])('%j is listed as %s', (settings, text) =>
+  expect(distroText(inputOf(file(settings, { chart: '0.30' })))).toBe(text),
+)

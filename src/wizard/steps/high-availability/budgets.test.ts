@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
+import {
+  apply,
+  budgetedApps,
+  budgetManifest,
+  defaultConfig,
+  type JsonObject,
+  noStart,
+} from '../../../core/index.ts'
+import { clicked, inputOf, typed } from '../../actions/wander.fixture.ts'
+import { valueAt } from '../../form/conditions.ts'
+import { budgetSwitch } from './budgets.ts'
+
+const budget = 'controlPlane.advanced.podDisruptionBudget'
+const manifests = 'experimental.deploy.host.manifestsTemplate'
+const dns = (replicas: number) => ({ 'controlPlane.coredns.deployment.replicas': replicas })
+const etcd = { 'controlPlane.backingStore.etcd.deploy.enabled': true }
+const usual = { enabled: true, maxUnavailable: 1 }
+const mine = 'kind: ConfigMap\nmetadata: {name: mine}\n'
+
+const file = (chart: string, settings: JsonObject) =>
+  apply(defaultConfig, { chart, start: noStart, overrides: nestedValues(settings) })
+
+test.each<[string, JsonObject, JsonObject | undefined, string[]]>([
+  ['0.31', dns(1), usual, []],
+  ['0.30', {}, undefined, ['vcluster']],
+  ['0.38', { ...etcd, ...dns(2) }, usual, ['vcluster-etcd', 'coredns']],
+  ['0.22', { ...etcd, ...dns(2) }, undefined, ['vcluster', 'vcluster-etcd', 'coredns']],
+  ['0.21', dns(2), undefined, ['vcluster']],
+  ['0.38', { ...dns(2), 'privateNodes.enabled': true }, usual, []],
+  ['0.38', { [`${budget}.minAvailable`]: 2 }, { enabled: true, minAvailable: 2 }, []],
+  ['0.38', { [`${budget}.maxUnavailable`]: 2 }, { enabled: true, maxUnavailable: 2 }, []],
+])('on %s with %j, the switch writes the budgets that can work', (chart, settings, own, apps) => {
+  const on = clicked(file(chart, { ...settings, [manifests]: mine }), 'disruption-budgets: on')
+  const added = budgetedApps.filter((app) => apps.includes(app)).map(budgetManifest)
+  expect(valueAt(on.overrides, budget)).toEqual(own)
+  expect(valueAt(on.overrides, manifests)).toBe([mine, ...added].join('---\n'))
+  expect(budgetSwitch.read(inputOf(on))).toBe('on')
+  const off = clicked(apply(on, { aside: [] }), 'disruption-budgets: off')
+  expect([budget, manifests].map((path) => valueAt(off.overrides, path))).toEqual([undefined, mine])
+})
+
+test.each<[JsonObject, string, number | undefined, JsonObject]>([
+  [{ maxUnavailable: 1 }, 'minAvailable', 2, { maxUnavailable: 1, minAvailable: 2 }],
+  [usual, 'maxUnavailable', undefined, { enabled: true }],
+  [{ enabled: true, minAvailable: 2 }, 'maxUnavailable', 1, { ...usual, minAvailable: 2 }],
+  [
+    { enabled: true, minAvailable: 2, maxUnavailable: 3 },
+    'minAvailable',
+    undefined,
+    { ...usual, maxUnavailable: 3 },
+  ],
+])('in %j, typing %s changes no other limit', (before, key, value, after) =>
+  expect(
+    valueAt(typed(file('0.38', { [budget]: before }), `${budget}.${key}`, value).overrides, budget),
+  ).toEqual(after),
+)
