@@ -148,7 +148,8 @@ test.each([
 test.each(['version: 0.35.3', '"version" : 0.35.3'])(
   'only the text after %s is replaced in its line',
   async (version) => {
-    const line = (text: string) => release('red').replace('version: 0.35.3', `a: 0.35.3, ${text}, b: 0.35.3`)
+    const line = (field: string) =>
+      release('red').replace('version: 0.35.3', `a: 0.35.3, ${field}, b: 0.35.3`)
     const { files } = await writeBack(filesOf({ 'a.yaml': line(version) }), [
       { label: 'red', values: {}, version: '0.36.1' },
     ])

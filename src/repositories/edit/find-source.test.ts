@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { apply, defaultConfig, type Previous } from '../../core/index.ts'
+import { usualFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import { application, filesOf, logs, release, type Texts } from './files.fixture.ts'
 import { clusterOfConfig, findSource } from './find-source.ts'
@@ -49,9 +50,8 @@ test.each<[string, Texts, Partial<Previous>, boolean]>([
   ],
 ])('whether files with %s are the source', async (_, texts, previous, isSource) => {
   const files = filesOf(texts)
-  expect(await findSource(files, running(previous))).toEqual(
-    isSource ? { files, label: expect.any(String) } : null,
-  )
+  const source = await findSource(files, running(previous))
+  expect(source?.files).toBe(isSource ? files : undefined)
 })
 
 test('a new cluster has no source', async () =>
@@ -92,7 +92,7 @@ test.each<[string, Partial<Previous>, boolean]>([
   expect(await findSource([], running(previous))).toEqual(
     isSource
       ? {
-          files: [{ name: expect.stringMatching(/yaml$/), text: previous.file }],
+          files: [{ name: usualFileName('flux'), text: previous.file }],
           label: 'red',
           isPasted: true,
         }
