@@ -50,7 +50,8 @@ function changeInstruction({ path, after }: PathChange, wrapper?: string): strin
 const reasons: Readonly<Record<EditObstacle, () => string>> = {
   secret: () => t`It contains a secret, which must stay out of Git.`,
   unseen: () => t`It may already be among values that are encrypted or not in these files.`,
-  shared: () => t`Other virtual clusters use the same line or file.`,
+  shared: () =>
+    t`Other virtual clusters use this line or file, and these steps do not cover them: give this one its own, or make the change for all.`,
   indirect: () => t`It comes from a variable, a template or a place that cannot be edited here.`,
 }
 

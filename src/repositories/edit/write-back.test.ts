@@ -111,3 +111,39 @@ test.each(['last\n', 'last', ''])(
     expect(afterGitApply([{ name: 'a', text: text('old') }], [{ text: patch }])[0]?.text).toBe(text('new'))
   },
 )
+
+test('a size that replaces a variable is not taken for a smaller one', async () => {
+  const claim = (size: string) => ({
+    controlPlane: { statefulSet: { persistence: { volumeClaim: { size } } } },
+  })
+  const text = release('red', `  values: ${JSON.stringify(claim('${SIZE}'))}\n`)
+  const { steps } = await changeInFiles([{ name: 'a.yaml', text }], 'red', (config) =>
+    apply(config, { overrides: claim('50Gi') }),
+  )
+  expect(steps.map(({ title }) => title)).toContain('Expand the volumes')
+})
+
+test('a values file alone gets the version in its header, and keeps a key that only ends in sops', async () => {
+  const text = '# For vCluster 0.35.3\n# Name red, namespace red.\ncontrolPlane: {}\n# no sops: here\n'
+  const files = filesOf({ 'vcluster.yaml': text })
+  const label = (await clustersIn(files))[0]?.label ?? ''
+  const textAt = async (version?: string) =>
+    (await writeBack(files, [{ label, values: { controlPlane: {}, ...logs('json') }, version }])).files[0]
+      ?.text
+  expect(await textAt()).toMatch(/^# For vCluster 0.35.3\n[^]*encoding: json/)
+  expect(await textAt('0.36.1')).toMatch(/^# For vCluster 0.36.1\n[^]*encoding: json/)
+})
+
+test('one file gets edits in a text of values and in the document around it', async () => {
+  const map = (encoding: string) =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: all, namespace: red}\ndata:\n  values.yaml: |\n    logging: {encoding: ${encoding}}\n---\n`
+  const own = (id: string) =>
+    release(
+      'red',
+      `  valuesFrom: [{kind: ConfigMap, name: all}]\n  values: {telemetry: {machineID: ${id}}}\n`,
+    )
+  const { files } = await writeBack(filesOf({ 'a.yaml': map('console') + own('a') }), [
+    { label: 'red', values: { ...logs('json'), telemetry: { machineID: 'b' } } },
+  ])
+  expect(files[0]?.text).toBe(map('json') + own('b'))
+})

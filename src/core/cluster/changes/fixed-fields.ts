@@ -96,7 +96,8 @@ function claimEffect(before: JsonArray, after: JsonArray): ClaimEffect {
   const pairs = after.map((claim) => [before.find((old) => nameOf(old) === nameOf(claim)), claim] as const)
   if (before.length !== after.length || pairs.some(([old]) => old === undefined)) return 'claims-renamed'
   if (!pairs.every(([old, claim]) => equals(rest(old), rest(claim)))) return 'claim-class-fixed'
-  const isGrowing = pairs.every(([old, claim]) => sizeOf(claim) >= sizeOf(old ?? null))
+  // The old size may be a variable, such as `${var.size}`. If the new one is smaller after all, Kubernetes rejects the expansion.
+  const isGrowing = pairs.every(([old, claim]) => sizeOf(claim) >= (sizeOf(old ?? null) || 0))
   return isGrowing ? 'claims-grow-by-hand' : 'claims-never-shrink'
 }
 
