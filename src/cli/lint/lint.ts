@@ -1,4 +1,5 @@
 import { batch } from '../batch.ts'
+import { printExact } from '../command.ts'
 import { runLint } from '../operations/lint.ts'
 import { defineCommand } from '../options/define-command.ts'
 import { setNames } from '../set-values.ts'
@@ -47,7 +48,10 @@ export const lintCommand = defineCommand({
     const input = { ...options, paths }
     if (options.fix) return (await import('./fix.ts')).fixFiles(input, { ...format, write }, io)
     const { configurations, coverage, exitCode } = await runLint(input, io)
-    await io.out(lintReport(configurations, format, coverage))
+    const report = lintReport(configurations, format, coverage)
+    // The last line only counts findings. If it is the whole report, nothing is quoted, so the files need no search for secrets.
+    const isOnlyCount = output === 'text' && !report.trimEnd().includes('\n')
+    await (isOnlyCount ? printExact(io, report) : io.out(report))
     return exitCode
   },
 })
