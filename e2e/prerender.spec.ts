@@ -52,7 +52,7 @@ for (const viewport of [
     const { page, release } = await held(browser, baseURL, { viewport })
     await page.goto('./', { waitUntil: 'commit' })
     await painted(page)
-    // The picture is the prerendered one until then.
+    // Block the engine (rules and renderer) and the fonts. Until the engine loads, the page keeps the prerendered diagram.
     await page.route(/\/engine-[^/]*\.js$/, () => {})
     await page.route(/\.woff2$/, () => {})
     const seen = (): Promise<readonly unknown[][]> =>
@@ -81,7 +81,7 @@ for (const viewport of [
     release()
     expect(await shift).toBeLessThan(0.01)
     await expect(page.locator('#root[data-prerendered]')).toHaveCount(0)
-    // Empty lines of the prerendered page are filled in place.
+    // An element that was prerendered empty may have text now, but must keep its position and size.
     const filled = (await seen()).flatMap(([tag, text, ...box]) => [
       [tag, text, ...box],
       [tag, '', ...box],
@@ -120,14 +120,14 @@ test('the editor measures its font again when that arrives late', async ({ page 
   const fonts: Route[] = []
   await page.route(/\.woff2$/, (route) => void fonts.push(route))
   await page.goto('./', { waitUntil: 'commit' })
-  // Until then, the editor has a font with clearly other widths.
+  // Until the web font arrives, the editor uses this fallback, whose characters have clearly different widths.
   await page.addStyleTag({ content: ':root:root { --mono-installed: serif }' })
   const line = page.locator('.monaco-editor .view-line > span').first()
   await line.waitFor()
   await Promise.all(fonts.map((route) => route.continue()))
   await page.evaluate(() => document.fonts.ready.then(() => {}))
   const digits = page.locator('.monaco-editor .line-numbers').first()
-  // Four digits of 7.5 pixels.
+  // The line number column is 4 digits wide, and a digit of the web font takes 7.5 pixels.
   await expect.poll(async () => (await digits.boundingBox())?.width).toBe(30)
 })
 
@@ -168,7 +168,7 @@ const moments = {
 
 for (const [moment, hasCome] of Object.entries(moments))
   test(`the page keeps answers that are given ${moment}`, async ({ page }) => {
-    // A message is delivered between two slices of React's work.
+    // Poll with a MessageChannel: its messages are delivered between two time slices of React's rendering.
     await page.addInitScript(`{
       const { port1, port2 } = new MessageChannel()
       port1.onmessage = () => {
@@ -204,7 +204,7 @@ for (const [who, prepare] of [
     await page.context().close()
   })
 
-/** All that the page says about the values: status, summaries, number of manifests and picture. */
+/** The page's text before the values file, which starts with `#`: status, summaries, number of manifests and diagram. */
 const verdictOf = async (page: Page): Promise<string> =>
   (await page.locator('#root').innerText()).replace(/\n#[^]*/, '')
 const status = (page: Page) => page.getByText('No warnings').filter({ visible: true })
@@ -232,7 +232,7 @@ for (const width of [1440, 390])
     })
     release()
     await expect(firstNode(page)).toBeEnabled()
-    // The announcement for screen readers may follow.
+    // Not `toBe`: the page may have appended an announcement for screen readers.
     expect(await verdictOf(page)).toContain(early)
     expect([...errors, ...(await gaps.jsonValue())]).toEqual([])
     await page.context().close()

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { type Import, importsOf, readSources } from '../scripts/test/imports.ts'
 
-/** The folders and packages that each folder may import at run time. Type imports are exempt, and all of the core may import `core/text`. `why` is part of the failure message. */
+/**
+ * The folders and packages that each folder may import at run time. Type imports are exempt, and all of the core may import `core/text`.
+ * `why` is part of the failure message.
+ */
 const layers: readonly {
   folder: string
   /** `coreLayers`: files directly in `core` or in one of its layers only have to follow the order of the layers. */
@@ -357,7 +360,7 @@ const layers: readonly {
   },
 ]
 
-/** Without tests and their helpers, by their path in `src`. */
+/** The text of each source file, keyed by its path in `src`. Tests and their helpers are left out. */
 const texts = new Map(
   [...readSources()]
     .filter(
@@ -578,7 +581,7 @@ test('there are no import cycles, not even of types', () => {
   expect(cycles).toEqual([])
 })
 
-/** Each chart version exports its `chart`, and each folder of the page its `messages`. */
+/** Names that several files may export: each chart version exports `chart`, and each folder of the page exports `messages`. */
 const conventions = new Set(['chart', 'messages'])
 
 test('an exported name exists once', () => {

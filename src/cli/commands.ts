@@ -1,10 +1,10 @@
 import type { CliCommand } from './command.ts'
 
-/** A command in the list. Its code is loaded when it runs, because compiling all of them takes longer than most answers. */
+/** An entry in the list of commands. Its code is loaded on demand, because compiling all commands takes longer than running most. */
 export interface ListedCommand {
   readonly name: string
   readonly summary: string
-  /** Its output is a link or a protocol, so it decides about secrets by itself. */
+  /** Turns off the automatic redaction of output: the command prints a link or protocol messages, and handles secrets itself. */
   readonly handlesSecrets?: true
   readonly load: () => Promise<CliCommand>
 }

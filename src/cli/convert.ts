@@ -53,7 +53,6 @@ const options = {
   name: { type: 'string', argument: 'NAME', help: 'virtual cluster to use, if the file contains several' },
 } as const satisfies OptionTable
 
-/** `vcluster-wizard convert`. */
 export const convertCommand = defineCommand({
   usage,
   options,

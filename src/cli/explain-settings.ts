@@ -33,7 +33,10 @@ const section = (title: string, rows: readonly (readonly string[])[]): string =>
 
 const rankOf = (rule: RuleSummary): number => severities.findIndex((one) => rule.severities.includes(one))
 
-/** The rules whose examples report the setting, something below it, or the section of a switch. Errors come first. */
+/**
+ * Lists the rules whose examples report the setting at `path` or one below it, errors first. For `a.enabled`, rules that report the section
+ * `a` count too.
+ */
 async function relatedRules(path: Path): Promise<string> {
   const text = path.join('.')
   const related = (await Promise.all(documentedRules.map(summariseRule))).filter(({ settings }) =>
@@ -53,18 +56,21 @@ function licenceText({ path, pro }: Field, catalog: Catalog): string {
   return pro ? 'vCluster Platform' : 'none'
 }
 
-/** The schema has no defaults for the keys of free-form maps. */
+/** Falls back to the chart defaults, because the schema has no defaults for the keys of free-form maps. */
 const defaultOf = (facts: Field, catalog: Catalog): string =>
   defaultText(facts.default ?? get(catalog.defaults, facts.path))
 
-/** Type, default and licence; empty texts do not apply. Of a section, its switch gives the last two. */
+/**
+ * Label and text of each fact about a setting; the text is empty if the fact does not apply. A section shows the default and licence of its
+ * `enabled` key.
+ */
 function factRows(facts: Field, catalog: Catalog): readonly (readonly [string, string])[] {
   const value = facts.closed ? describe(catalog, [...facts.path, 'enabled']) : facts
   const licence = licenceText(value ?? facts, catalog)
   return [
     ['Type', facts.closed ? 'section' : typeText(facts)],
     ['Default', value ? `${facts.closed ? 'enabled: ' : ''}${defaultOf(value, catalog)}` : ''],
-    // Settings in a section may need one, even if the section does not.
+    // A section without `enabled` does not show "none", because settings inside it may still need a licence.
     ['Licence', value || licence !== 'none' ? licence : ''],
     ['Note', facts.rejected ? `chart ${catalog.minor} rejects it` : facts.deprecated ? 'deprecated' : ''],
   ]
@@ -109,14 +115,17 @@ function resultText({ text, title, help, elsewhere, pro, deprecated }: SettingDo
     pro && 'needs a licence',
     deprecated && 'deprecated',
   ].filter(Boolean)
-  // A flag is a part of a setting, written after a slash.
+  // The search index writes a flag after a slash: `extraArgs/--max-requests-inflight`. Print it after a space.
   const heading = [text.replace('/--', ' --'), title, marks.length > 0 && `(${marks.join(', ')})`].filter(
     Boolean,
   )
   return `${heading.join('  ')}\n${help ? `  ${help}\n` : ''}`
 }
 
-/** The page also has fields for a part of a value, such as `affinity/SPOT`. Of those, only flags have a name in the values file. */
+/**
+ * Excludes form fields that edit part of a value, such as `affinity/SPOT`, because a values file has no such name. Command-line flags are
+ * kept.
+ */
 const isSetting = ({ text }: SettingDoc): boolean => !partFields.has(text) || text.includes('/--')
 
 /** Explains the setting at a path, or lists the best results for words. @throws UsageError if there are none */

@@ -39,15 +39,15 @@ import { type SetOptions, withSets } from './set-values.ts'
 export interface ReleaseInput extends SetOptions {
   readonly file?: readonly Input[] | undefined
   readonly chart?: string | undefined
-  /** The virtual cluster to use, if the files contain several; `name` if missing. */
+  /** Selects the virtual cluster if the files contain several. Defaults to `name`. */
   readonly release?: string | undefined
-  /** The virtual cluster, if the repository as a whole results in it. */
+  /** The result of evaluating the whole repository. If set, it is used instead of importing the files. */
   readonly evaluated?: ImportedRelease | undefined
-  /** The file as read in its folder, with the name and version that other files give it. */
+  /** The file as imported with the rest of its folder. Supplies the name, version and installer that other files give it. */
   readonly inFolder?: ImportedRelease | undefined
-  /** The file, if it is read already. */
+  /** The file's content, if it has already been read. Replaces `file`. */
   readonly source?: CommandInput | undefined
-  /** Objects of other files, from which the file may take values. */
+  /** Objects in other files, such as ConfigMaps and Secrets, from which the file may take values. */
   readonly holders?: readonly ValuesSource[] | undefined
   readonly name?: string | undefined
   readonly namespace?: string | undefined
@@ -55,22 +55,22 @@ export interface ReleaseInput extends SetOptions {
 
 /** The release that a command is about: its values, and the chart that they are for. */
 export interface LoadedRelease {
-  /** The files. For a chart that contains vCluster, only vCluster's part, with the original line numbers. */
+  /** The input files. For a wrapper chart, only the vCluster part of each, with the original line numbers. */
   readonly sources: readonly CommandInput[]
-  /** Returns the whole file with that part replaced, if there is one file. */
+  /** Puts a new text for the vCluster part back into the whole file. Only for a single input file. */
   readonly whole: (text: string) => string
-  /** Other files that contain some of the values. */
+  /** Other files that supply some of the values, such as the file of a ConfigMap that a HelmRelease refers to. */
   readonly parts: readonly NamedFile[]
   readonly imported: ImportResult
-  /** Replaces the values where they are, if there is one file. */
+  /** Returns the text of the input file with `values` in place of its current values. Only for a single input file. */
   readonly rewrite: (imported: ImportedRelease, values: JsonObject) => Promise<ReplacedValues>
   readonly version: LoadedChart
   readonly release: Pick<Release, 'name' | 'namespace'>
-  /** The parts of `release` that neither the options nor the files state. */
+  /** The fields of `release` that neither the options nor the files give, so that they have default values. */
   readonly assumed: readonly ('name' | 'namespace')[]
 }
 
-/** The parts of the release that the options or the files state. */
+/** The release name and namespace, each only if the options or the files give it. */
 export const statedIn = ({ release, assumed }: LoadedRelease): Partial<LoadedRelease['release']> => ({
   ...(!assumed.includes('name') && { name: release.name }),
   ...(!assumed.includes('namespace') && { namespace: release.namespace }),
@@ -120,7 +120,7 @@ export async function loadRelease(
   if (imported.ok) io.secrets?.add(imported.values)
   const named = imported.ok ? imported.release : {}
   const version = chart?.version ?? (await fittingVersion(io, sources, imported, isInFolder(input)))
-  // "helm template" has the same name for all values.
+  // `helm template` has a fixed default name, whatever the values. Other commands default to the name that selectors in the values use.
   const usual = imported.ok && defaults !== renderDefaults ? nameBy(imported.values, defaults) : defaults
   return {
     sources,
@@ -137,7 +137,7 @@ export async function loadRelease(
   }
 }
 
-/** In a folder, notes that are the same for many files are left out. */
+/** Whether the file was found in a folder. Notes that would repeat for many files are then left out. */
 export const isInFolder = ({ evaluated, inFolder }: ReleaseInput): boolean =>
   (evaluated ?? inFolder) !== undefined
 
@@ -176,7 +176,7 @@ export function printRemarks(
   }
 }
 
-/** Prints what is to be known about files; null if they have no values, with the reason on standard error. */
+/** Returns the imported release and prints the remarks on its files. If the import failed, prints the reason and returns null. */
 export function acceptImport(
   io: InputIo,
   sources: readonly CommandInput[],
@@ -194,7 +194,7 @@ export function acceptImport(
 interface Rendering {
   readonly isUpgrade: boolean
   readonly kubeVersion: string
-  /** Whether the values are final. Otherwise, placeholders are left out. */
+  /** False if the values may still contain placeholders such as `${NAME}`, which are then removed before rendering. Default: true. */
   readonly isFilled?: boolean
 }
 
@@ -224,7 +224,7 @@ export function renderRelease(
   return null
 }
 
-/** The installer in a file, unless an option names another tool. */
+/** Returns the installer that was `found` in a file, unless `tool` (from `--installer`) is a different one. */
 export const readInstaller = (
   tool: ToolId | undefined,
   found: ImportedRelease['installer'],

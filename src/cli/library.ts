@@ -10,14 +10,14 @@ import { KnownSecrets } from './secrets/known-secrets.ts'
 import { UsageError } from './usage-error.ts'
 
 /**
- * The package's functions. Each calls the operation of its command with texts and without access to files, and loads it on first use.
- * `api.d.ts` describes them, and is published as it is.
+ * The public functions of the npm package. Each loads the operation behind its CLI command on first use, and calls it with texts and
+ * without file access. `api.d.ts` declares them, and is published unchanged.
  */
 
 const inputOf = (name: string, values: Api.Values = ''): CommandInput =>
   textInput(name, typeof values === 'string' ? values : JSON.stringify(values))
 
-/** Callers without types may pass anything. @throws UsageError */
+/** Validates the options at run time, because JavaScript callers may pass anything. @throws UsageError */
 const readOptions = <Table extends OptionTable>(
   table: Table,
   { team, ...options }: Api.WithTeam & object = {},
@@ -26,7 +26,7 @@ const readOptions = <Table extends OptionTable>(
   config: team === undefined ? undefined : inputOf('team', team),
 })
 
-/** Collects the secrets of the inputs, and reports a usage error in one line without them. */
+/** Runs `call` with a collector for the secrets in its inputs. Rethrows a `UsageError` as a one-line `Error` with those redacted. */
 async function withSecrets<Result>(call: (secrets: KnownSecrets) => Promise<Result>): Promise<Result> {
   const secrets = new KnownSecrets()
   try {
@@ -85,7 +85,7 @@ export const whatif: typeof Api.whatif = (values, options) =>
     const { whatifOptions } = await import('./whatif/options.ts')
     const input = { ...readOptions(whatifOptions, options), file: [inputOf('values', values)] }
     const result = await simulateFailure(input, { secrets })
-    // Running clusters are reported only without values.
+    // `running` cannot occur here: it is returned only if no values are given.
     if (!result.ok || result.kind === 'running') return rejected(result, secrets)
     return { ok: true, ...redacted(result.report, secrets) }
   })

@@ -38,7 +38,6 @@ const options = {
   batch: batchOption,
 } as const satisfies OptionTable
 
-/** `vcluster-wizard render`. */
 export const renderCommand = defineCommand({
   usage,
   options,

@@ -13,7 +13,7 @@ import { sampleOf } from '../test-depth.setup.ts'
 
 // The commands of runbooks and plans are checked where they run: runbook.shell.test.ts and plan-runs.test.ts.
 
-/** Faults of commands that people paste into a shell. */
+/** Runs the commands as if they were pasted into a shell, and returns the faults of the program calls that they make. */
 const pasted = (commands: readonly string[]): readonly string[] => runCommands(commands).flatMap(callFaults)
 
 const hostObject = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'other' } }

@@ -16,12 +16,12 @@ import { sampleValues } from '../core/operate/runbook/sample-values.fixture.ts'
 import { callsIn, type RunbookBlock } from '../core/operate/runbook/write.ts'
 import { sampleOf } from '../test-depth.setup.ts'
 
-// What all plans, runbooks and repairs promise about the reader's files and data.
+// Checks that all plans, runbooks and repair steps keep the user's files and data safe.
 
 const tools = toolIds.filter((tool) => tool !== 'standalone' && tool !== 'docker')
 const release = { name: 'a', namespace: 'b', isUpgrade: true }
 
-/** Every name that a plan might want for a file of its own. */
+/** The user's input files. They take every name that a plan might choose for a file that it writes, to provoke a collision. */
 const inputs = ['values', 'helmrelease', 'application', 'values.backup', 'a'].flatMap((stem) => [
   `${stem}.yaml`,
   ...Array.from({ length: 19 }, (_, index) => `./${stem}-0.${20 + index}.yaml`),
@@ -94,7 +94,7 @@ const sections = [
 const commandsOf = (blocks: readonly RunbookBlock[]) => blocks.filter((block) => block.kind === 'command')
 const lineOf = ({ program, args }: Pick<Call, 'program' | 'args'>): string => [program, ...args].join(' ')
 
-/** The blocks of everything but the installation, which has no data to lose. */
+/** The distinct command blocks of all procedures, except those for the installation, which has no data to lose. */
 const blocks = [
   ...new Set([
     ...sections
@@ -154,7 +154,7 @@ describe('files', () => {
   })
 })
 
-/** Only these read a whole backup, or ask whether it is complete. */
+/** Whether a command verifies a backup: it reads the whole backup, or queries whether it is complete. */
 const isVerifying = (line: string): boolean =>
   /^(?:etcdutl snapshot restore|pg_restore --file=|gzip -dcf|vcluster snapshot get|kubectl wait volumesnapshot)/.test(
     line,
@@ -191,7 +191,8 @@ describe('in a shell', () => {
     const unverified = restores.filter(
       (lines) => !lines.slice(0, lines.findIndex(isChanging)).some(isVerifying),
     )
-    // Before 0.30, and the Docker driver, which restores into a second cluster.
+    // Allowed without verification: `vcluster restore` before 0.30, when the CLI cannot read a snapshot's status, and with the Docker
+    // driver, which restores into a second cluster.
     expect(
       unverified.filter(
         (lines) =>
@@ -201,7 +202,8 @@ describe('in a shell', () => {
   })
 
   test('a block changes nothing after its first error, and the shell stays open', () => {
-    // A forwarded port is checked in another way, and without the script of curl, sh does nothing.
+    // Each trial makes one command of a block fail. `kubectl port-forward` is exempt because it runs in the background and is checked with
+    // `kill -0`, and `curl` because `sh` gets no script from it and does nothing.
     const trials = recorded.flatMap((calls, index) =>
       calls.length < 2
         ? []

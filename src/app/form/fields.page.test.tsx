@@ -15,7 +15,7 @@ const withEtcd = (statefulSet: JsonObject, controlPlane: JsonObject = {}): Confi
 })
 const members = (replicas: number): JsonObject => ({ highAvailability: { replicas } })
 
-/** Opens High availability, and one of its folds. */
+/** Opens the "High availability" step, and expands the collapsible section whose button matches `name`. */
 async function openFold(name: RegExp, config?: Config) {
   const page = await openPage({ at: 'high-availability', ...(config && { config }) })
   const button = screen.getByRole('button', { name })

@@ -27,7 +27,7 @@ describe('the best result', () => {
     ['limits.memory', 'controlPlane.statefulSet.resources.limits.memory'],
     ['plugins.*.image', 'plugins.*.image'],
     ['k3s enabled', 'controlPlane.distro.k3s.enabled'],
-    // Settings of the steps rank above rarely used ones.
+    // Settings that a wizard step shows rank above rarely used ones.
     ['replicas', 'controlPlane.statefulSet.highAvailability.replicas'],
     ['node selector', 'controlPlane.statefulSet.scheduling.nodeSelector'],
     ['private registry', 'controlPlane.advanced.defaultImageRegistry'],

@@ -30,12 +30,12 @@ const shop = apply(defaultConfig, {
 const linkOf = (config: Config): string => encodeLink(config, defaultConfig).fragment
 const heading = (): string | null => screen.getByRole('heading', { level: 1 }).textContent
 
-/** Clicks "Share" and returns the note. */
+/** Clicks "Share" and returns the dialog that opens. */
 async function share({ user }: TestPage): Promise<HTMLElement> {
   await user.click(screen.getByRole('button', { name: 'Share' }))
   return screen.findByRole('dialog', { name: /^(Link copied|Check before|Too large)/ })
 }
-/** The copied link without the address of the page. */
+/** The fragment of the copied link: the part after `#`. */
 async function copied(): Promise<string> {
   const address = await navigator.clipboard.readText()
   expect(address.startsWith(`${location.origin}${location.pathname}#`)).toBe(true)
@@ -132,7 +132,8 @@ test('copies nothing if the link could not be opened, and says why', async () =>
   const edits = [set(tolerations, [{ key: noise(100_000) }])]
   const note = await share(await openPage({ at: 'access', config: apply(defaultConfig, { edits }) }))
   expect(note.textContent).toMatch(/characters.*Download the values file/)
-  // Browsers keep their clipboard if the promised text fails. The stand-in for it keeps the failure.
+  // The link is copied as a promise. If that rejects, a browser leaves the clipboard unchanged, but the test's clipboard stub rejects on the
+  // next read.
   await expect(navigator.clipboard.readText()).rejects.toThrow('the limit is 65536')
 })
 

@@ -44,10 +44,13 @@ export interface FindingJson {
   readonly fix: FixJson | null
 }
 
-/** Maximum number of characters in the fixed files of one answer: a program can repeat a mistake thousands of times in a long file. */
+/**
+ * Maximum total characters of the fixed files in one JSON result. Each finding carries a whole fixed file, and a long generated file can
+ * repeat a mistake thousands of times.
+ */
 const maxFixedText = 16 * 1024 * 1024
 
-/** The findings for machines, in the same order. */
+/** Converts findings to their JSON form, in the same order. Once `maxFixedText` is used up, fixes have no `values`. */
 export function findingsJson(findings: readonly Finding[], context: FixContext): readonly FindingJson[] {
   let room = maxFixedText
   return findings.map(({ rule, severity, paths, field, message, fix }) => {
@@ -57,25 +60,25 @@ export function findingsJson(findings: readonly Finding[], context: FixContext):
   })
 }
 
-/** Everything in a configuration that is not in the file. */
+/** The parts of a configuration other than the values: chart version, release and host cluster. */
 type Setting = Pick<Config, 'chart' | 'release' | 'cluster'> & Partial<Pick<Config, 'host'>>
 
 export interface LintVerdict {
   /** Null if the text cannot be read. */
   readonly config: Config | null
   readonly findings: readonly Finding[]
-  /** Requirements of the host cluster that neither the file nor facts confirm. */
+  /** Requirements on the host cluster that neither the file nor the host facts (`--cluster`) confirm. */
   readonly checks: readonly HostCheck[]
-  /** All requirements of the host cluster, with what its facts say. */
+  /** All requirements on the host cluster, each with its result according to the host facts. */
   readonly answers: readonly AnsweredCheck[]
 }
 
-/** The files with the values, whose comments accept findings, and the rules of a team. */
+/** The places where findings can be accepted: comments in the values files, and the team's rules. */
 export interface AcceptanceSources extends FilesAround {
   readonly team: Team | null
 }
 
-/** The rules of a team for the values of these files. */
+/** Combines the team's rules with the comments in `files` that accept findings. */
 export const teamOf = (
   { find }: ImportedRelease,
   { files, team }: AcceptanceSources,
@@ -127,7 +130,10 @@ export function checkValues(
   }
 }
 
-/** A setting that is not written may be among the values that are encrypted or elsewhere. */
+/**
+ * Downgrades an error about an unset setting to a warning if values that we cannot read may set it.
+ * @param unseen the paths that encrypted values or other files may set
+ */
 function withUnknownValues(finding: Finding, { values }: ImportedRelease, unseen: readonly Path[]): Finding {
   const {
     severity,
@@ -141,20 +147,23 @@ function withUnknownValues(finding: Finding, { values }: ImportedRelease, unseen
 }
 
 /**
- * Whether a tool installs the release from this text, or it comes from a cluster. It then probably runs. So does a chart that has vCluster as
- * a dependency. Any other values file may be for a new release.
+ * Whether the release is probably running already: a tool installs it from this text, the text comes from a cluster, or the values belong
+ * to a wrapper chart. Any other values file may be for a new release.
  */
 export const isInstalled = ({ kind, installer, origin }: ImportedRelease): boolean =>
   installer !== null || !['values', 'legacy-values'].includes(kind) || (origin?.at.length ?? 0) > 0
 
-/** The chart at the patch release that the file names, unless the user asked for another: some settings and faults depend on it. */
+/**
+ * Switches to the patch release in the file (`named`, such as `0.36.0`), because some settings and defects depend on it. Keeps `version` if
+ * the user asked for another minor version, or for a patch release other than the latest.
+ */
 const withPatch = (version: LoadedChart, named: string | null): LoadedChart =>
   named?.replace(/\.\d+$/, '') === version.catalog.minor &&
   version.catalog === atPatch(version.catalog, undefined)
     ? { ...version, catalog: atPatch(version.catalog, named) }
     : version
 
-/** Adds findings about the text of the files to those about their values, errors first. */
+/** Adds findings about the files themselves, such as text that Helm cannot read, to the findings about their values. Errors come first. */
 export function withRemarks(
   read: ImportedRelease,
   findings: readonly Finding[],
@@ -170,7 +179,10 @@ export function withRemarks(
 export const errorsFirst = (findings: readonly Finding[]): readonly Finding[] =>
   severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity))
 
-/** Rules about what only the new chart has: its schema, the settings that the conversion writes, and the probes of its etcd. */
+/**
+ * Rules whose errors become warnings for values converted from the format before 0.20. They concern only the new chart: its schema, the
+ * settings that the conversion writes, and the probes of its etcd.
+ */
 const aboutNewChart = new Set([
   'value-key-unknown',
   'sync-namespaces',
@@ -187,7 +199,7 @@ const afterConversion = (finding: Finding): Finding =>
         message: `After the conversion from the old format: ${finding.message}`,
       }
 
-/** The values stay the same. */
+/** The patch is empty because the values stay the same: saving the file again is what repairs it. */
 const cleanUp: Fix = { kind: 'safe', title: 'Save the file in a form that Helm can read', patch: {} }
 
 /** The finding for a remark; none for notes. */
@@ -207,7 +219,7 @@ function aboutFile({
 
 type SettingOptions = HostOptions & { readonly upgrade?: boolean | undefined }
 
-/** Reads the release and host cluster from the options, and what they do not say from facts. @throws UsageError */
+/** Builds the release and host cluster from the options. Omitted options are taken from the host `facts`. @throws UsageError */
 export function readSetting(
   options: SettingOptions,
   { version, release }: Pick<LoadedRelease, 'version' | 'release'>,
@@ -234,6 +246,6 @@ export function readSetting(
   }
 }
 
-/** The purpose of the virtual cluster. Null: nobody stated it. */
+/** The `Cluster` fields for `--purpose`. If `intent` is null, the purpose stays unconfirmed, and is inferred from the values. */
 export const statedPurpose = (intent: Intent | null): Pick<Cluster, 'intent' | 'confirmed'> =>
   intent === null ? { intent: defaultConfig.cluster.intent } : { intent, confirmed: ['purpose'] }

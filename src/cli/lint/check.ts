@@ -44,7 +44,7 @@ export async function checkConfiguration(request: LintRequest, io: InputIo): Pro
   const files = [...sources, ...opened.parts, ...(options.sources ?? []).filter((file) => file.name !== name)]
   const context = { files, team: team?.team ?? null, isPartial: request.isPartial, folder: request.folder }
   const facts = await options.openFacts(options.cluster, options.file)
-  // Facts are looked up in the namespace that the findings name.
+  // Host facts are looked up in the assumed namespace, so with facts, findings show that namespace instead of a placeholder.
   const unknown = facts ? null : unknownOf(opened)
   const verdict = checkValues(
     imported,
@@ -69,7 +69,7 @@ export async function checkConfiguration(request: LintRequest, io: InputIo): Pro
   }
 }
 
-/** How single settings of old values were converted only matters to somebody who converts them. */
+/** Drops the notes on how individual settings from before 0.20 were converted. They only matter to someone who converts the file. */
 const withoutConversionNotes = (imported: ImportedRelease): ImportedRelease =>
   imported.converted === null
     ? imported
@@ -78,7 +78,7 @@ const withoutConversionNotes = (imported: ImportedRelease): ImportedRelease =>
         notes: imported.notes.filter(({ kind, path }) => kind !== 'changed' || path.length === 0),
       }
 
-/** A name from an option or a file is known, even if it is the usual one. */
+/** Marks a release name from an option or a file as confirmed if it equals the default name, which would otherwise count as assumed. */
 function withName(setting: ReturnType<typeof readSetting>, { assumed }: LoadedRelease): typeof setting {
   const { cluster } = setting
   if (assumed.includes('name') || setting.release.name !== defaultConfig.release.name) return setting
@@ -93,7 +93,7 @@ function unknownOf({ assumed }: LoadedRelease): UnknownRelease {
 /** A configuration of a file with its findings, and what is needed to change the file. */
 export interface CheckedFile extends Checked {
   readonly opened: LoadedRelease
-  /** Null if it cannot be read. */
+  /** Null if the configuration cannot be read. */
   readonly fixable: Fixable | null
 }
 
@@ -104,7 +104,7 @@ export async function checkTarget(
   io: InputIo,
 ): Promise<CheckedFile> {
   const { file, release, evaluated, inFolder, source, sources, folder, cluster } = target
-  // A values file in a part that is not evaluated may be one of several.
+  // A values file in a part of the repository that was not evaluated may be merged with other values files.
   const isPartial = cluster?.isInstalled === null && inFolder?.installer === null
   const result = await checkConfiguration(
     { ...request, file: [file], release, evaluated, inFolder, source, sources, folder, isPartial },

@@ -6,9 +6,9 @@ import type { Coverage } from './coverage.ts'
 import type { LintTarget, LintTargets } from './targets-below.ts'
 
 /**
- * The virtual clusters in files and folders. In a folder, only files about vCluster count. Values files that another one takes its values
- * from are checked together with it.
- * @param skipsOthers whether the same applies to files named one by one
+ * Finds the virtual clusters in the given files and folders. In a folder, files that are not about vCluster are skipped, and a values file
+ * that another file refers to is checked together with that file.
+ * @param skipsOthers `--skip-other-files`: also skip individually named files that are not about vCluster
  */
 export async function findTargets(
   io: InputIo,
@@ -47,7 +47,10 @@ export async function findTargets(
   return { targets: targets.flat(), holders: holders.flat(), coverage: folders.length > 0 ? coverage : null }
 }
 
-/** Whether a text that is empty or not valid yet is meant as values: it would be identified with its top-level keys, or with a first setting. */
+/**
+ * Whether an empty or not yet valid text is meant to be a values file. Runs `identify` on a valid outline with the same top-level keys, or
+ * with `telemetry` if the text has none.
+ */
 export async function isMeantAsValues(io: InputIo, { name, text }: NamedFile): Promise<boolean> {
   const keys = new Set(text.match(/^[\w-]+:/gm))
   const outline = [...(keys.size > 0 ? keys : ['telemetry:'])]
@@ -63,11 +66,11 @@ async function isBroken(io: InputIo, file: NamedFile): Promise<boolean> {
   return !input.ok && input.reason === 'unreadable'
 }
 
-/** Each release of a file takes reading all of it again. With more than these, the file is evaluated once, like a folder. */
+/** Checking a release parses its whole file again. A file with more releases than this is evaluated once, like a folder. */
 const maxReadAlone = 20
 
 async function targetsIn(file: CommandInput, input: ImportResult): Promise<readonly LintTarget[]> {
-  // The reader of single files takes only one source of an Application.
+  // An Argo CD Application may install vCluster from several `sources`. `readInput` reads only one, so evaluate the file like a folder.
   if (
     /\bsources"?:/.test(file.text) &&
     file.text.split(/chart"?: *["']?vcluster|\/vcluster["']?\r?$/m).length > 2

@@ -24,7 +24,7 @@ export async function fixFiles(input: LintInput, given: FixOptions, io: Io): Pro
   const options = { ...given, isInFolder: coverage !== null }
   if (options.write && (coverage || targets.length > 1)) {
     const code = await fixEach(found, request, options, io)
-    // The notes about the files are printed already.
+    // `fixEach` has already printed the notes about the files, so discard standard error.
     const remaining = await runLint(request, { ...io, err: () => {} })
     await io.out(lintReport(remaining.configurations, options, remaining.coverage))
     return code === 2 ? 2 : remaining.exitCode
@@ -76,7 +76,7 @@ async function fixOne(request: LintRequest, options: FixOptions, io: Io): Promis
   const file = options.write && input !== undefined ? inputName(input) : null
   if (fixable) return repair({ ...opened, ...fixable, source, options, file }, io)
   const text = lintReport([checked], options)
-  // Otherwise, standard output is reserved for values.
+  // Without `--write`, standard output is reserved for the values.
   if (options.write) await io.out(text)
   else io.err(text)
   return exitCode(verdict.findings, failOn)

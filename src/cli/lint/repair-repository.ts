@@ -29,7 +29,7 @@ const fixedValues = ({ config, applied }: ClusterFixes): JsonObject =>
 
 const titleOf = ({ rule, fix }: Finding): string => `${rule}: ${fix?.title ?? ''}`
 
-/** Leaves out the fixes that touch a setting that cannot be written, or all of them if the reason is not known. */
+/** Drops the fixes of `cluster` that touch a setting that `writeBack` could not write, or all its fixes if it named no setting. */
 function withoutBlocked(cluster: ClusterFixes, { unwritten }: WrittenBack): ClusterFixes {
   const obstacles = unwritten.find((other) => other.cluster.label === cluster.label)?.obstacles
   if (!obstacles) return cluster

@@ -24,7 +24,7 @@ import type { LoadedRelease } from '../inputs.ts'
 import { minorFor } from '../charts.ts'
 import { exitCode, type FailOn, type ReportOptions } from './options.ts'
 
-/** A configuration with its findings, and what they were found with. */
+/** A configuration with its findings, and the inputs that are needed to check it again after a fix. */
 export interface Fixable extends AcceptanceSources, Pick<LoadedRelease, 'version'> {
   readonly imported: ImportedRelease
   readonly verdict: LintVerdict & { readonly config: Config }
@@ -48,7 +48,7 @@ const environmentOf = ({ imported, ...sources }: Fixable): DeriveEnvironment => 
   team: teamOf(imported, sources),
 })
 
-/** Items of a list move when an earlier one is removed. */
+/** Identifies a finding by its rule and path, without list indices: these shift when a fix removes an earlier item. */
 const subjectOf = ({ rule, paths: [path = []] }: Finding): string =>
   JSON.stringify([rule, path.filter((key) => !/^\d+$/.test(key))])
 
@@ -66,7 +66,7 @@ export function applySafeFixes(asked: Fixable, options: ListOptions): ReturnType
     verdict.config,
     (next) => deriveKnown(next, version, known, unknown),
     (finding) => printed.has(subjectOf(finding)),
-    // The next run has only the file, so a purpose that nobody stated must follow the values.
+    // `perform` pins an inferred purpose, but the next run will infer it again from the fixed file. So take `cluster` from `apply`.
     (config, patch) => ({
       ...perform({ ...config, start: noStart }, { type: 'fix', patch }, charts),
       cluster: apply(config, patch).cluster,
@@ -78,7 +78,7 @@ export function applySafeFixes(asked: Fixable, options: ListOptions): ReturnType
 
 const identityOf = ({ rule, paths, message }: Finding): string => JSON.stringify([rule, paths, message])
 
-/** The settings that were changed, one in each line. Their values may be secret. */
+/** Lists the paths of the changed settings, one per line. Their values are left out, because they may be secret. */
 export const changesText = (changes: readonly PathChange[]): string =>
   changes
     .map(({ path, before, after }) => {
@@ -159,7 +159,7 @@ export async function saveFixed(io: Io, file: string, text: string, before: stri
   }
 }
 
-/** The release is not part of the file, so the user must apply its fixes. */
+/** A fix may change the release name or namespace. These are not part of the values file, so tell the user which options to use. */
 function adviceAbout(before: Release, after: Release): string {
   return [
     before.name === after.name ? '' : `Install it with --name ${after.name}.\n`,

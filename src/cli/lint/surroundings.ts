@@ -14,7 +14,10 @@ export interface FilesAround {
   readonly isPartial?: boolean | undefined
 }
 
-/** What lies around the values of a release, and decides whether a fix is safe. */
+/**
+ * The context that decides whether a fix is safe: the settings that values we cannot read may set (`unseen`), and the Kubernetes objects in
+ * the same folder (`objectsBeside`).
+ */
 export const surroundingsOf = (
   release: ImportedRelease,
   { files, folder = files, isPartial }: FilesAround,
@@ -23,7 +26,10 @@ export const surroundingsOf = (
   objectsBeside: objectsIn(folder),
 })
 
-/** Parses only the files that mention a kind, and only once for all virtual clusters of the folder. */
+/**
+ * Returns a lookup of the objects in `files` by kind. It parses only the files that mention that kind, and caches the result for all
+ * virtual clusters of the folder.
+ */
 const objectsIn = onceFor((files: Texts) =>
   memoize((kind: string): readonly JsonObject[] =>
     files
@@ -33,6 +39,6 @@ const objectsIn = onceFor((files: Texts) =>
   ),
 )
 
-/** Makes the template of a wrapper chart readable: `release: {{ .Release.Name }}` gets a placeholder, and `{{- if … }}` is dropped. */
+/** Makes a wrapper chart's template parse as YAML: `release: {{ .Release.Name }}` gets a placeholder, and `{{- if … }}` is dropped. */
 const withoutTemplates = (text: string): string =>
   text.replaceAll(/^[ \t]*\{\{.*$/gm, '').replaceAll(/\{\{[^{}]*\}\}/g, () => '${TEMPLATE}')

@@ -21,7 +21,7 @@ export interface LintTarget {
   readonly source?: CommandInput | undefined
   /** All files of the folder in which it was found. */
   readonly folder?: readonly NamedFile[] | undefined
-  /** Which one, if the file installs several. */
+  /** Selects the virtual cluster, if the file installs several. */
   readonly release?: string
   /** The release that evaluating the whole repository produces, if it was evaluated. */
   readonly evaluated?: ImportedRelease
@@ -29,20 +29,23 @@ export interface LintTarget {
   readonly sources?: readonly NamedFile[]
   /** With `evaluated`: the virtual cluster and the repository files that it comes from. */
   readonly repository?: { readonly found: EvaluatedCluster; readonly files: readonly NamedFile[] }
-  /** Without `evaluated`: the file as read in its folder, where a script may give it a name and version. */
+  /** Without `evaluated`: the file as imported with the rest of its folder, where a script may give it a name and version. */
   readonly inFolder?: ImportedRelease
   readonly cluster?: Pick<OpenedCluster, 'label' | 'isInstalled'> | undefined
 }
 
-/** What is to be checked, and the objects from which these files may take values. */
+/** The virtual clusters to check, and the objects (`holders`), such as ConfigMaps, from which they may take values. */
 export interface LintTargets {
   readonly targets: readonly LintTarget[]
   readonly holders: readonly ValuesSource[]
-  /** Null without a folder. */
+  /** Null if no folder was given. */
   readonly coverage: Coverage | null
 }
 
-/** The virtual clusters in the files of a folder, evaluated as a repository. Loaded on demand, with all GitOps tools. */
+/**
+ * Finds the virtual clusters in a folder's files by evaluating them as a repository. Import this module on demand: it loads the evaluators
+ * of all GitOps tools.
+ */
 export async function targetsBelow(
   files: readonly NamedFile[],
 ): Promise<LintTargets & { readonly coverage: Coverage }> {
@@ -92,7 +95,7 @@ function targetOf(
   }
 }
 
-/** Whether the fault is one of the file itself, so that checking the file reports it. */
+/** Whether the file also fails when it is read on its own. Linting it then reports the fault, so it is not a gap in the coverage. */
 async function failsAlone({ file, isUnevaluated }: Fault): Promise<boolean> {
   if (isUnevaluated || file.unread) return false
   const input = await identify(file, { isChosen: true })

@@ -2,10 +2,10 @@ import type { ImportedRelease, ImportNote } from '../../core/exchange/import/ind
 import { type OpenedCluster, repeatedKeysOf, sourceOf, type ValueBlock } from '../../repositories/index.ts'
 import { equals } from '../../core/index.ts'
 
-/** A virtual cluster that a repository results in. */
+/** A virtual cluster that was found by evaluating a repository. */
 export type EvaluatedCluster = NonNullable<OpenedCluster['found']>
 
-/** Adds what only the texts tell about merged values: keys that appear twice, and how scalars are written. */
+/** Adds the details that are lost when values are merged, from their source texts: duplicate keys, and how each scalar is written. */
 export const withTextChecks = (
   input: ImportedRelease,
   found: EvaluatedCluster,
@@ -19,7 +19,7 @@ export const withTextChecks = (
   },
 })
 
-/** Other keys of the same document may belong to another chart. */
+/** Notes on duplicate keys at, above or below `at`, the path of vCluster's values. Other keys may belong to another chart. */
 const repeatedKeyNotes = ({ file, block, at }: ValueBlock): readonly ImportNote[] =>
   repeatedKeysOf(block)
     .filter(({ path }) => equals(path.slice(0, at.length), at.slice(0, path.length)))

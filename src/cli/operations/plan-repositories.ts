@@ -26,7 +26,7 @@ import type { AffectedCluster } from '../plan/repositories-report.ts'
 export interface Repositories {
   readonly from: RepositoryVersion
   readonly to: RepositoryVersion
-  /** The version of virtual clusters whose files have none. */
+  /** The chart version to assume for virtual clusters whose files have none. */
   readonly chart: string | undefined
 }
 
@@ -58,7 +58,10 @@ export async function planRepositories(
 
 const severityRanks = { error: 0, warning: 2, info: 3 } as const
 
-/** 0: something is lost or rejected; 1: nobody can tell; then restarts, and what is harmless. */
+/**
+ * Sort order, worst first. 0: something is lost or rejected; 1: the effect is unknown; 2: a warning, such as a restart; 3: harmless; 4: the
+ * cluster is new, or is removed but was not installed.
+ */
 function rankOf({ change, effects, isUnknown, state, identity }: AffectedCluster): number {
   if (change === 'removed') return state.isInstalled === false && identity.length === 0 ? 4 : 0
   if (change === 'added') return 4
@@ -83,7 +86,7 @@ async function checkValues(
   const plain = { ...difference, isUnknown: reasons.length > 0, effects: [], rows: [], notes: [] }
   if (identity.length > 0) {
     const running = await sidesOf(state.input, state.input, chart)
-    // A renamed object is a removed one, and its guards apply.
+    // Renaming a HelmRelease or Application removes the old object, so its deletion protection applies and may keep the release running.
     const isKept =
       difference.removal?.kind === 'kept' && identity.some(({ field }) => field.startsWith('object'))
     const notes = [
@@ -119,7 +122,7 @@ async function checkValues(
     ...effectsOf(sides.from, sides.to, sides.errors),
   ]
   const rows = rowsOf(sides.from, sides.to, effects)
-  // Without all facts, only bad news is certain.
+  // If some facts are unknown, only a harmful effect is certain enough for the title. Otherwise, the title says what is unknown.
   const isHarmful = effects.some(({ severity }) => severity === 'error')
   const title = (isHarmful ? undefined : reasons[0]) ?? headline(rows, effects).title
   const notes = [
@@ -142,7 +145,10 @@ interface Sides {
 
 const chartOf = ({ version, chart }: ImportedRelease): string | undefined => version ?? chart?.minor
 
-/** Both sides as their charts render them. Without a version, both have the same. */
+/**
+ * Renders the old and the new values, each with its chart; null if a chart version is not available. A side without a version takes that of
+ * the other side, else `usual`.
+ */
 async function sidesOf(
   old: ImportedRelease,
   next: ImportedRelease,

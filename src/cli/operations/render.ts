@@ -13,7 +13,7 @@ export const renderOptions = {
   kubeVersion: { ...hostOptions.kubeVersion, default: renderDefaults.kubeVersion },
 } as const satisfies OptionTable
 
-/** For the command and the library. An assistant asks for single objects instead. */
+/** Adds `explain`, for the CLI and the library. The MCP tool does not have it: an assistant asks for single objects instead. */
 export const explainedRenderOptions = {
   ...renderOptions,
   explain: {
@@ -30,7 +30,7 @@ interface RenderInput extends ReleaseInput {
 
 interface RenderOutcome {
   readonly ok: true
-  /** What `render --output json` prints, and the library returns. It is what gets installed, so it keeps its secrets. */
+  /** What `render --output json` prints and the library returns. Secrets are not redacted, because this output gets installed. */
   readonly output: Omit<Rendered, 'ok' | 'docs'> & { readonly docs: readonly ExplainedManifest[] }
 }
 

@@ -143,7 +143,7 @@ export const outputOption = <const Formats extends readonly [string, ...string[]
     help: 'output format',
   }) as const
 
-/** The released message of some commands for another `--output`. */
+/** The error for an invalid `--output` in `plan`, `render` and `rules`. They keep this wording because it has been released. */
 export const unknownFormat = (text: string): string => `unknown output format "${text}"`
 
 export const batchOption = {

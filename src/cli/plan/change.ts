@@ -28,7 +28,10 @@ interface PlannedState {
   readonly moved: readonly ValueChange[]
 }
 
-/** The name of a side's file, if the tool can take it as it is. */
+/**
+ * The path of the `--from` or `--to` file, if the plan's commands can pass it to the installer unchanged: a values file for Helm, or the
+ * tool's own file, such as a HelmRelease for Flux.
+ */
 function usableFile(
   inputs: readonly Input[] = [],
   { installer, isFile, wrapper, converted, damage }: LoadedChange['written'],
@@ -41,7 +44,10 @@ function usableFile(
   return fits && inputs.length === 1 && typeof input === 'string' && input !== '-' ? input : undefined
 }
 
-/** Our download has its secrets in a second file. The commands pass it after the first, so that no step copies them anywhere else. */
+/**
+ * The second `--to` file, if it is the private file in which the wizard's download keeps its secrets. The commands pass it after the first
+ * file, so that no step copies the secrets anywhere else.
+ */
 function privateFileOf({ options: { to = [] }, installer }: LoadedChange): string | undefined {
   const [, second] = to
   const isPair = to.length === 2 && typeof second === 'string' && isPrivate(second.replaceAll('\\', '/'))
@@ -51,7 +57,7 @@ function privateFileOf({ options: { to = [] }, installer }: LoadedChange): strin
 function inputFilesOf(change: LoadedChange): InputFiles {
   const { options, running, written, wanted, installer } = change
   const all = [options.from, options.to, options.cluster, options.config].flat()
-  // A file lacks what --set adds.
+  // If `--set` changes the values, the `--to` file is incomplete, and the commands cannot use it.
   const isWhole = !operationsOf(installer).takesValuesFile || equals(written.values, wanted.values)
   const [first] = options.to ?? []
   const secrets = privateFileOf(change)
@@ -70,7 +76,7 @@ function chartFolderOf({ running, written }: LoadedChange): string | undefined {
   return file && dirname(file)
 }
 
-/** Whether the new file of Flux drops the Namespace that the running one has. */
+/** Reports `namespacePruned` if the running Flux files have a prunable Namespace for the release, and the new files do not have it. */
 function effectsOfFiles({ running, written, config }: LoadedChange): readonly ChangeEffect[] {
   if (running.kind !== 'flux' || written.kind !== 'flux') return []
   const [before, after] = [running, written].map(({ sources }) =>
@@ -79,7 +85,7 @@ function effectsOfFiles({ running, written, config }: LoadedChange): readonly Ch
   return before === true && after === undefined ? [namespacePruned] : []
 }
 
-/** The steps from the running side to the new one, through all versions between them. */
+/** Plans the steps from the running state to the new one, through all chart versions between them. */
 export async function planUpgrade(change: LoadedChange): Promise<PlannedState> {
   const { running, written, wanted, config, installer, from, team } = change
   const { now, next } = change.charts
@@ -115,12 +121,12 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedState> {
   return { plan, to, moved }
 }
 
-/** What a change of the same release does, and how to apply it. */
+/** The effects and steps of a change that keeps the release's identity. For other changes, see `ReleaseReplacement`. */
 export interface ChangeDetails extends PlannedChange, Pick<LoadedChange, 'support' | 'assumed'> {
   readonly kind: 'change'
   readonly rows: readonly ChangedValueRow[]
   readonly warnings: readonly NewWarning[]
-  /** The file to change; null if both sides are in different kinds of files. */
+  /** The file before and after the change; null unless both sides have a file, of the same kind. */
   readonly file: ChangedFile | null
   /** The change causes damage, or something rejects it. */
   readonly isRejected: boolean
@@ -161,7 +167,10 @@ const changedFile = ({ options, running, wanted }: LoadedChange): ChangedFile | 
     ? null
     : { name: inputName(options.to?.[0] ?? ''), before: running.file, after: wanted.file }
 
-/** The new side. If its chart rejects settings of an older one, the plan continues with their migration. */
+/**
+ * Renders the new values. If their chart rejects them, but accepts them once settings of an older chart are migrated, the plan continues
+ * with the migrated values, and `moved` lists the differences.
+ */
 function adapted({ wanted, charts, render }: LoadedChange): Pick<PlannedState, 'to' | 'moved'> {
   const to = render(charts.next, wanted.values)
   if (to.rejections.length === 0) return { to, moved: [] }

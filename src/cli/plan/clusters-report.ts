@@ -25,7 +25,7 @@ export interface ComparedFleet extends Survey {
 
 const head = ['Cluster', 'Installed by', 'Chart', 'Support', 'Blockers', 'Next safe step', 'File']
 
-/** Stands for nothing, or for what the file does not say. */
+/** The table cell for an empty or unknown value. */
 const none = '–'
 
 const cellsOf = (cluster: SurveyedCluster): readonly string[] => [
@@ -42,7 +42,7 @@ const cellsOf = (cluster: SurveyedCluster): readonly string[] => [
   cluster.file.name || none,
 ]
 
-/** Whether the files have only a range of versions, or none, and nothing says what runs. */
+/** Whether the exact version is unknown: the files have a range or no version, and there are no facts about the running cluster. */
 const isVague = (cluster: ComparedCluster): boolean =>
   !/\.\d+\./.test(cluster.version ?? '') && runningText(cluster) === null
 
@@ -110,7 +110,10 @@ export function clustersReport(fleet: ComparedFleet, format: (typeof planFormats
   return logText([title, ...parts.filter((part) => part !== ''), ...others].join('\n\n').concat('\n'))
 }
 
-/** Says once for each line with a version which other clusters the next step changes. */
+/**
+ * Clusters may take their chart version from the same line of a file, so upgrading one upgrades all. Gives the first upgradable cluster of
+ * each such group a note that lists the others.
+ */
 function sharingNotes({ clusters }: Survey): ReadonlyMap<SurveyedCluster, readonly string[]> {
   const notes = new Map<SurveyedCluster, readonly string[]>()
   for (const group of new Set(versionGroups(clusters).values())) {
@@ -121,7 +124,7 @@ function sharingNotes({ clusters }: Survey): ReadonlyMap<SurveyedCluster, readon
   return notes
 }
 
-/** If each cluster named all others, the report would grow with the square of their number. */
+/** Limits `sharesVersionWith`: if each cluster listed all others of its group, the report would grow quadratically. */
 const maxShared = 20
 
 function sharingJson(cluster: SurveyedCluster, group: readonly SurveyedCluster[] = []): object {
@@ -138,7 +141,7 @@ function asJson({ clusters, faults, others, accounts, otherGaps }: ComparedFleet
   const groups = versionGroups(clusters)
   return {
     clusters: clusters.map((one) => {
-      // The objects that it takes values from may contain secrets.
+      // `around` is left out, because the objects that the cluster takes values from may contain secrets.
       const { file, next, blockers, around: _, input: __, found: ___, health, difference, ...cluster } = one
       return {
         ...cluster,

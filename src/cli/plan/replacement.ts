@@ -21,8 +21,8 @@ const identityIn = (side: PlanSide): Identity =>
   )
 
 /**
- * How the identities in the files differ. Compared with what runs, a file may get its name or namespace from an overlay, which the options
- * then state.
+ * How the release's identity, such as its name or namespace, differs between the two sides. If `--from` is output from the cluster,
+ * `--name` and `--namespace` override the new file, which may get both from an overlay.
  */
 const changedIdentity = ({ options, running, written }: LoadedChange): readonly IdentityChange[] =>
   identityChanges(identityIn(running), {
@@ -43,19 +43,19 @@ export const identityLine = ({ field, before, after }: IdentityChange): string =
 export const keepIdentity = (changes: readonly IdentityChange[]): string =>
   `Keep the old identity (${changes.map(({ field, before }) => `${identityTitles[field]()}: ${shown(before)}`).join(', ')})`
 
-/** A change of identity, which has no upgrade steps. */
+/** A change of the release's identity, such as its name. It is a removal and a new installation, so it has no upgrade steps. */
 export interface ReleaseReplacement extends Pick<LoadedChange, 'support' | 'missing' | 'assumed'> {
   readonly kind: 'replacement'
   readonly name: string
   readonly identity: readonly IdentityChange[]
   /** What the tool does to the old release, in sentences. */
   readonly consequences: readonly string[]
-  /** Chart versions of both sides. */
+  /** The chart versions before and after the change. */
   readonly from: string
   readonly to: string
 }
 
-/** Null if the release stays the same. */
+/** Null if the release keeps its identity. */
 export function replacementOf(change: LoadedChange): ReleaseReplacement | null {
   const identity = changedIdentity(change)
   if (identity.length === 0) return null
@@ -73,7 +73,7 @@ export function replacementOf(change: LoadedChange): ReleaseReplacement | null {
   }
 }
 
-/** The JSON has the fields of any other plan. */
+/** A replacement as JSON, with the same fields as any other plan. */
 export function replacementJson(replacement: ReleaseReplacement): PlanJson {
   const { kind: _, consequences, ...known } = replacement
   return {

@@ -20,7 +20,7 @@ export const warningText = ({ rule, chart, message }: NewWarning): string =>
 const hostQuestion =
   'Which Kubernetes version does the host cluster run? During this upgrade, the virtual cluster follows it, which may be a downgrade. Set it with --kube-version.'
 
-/** Says what is not known about the running release, and how to state it. */
+/** Notes on what the plan assumes about the running release, each with the option that sets it. */
 function assumptionsOf({ assumed, from, plan }: ChangeDetails): readonly string[] {
   const open =
     plan.upgrades.length === 0
@@ -49,7 +49,7 @@ const notesOf = ({ plan: { hangsOnHost }, from, to, support }: ChangeDetails): r
     : []),
 ]
 
-/** The result of `plan` as text, or as Markdown for a comment; ends with a newline. */
+/** The result of `plan` as text, or as Markdown for a pull request comment; ends with a newline. */
 export function formatPlan({ details }: PlanOutcome, format: 'text' | 'markdown' = 'text'): string {
   if (details.kind === 'replacement') return logText(formatReplacement(details, format))
   return logText(format === 'markdown' ? asMarkdown(details) : asText(details))

@@ -18,7 +18,7 @@ export const firstCurrentMinor = '0.20'
 
 const isBeforeFirst = (version: string | null): boolean => /^v?0\.1?\d(?:\.|$)/.test(version ?? '')
 
-/** Reads the current state. `isOld`: it has the format before 0.20, and is converted for the first chart with today's. */
+/** Reads the `--from` side. `isOld`: it is for a chart before 0.20, so its values are converted for `firstCurrentMinor`. */
 export async function readRunningSide(
   io: InputIo,
   options: ChangeInput,
@@ -32,7 +32,7 @@ export async function readRunningSide(
   return { isOld, running }
 }
 
-/** One side of the change, with its files. */
+/** One side of the change (`--from` or `--to`), with its files. */
 export type PlanSide = ImportedRelease & { readonly sources: readonly CommandInput[] }
 
 /**
@@ -51,7 +51,7 @@ export async function readSide(
   const imported = await readFiles(await withChartsBeside(io, sources), {})
   const isOld = imported.ok && imported.converted !== null && convertFor !== undefined
   const taken = acceptImport(io, sources, isOld ? await readFiles(sources, { chart: convertFor }) : imported)
-  // A values file is what Helm installs from.
+  // `file` is the text that the release is installed from. With plain Helm, that is the values file itself.
   const file = taken?.isFile ? (sources[0]?.text ?? null) : (taken?.file ?? null)
   return taken && { ...taken, file, sources }
 }
@@ -70,20 +70,20 @@ export async function chartsOfSides(
   const newest = wanted.target
   const current = compareMinors(running.target, newest) < 0 ? running.target : newest
   const [now, next] = [await requireVersion(from ?? current), await requireVersion(to ?? newest)]
-  // "0.36" stands for the patch release of our templates, unless a later one runs.
+  // A bare "0.36" means the patch release that our templates come from. If a later one is running, keep it instead of downgrading.
   const isAhead =
     patchOf(to ?? newest) === null && isLaterPatch(now.catalog.chartVersion, next.catalog.chartVersion)
   return [now, isAhead ? now : next]
 }
 
-/** The version in a file, if it is available here. */
+/** The chart version in a file; undefined if there is none, or if it is not supported. */
 export const offeredVersionIn = ({ version, chart }: ImportedRelease): string | undefined =>
   chart ? (version ?? chart.minor) : undefined
 
-/** What runs, but is neither in the files nor in the options. */
+/** A fact about the running release that neither the files nor the options give. */
 export type Assumed = 'version' | 'name' | 'namespace'
 
-/** The new file can name the release, which stays the same, but says nothing about the running version. */
+/** Lists the facts that must be assumed. The new file can supply the name and namespace, which stay the same, but not the running version. */
 export const assumedIn = (
   options: Pick<ChangeInput, 'fromChart' | 'name' | 'namespace'>,
   running: ImportedRelease,

@@ -237,6 +237,6 @@ test('leaves out vCluster Platform, apps of apps and commands in comments', asyn
     'service.yaml': service,
   })
   expect({ clusters, others }).toEqual({ clusters: [], others: 3 })
-  // The Application installs a folder of another repository.
+  // The app of apps is reported as a fault, because it installs a folder of another repository, which cannot be read.
   expect(faults).toMatchObject([{ file: { name: 'apps.yaml' }, line: 4 }])
 })
