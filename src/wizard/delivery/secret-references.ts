@@ -4,6 +4,7 @@ import {
   apply,
   type Config,
   controlPlaneEnv,
+  envVariables,
   equals,
   fleetOf,
   get,
@@ -33,7 +34,7 @@ export function withSecretReferences(config: Config): JsonObject | null {
     return name !== null && isPlain && path[0] === 'controlPlane' ? [{ name, value, path }] : []
   })
   if (variables.length === 0) return null
-  const proxies = proxiesWithOneLogin(variables)
+  const proxies = proxiesWithOneLogin(config.overrides, variables)
   const overrides = variables
     .filter((variable) => !proxies.includes(variable))
     .reduce(withReference, config.overrides)
@@ -49,12 +50,18 @@ interface Variable {
   readonly path: Path
 }
 
-/** The proxy URLs of the control plane, which stay in the values without their login. Empty if they have different logins. */
-function proxiesWithOneLogin(variables: readonly Variable[]): readonly Variable[] {
+const isProxy = (name: string): boolean => /^https?_proxy$/i.test(name)
+
+/**
+ * The proxy URLs of the control plane, which stay in the values without their login. Empty unless all proxies have the same login, because
+ * `withLoginSecret` gives it to all of them.
+ */
+function proxiesWithOneLogin(values: JsonObject, variables: readonly Variable[]): readonly Variable[] {
   const proxies = variables.filter(
-    ({ name, path }) => /^https?_proxy$/i.test(name) && equals(path.slice(0, -2), controlPlaneEnv),
+    ({ name, path }) => isProxy(name) && equals(path.slice(0, -2), controlPlaneEnv),
   )
-  const logins = new Set(proxies.map(({ value }) => /\/\/(.*)@/.exec(value)?.[1]))
+  const urls = envVariables(values).flatMap(({ name, value }) => (isProxy(name) && value ? [value] : []))
+  const logins = new Set(urls.map((url) => /^(?:\w+:\/\/)?(.*)@/.exec(url)?.[1]))
   return logins.size === 1 ? proxies : []
 }
 
