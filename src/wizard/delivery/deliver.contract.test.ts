@@ -4,29 +4,33 @@ import { dirname, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import { spawnSync } from '../../child-process.setup.ts'
-import { isPrivate, scriptText, type TargetId } from '../../core/exchange/installers/index.ts'
+import { scriptText, type TargetId } from '../../core/exchange/installers/index.ts'
 import { targets } from '../../core/exchange/targets/target-input.fixture.ts'
 import {
   apply,
+  type Config,
   defaultConfig,
   type Fleet,
   get,
+  isToolId,
   type Json,
   type JsonObject,
   mergeAll,
+  onceFor,
 } from '../../core/index.ts'
 import { evaluateRepository, plainJson } from '../../repositories/index.ts'
+import { sampleOf } from '../../test-depth.setup.ts'
 import { acted, typed, viewOf } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
 import type { Delivery } from './deliver.ts'
-import type { SecretChoice } from './secrets.ts'
+import { findSecrets, secretChoices } from './secrets.ts'
 
 const mark = 'Tr0ub4dor'
 /** Has the syntax of the shell, sed, Terraform, Flux and Go templates. */
 const awkward = `${mark}-$$-\${x}-{{ .y }}-"'\\&,ä`
 
 /** A secret in a list, one that depends on the name, one in a comment, and other settings beside them. */
-const formWith = (password: string, name: string) =>
+const typeForm = (password: string, name: string) =>
   Object.entries({
     'controlPlane.statefulSet.env': [
       { name: 'LEVEL', value: 'on' },
@@ -42,6 +46,17 @@ const formWith = (password: string, name: string) =>
     ...defaultConfig,
     text: `# Ours\n# token: ${mark}-2\n`,
   })
+
+const forms = new Map<string, Config>()
+
+/** Typed once, because the tests of all tools share a few forms. */
+function formWith(password: string, name: string): Config {
+  const form = forms.get(password + name) ?? typeForm(password, name)
+  forms.set(password + name, form)
+  return form
+}
+
+const memberView = onceFor((form: Config, name: string) => viewOf(acted(form, { type: 'name', name })))
 
 /** Git is real. The others keep what they read, and fail for a file that does not exist. */
 const standIns = `
@@ -115,8 +130,8 @@ const byHelm: Reader = ({ sh, read, documents }, name, kind) => {
 /** Flux and Argo CD see only what was committed or applied. */
 const byController: Reader = ({ inGit, read }, name) => {
   const { clusters } = evaluateRepository(new Map([...inGit(), ['applied.yaml', read('../applied')]]))
-  const found = clusters.find((cluster) => cluster.name.value === name)
-  return found && plainJson(found.values)
+  const cluster = clusters.find((other) => other.name.value === name)
+  return cluster && plainJson(cluster.values)
 }
 
 const configOf = (objects: Json[]) => objects.flatMap((object) => get(object, ['data', 'config.yaml']) ?? [])
@@ -155,41 +170,50 @@ const ways = [
   ),
   ...['helm', 'vcluster', 'argo-cd', 'flux', 'terraform'].map((id) => [id, 'several', ['blue', 'red']]),
   ...['helm', 'vcluster', 'argo-cd'].map((id) => [id, 'pull-requests', ['pr-7']]),
-] as [string, Fleet['kind'], [string]][]
+] as [TargetId, Fleet['kind'], [string]][]
+
+const found = findSecrets(formWith(mark, 'a'), viewOf(formWith(mark, 'a')))
 
 describe.each(ways)('%s, %s', (target, kind, names) => {
   const fleet = { kind, names, repository: 'https://github.com/acme/platform.git' }
-  const deliveryOf = (password: string, choice?: SecretChoice) =>
-    delivered(formWith(password, kind === 'one' ? names[0] : 'each-vcluster'), target as TargetId, {
-      fleet,
-      choice,
-    })
-  const { choices } = deliveryOf(mark)
+  const tool = isToolId(target) ? target : undefined
+  const choices = secretChoices(apply(defaultConfig, { cluster: { tool, fleet } }), target, found)
+  // With placeholders, a tool gets the same files as with one of the other choices.
+  const isFilledIn = sampleOf(ways, 3).some((way) => way[0] === target && way[1] === kind)
 
-  test.each(choices)('secrets %s: the steps install the values of the form', (choice) => {
-    const password = choice === 'hidden' ? mark : awkward
-    const delivery = deliveryOf(password, choice)
-    const host = follow(delivery)
-    for (const name of names) {
-      const { minimal, manifests } = viewOf(acted(formWith(password, name), { type: 'name', name }))
-      const [installed, wanted] = readers[target]
-        ? [readers[target](host, name, kind), minimal]
-        : [configOf(host.applied('Secret')), configOf(manifests.flatMap(({ object }) => object ?? []))]
-      expect(installed).toEqual(wanted)
-    }
+  test.each(choices.filter((choice) => isFilledIn || choice !== 'hidden'))(
+    'secrets %s: the steps install the values of the form',
+    (choice) => {
+      const password = choice === 'hidden' ? mark : awkward
+      const delivery = delivered(formWith(password, kind === 'one' ? names[0] : 'each-vcluster'), target, {
+        fleet,
+        choice,
+      })
+      expect(delivery.choice).toBe(choice)
+      const host = follow(delivery)
+      for (const name of names) {
+        const { minimal, manifests } = memberView(formWith(password, name), name)
+        const [installed, wanted] = readers[target]
+          ? [readers[target](host, name, kind), minimal]
+          : [configOf(host.applied('Secret')), configOf(manifests.flatMap(({ object }) => object ?? []))]
+        expect(installed).toEqual(wanted)
+      }
 
-    const texts = JSON.stringify([delivery.steps, delivery.notes])
-    const saved = ['config.yaml', ...delivery.files.map(({ name }) => name)].join()
-    expect((texts.match(/[\w/.-]+\.(?:yaml|tf)\b/g) ?? []).filter((file) => !saved.includes(file))).toEqual(
-      [],
-    )
-    expect(texts).not.toContain(mark)
-    expect(choice === 'hidden' ? JSON.stringify(delivery.files) : '').not.toContain(mark)
+      const texts = JSON.stringify([delivery.steps, delivery.notes])
+      const saved = ['config.yaml', ...delivery.files.map(({ name }) => name)].join()
+      expect((texts.match(/[\w/.-]+\.(?:yaml|tf)\b/g) ?? []).filter((file) => !saved.includes(file))).toEqual(
+        [],
+      )
+      expect(texts).not.toContain(mark)
+      expect(choice === 'hidden' ? JSON.stringify(delivery.files) : '').not.toContain(mark)
 
-    if (choice === 'apart') host.sh('git add --all')
-    const leaks = [...host.inGit()].filter(([, text]) => text.includes(mark) || text.includes('config.yaml:'))
-    expect(choice === 'included' && choice !== choices[0] ? [] : leaks).toEqual([])
-  })
+      if (choice === 'apart') host.sh('git add --all')
+      const leaks = [...host.inGit()].filter(
+        ([, text]) => text.includes(mark) || text.includes('config.yaml:'),
+      )
+      expect(choice === 'included' && choice !== choices[0] ? [] : leaks).toEqual([])
+    },
+  )
 })
 
 test.each(['text', 'manifests', 'everything'] as const)(
@@ -201,15 +225,6 @@ test.each(['text', 'manifests', 'everything'] as const)(
     expect(tracked.includes('# Ours')).toBe(parcel !== 'manifests')
   },
 )
-
-test('a running virtual cluster gets no generated file for its tool', () => {
-  const form = formWith(mark, 'a')
-  const { files } = delivered(
-    apply(form, { cluster: { previous: { chart: form.chart, values: {} } } }),
-    'flux',
-  )
-  expect(files.filter(({ name }) => !isPrivate(name)).map(({ name }) => name)).toEqual(['values.yaml'])
-})
 
 test('closing a pull request removes its cluster without pull_request_target', () => {
   const { files } = delivered(defaultConfig, 'helm', {

@@ -2,25 +2,34 @@ import type { TargetId } from '../../core/exchange/installers/index.ts'
 import { apply, type Config, type Fleet, isToolId } from '../../core/index.ts'
 import { acted, charts, viewOf } from '../actions/wander.fixture.ts'
 import { deliver, type Delivery } from './deliver.ts'
-import type { Parcel } from './request.ts'
+import type { DeliveryRequest } from './request.ts'
 import type { SecretChoice } from './secrets.ts'
 
-interface Wanted {
+interface Wanted extends Partial<Pick<DeliveryRequest, 'parcel' | 'ociChart' | 'link' | 'answers'>> {
   readonly fleet?: Fleet
   readonly choice?: SecretChoice | undefined
-  readonly parcel?: Parcel
 }
 
 /** The files and steps that the page would offer for `target`. Without `choice`, secrets are handled in the default way. */
 export function delivered(
   form: Config,
   target: TargetId,
-  { fleet, choice, parcel = 'tool' }: Wanted = {},
+  { fleet, choice, ...given }: Wanted = {},
 ): Delivery {
   const config = apply(form, { cluster: { tool: isToolId(target) ? target : undefined, fleet } })
-  const options = { parcel, target, shell: 'posix', ociChart: '', link: null, answers: {} } as const
+  const options = {
+    parcel: 'tool',
+    target,
+    shell: 'posix',
+    ociChart: '',
+    link: null,
+    answers: {},
+    ...given,
+  } as const
   const request = { ...options, config, catalog: charts.catalogOf(config.chart), view: viewOf(config) }
   const chart = { derive: viewOf, perform: acted }
   const usual = deliver(request, chart)
-  return choice ? deliver({ ...request, answers: { [usual.question]: choice } }, chart) : usual
+  return choice && choice !== usual.choice
+    ? deliver({ ...request, answers: { [usual.question]: choice } }, chart)
+    : usual
 }

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { page, rest } from '../../i18n/de/index.ts'
 import { setLanguage } from '../../i18n/index.ts'
-import { finishReadme, withLink } from './file-notes.ts'
+import { finishReadme, fleetReadme, withLink } from './file-notes.ts'
 
 const link = 'https://wizard.example/#2.abc'
 const file = (text: string, language: TargetFile['language'] = 'yaml'): TargetFile => ({
@@ -25,15 +25,17 @@ test.each(['yaml', 'hcl', 'shell'] as const)(
   },
 )
 
-test('leaves Markdown files unchanged', () =>
-  expect(withLink(file('# Title\n', 'markdown'), link).text).toBe('# Title\n'))
+test.each(['markdown', 'text'] as const)('leaves %s files unchanged', (language) =>
+  expect(withLink(file('# Title\n', language), link).text).toBe('# Title\n'),
+)
 
 test('leaves the file unchanged without a link', () =>
   expect(withLink(file('a: 1\n'), null).text).toBe('a: 1\n'))
 
 test('replaces the link of an earlier export, even if line endings changed', () => {
-  expect(linked(linked('a: 1\n').replace('abc', 'old'))).toBe(linked('a: 1\n'))
+  expect(linked(linked('a: 1\n').replace('2.abc', '12.old'))).toBe(linked('a: 1\n'))
   const windows = linked('a: 1\n').replaceAll('\n', '\r\n').replace('abc', 'old')
+  expect(linked(linked('a: 1\n').replace('https', 'http'))).toBe(linked('a: 1\n'))
   expect(linked(windows)).toBe(linked('a: 1\r\n'))
 })
 
@@ -51,6 +53,7 @@ test.each([
 
 test.each([
   '# mine\na: 1\n',
+  `a: |\n  ${linked('')}`,
   '# Made with vCluster Wizard.\n# https://wizard.example/#2.abc\na: 1\n',
   '# Made with vCluster Wizard. See also:\n# https://wizard.example/docs\na: 1\n',
 ])('keeps comments of the user: %j', (text) => expect(linked(text)).toContain(text))
@@ -60,10 +63,35 @@ test('keeps a leading byte order mark and the line endings', () =>
 
 const readme = { name: 'README.md', text: '# Virtual cluster\n', language: 'markdown' } as const
 
-test('the README names the secrets as text, and has the link', () => {
-  const found = { inValues: [{ path: ['a', '`b`', 'password'], reason: 'name says secret' }] } as const
-  const { text } = finishReadme(readme, { link, found, choice: 'hidden' })
-  expect(text).toContain('REPLACE-ME')
-  expect(text).toMatch(/^- `a[^`]+password`$/m)
-  expect(text).toContain(`(${link})`)
+const found = {
+  inValues: [['a', 'b`\n`c', 'password'], ['token']].map(
+    (path) => ({ path, reason: 'name says secret' }) as const,
+  ),
+}
+
+test.each([
+  ['hidden', 'Replace every REPLACE-ME'],
+  ['apart', 'do-not-commit, which Git ignores'],
+  ['included', 'secrets in plain text'],
+] as const)(
+  'the README says that secrets are %s, lists them as code, and ends with the link',
+  (choice, words) =>
+    expect(finishReadme(readme, { link, found, choice }).text.split('\n\n')).toEqual([
+      '# Virtual cluster',
+      '## Secrets',
+      expect.stringContaining(words),
+      expect.stringMatching(/^- `a[^`\n]+b\W* \W*n? ?c[^`\n]+password`\n- `token`$/),
+      '## Edit this configuration',
+      expect.stringContaining(`](${link})`),
+    ]),
+)
+
+test('only a README gets notes, and only for secrets or a link', () => {
+  expect(finishReadme(file('a: 1\n'), { link, found, choice: 'apart' })).toEqual(file('a: 1\n'))
+  expect(finishReadme(readme, { link: null, found: { inValues: [] }, choice: 'included' })).toEqual(readme)
 })
+
+test('the README of a fleet names its tool, and has a paragraph for each note', () =>
+  expect(fleetReadme('Flux', ['One.', 'Two.']).text).toMatch(
+    /^# Virtual clusters\n\nFlux installs [^]*\.\n\nOne\.\n\nTwo\.\n$/,
+  ))

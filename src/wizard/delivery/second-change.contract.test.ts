@@ -1,11 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { hostlessOf, isPrivate, scriptText, targetOf } from '../../core/exchange/installers/index.ts'
+import {
+  hostlessOf,
+  isPrivate,
+  scriptText,
+  type TargetFile,
+  targetOf,
+} from '../../core/exchange/installers/index.ts'
 import {
   apply,
   coalesce,
   type Config,
   type JsonObject,
   noStart,
+  onceFor,
   toolIds,
   toolNames,
 } from '../../core/index.ts'
@@ -22,6 +29,7 @@ const size = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volu
 const env = 'controlPlane.statefulSet.env'
 const password = (value: string) => [{ name: 'DB_PASSWORD', value }]
 const plain = acted(clicked(firstVisit(), 'chart: 0.35'), { type: 'name', name: 'red' })
+const withPassword = typed(plain, env, password('Zq7hunter2x'))
 const several = { kind: 'several', names: ['red', 'blue', 'green'], repository: '' } as const
 
 const downloads = toolIds
@@ -45,9 +53,14 @@ const stateOf = (label: string, chart: string, overrides: JsonObject) => [
   coalesce(charts.catalogOf(chart).defaults, overrides),
 ]
 
-describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', ({ tool, fleet, hasSecret }) => {
-  const download = () =>
-    delivered(hasSecret ? typed(plain, env, password('Zq7hunter2x')) : plain, tool, fleet && { fleet }).files
+const filesOf = onceFor(
+  ({ tool, fleet, hasSecret }: (typeof downloads)[number]) =>
+    delivered(hasSecret ? withPassword : plain, tool, fleet && { fleet }).files,
+)
+const clustersOf = onceFor((files: readonly TargetFile[]) => clustersIn(files))
+
+describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', (download) => {
+  const { tool, fleet, hasSecret } = download
   const cases = changes.flatMap(([name, change]) =>
     (fleet ? [false, true] : [false]).map((isForAll) => ({ name, change, isForAll })),
   )
@@ -55,10 +68,10 @@ describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', ({ too
   test.each(sampleOf(cases, 3, tool.length + Number(hasSecret)))(
     '$name, for all: $isForAll',
     async ({ name, change, isForAll }) => {
-      const files = download()
+      const files = filesOf(download)
       const result = await changeInFiles(files, 'red', change, isForAll)
       expect(result.instructions).toEqual([])
-      const expected = (await clustersIn(files)).map(({ label, input }) => {
+      const expected = (await clustersOf(files)).map(({ label, input }) => {
         const before = { ...plain, start: noStart, overrides: input.values }
         const { chart, overrides } = label === 'red' ? result.config : isForAll ? change(before) : before
         return stateOf(label, chart, overrides)
@@ -88,7 +101,7 @@ describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', ({ too
   )
 
   test('a new password never reaches a file in Git', async () => {
-    const { files, instructions, steps } = await changeInFiles(download(), 'red', (config) =>
+    const { files, instructions, steps } = await changeInFiles(filesOf(download), 'red', (config) =>
       typed(config, env, password('N3wPassw0rd')),
     )
     expect(files.length + instructions.length).toBeGreaterThan(0)
@@ -99,7 +112,7 @@ describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', ({ too
 test.each(['argo-cd', 'flux', 'helm', 'terraform'] as const)(
   'a checkout without the private folder shows every cluster of %s',
   async (tool) => {
-    const { files } = delivered(typed(plain, env, password('Zq7hunter2x')), tool, { fleet: several })
+    const { files } = delivered(withPassword, tool, { fleet: several })
     const clusters = await clustersIn(files.filter(({ name }) => !isPrivate(name)))
     const rows = clusters.map(
       ({ label, input }) => `${label} ${input.version} ${input.notes.some(({ isOpen }) => isOpen)}`,

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { defaultConfig } from '../../core/index.ts'
+import { type Cluster, defaultConfig } from '../../core/index.ts'
 import { delivered } from './deliver.fixture.ts'
+import { secretChoices } from './secrets.ts'
 
 const saved = (text: string, invalidText: string | null = null) =>
   delivered({ ...defaultConfig, text, invalidText, overrides: parse(text) ?? {} }, 'helm', {
@@ -27,3 +28,23 @@ test.each(['# A plain word\na: 1 # and another\n', 'a: "# no comment"\n', 'a: 1\
   'saves %j as it is, without a question',
   (text) => expect(saved(text)).toMatchObject({ choices: [], files: [{ text }] }),
 )
+
+const previous = { chart: defaultConfig.chart, values: {} }
+const fleet = { kind: 'several', names: ['a'], repository: '' } as const
+
+test.each([
+  ['helm', {}, 'apart hidden included'],
+  ['helm', { fleet }, 'apart hidden included'],
+  ['flux', { previous }, 'apart hidden included'],
+  // A placeholder in base64 cannot be replaced.
+  ['manifests', {}, 'apart included'],
+  // These read one file, which is never committed.
+  ['helm', { previous }, 'included hidden'],
+  ['docker', { tool: 'docker' }, 'included hidden'],
+] as const)('%s with %j offers: %s', (target, cluster: Partial<Cluster>, choices) => {
+  const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, ...cluster } }
+  const inValues = [{ path: ['token'], reason: 'name says secret' }] as const
+  expect(secretChoices(config, target, { inValues, isInText: false, redacted: config }).join(' ')).toBe(
+    choices,
+  )
+})

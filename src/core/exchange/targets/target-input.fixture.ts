@@ -38,3 +38,9 @@ export async function targetInput(choices: Choices = {}): Promise<TargetInput & 
 }
 
 export const targets = targetIds.map((id) => ({ ...targetOf(id), id }))
+
+/** Values that suggest a host cluster without internet access. */
+export const offlineValues: JsonObject = {
+  controlPlane: { advanced: { defaultImageRegistry: 'registry.example' } },
+  telemetry: { enabled: false },
+}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { madeFiles } from '../../targets/made-files.fixture.ts'
-import { targetInput } from '../../targets/target-input.fixture.ts'
+import { offlineValues, targetInput } from '../../targets/target-input.fixture.ts'
 import { terraformTool } from './index.ts'
 
 test('an install reads the values file next to it', async () => {
@@ -28,15 +28,33 @@ test('plans do not show secret values', async () => {
     overrides: { platform: { token: 'abc' } },
     split: true,
   })
-  expect(madeFiles(terraformTool, input)['main.tf']).toContain(
-    'sensitive(file("${path.module}/do-not-commit/secrets.values.yaml")),',
-  )
+  expect(madeFiles(terraformTool, input)['main.tf']).toContain(`
+    file("\${path.module}/values.yaml"),
+    sensitive(file("\${path.module}/do-not-commit/secrets.values.yaml")),
+`)
+  expect(terraformTool.files(input)).toMatchObject({
+    notes: expect.arrayContaining([expect.stringContaining('state contains the secret values')]),
+  })
 })
 
-test('an upgrade explains how to import the release', async () => {
-  const result = terraformTool.files(await targetInput({ release: { isUpgrade: true } }))
-  expect(result.ok && result.notes.join('\n')).toContain('terraform import')
+test.each([
+  [false, 'After a failed installation'],
+  [true, 'If Terraform does not manage the release yet'],
+])('explains when to import the release (upgrade: %s)', async (isUpgrade, occasion) => {
+  const input = await targetInput({ release: { name: 'shop', namespace: 'team', isUpgrade } })
+  expect(terraformTool.files(input)).toMatchObject({
+    files: [{ language: 'hcl', text: expect.stringContaining(`create_namespace = ${!isUpgrade}`) }, {}],
+    notes: [
+      expect.stringContaining('Configure the provider'),
+      expect.stringMatching(`^${occasion}.*terraform import helm_release.vcluster team/shop`),
+    ],
+  })
 })
+
+test("without internet access, the chart comes from the user's registry", async () =>
+  expect(madeFiles(terraformTool, await targetInput({ overrides: offlineValues }))['main.tf']).toMatch(
+    /source += "hashicorp\/helm"[^]*repository += "oci:\/\/registry.example\/charts"/,
+  ))
 
 test('a name is a literal, never a template', async () => {
   const name = '"${file("/etc/passwd")}"'
