@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
 import { derive } from '../../core/derive.ts'
-import { defaultConfig, loadCatalog, type Config, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, loadCatalog, type Config, type Json, type JsonObject } from '../../core/index.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { set } from '../../core/text/values/tree.ts'
+import { homes } from '../form/components.ts'
+import { withValue } from '../form/conditions.ts'
 import { steps } from './index.ts'
 import { toleratedFailures } from './high-availability/failures.ts'
-import { summaryOf } from './summaries.ts'
+import { ownValuesText, summaryOf } from './summaries.ts'
 
 const version = await loadVersion('0.36')
 if (!version || !(await loadCatalog('0.36'))) throw new Error('No chart 0.36')
@@ -109,4 +111,77 @@ const onNodes = (nodes: number) => {
 test('only pods with a node count among those that can fail', () => {
   expect(onNodes(3)).toEqual(['Stops if a node fails', 0])
   expect(onNodes(2)).toEqual(['2 of 3 nodes', 0])
+})
+
+/** The line of one step, with dotted settings on top of `base`. */
+function lineOf(step: string, settings: Readonly<Record<string, Json>>, base: JsonObject = {}): string {
+  const { config, view } = inputOf(
+    Object.entries(settings).reduce((all, [path, value]) => withValue(all, path, value), base),
+  )
+  return summaryOf(step, view, config)
+}
+
+test.each<[volume: JsonObject, line: string]>([
+  [{ emptyDir: {} }, 'No volumes'],
+  [{ hostPath: { path: '/data' } }, '/data on the node'],
+  [{ persistentVolumeClaim: { claimName: 'ours' } }, 'Existing claim ours'],
+  [{ persistentVolumeClaim: {} }, 'Existing claim'],
+  [{ nfs: { server: 'files.example', path: '/data' } }, 'Your own volume'],
+])('the data volume %j reads "%s"', (volume, line) => {
+  const persistence = { dataVolume: [{ name: 'data', ...volume }], volumeClaim: { enabled: false } }
+  expect(lineOf('persistence', { [`${homes.controlPlane}.persistence`]: persistence })).toBe(line)
+})
+
+const pool = { 'eks.amazonaws.com/nodegroup': 'infra' }
+const etcdApart = { [`${homes.etcd}.scheduling.affinity`]: {} }
+const dnsTogether = { [homes.coredns]: { replicas: 2, topologySpreadConstraints: [] } }
+const selecting = (nodeSelector: JsonObject) => ({
+  [`${homes.controlPlane}.scheduling.nodeSelector`]: nodeSelector,
+})
+
+test.each<[line: string, settings: Record<string, Json>]>([
+  ['Varies by component', etcdApart],
+  ['Pool infra', { ...etcdApart, ...selecting(pool) }],
+  ['Pool infra', { ...dnsTogether, ...selecting(pool) }],
+  ['Pool ?, disk=, one per node', selecting({ 'eks.amazonaws.com/nodegroup': '', disk: '' })],
+  [
+    'Pool infra, disk=ssd, dns=yes, one per node',
+    {
+      ...selecting(pool),
+      [`${homes.etcd}.scheduling.nodeSelector`]: { ...pool, disk: 'ssd' },
+      [`${homes.coredns}.nodeSelector`]: { dns: 'yes' },
+    },
+  ],
+])('the placement of several components reads "%s"', (line, settings) =>
+  expect(lineOf('scheduling', settings, highlyAvailable)).toBe(line),
+)
+
+test('a required topology spread also keeps replicas on different nodes', () => {
+  const constraint = {
+    maxSkew: 1,
+    topologyKey: 'kubernetes.io/hostname',
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector: { matchLabels: { app: 'vcluster' } },
+  }
+  const settings = { [`${homes.controlPlane}.scheduling`]: { topologySpreadConstraints: [constraint] } }
+  expect(lineOf('scheduling', settings, highlyAvailable)).toBe('One replica per node')
+})
+
+test('CoreDNS is mentioned only if it alone may share a node', () =>
+  expect(lineOf('scheduling', dnsTogether)).toBe('Any node'))
+
+test('counts the settings of pods and images', () => {
+  const image = { [`${homes.controlPlane}.image.registry`]: 'registry.example' }
+  const both = { ...image, [`${homes.controlPlane}.imagePullPolicy`]: 'Always' }
+  expect([{}, image, both].map((settings) => lineOf('pods-and-image', settings))).toEqual([
+    'Defaults',
+    '1 setting',
+    '2 settings',
+  ])
+})
+
+test('describes own values by store, replicas and volumes; without a host cluster, by the store', () => {
+  const { config, view } = inputOf({})
+  expect(ownValuesText(view, config)).toBe('SQLite · One replica · 5 Gi, default class')
+  expect(ownValuesText(view, { ...config, cluster: { ...config.cluster, tool: 'docker' } })).toBe('SQLite')
 })

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest'
 import { redact } from '../../core/cluster/secrets/index.ts'
-import { type Config, decodeLink, defaultConfig, encodeLink, type JsonObject } from '../../core/index.ts'
+import {
+  apply,
+  type Config,
+  decodeLink,
+  defaultConfig,
+  encodeLink,
+  type JsonObject,
+} from '../../core/index.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
 import { withOwnSecrets } from './keep-secrets.ts'
 
@@ -13,6 +20,7 @@ test.each<(host: string) => JsonObject>([
   (host) => ({ dataSource: `mysql://u:${secret}@${host}/d` }),
   (host) => ({ host, password: secret }),
   (host) => ({ host, auth: { password: secret } }),
+  (host) => ({ host, secrets: { login: { password: secret } } }),
   (host) => ({
     env: [
       { name: 'DB_HOST', value: host },
@@ -39,4 +47,29 @@ test('a link cannot make a secret public', () => {
   expect(viewOf(config).valuesYaml).not.toContain('*a')
   const { fragment } = encodeLink(config, defaultConfig, {}, { withComments: true })
   expect(JSON.stringify(decodeLink(fragment, defaultConfig))).not.toContain(secret)
+})
+
+test.each<JsonObject>([
+  { password: secret },
+  { auth: { password: secret } },
+  { env: [{ name: 'DB_PASSWORD', value: secret }] },
+])('a change outside its address does not keep a secret back: %j', (database) => {
+  const own = { app: { database, replicas: 1 } }
+  const changed = { app: { database, replicas: 2 } }
+  expect(taken(redact(changed).values, own)).toEqual(changed)
+})
+
+test('the address of a secret in a list is that list, not its section', () => {
+  const pods = (replicas: number) => ({ pods: { env: [{ name: 'DB_PASSWORD', value: secret }], replicas } })
+  expect(taken(redact(pods(2)).values, pods(1))).toEqual(pods(2))
+})
+
+test('the running release gets its own secrets back, if the reader has it too', () => {
+  const [values, wanted] = [{ a: { password: secret } }, { a: { password: 'Yk8tiger3z' } }]
+  const running = (previous: JsonObject, overrides: JsonObject) =>
+    apply(configOf(overrides), { cluster: { previous: { chart: '0.35', values: previous } } })
+  const link = running(redact(values).values, redact(wanted).values)
+  expect(withOwnSecrets(link, running(values, wanted))).toEqual(running(values, wanted))
+  expect(withOwnSecrets(link, configOf(wanted))).toEqual(running(redact(values).values, wanted))
+  expect(withOwnSecrets(configOf({}), running(values, wanted)).cluster.previous).toBeNull()
 })

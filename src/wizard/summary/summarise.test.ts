@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { apply, type Config, diff, type Json, noStart, toEdit } from '../../core/index.ts'
+import { apply, type Config, defaultConfig, diff, type Json, noStart, toEdit } from '../../core/index.ts'
 import { isExhaustive, sampleOf } from '../../test-depth.setup.ts'
 import { charts, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
 import { valueAt } from '../form/conditions.ts'
-import { changedSecrets, compareSummaries } from './differences.ts'
+import { compareSummaries } from './differences.ts'
 import { summaryMarkdown } from './markdown.ts'
 import { summarise } from './summarise.ts'
 
@@ -51,6 +51,36 @@ test('says what was decided, also to a reader who has only the values', () => {
   `)
 })
 
+const statedIn = (config: Config): readonly string[] =>
+  summaryOf(config).answers.flatMap(({ id, isImplied }) => (isImplied ? [] : id))
+
+test('states alerts even if they are off, and the anti-affinity of all components or none', () => {
+  const small = clicked(firstVisit(), 'preset: try-out')
+  const usual = statedIn(small)
+  expect(usual).toContain('alerts')
+  const added = statedIn(clicked(small, 'nodes-control-plane: always')).filter((id) => !usual.includes(id))
+  expect(added).toEqual(['nodes-control-plane', 'nodes-coredns'])
+})
+
+test("an answer that equals its step's line is stated once", () => {
+  const { answers } = summaryOf(clicked(firstVisit(), 'store: external-etcd', 'api-access: node-port'))
+  const stated = answers.filter(({ isImplied }) => !isImplied).map(({ step, words }) => `${step}: ${words}`)
+  expect(stated).toEqual([...new Set(stated)])
+})
+
+test('without a host cluster, steps about pods have no line', () => {
+  const docker = apply(defaultConfig, { cluster: { tool: 'docker' } })
+  expect(statedIn(docker).filter((id) => id.startsWith('step/'))).toEqual(
+    ['distro', 'backing-store', 'workloads', 'isolation'].map((step) => `step/${step}`),
+  )
+})
+
+test('a running virtual cluster has the summary of a new one', () => {
+  const previous = { chart: '0.35', values: {} }
+  const running = apply(backedUp, { release: { isUpgrade: true }, cluster: { previous } })
+  expect(summaryOf(running)).toEqual(summaryOf(backedUp))
+})
+
 test('the answers explain all that a click writes', () => {
   const unexplained = sampleOf(controlsOf(backedUp), 3)
     .filter(({ name }) => name !== 'chart' && !name.startsWith('synced/'))
@@ -89,10 +119,24 @@ test('different values never have the same summary, and a comparison lists the c
 
 test('an edited backup job is not called ours, and nothing hides between manifests', () => {
   const edited = summaryOf(typed(backedUp, manifests, template.replace('Forbid', 'Allow')))
-  expect(edited.answers.find(({ id }) => id === 'etcd-backups')?.words).toMatch(/^Your own manifest/)
+  expect(edited.answers.filter(({ words }) => words.startsWith('Your own manifest'))).toMatchObject([
+    { id: 'etcd-backups', note: 'Daily at 03:00 to S3, 14 kept', isImplied: false },
+  ])
   expect(edited.alsoSet.map(({ title }) => title)).toEqual(['Extra host manifests: CronJob'])
   const hidden = template.replace('\n---\n', '\n--- {kind: Hidden}\n').replace('Forbid', 'Allow')
   expect(textOf(typed(backedUp, manifests, hidden))).toContain('kind: Hidden')
+})
+
+test("a manifest of the user beside ours does not make ours the user's own", () => {
+  const own = `${template}---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ours\n`
+  const { answers, alsoSet } = summaryOf(
+    typed(typed(backedUp, manifests, own), 'plugin.ours.config.copy', template.replace('Forbid', 'Allow')),
+  )
+  expect(answers).toEqual(summaryOf(backedUp).answers)
+  expect(alsoSet.map(({ title }) => title)).toEqual([
+    'Extra host manifests: ConfigMap',
+    expect.stringContaining('copy'),
+  ])
 })
 
 test('differences are answers, and the settings that those do not explain', () => {
@@ -113,7 +157,7 @@ test('differences are answers, and the settings that those do not explain', () =
   `)
 })
 
-test('Markdown has no secrets and no active text, but a new secret is a change', () => {
+test('Markdown has no secrets and no active text', () => {
   const config = typed(
     clicked(firstVisit(), 'store: external-database'),
     dataSource,
@@ -122,8 +166,4 @@ test('Markdown has no secrets and no active text, but a new secret is a change',
   const text = textOf(typed(typed(config, '<img>', '[x](y) @all'), 'lines', 'a\n```\nb'))
   expect(text).not.toMatch(/hunter2|<img>|\[x\]|@all/)
   expect(text).toContain('````yaml')
-  expect(changedSecrets(config.overrides, config.overrides)).toEqual([])
-  expect(
-    changedSecrets(config.overrides, typed(config, dataSource, 'mysql://u:hunter3@db/d').overrides),
-  ).toHaveLength(1)
 })

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import { summaryMarkdown } from './markdown.ts'
+import { rowOf, summaryWith } from './summary.fixture.ts'
+
+test('groups the stated rows under headings, and ends with the remarks', () => {
+  const answers = [
+    ...['start', 'host', 'install', 'findings'].map((step) => rowOf(step, 'Yes', { step })),
+    rowOf('Optional', 'On', { step: 'access', note: 'why' }),
+    rowOf('Reviewed', 'Off', { rules: { isAlwaysStated: true } }),
+    rowOf('Implied', 'On', { isImplied: true }),
+    rowOf('Store', 'etcd', { step: 'backing-store' }),
+    rowOf('Other', 'On', { step: 'settings' }),
+  ]
+  expect(summaryMarkdown(summaryWith({ answers }), ['One.', '*Two*'])).toBe(`## shop
+
+### Control plane
+
+- **Store:** etcd
+- **Other:** On
+
+### Operation
+
+- **Optional:** On (why)
+- **Reviewed:** Off
+
+### Installation
+
+- **start:** Yes
+- **host:** Yes
+- **install:** Yes
+- **findings:** Yes
+
+One.
+
+\\*Two\\*
+`)
+})
+
+test('only YAML of several lines becomes a code block, inside its list item', () => {
+  const alsoSet = [
+    rowOf('List', '- a\n- b', { isCode: true, note: 'path' }),
+    rowOf('Size', '5Gi', { isCode: true }),
+    rowOf('Text', 'a\nb'),
+  ]
+  expect(summaryMarkdown(summaryWith({ alsoSet }))).toBe(`## shop
+
+### Also set
+
+- **List:** (path)
+  \`\`\`yaml
+  - a
+  - b
+  \`\`\`
+- **Size:** 5Gi
+- **Text:** a b
+`)
+})

@@ -1,0 +1,21 @@
+import type { SummaryRow } from './row.ts'
+import type { ConfigSummary } from './summarise.ts'
+
+/** A row whose title is its ID. */
+export const rowOf = (id: string, words: string, rest: Partial<SummaryRow> = {}): SummaryRow => ({
+  id,
+  title: id,
+  step: 'distro',
+  words,
+  ...rest,
+})
+
+export const summaryWith = (parts: Partial<ConfigSummary>): ConfigSummary => ({
+  title: 'shop',
+  count: 1,
+  answers: [],
+  alsoSet: [],
+  values: {},
+  defaults: {},
+  ...parts,
+})
