@@ -95,12 +95,11 @@ export const areas: Readonly<Record<string, Area>> = {
       'core/text/values/file-header.ts',
     ],
     tests: [
-      'core/exchange/installers/terraform/files',
-      ...['targets', 'given-values', 'tools.contract', 'schemas.contract'].map(
-        (name) => `core/exchange/targets/${name}`,
-      ),
-      'wizard/delivery/*',
-      'wizard/steps/start/open-file',
+      'core/text/values/file-header',
+      ...['argo-cd', 'flux', 'terraform'].map((tool) => `core/exchange/installers/${tool}/files`),
+      ...['file-notes', 'secret-references', 'secrets', 'deliver'].map((name) => `wizard/delivery/${name}`),
+      ...['targets', 'schemas.contract'].map((name) => `core/exchange/targets/${name}`),
+      'wizard/delivery/deliver.contract',
     ],
   },
   summary: {
@@ -108,7 +107,13 @@ export const areas: Readonly<Record<string, Area>> = {
       ...modules('wizard/summary', 'differences facts keep-secrets markdown replay settings summarise'),
       ...modules('wizard/steps', 'summaries figures'),
     ],
-    tests: ['wizard/steps/summaries', 'wizard/summary/*'],
+    tests: [
+      ...['settings', 'differences', 'facts', 'markdown', 'keep-secrets'].map(
+        (name) => `wizard/summary/${name}`,
+      ),
+      ...['figures', 'summaries'].map((name) => `wizard/steps/${name}`),
+      'wizard/summary/*',
+    ],
   },
   links: {
     sources: modules('core/exchange/share', 'index address bytes contents passages stored-keys'),

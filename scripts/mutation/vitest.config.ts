@@ -20,7 +20,8 @@ export default defineConfig({
     include: patterns,
     // If a test were the first to import a source, Stryker would run only that test for the faults in its constants.
     setupFiles: ['src/properties.setup.ts', ...sources.map((path) => posix.join('src', path))],
-    env: { RULE_MODULES: stepRules },
+    // `SEED` chooses the mutants. The properties keep the cases of `npm test`.
+    env: { RULE_MODULES: stepRules, SEED: '1' },
     sequence: { sequencer: InListedOrder },
     isolate: false,
     testTimeout: 60_000,
