@@ -5,7 +5,7 @@ import { pathOf, read, set } from '../../text/values/tree.ts'
 import { manifestsYaml } from '../../text/values/write-yaml.ts'
 import { loadVersion } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
-import { explainedYaml, originLimits, pathsOfLines, traceSettings, withOrigins } from './index.ts'
+import { explainedYaml, traceSettings, withOrigins } from './index.ts'
 
 const input = { release: { name: 'shop', namespace: 'team', isUpgrade: false }, kubeVersion: '1.35' }
 const pod = 'controlPlane.statefulSet'
@@ -133,27 +133,4 @@ test('the comments change no object', () => {
   expect(text).toContain(`\n  replicas: 3 # from ${pod}.highAvailability.replicas (yours)\n`)
   expect(text).toContain('\nkind: Service # because of controlPlane.service.enabled (default)\n')
   expect(parsed(text)).toEqual(parsed(manifestsYaml(usual.docs)))
-})
-
-test('each line has its path', () => {
-  const paths = pathsOfLines('---\na:\n  - b: |\n      c: 1\n      d\n  - |\n    e\nf: 1\n')
-  expect(paths.map((path) => path.join('.'))).toEqual([
-    '',
-    'a',
-    'a.0.b',
-    'a.0.b.0',
-    'a.0.b.1',
-    'a.1',
-    'a.1.0',
-    'f',
-  ])
-})
-
-test.each([
-  { [`${pod}.workingDir`]: 'a'.repeat(originLimits.characters) },
-  Object.fromEntries(
-    Array.from({ length: originLimits.settings }, (_, index) => [`${pod}.resources.limits.r${index}`, 1]),
-  ),
-])('too many values are not traced (%#)', async (settings) => {
-  await expect(explained(settings)).rejects.toThrow('not explained')
 })

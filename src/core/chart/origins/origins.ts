@@ -52,7 +52,10 @@ function lineFinder(text: string): (path: Path) => number {
   return (path) => {
     const line = locate(path)?.startLine ?? 0
     // For a block scalar in a list (`- |`), the locator gives the first line of the content, not the line with the dash.
-    return /^(?: *- )+\|[-+\d]*$/.test(lines[line - 2] ?? '') ? line - 1 : line
+    const [above = '', own = ''] = [lines[line - 2], lines[line - 1]]
+    // A string may end with such a line, too. The field that follows it is indented less.
+    const isContent = own === '' || own.search(/\S/) > above.indexOf('-')
+    return isContent && /^(?: *- )+\|[-+\d]*$/.test(above) ? line - 1 : line
   }
 }
 
