@@ -1,8 +1,16 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { findMarkedValues } from '../../checks/values-to-fill.ts'
+import { isEffectUnknown, leftOutSettings } from '../../cluster/secrets/left-out.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { markMissing } from './address.ts'
+import {
+  describeMissing,
+  listMissing,
+  markMissing,
+  type MissingContent,
+  reduceToAddress,
+  stillMissing,
+} from './address.ts'
 import { writeFragment } from './codecs.ts'
 import { decodeLink, encodeAddress, encodeLink } from './index.ts'
 
@@ -69,4 +77,91 @@ test('running values stay incomplete in later addresses and links, also without 
 test('text of a stranger is not shown as a missing setting', () => {
   const sparse = { c: '0.36', x: { settings: ['Call this number'], parts: [] } }
   expect(open(writeFragment(sparse)).missing).toEqual({ settings: [], parts: ['unknown'] })
+})
+
+test('there is no address for a configuration that exceeds the limits of a link', () => {
+  const cluster = { ...defaultConfig.cluster, nodes: 1_000_000 }
+  expect(encodeAddress({ ...defaultConfig, cluster }, defaultConfig)).toBeNull()
+})
+
+test.each<[Partial<Config>, string]>([
+  [{ release: { ...defaultConfig.release, name: 'Open Sesame' } }, 'a name or version of the cluster'],
+  [{ cluster: { ...defaultConfig.cluster, kubeVersion: 'Open Sesame' } }, 'a name or version of the cluster'],
+  [
+    { cluster: { ...defaultConfig.cluster, previous: { chart: '0.36', values: { a: 'b' } } } },
+    'a part of the running values',
+  ],
+  [{ invalidText: 'a: [' }, 'text with errors'],
+  [{ text: '# Ask Ana\n' }, 'comments'],
+])('an address of %j lacks %s', (parts, words) => {
+  const { missing } = reduceToAddress({ ...defaultConfig, ...parts })
+  expect(missing && listMissing(missing)).toBe(words)
+})
+
+test.each([
+  [20, /s19$/],
+  [23, /s19, 3 more$/],
+])('at most 20 of %i missing settings are listed', (length, end) => {
+  const settings = Array.from({ length }, (_, index) => `s${index}`)
+  expect(listMissing({ settings, parts: [] })).toMatch(end)
+})
+
+const running: Config = {
+  ...defaultConfig,
+  cluster: { ...defaultConfig.cluster, previous: { chart: '0.36', values: {} } },
+}
+
+describe.each<[MissingContent, 'values' | 'other text' | 'remarks']>([
+  [{ settings: [env], parts: [] }, 'values'],
+  [{ settings: [], parts: ['unknown', 'comments'] }, 'values'],
+  [{ settings: [], parts: ['running'] }, 'values'],
+  [{ settings: [], parts: ['release'] }, 'other text'],
+  [{ settings: [], parts: ['mutes', 'comments'] }, 'remarks'],
+])('an address that lacks %j', (missing, lack) => {
+  test('makes the effect on a running cluster unknown only if it lacks values', () => {
+    expect(isEffectUnknown(markMissing(running, missing))).toBe(lack === 'values')
+    expect(describeMissing(missing, running)).toHaveLength(lack === 'values' ? 2 : 1)
+    expect(describeMissing(missing, defaultConfig)).toHaveLength(1)
+  })
+
+  test('gets one warning in its file, unless it lacks only remarks', () => {
+    const once = markMissing(defaultConfig, missing)
+    expect(once.text.includes('# Incomplete: opened from an address')).toBe(lack !== 'remarks')
+    expect(once.confirmedChecks).toEqual([])
+    expect(markMissing(once, missing)).toEqual(once)
+  })
+})
+
+test('a configuration is complete again when its missing setting is filled in', () => {
+  const marked = markMissing(running, { settings: [env], parts: [] })
+  expect(stillMissing(marked)).toEqual({ settings: [env], parts: [] })
+  expect(stillMissing({ ...marked, overrides: config.overrides })).toBeNull()
+})
+
+test('running values are no longer missing when the running cluster is removed', () => {
+  const marked = markMissing(running, { settings: [], parts: ['running'] })
+  expect(stillMissing({ ...marked, cluster: defaultConfig.cluster })).toBeNull()
+})
+
+test('the next address adds new gaps to the earlier ones', () => {
+  const marked = markMissing(running, { settings: [env], parts: ['running'] })
+  const overrides = { controlPlane: { statefulSet: { args: ['Open Sesame'] } } }
+  expect(reduceToAddress({ ...marked, overrides }).missing).toEqual({
+    settings: ['controlPlane.statefulSet.args', env],
+    parts: expect.arrayContaining(['running']),
+  })
+})
+
+test("the comments begin on a new line after the user's text", () => {
+  const { text } = markMissing({ ...defaultConfig, text: '# Mine' }, { settings: [], parts: ['release'] })
+  expect(text).toMatch(/^# Mine\n# Incomplete/)
+})
+
+test('beyond 20 missing settings, the others are still named, without a to-do comment', () => {
+  const settings = Array.from({ length: 22 }, (_, index) => `s${index}`)
+  const { text } = markMissing(defaultConfig, { settings, parts: [] })
+  expect(leftOutSettings(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
+    settings.map((setting, index) => [setting, index >= 20]),
+  )
+  expect(text.split('\n').filter((line) => !line.startsWith('#'))).toEqual([''])
 })

@@ -25,6 +25,8 @@ export interface MissingContent {
 
 /** Ends the values file of an incomplete address. It stays with drafts, downloads and later links. */
 const warning = '# Incomplete: opened from an address without free text.\n# Ask for a link from Share.\n'
+/** Without the first `#`, which unwrapping removes if another comment comes before it. */
+const warningWords = unwrapComments(`\n${warning}`).trim()
 
 /** Adding a to-do comment parses the text again, and a longer list would not help the reader. */
 const maxNamed = 20
@@ -105,7 +107,7 @@ export function markMissing(config: Config, missing: MissingContent): Config {
     text:
       marked.replace(/(?<=[^\n])$/, '\n') +
       partial.join('') +
-      (unwrapComments(marked).includes(unwrapComments(warning)) ? '' : warning),
+      (unwrapComments(marked).includes(warningWords) ? '' : warning),
     confirmedChecks: isPartial ? [...confirmedChecks, partialRunningTick] : confirmedChecks,
   }
 }

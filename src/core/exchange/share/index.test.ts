@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Config, defaultConfig, noStart } from '../../config.ts'
 import type { Json } from '../../text/json.ts'
-import { decodeLink, encodeLink } from './index.ts'
+import { decodeLink, encodeLink, noteLimits, redact, toSparse } from './index.ts'
 import { runsOf } from '../../../test-depth.setup.ts'
 
 const open = (fragment: string): ReturnType<typeof decodeLink> => decodeLink(fragment, defaultConfig)
@@ -102,6 +102,11 @@ describe('a chart that is not offered', () => {
     expect(decoded).toMatchObject({ ok: true, config: { chart: given }, notes })
   })
 
+  test('stays as it is if it is a package, which the reader provides', () => {
+    const chart = '0.36.1@0123456789abcdef'
+    expect(open(encode({ chart }))).toMatchObject({ config: { chart }, notes: [] })
+  })
+
   test('does not open if no chart is offered', () =>
     expect(decodeLink(encode({}), defaultConfig, [])).toMatchObject({ ok: false, problem: 'invalid' }))
 })
@@ -165,6 +170,7 @@ describe('notes of the sender', () => {
     const { fragment, omitted } = encodeLink({ ...defaultConfig, overrides }, defaultConfig, {}, { note })
     expect(open(fragment)).toMatchObject({ note: 'The password is REPLACE-ME, the token REPLACE-ME' })
     expect(omitted.map(({ path }) => path.at(-1))).toEqual(['dataSource', 'note'])
+    expect(omitted.at(-1)?.reason).toBe(redact({ note }).omitted[0]?.reason)
   })
 
   test('a bare copy of a new or a running password leaves the note and the reasons', () => {
@@ -179,6 +185,17 @@ describe('notes of the sender', () => {
     })
   })
 
+  test('lose a password even if the limit of a note would cut it in two', () => {
+    const note = `${'x'.repeat(noteLimits.note - 8)} newZebra42x`
+    const given = { ...defaultConfig, overrides: withPassword('newZebra42x') }
+    const { fragment, omitted } = encodeLink(given, defaultConfig, {}, { note })
+    expect(open(fragment)).toMatchObject({ note: expect.stringMatching(/ REPLACE$/) })
+    expect(omitted.at(-1)).toEqual({ path: ['note'], reason: 'name says secret' })
+  })
+
+  test('have no comments if there is no file', () =>
+    expect(encodeLink({ ...defaultConfig, text: '\n' }, defaultConfig, {}, notes).hasComments).toBe(false))
+
   test('are limited: a long note is cut, and a long file loses its comments', () => {
     const long = { ...config, text: `${text}# ${'x'.repeat(140_000)}\n` }
     const { fragment, hasComments } = encodeLink(long, defaultConfig, {}, { ...notes, note: 'x'.repeat(900) })
@@ -188,6 +205,13 @@ describe('notes of the sender', () => {
       config: { ...config, text: '', start: noStart },
     })
   })
+})
+
+test('a link contains only what differs from the base, and its values only once', () => {
+  const config = { ...defaultConfig, release: { ...defaultConfig.release, name: 'own' }, overrides: { a: 1 } }
+  expect(toSparse(config, config, {})).toStrictEqual({ c: config.chart, v: { a: 1 } })
+  const n = { file: 'a: 1' }
+  expect(toSparse(config, defaultConfig, {}, n)).toStrictEqual({ c: config.chart, r: { name: 'own' }, n })
 })
 
 test("the user's own installation file is left out", () => {
