@@ -19,14 +19,34 @@ const images = async (overrides: JsonObject, options: ChartOptions): Promise<(Js
 
 const k8s = (settings: JsonObject): JsonObject => ({ controlPlane: { distro: { k8s: settings } } })
 
+it.each(['livenessProbe', 'readinessProbe', 'startupProbe'])('omits only a disabled %s', async (name) => {
+  const object = await workload(statefulSet({ probes: { [name]: { enabled: false } } }))
+  const fields = Object.keys(at(object, 'spec.template.spec.containers.0') as JsonObject)
+  expect(fields.filter((field) => field.endsWith('Probe'))).toHaveLength(2)
+  expect(fields).not.toContain(name)
+})
+
+it("prefers the user's image tag to the chart version", async () =>
+  expect(
+    at(await workload(statefulSet({ image: { tag: 'mine' } })), 'spec.template.spec.containers.0.image'),
+  ).toMatch(/:mine$/))
+
 describe('init containers', () => {
+  it('copies the pull policy of the Kubernetes image', async () => {
+    const object = await workload(k8s({ imagePullPolicy: 'Never' }))
+    expect(at(object, 'spec.template.spec.initContainers.0.imagePullPolicy')).toBe('Never')
+  })
+
   it.each([
     ['0.24', {}, {}, 'v1.31.4'],
     ['0.24', {}, { kubeVersion: 'v1.31.4-eks-1' }, 'v1.31.4'],
     ['0.24', {}, { chartVersion: 'test-v1.29.2' }, 'v1.29.2'],
     ['0.24', { version: 'v1.30.0' }, {}, 'v1.30.0'],
     ['0.24', { version: 'v1.30.0', apiServer: { image: { tag: 'mine' } } }, {}, 'mine'],
+    ['0.24', {}, { kubeVersion: 'v1.31.14' }, 'v1.31.14'],
+    ['0.24', {}, { chartVersion: 'test-not-v1.29.2' }, 'v1.32.1'],
     ['0.20', {}, {}, 'v1.30.2'],
+    ['0.20', { version: 'v1.29.0', apiServer: { image: { tag: 'mine' } } }, {}, 'mine'],
     ['0.20', { version: 'v1.29.0' }, {}, 'v1.29.0'],
     ['0.25', { version: 'v1.30.0' }, {}, 'v1.30.0'],
   ])('chart %s with %j on %j: Kubernetes %s', async (minor, settings, given, tag) =>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
 import { get } from '../../../text/values/tree.ts'
-import { TemplateError } from '../context.ts'
+import { setting } from '../testing/setting.fixture.ts'
 
 const at = (node: Json | undefined, path: string): Json | undefined => get(node ?? null, path.split('.'))
 
@@ -17,7 +17,8 @@ const etcd = async (settings: JsonObject, release = 'my'): Promise<Json | undefi
     await openTestChart(store('etcd', { deploy: { enabled: true, statefulSet: settings } }), { release })
   ).documents('etcd-statefulset.yaml')[0]
 
-const container = 'spec.template.spec.containers.0'
+const pod = 'spec.template.spec'
+const container = `${pod}.containers.0`
 
 describe('the etcd StatefulSet', () => {
   it.each([
@@ -34,7 +35,61 @@ describe('the etcd StatefulSet', () => {
   )
 
   it('limits the number of members, so that a typo does not freeze the page', async () => {
-    await expect(etcd({ highAvailability: { replicas: 3_000_000_000 } })).rejects.toThrow(TemplateError)
+    await expect(etcd({ highAvailability: { replicas: 3_000_000_000 } })).rejects.toMatchObject({
+      kind: 'render',
+      message: expect.stringContaining('10000 members'),
+      path: 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'.split('.'),
+    })
+  })
+
+  it.each<[string, Json, string]>([
+    ['labels.own', 'a', 'metadata.labels.own'],
+    ['pods.annotations', { a: 'b' }, 'spec.template.metadata.annotations'],
+    ['scheduling.affinity', { nodeAffinity: {} }, `${pod}.affinity`],
+    ['scheduling.nodeSelector', { a: 'b' }, `${pod}.nodeSelector`],
+    ['scheduling.priorityClassName', 'high', `${pod}.priorityClassName`],
+    ['scheduling.tolerations', [{ key: 'a' }], `${pod}.tolerations`],
+    ['scheduling.topologySpreadConstraints', [{ maxSkew: 1 }], `${pod}.topologySpreadConstraints`],
+    ['security.podSecurityContext', { fsGroup: 1 }, `${pod}.securityContext`],
+    ['security.containerSecurityContext', { runAsUser: 1 }, `${container}.securityContext`],
+    ['imagePullPolicy', 'Always', `${container}.imagePullPolicy`],
+  ])('copies %s', async (name, value, field) =>
+    expect(at(await etcd(setting(name, value)), field)).toEqual(value),
+  )
+
+  it.each([
+    ['env', `${container}.env`],
+    ['persistence.addVolumeMounts', `${container}.volumeMounts`],
+    ['persistence.addVolumes', `${pod}.volumes`],
+  ])("appends %s to the chart's items", async (name, field) => {
+    const items = [{ name: 'a' }, { name: 'b' }]
+    const usual = at(await etcd({}), field) as readonly Json[]
+    expect(at(await etcd(setting(name, items)), field)).toEqual([...usual, ...items])
+  })
+
+  it.each([
+    ['v1.26.9', undefined],
+    ['v1.27.0', { whenDeleted: 'Delete' }],
+  ])('host %s: retention policy %j', async (kubeVersion, policy) => {
+    const statefulSet = setting('persistence.volumeClaim.retentionPolicy', 'Delete')
+    const { documents } = await openTestChart(store('etcd', { deploy: { ...on, statefulSet } }), {
+      kubeVersion,
+    })
+    expect(at(documents('etcd-statefulset.yaml')[0], 'spec.persistentVolumeClaimRetentionPolicy')).toEqual(
+      policy,
+    )
+  })
+
+  it.each<[JsonObject, number[]]>([
+    [{ embedded: { enabled: true, migrateFromDeployedEtcd: true } }, [1, 1]],
+    [{ embedded: { enabled: false, migrateFromDeployedEtcd: true } }, [0, 0]],
+    [{ deploy: { enabled: true, service: { enabled: false } } }, [1, 0]],
+    [{ deploy: { enabled: true, statefulSet: { enabled: false } } }, [0, 1]],
+  ])('with %j, the numbers of StatefulSets and Services are %j', async (settings, counts) => {
+    const { documents } = await openTestChart(store('etcd', settings))
+    expect(['etcd-statefulset.yaml', 'etcd-service.yaml'].map((file) => documents(file).length)).toEqual(
+      counts,
+    )
   })
 
   it('keeps the empty volume next to claim templates', async () => {

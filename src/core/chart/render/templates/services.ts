@@ -190,7 +190,7 @@ export const named: Named = {
 
 /** A spec that the chart writes unchanged, followed by its own keys. */
 export const plainSpec = (_: TemplateContext, spec: Json | undefined, added: JsonObject): Json =>
-  isObject(spec ?? null) && truthy(spec) ? { ...(spec as JsonObject), ...added } : added
+  isObject(spec) ? { ...spec, ...added } : added
 
 /** An endpoint of the ServiceMonitor. */
 function scrape(context: TemplateContext, component: string, path: string): JsonObject {

@@ -6,7 +6,6 @@ import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
 import { coalesce } from '../../../text/values/coalesce.ts'
 import { get } from '../../../text/values/tree.ts'
-import { TemplateError } from '../context.ts'
 import { configYaml } from './statefulset.ts'
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
@@ -75,6 +74,16 @@ describe('kind and claim', () => {
     ),
   )
 })
+
+it.each<[string, Json]>([
+  ['affinity', { nodeAffinity: {} }],
+  ['tolerations', [{ key: 'a' }]],
+  ['topologySpreadConstraints', [{ maxSkew: 1 }]],
+])('copies scheduling.%s to the pod', async (key, value) =>
+  expect(
+    at(await workload(statefulSet({ scheduling: { [key]: value } })), `spec.template.spec.${key}`),
+  ).toEqual(value),
+)
 
 describe('unquoted values, read as YAML', () => {
   it.each([
@@ -156,7 +165,7 @@ describe('the config Secret', () => {
     const { context, documents } = await openTestChart(k3s, { minor: '0.27' })
     expect(at(documents('statefulset.yaml')[0], hashPath)).toBe(hash(context.values))
     const since = await openTestChart(k3s, { minor: '0.28' })
-    expect(() => since.documents('statefulset.yaml')).toThrow(TemplateError)
+    expect(since.failure('statefulset.yaml')).toBe('render privateNodes')
   })
 
   it('adds capabilities for kube-vip to the Secret, but not to the hash', async () => {

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import type { Json, JsonObject } from '../../../text/json.ts'
+import { read } from '../../../text/values/tree.ts'
+import { openTestChart } from '../../open-chart.fixture.ts'
+import { setting } from '../testing/setting.fixture.ts'
+
+const writes = ['create', 'delete', 'patch', 'update', 'get', 'list', 'watch']
+const reads = ['get', 'list', 'watch']
+
+async function rulesOf(minor: string, overrides: JsonObject): Promise<readonly Json[]> {
+  const [role] = (await openTestChart(overrides, { minor })).documents('clusterrole.yaml')
+  return read.list(role, ['rules'])
+}
+
+// The selected cases of these versions lack these rules. They are the same as Helm printed for later versions.
+it.each([
+  ['0.20', 'priorityClasses', 'scheduling.k8s.io', 'priorityclasses', writes],
+  ['0.20', 'volumeSnapshots', 'snapshot.storage.k8s.io', 'volumesnapshotclasses', reads],
+  ['0.20', 'volumeSnapshots', 'snapshot.storage.k8s.io', 'volumesnapshotcontents', writes],
+  ['0.36', 'persistentVolumes', '', 'persistentvolumes', ['get', 'list']],
+])('in %s, syncing %s grants access to %j %s', async (minor, name, group, resource, verbs) =>
+  expect(await rulesOf(minor, setting(`sync.toHost.${name}.enabled`, true))).toContainEqual({
+    apiGroups: [group],
+    resources: [resource],
+    verbs,
+  }),
+)
+
+it.each<[JsonObject, string[]]>([
+  [{ enabled: true }, ['ovn-eips']],
+  [{ enabled: true, podRoutes: { enabled: true } }, ['ovn-eips', 'vpcs']],
+  [{ podRoutes: { enabled: true } }, []],
+])('Kube-OVN with %j grants access to %j', async (kubeOvn, resources) => {
+  const rules = await rulesOf('0.38', setting('controlPlane.advanced.cloudControllerManager', { kubeOvn }))
+  const own = rules.filter((rule) => read.list(rule, ['apiGroups']).includes('kubeovn.io'))
+  expect(own.map((rule) => read.list(rule, ['resources'])[0])).toEqual(resources)
+})
