@@ -125,7 +125,12 @@ export const areas: Readonly<Record<string, Area>> = {
       `context v0.20 v0.24 v0.30 v0.36 templates/statefulset templates/container templates/volumes
       templates/etcd templates/services templates/policies templates/rbac`,
     ),
-    tests: ['core/chart/render/templates/*', 'core/chart/corpus/corpus'],
+    tests: [
+      'core/chart/render/templates/*',
+      ...['render/context', 'services.contract', 'policies.contract', 'corpus/corpus'].map(
+        (name) => `core/chart/${name}`,
+      ),
+    ],
   },
   'write-back': {
     sources: modules(
