@@ -21,8 +21,16 @@ const empty: BackupJob = { ...usualBackupJob, storage: 's3' }
 test.each<[BackupSetting, string[], string[]]>([
   ['schedule', ['0 */6 * * 1-5', '@daily'], ['0 "3" *']],
   ['keep', ['1', '9999'], ['', '0', '10000', '1x', '-1']],
-  ['bucket', ['s3://my.bucket', 's3://ab/one/two/'], ['bucket', 's3://a:b@c', 's3://ab/$(id)', ' s3://ab']],
-  ['endpoint', ['http://minio', 'https://s3.example:9000/'], ['https://a:b@c', 'https://a/b', 'minio']],
+  [
+    'bucket',
+    ['s3://my.bucket', 's3://ab/one/two/'],
+    ['bucket', 's3://a', 's3://-ab', 's3://a:b@c', 's3://ab/$(id)', ' s3://ab'],
+  ],
+  [
+    'endpoint',
+    ['http://minio', 'https://s3.example:9000/'],
+    ['https://a:b@c', 'https://a/b', 'minio', ' http://a'],
+  ],
   ['region', ['eu-central-1'], ['eu {{ 1']],
   ['secret', ['k', 'backup.keys-1'], ['-keys', 'keys-', 'a}b']],
 ])(
@@ -38,6 +46,12 @@ test.each<[BackupSetting, string[], string[]]>([
     expect([...accepted, ...invalid].filter((text) => backupForms[setting].test(text))).toEqual(accepted)
   },
 )
+
+test('a size is a whole number of Gi or Ti', () => {
+  const valid = ['', '1Gi', '999999Ti']
+  const invalid = ['0Gi', '5', '5Mi', '1.5Gi', '5Gi\nkind: Pod', '1000000Gi']
+  expect([...valid, ...invalid].filter((text) => backupForms.size.test(text))).toEqual(valid)
+})
 
 const filled = { ...empty, secret: 'keys', bucket: 's3://ab' }
 const keep = '{name: KEEP, value: "14"}'

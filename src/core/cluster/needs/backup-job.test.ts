@@ -11,13 +11,20 @@ const withJob = (job: Partial<BackupJob>) => ({
 
 test('a job for a volume needs its claim first, and is tried on the host cluster', () => {
   const [call] = runCommands(backupJobChecks(withJob({}), config).map(({ help }) => help?.text ?? ''))
+  expect(backupJobChecks(withJob({}), config)).toMatchObject([
+    { needs: { kind: 'PersistentVolumeClaim', name: 'my-vcluster-backups' } },
+  ])
   expect(call?.args).toEqual(['create', '--filename=-', '--namespace=vcluster-my-vcluster'])
   expect(JSON.parse(call?.input ?? '')).toMatchObject({
     kind: 'PersistentVolumeClaim',
     metadata: { name: 'my-vcluster-backups' },
   })
   expect(backupJobSteps(withJob({}), config)).toMatchObject([
-    { isInside: false, commands: expect.arrayContaining([expect.stringContaining('create job')]) },
+    {
+      id: 'backup-trial',
+      isInside: false,
+      commands: expect.arrayContaining([expect.stringContaining('create job')]),
+    },
   ])
   expect([...backupJobChecks({}, config), ...backupJobSteps({}, config)]).toEqual([])
 })
@@ -25,6 +32,7 @@ test('a job for a volume needs its claim first, and is tried on the host cluster
 test.each([
   [{}, [/bucket/, /role/]],
   [{ secret: 'keys' }, [/^secret\/keys$/, /bucket/]],
+  [{ secret: 'Not a name' }, [/bucket/]],
   [{ secret: 'keys', endpoint: 'http://minio' }, [/^secret\/keys$/]],
 ])('a job for S3 with %j needs %s', (job, needs) => {
   const checks = backupJobChecks(withJob({ storage: 's3', bucket: 's3://company', ...job }), config)

@@ -5,6 +5,7 @@ import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
 import { shellQuote } from '../../../text/shell/command.ts'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
 import { get, pathOf, read } from '../../../text/values/tree.ts'
+import { objectName } from '../runbook-context.ts'
 import { chaptersOf, storePrograms } from './stand-ins.fixture.ts'
 import { programsOf } from '../../../chart/facts/image-programs.ts'
 import { minors } from '../../../index.ts'
@@ -20,6 +21,7 @@ async function scheduled(job: Partial<BackupJob>, chart?: string) {
         enabled: true,
         statefulSet: { highAvailability: { replicas: 3 } },
       },
+      'experimental.deploy.host.manifests': 'apiVersion: batch/v1\nkind: CronJob\nmetadata: {name: other}',
       'experimental.deploy.host.manifestsTemplate': backupJobManifest({
         ...usualBackupJob,
         keep: '3',
@@ -28,7 +30,9 @@ async function scheduled(job: Partial<BackupJob>, chart?: string) {
     }),
     chart,
   )
-  const cronJob = chapters.view.manifests.find(({ object }) => object?.['kind'] === 'CronJob')?.object ?? {}
+  const cronJob = chapters.view.manifests
+    .map(({ object }) => object ?? {})
+    .find((object) => objectName(object) === 'shop-backup')
   const pod = read.map(cronJob, pathOf('spec.jobTemplate.spec.template.spec'))
   // The first container only provides the shell.
   const containers = [...read.maps(pod, ['initContainers']).slice(1), ...read.maps(pod, ['containers'])]
@@ -144,10 +148,14 @@ describe.each([
     const machine = withBackups({ ...ofDays('09'), empty: '' })
     const [, BACKUP = ''] = machine.run(list).out.split('\n')
     machine.run('cd home; printf mine | tee empty missing')
-    const results = [BACKUP, 'empty', 'missing'].map(
-      (name) => machine.run(`cd home; ${download}`, { BACKUP: name }).ok,
+    const results = [BACKUP, 'empty', 'missing'].map((name) =>
+      machine.run(`cd home; ${download}`, { BACKUP: name }),
     )
-    expect(results).toEqual([true, false, false])
+    expect(results).toMatchObject([
+      { ok: true },
+      { ok: false, err: expect.stringContaining('download is empty') },
+      { ok: false },
+    ])
     expect(machine.files('home')).toEqual({ ...ofDays('09'), empty: 'mine', missing: 'mine' })
     expect(machine.permissions(`home/${BACKUP}`)).toBe('600')
   })
@@ -161,6 +169,8 @@ describe.each([
     const { metadata, spec } = JSON.parse(/(?<=--overrides=)\{.*\}/.exec(calls[1] ?? '')?.[0] ?? '')
     const [store] = read.maps(pod, ['containers'])
     expect(calls[0]).toContain('delete pod/shop-backup-reader --ignore-not-found')
+    expect(calls[1]).toContain(`run shop-backup-reader --image=${read.text(store, ['image'])} `)
+    expect(restore.words.includes('a role that may read')).toBe(settings.storage === 's3')
     expect(spec.containers[0].image).toContain(settings.storage === 's3' ? 'rclone' : 'busybox')
     expect(restore.script).toMatch(/run shop-etcd-restore[^|]*--image=docker.io\/library\/busybox/)
     expect(read.maps(store, ['volumeMounts']).map(({ name }) => name)).toEqual(

@@ -116,9 +116,9 @@ test('the name of a snapshot goes before the options of its address', async () =
 test('a failed snapshot is not announced, and shows its reason at once', async () => {
   const { script } = (await chaptersOf({})).backUp
   expect(newMachine().run(script).out).toMatch(/Backup: oci.*\nValues:/)
-  const { ok, out, calls } = newMachine().run(script, { DATA: 'noise' })
-  expect([ok, out]).toEqual([false, 'No snapshot found\n'])
-  expect(calls.at(-1)).toContain('reason=SnapshotRequestFailed')
+  const { ok, out, err, calls } = newMachine().run(script, { DATA: 'noise' })
+  expect([ok, out, err]).toEqual([false, 'No snapshot found\n', expect.stringContaining('has failed')])
+  expect(calls.at(-1)).toContain('get events --field-selector=reason=SnapshotRequestFailed')
 })
 
 test.each([
@@ -140,7 +140,7 @@ test.each([
       })),
     )
     expect(calls.join('\n')).toMatch(
-      /^kubectl get volumesnapshots[^]*--replicas=0.*\n.*--for=delete.*\nkubectl create.*\n.*-030000 .*readyToUse/,
+      /^kubectl get volumesnapshots[^]*--replicas=0.*\n.*wait pod --for=delete --selector=app=vcluster,release=shop .*\nkubectl create.*\n.*-030000 .*readyToUse/,
     )
     const failed = newMachine().run(script, {
       FAILING: calls.find((call) => call.includes('readyToUse')) ?? '',

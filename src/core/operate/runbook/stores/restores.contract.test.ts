@@ -75,6 +75,7 @@ describe('a restore of deployed etcd', () => {
     ['3.5.9-0', false],
     ['3.5.10-0', true],
     ['v3.6.0', true],
+    ['3.10.0-0', true],
     ['latest', false],
   ])('raises the revision if etcd %s can: %s', async (tag, can) => {
     const unpack = (await callsWith({ image: { tag } })).find((call) => call.startsWith('etcdutl')) ?? ''
@@ -126,8 +127,11 @@ describe.each([
   test('stops nothing and changes nothing if the backup is damaged', async () => {
     const files = { database: 'current', NAME: 'noise' }
     const machine = machineWith(files)
-    const { ok, calls } = machine.run((await chaptersOf(store)).restore.script)
+    const { script, words } = (await chaptersOf(store)).restore
+    const { ok, err, calls } = machine.run(script)
     expect([ok, scaled(calls), machine.files()]).toEqual([false, [], files])
+    expect(err.includes('the dump is incomplete')).toBe(store === 'MySQL')
+    expect(words).toMatch(/other virtual clusters.*run the block again/)
   })
 })
 
@@ -157,7 +161,7 @@ test('no volume is deleted until the snapshots of all members are ready', async 
     metadata: { name: 'data-shop-2', labels: { app: 'vcluster', release: 'shop' } },
     spec: {
       resources: { requests: { storage: '5Gi' } },
-      dataSource: { kind: 'VolumeSnapshot', name: 'data-shop-2-NAME' },
+      dataSource: { apiGroup: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshot', name: 'data-shop-2-NAME' },
     },
   })
   const FAILING = calls.find((call) => call.includes('volumesnapshot/data-shop-2-NAME')) ?? ''

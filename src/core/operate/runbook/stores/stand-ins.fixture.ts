@@ -1,6 +1,7 @@
 import type { Patch } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { runbookCase } from '../runbook-case.fixture.ts'
+import { runbookFactsOf } from '../runbook-context.ts'
 import { runbook } from '../runbook.ts'
 import { sampleValues } from '../sample-values.fixture.ts'
 import type { RunbookBlock } from '../write.ts'
@@ -41,7 +42,7 @@ export const storePrograms = {
   helm: `[ "$1 $2" = 'get values' ] && [ "$(option --output "$@")" = yaml ] && echo 'sync: {}'`,
   vcluster: `[ "$2" != get ] || if [ "\${DATA:-data}" = data ]; then echo Completed; else echo No snapshot found; fi`,
   pg_dump: `[ "$(option --format "$@")" = custom ] && printf '%s' "\${DATA:-data}" > "$(option --file "$@")"`,
-  pg_restore: `for last_ do :; done; grep -q ^data "$last_" && case "$*" in *--dbname=*) real cp "$last_" database ;; esac`,
+  pg_restore: `for last_ do :; done; grep -q ^data "$last_" && case "$*" in *--dbname=*) real cp "$last_" database ;; --file=/dev/null*) ;; *) return 1 ;; esac`,
   mysqldump: `echo "\${DATA:-data}"; [ -n "\${DATA:-}" ] || echo '-- Dump completed'`,
   mysql: 'head -n 1 > database',
 }
@@ -49,21 +50,38 @@ export const storePrograms = {
 export const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =>
   blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : []))
 
+/** Everything that the blocks say, without their commands. */
+export const wordsIn = (blocks: readonly RunbookBlock[]): string =>
+  blocks
+    .flatMap((block) => {
+      if (block.kind === 'command') return block.note ?? []
+      return 'text' in block ? block.text : 'items' in block ? block.items : block.rows.flat()
+    })
+    .join('\n')
+
+const shopCase = (values: string | JsonObject, chart: string, patch: Patch) => {
+  const overrides = typeof values === 'string' ? (sampleValues[values]?.[0] ?? {}) : values
+  return runbookCase(chart, { overrides, release: { name: 'shop', namespace: 'team' } }, patch)
+}
+
+/** The facts of the virtual cluster `shop`, with these values or a sample. */
+export async function factsOf(values: string | JsonObject, chart = '0.36', patch: Patch = {}) {
+  const facts = runbookFactsOf(await shopCase(values, chart, patch))
+  if (!facts) throw new Error('no control plane')
+  return facts
+}
+
 /** The chapters "Back up" and "Restore" of the virtual cluster `shop`, with these values or a sample. */
 export async function chaptersOf(values: string | JsonObject, chart = '0.36', patch: Patch = {}) {
-  const overrides = typeof values === 'string' ? (sampleValues[values]?.[0] ?? {}) : values
-  const input = await runbookCase(chart, { overrides, release: { name: 'shop', namespace: 'team' } }, patch)
+  const input = await shopCase(values, chart, patch)
   const { sections } = runbook(input)
   const chapter = (name: string) => {
     const blocks = sections.find(({ id }) => id === name)?.blocks ?? []
-    const words = blocks.map((block) =>
-      block.kind === 'command' ? block.note : 'text' in block && block.text,
-    )
     // Leaves out the blocks that are not run at once: those for retained volumes, and the check of a downloaded snapshot.
     const commands = commandsIn(blocks)
       .map(withoutGuard)
       .filter((text) => !/^(?:kubectl get pv |VOLUME=|ARCHIVE=)/.test(text))
-    return { all: commandsIn(blocks), commands, script: commands.join('\n'), words: words.join('\n') }
+    return { all: commandsIn(blocks), commands, script: commands.join('\n'), words: wordsIn(blocks) }
   }
   return { view: input.view, backUp: chapter('back-up'), restore: chapter('restore'), chapter }
 }

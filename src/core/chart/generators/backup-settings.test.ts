@@ -1,0 +1,122 @@
+import { expect, test } from 'vitest'
+import { manifestIn } from '../../text/values/manifest-text.ts'
+import { get, pathOf } from '../../text/values/tree.ts'
+import { type BackupJob, backupJobManifest, type BackupSetting, usualBackupJob } from './backup-job.ts'
+import {
+  isBackupSettingLocked,
+  ownSnapshotImage,
+  readBackupJob,
+  withBackupAffinity,
+  withBackupScratch,
+  withBackupSetting,
+  withBackupUser,
+} from './backup-settings.ts'
+
+const s3: BackupJob = { ...usualBackupJob, storage: 's3', bucket: 's3://ab', secret: 'keys' }
+const [toVolume, toS3] = [backupJobManifest(usualBackupJob), backupJobManifest(s3)]
+const inPod = (manifest: string, path: string) =>
+  get(manifestIn(manifest).object, pathOf(`spec.jobTemplate.spec.template.spec.${path}`))
+
+test.each([
+  ['a sidecar before the container', '- name: store', '- {name: sidecar}\n          - name: store'],
+  ['a renamed container', '- name: store', '- name: upload'],
+  [
+    'a variable that a later one overrides',
+    '- {name: NAME,',
+    '- {name: KEEP, value: "1"}\n            - {name: NAME,',
+  ],
+  ['a ConfigMap before the Secret', 'envFrom: [', 'envFrom: [{configMapRef: {name: a}}, '],
+])('the settings are found in a job with %s', (_, from, to) => {
+  const text = toS3.replace(from, to)
+  expect(text).toContain(to)
+  expect(readBackupJob(text)).toEqual(s3)
+  expect(readBackupJob(withBackupSetting(text, 'keep', '3'))).toEqual({ ...s3, keep: '3' })
+})
+
+test('a deleted variable is added after the others', () => {
+  const text = toS3.replace(/ *- \{name: RCLONE_S3_REGION.*\n/, '')
+  expect(readBackupJob(withBackupSetting(text, 'region', 'eu'))).toEqual({ ...s3, region: 'eu' })
+  expect(withBackupSetting(text, 'region', '')).toBe(text)
+})
+
+test('the storage is known even if the job cannot be read', () => {
+  expect([toVolume, toS3].map((text) => readBackupJob(`${text}{`).storage)).toEqual(['volume', 's3'])
+  expect(readBackupJob(`${toVolume}# no BUCKET`)).toEqual(usualBackupJob)
+})
+
+test.each<[string, string, BackupSetting[]]>([
+  ['nothing edited', toVolume, []],
+  ['no claim', toS3, ['size']],
+  ['a claim in a comment', `${toS3}  # claimName: old`, ['size']],
+  ['no variables', toVolume.replace(/ *env:\n.*name: NAME.*\n.*\n/, ''), ['keep']],
+  ['2 Secrets', toS3.replace('envFrom: [', 'envFrom: [{secretRef: {name: a}}, '), ['size', 'secret']],
+  ['only a ConfigMap', toS3.replace('secretRef', 'configMapRef'), ['size', 'secret']],
+])('a job with %s locks only what cannot be edited', (_, text, locked) => {
+  const settings = ['schedule', 'keep', 'size', 'secret'] as const
+  expect(settings.filter((setting) => isBackupSettingLocked(text, setting))).toEqual(locked)
+})
+
+test('the size is set, replaced and removed in the line of the claim', () => {
+  let text = toVolume
+  for (const size of ['5Gi', '100Ti', '']) {
+    text = withBackupSetting(text, 'size', size)
+    expect([text, readBackupJob(text).size]).toEqual([backupJobManifest({ ...usualBackupJob, size }), size])
+  }
+})
+
+test.each([
+  ['claimName: a #size:20Gi', '20Gi'],
+  ['claimName: a # size:  20Gi for now', '20Gi'],
+  ['claimName: a # size: large', ''],
+  ['# claimName: old # size: 1Gi\n              claimName: a # size: 20Gi', '20Gi'],
+])('the size in %j is %j', (line, size) => {
+  expect(readBackupJob(toVolume.replace(/claimName.*/, line)).size).toBe(size)
+})
+
+test('another Secret keeps the options of its reference', () => {
+  const text = toS3.replace('{name: "keys"}', '{name: "keys", optional: true}')
+  expect(withBackupSetting(text, 'secret', 'other')).toBe(text.replace('"keys"', '"other"'))
+})
+
+test('a Secret is added to a job without envFrom, and removed from a list in block style', () => {
+  const without = toS3.replace(/ *envFrom.*\n/, '')
+  const inBlock = toS3.replace(/envFrom.*/, 'envFrom:\n            - secretRef: {name: keys}')
+  expect(readBackupJob(withBackupSetting(without, 'secret', 'keys'))).toEqual(s3)
+  expect(inPod(withBackupSetting(inBlock, 'secret', ''), 'containers.0.envFrom')).toEqual([])
+})
+
+test('a provider of the user stays when the server changes', () => {
+  const own = withBackupSetting(toS3.replace('"AWS"', '"Ceph"'), 'endpoint', 'http://ceph')
+  expect(own).toBe(backupJobManifest({ ...s3, endpoint: 'http://ceph' }).replace('"Other"', '"Ceph"'))
+})
+
+test('a job that may run as root keeps its security context', () => {
+  const own = toS3.replace('runAsNonRoot: true, ', '')
+  expect(withBackupUser(own, true)).toBe(own)
+})
+
+test.each([
+  ['image: corp/etcd:3', 'corp/etcd:3'],
+  ['image: {{ .Values.global.image }}', null],
+  ['imagePullPolicy: Always', null],
+])('the own image of a job with %j is %j', (line, image) => {
+  expect(ownSnapshotImage(toVolume.replace(/image: \{\{ with.*/, line))).toBe(image)
+})
+
+test('GKE gets scratch space for 2 copies of a full store, unless the user has chosen a size', () => {
+  const onGke = withBackupScratch(toVolume, 'gke')
+  expect(onGke).toBe(toVolume.replace('400Mi', '4500Mi'))
+  expect([withBackupScratch(onGke, 'eks'), withBackupScratch(toVolume, null)]).toEqual([toVolume, toVolume])
+  const own = toVolume.replace('400Mi', '1Gi')
+  expect(withBackupScratch(own, 'gke')).toBe(own)
+})
+
+test('the node affinity of etcd is added once and removed again, and one of the user stays', () => {
+  const on = withBackupAffinity(toVolume, true)
+  expect(inPod(on, 'affinity')).toEqual({ nodeAffinity: expect.stringContaining('affinity.nodeAffinity') })
+  expect([withBackupAffinity(on, true), withBackupAffinity(on, false)]).toEqual([on, toVolume])
+  for (const key of ['affinity', '"affinity"']) {
+    const own = toVolume.replace('restartPolicy', `${key}: {}\n          restartPolicy`)
+    expect(withBackupAffinity(own, true)).toBe(own)
+  }
+})

@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest'
+import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { type Command, changesCluster } from '../../../text/shell/command.ts'
+import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
+import { set } from '../../../text/values/tree.ts'
+import { etcdAccess, etcdctl, usualEtcd } from './etcd-access.ts'
+import { factsOf, storePrograms } from './stand-ins.fixture.ts'
+
+const place = { config: { release: { name: 'shop', namespace: 'team' } } }
+const [embedded, deployed] = [usualEtcd(place, true), usualEtcd(place, false)]
+const callsOf = ({ text }: Command): string => scratchMachine({}, storePrograms).run(text).calls.join('\n')
+
+test('the usual access to deployed etcd is that of the chart', async () => {
+  expect(etcdAccess(await factsOf('deployed etcd'))).toMatchObject({ ...deployed, hasOwnImage: false })
+})
+
+test('embedded etcd is reached through the pods of the control plane, if there are any', async () => {
+  const withReplicas = async (replicas: number) =>
+    etcdAccess(
+      await factsOf(
+        nestedValues({
+          'controlPlane.backingStore.etcd.embedded.enabled': true,
+          'controlPlane.statefulSet.highAvailability.replicas': replicas,
+        }),
+      ),
+    )
+  expect(await withReplicas(1)).toMatchObject({ ...embedded, ref: 'statefulset/shop' })
+  expect([await withReplicas(0), etcdAccess(await factsOf({}))]).toEqual([null, null])
+})
+
+test.each(['caFile', 'certFile', 'keyFile'])(
+  'the reader provides all certificates if %s is in no Secret',
+  async (field) => {
+    const facts = await factsOf('external etcd')
+    const path = ['controlPlane', 'backingStore', 'etcd', 'external', 'tls', field]
+    const effective = set(facts.view.effective, path, '/elsewhere')
+    expect(etcdAccess({ ...facts, view: { ...facts.view, effective } })?.secrets).toBeNull()
+  },
+)
+
+test.each([
+  ['in any member of deployed etcd', deployed, null, ['exec statefulset/shop-etcd']],
+  ['in the given member', deployed, 'pod/a', ['exec pod/a']],
+  ['through a port of embedded etcd', embedded, null, ['port-forward statefulset/shop']],
+  ['through a port of the given member', embedded, 'pod/a', ['port-forward pod/a']],
+  [
+    'outside an image of the user',
+    { ...deployed, hasOwnImage: true },
+    null,
+    ['port-forward statefulset/shop-etcd'],
+  ],
+  ['directly for an external etcd', { ...deployed, ref: null }, null, null],
+])('etcdctl runs %s', (_, etcd, member, way) => {
+  const health = etcdctl(etcd, member, 'endpoint health')
+  const calls = callsOf(health)
+  expect(calls.match(/(?:exec|port-forward) \S+/g)).toEqual(way)
+  expect(calls).toMatch(/^etcdctl endpoint health --endpoints=https:..127.0.0.1:2379 --cacert=\S+ca.crt /m)
+  expect(changesCluster(health)).toBe(false)
+})
+
+test('the endpoints of the caller replace the usual one', () => {
+  const status = etcdctl(
+    embedded,
+    null,
+    'endpoint status',
+    ['--write-out', 'table'],
+    ['--endpoints', 'https://other'],
+  )
+  expect(status.text.match(/--endpoints=\S+/g)).toEqual(['--endpoints=https://other'])
+})
