@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
-import { defaultConfig } from '../../config.ts'
-import { chaptersOf, commandsIn } from '../runbook/stores/stand-ins.fixture.ts'
-import { planBetween } from './plan-between.fixture.ts'
+import { defaultConfig, type Installer } from '../../config.ts'
+import { command } from '../../text/shell/command.ts'
+import { chaptersOf, commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
+import { write } from '../runbook/write.ts'
+import { automationSteps, holdPause } from './automation.ts'
+import { inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
+import type { PlanInput } from './plan.ts'
 
 const release = defaultConfig.release
 const application = { tool: 'argo-cd', name: 'shop', namespace: 'argocd' } as const
@@ -37,3 +41,64 @@ test('a backup under Argo CD syncs no pending commit', async () => {
   expect(script).toContain('"automated":null')
   expect(script).not.toContain('app sync')
 })
+
+const inputFor = (installer: Partial<Installer>, more: Partial<PlanInput> = {}) =>
+  inputBetween(['0.36', {}], ['0.36', {}], 'helm', release, { ...application, ...installer }, more)
+const final = { back: { kind: 'restore', effects: [] } } as const
+const stepOf = (id: string, ...verbs: readonly string[]) => ({
+  id,
+  title: id,
+  blocks: verbs.map((verb) => write.command(command(verb))),
+})
+const [look, stop] = [stepOf('look', 'kubectl get'), stepOf('stop', 'kubectl scale')]
+const offAndOn = ['automation-off', 'automation-on']
+
+test.each([
+  ['argo-cd', 'a manual step', true, offAndOn],
+  ['argo-cd', 'a point of no return', true, offAndOn],
+  ['argo-cd', 'neither', true, []],
+  ['argo-cd', 'a manual step', undefined, ['automation-check']],
+  ['flux', 'a manual step', true, []],
+  ['flux', 'a point of no return', true, offAndOn],
+  ['flux', 'a point of no return', undefined, []],
+  ['helm', 'a point of no return', true, []],
+] as const)('%s with %s, if its file is automatic: %s', async (tool, need, isAutomatic, ids) => {
+  const input = await inputFor({ tool, isAutomatic }, { hasOwnFile: true })
+  const upgrades = [upgradeIn(input), upgradeIn(input, need === 'a point of no return' ? final : {})]
+  const steps = automationSteps(input, upgrades, need === 'a manual step' ? [look, stop] : [look])
+  expect(steps.map(({ id }) => id)).toEqual(ids)
+  expect(wordsIn(steps.flatMap(({ blocks }) => blocks))).not.toContain('Skip this if your')
+})
+
+test.each([
+  ['old.yaml', /virtual cluster works\. \w[^]*use old.yaml instead: new.yaml would upgrade again\.$/],
+  ['new.yaml', /^Wait until the virtual cluster works\. [^\n]+$/],
+])('after a rollback, syncs are turned on with the running file %s', async (running, words) => {
+  const input = await inputFor({}, { files: { all: [], running, wanted: 'new.yaml' } })
+  const [off, on] = automationSteps(input, [], [stop])
+  expect(wordsIn(off?.blocks ?? [])).not.toContain('Skip this if your')
+  expect(wordsIn(on?.blocks ?? [])).toMatch(words)
+})
+
+test.each([
+  ['argo-cd', false, [0, 0, 1, 0, 0, 1], 'kubectl patch'],
+  ['argo-cd', true, [0, 0, 1, 0, 0, 1], 'kubectl get'],
+  ['flux', false, [0, 0, 0, 0, 0, 0], 'kubectl scale'],
+] as const)(
+  '%s is paused again after a sync or a skipped restore; manual syncs: %s',
+  async (tool, hasOwnFile, pauses, start) => {
+    const steps = [
+      stop,
+      stepOf('upgrade', 'argocd app sync', 'kubectl get'),
+      stop,
+      stop,
+      stepOf('restore', 'kubectl scale'),
+      stop,
+    ]
+    const held = holdPause(await inputFor({ tool }, { hasOwnFile }), steps).map(({ blocks }) =>
+      commandsIn(blocks),
+    )
+    expect(held.map((commands) => commands.filter((text) => text.includes('paused')).length)).toEqual(pauses)
+    expect(held[2]?.[0]?.match(/kubectl \w+/)?.[0]).toBe(start)
+  },
+)

@@ -4,26 +4,27 @@ import { stateOfConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import type { ToolId } from '../../tool-names.ts'
+import type { PlannedUpgrade } from './input.ts'
 import { type Plan, type PlanInput, planOf } from './plan.ts'
 
 export type End = readonly [chart: string, values: JsonObject, created?: string | undefined]
 
-/** The plan from one chart version and its overrides to another. */
-export async function planBetween(
+/** The input for a plan from one chart version and its overrides to another. */
+export async function inputBetween(
   [chart, before, created]: End,
   [next, after]: End,
   tool: ToolId = 'helm',
   release: Release = defaultConfig.release,
   installer: Installer = { tool, ...release },
   more: Partial<PlanInput> = {},
-): Promise<Plan> {
+): Promise<PlanInput> {
   const minor = chart.split('.').slice(0, 2).join('.')
   const version = await loadVersion(next, minor)
   if (!version) throw new Error(`no chart ${next}`)
   const running = version.running ?? version
   const catalog = atPatch(running.catalog, minor === chart ? undefined : chart)
   const config = { ...defaultConfig, release }
-  return planOf({
+  return {
     config,
     from: {
       ...stateOfConfig({ ...config, chart: minor, overrides: before }, { ...running, catalog }),
@@ -33,5 +34,22 @@ export async function planBetween(
     chart: version,
     installer,
     ...more,
-  })
+  }
 }
+
+export const planBetween = async (...change: Parameters<typeof inputBetween>): Promise<Plan> =>
+  planOf(await inputBetween(...change))
+
+/** An upgrade between the states of the input that has no effects and can be rolled back, unless `more` says otherwise. */
+export const upgradeIn = ({ from, to }: PlanInput, more: Partial<PlannedUpgrade> = {}): PlannedUpgrade => ({
+  from,
+  to,
+  effects: [],
+  id: 'upgrade',
+  name: '',
+  notes: [],
+  changes: [],
+  file: 'values.yaml',
+  back: { kind: 'roll-back', effects: [] },
+  ...more,
+})

@@ -119,6 +119,7 @@ test('the plan stops at a change that no value makes possible', async () => {
     ['0.36', nestedValues({ ...inPod, 'telemetry.enabled': false })],
   )
   expect(plan.steps).toMatchObject([{ id: 'tenant-emptied' }])
+  expect(plan.shownSteps).toEqual(plan.steps)
 })
 
 const grown = nestedValues({ 'controlPlane.statefulSet.persistence.volumeClaim.size': '20Gi' })

@@ -10,7 +10,7 @@ import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import { planBetween } from './plan-between.fixture.ts'
-import type { PlanInput } from './plan.ts'
+import { isWayBack, type PlanInput } from './plan.ts'
 
 /** An entry of `scenarios.yaml`, which is written by hand. */
 interface Scenario {
@@ -20,6 +20,8 @@ interface Scenario {
   readonly to: readonly [chart: string, values?: JsonObject]
   readonly installer?: Partial<Installer>
   readonly input?: Partial<PlanInput>
+  /** Effects that the plan must report, in order. */
+  readonly effects?: string
   /** All steps in order, each with what it must say or run. `…` stands for any text. */
   readonly steps: Readonly<Record<string, string | null>>
 }
@@ -34,6 +36,12 @@ function textOf(block: RunbookBlock): string {
   return 'text' in block ? block.text : ('items' in block ? block.items : block.rows.flat()).join(' ')
 }
 
+/** A text that the reader needs only once. */
+function remarkOf(block: RunbookBlock): string | readonly string[] {
+  if (block.kind === 'command') return block.note ?? []
+  return block.kind === 'warning' || (block.kind === 'text' && !block.isLead) ? block.text : []
+}
+
 const patternOf = (text: string): RegExp =>
   new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(/ ?… ?/g, '.*'))
 
@@ -42,7 +50,7 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
   const release = { name: 'shop', namespace: 'team', isUpgrade: false }
   const installer = { tool: 'helm', ...release, ...scenario.installer } as const
   const [before, after] = [nestedValues(from[1] ?? {}), nestedValues(to[1] ?? from[1] ?? {})]
-  const { steps, upgrades, files, conditions } = await planBetween(
+  const { steps, upgrades, files, conditions, effects } = await planBetween(
     [from[0], before],
     [to[0], after],
     installer.tool,
@@ -51,7 +59,7 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
     scenario.input,
   )
   expect(steps.map(({ id }) => id).join(' ')).toBe(Object.keys(scenario.steps).join(' '))
-  for (const { id, title, blocks } of steps) {
+  for (const { id, title, blocks, edits, isOptional } of steps) {
     const text = [title, ...blocks.map(textOf)].join(' ').replaceAll(/(?: \\)?\s+/g, ' ')
     const wanted = scenario.steps[id] ?? ''
     expect.soft(text, `step ${id}`).toMatch(patternOf(wanted))
@@ -60,7 +68,16 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
     )
     expect.soft(unasked, `step ${id} says too much`).toEqual([])
     expect([title, blocks[0]]).toEqual([expect.stringMatching(/^[A-Z]/), expect.anything()])
+    expect([edits !== undefined, isOptional === true]).toEqual([
+      id.startsWith('correct-'),
+      title.endsWith('(optional)'),
+    ])
   }
+  const forward = steps.filter((step) => !isWayBack(step))
+  expect(steps.filter(isWayBack)).toEqual(steps.filter(({ title }) => /^(?:Only if|If it fails)/.test(title)))
+  const remarks = forward.flatMap(({ blocks, edits }) => (edits ? [] : blocks.flatMap(remarkOf)))
+  expect(remarks).toEqual([...new Set(remarks)])
+  expect(effects.map(({ effect }) => effect).join(' ')).toMatch(patternOf(scenario.effects ?? ''))
   const commands = steps.flatMap(({ blocks }) =>
     blocks.flatMap((block) => (block.kind === 'command' ? block.text : [])),
   )

@@ -28,6 +28,7 @@ conditional:
   - format before 0.20
   - (optional)
   - The chart was
+  - Have the changed files ready
 
 a change without downtime is checked, backed up, and can be rolled back:
   change: rolling deployed
@@ -55,7 +56,7 @@ Flux is paused once, and only the StatefulSet of etcd is deleted:
     back-up:
     pause: flux suspend
     expand-claims: volumes kubectl patch pvc/data-shop-etcd-0 … patch pvc/data-shop-etcd-2
-    orphan-statefulset: at once. kubectl delete statefulset/shop-etcd
+    orphan-statefulset: Have the changed files ready … at once. kubectl delete statefulset/shop-etcd
     upgrade: Change your file to chart 0.36.1. Use the new values … flux resume
     finish-or-roll-back: already recreated … Revert the commit … The chart was 0.36.1.
 
@@ -105,7 +106,7 @@ a database is dumped after the control plane has stopped, and Flux does not inte
     automation-off: automatic rollbacks Skip this if your
     back-up:
     pause:
-    move-data-first: --replicas=0 … dump
+    move-data-first: Have the changed files ready … --replicas=0 … dump
     upgrade: Point of no return … to chart … Use the new values
     restore: cannot be rolled back … A rollback alone … Revert the commits since … The chart was … replaces all data
     automation-on: automatic rollbacks again
@@ -119,7 +120,7 @@ Argo CD stops its syncs for manual steps:
     automation-off: automatic syncs … kubectl patch
     back-up:
     expand-claims:
-    orphan-statefulset:
+    orphan-statefulset: Have the changed files ready
     upgrade: to chart … Use the new values
     finish-or-roll-back: already recreated … Revert the … The chart was
     automation-on: automatic syncs again … kubectl apply
@@ -133,7 +134,7 @@ an Application without automatic syncs may get them from its set:
     automation-check: is paused … kubectl get
     back-up:
     expand-claims:
-    orphan-statefulset:
+    orphan-statefulset: Have the changed files ready
     upgrade: to chart … Use the new values
     finish-or-roll-back: already recreated … Revert the … The chart was
 
@@ -202,7 +203,7 @@ each point of no return gets a fresh backup:
     roll-back: This is only for the upgrade to 0.34, 0.36. … does not support downgrades
     restore: >-
       A rollback alone … The chart was 0.33.4 before 0.34, 0.34.7 before 0.35. VERSION='CHART' … VALUES= … vcluster upgrade …
-      If the last backup was taken before 0.34: … vcluster restore … If the last backup was taken before 0.35: … Replace NAME … --driver=helm
+      If the last backup was taken before 0.34: … vcluster restore … If the last backup was taken before 0.35: Volume claims of workloads … Replace NAME … --driver=helm
 
 Terraform changes its own file for each version:
   from: ['0.33', {controlPlane.backingStore.etcd.deploy.enabled: true}]
@@ -340,7 +341,8 @@ the Docker driver is checked by its list:
 a version with errors stops the plan:
   from: ['0.24', {controlPlane.distro.k0s.enabled: true}]
   to: ['0.27', {}]
-  steps: {distro-refused}
+  effects: distro-refused
+  steps: {distro-refused: second virtual cluster}
 
 a version that rejects the running values is not reached:
   from: ['0.34', {controlPlane.statefulSet.highAvailability.leaseDuration: long}]
@@ -385,6 +387,48 @@ Standalone only restarts for other values:
   to: ['0.36', {<<: *standalone, telemetry.enabled: false}]
   installer: {tool: standalone}
   steps: {check, snapshot, upgrade: new values Apply the changed values … vcluster.yaml && systemctl restart, roll-back: The chart was … VALUES=}
+
+a pod with its data on a node stays there, and stops before the next one starts:
+  from: ['0.36', &on-node {controlPlane.statefulSet.persistence: {volumeClaim: {enabled: false}, dataVolume: [{name: data, hostPath: {path: /a}}]}}]
+  to: ['0.36', {<<: *on-node, telemetry.enabled: false}]
+  installer: {tool: flux}
+  steps:
+    <<: *sqlite
+    check-data-node: kubectl get pods --selector=release=shop --output=wide
+    pause: flux suspend
+    stop-first: Have the changed files ready … scale deployment/shop --replicas=0 … wait pod
+    upgrade: to chart … Use the new values … flux resume
+    roll-back: Revert the … The chart was
+
+a flag that the Kubernetes of the new chart rejects is removed first:
+  from: ['0.26', {controlPlane.distro.k8s.apiServer.extraArgs: [--cloud-config=a]}]
+  to: ['0.27']
+  steps:
+    correct-1: 'Remove --cloud-config … will not start … extraArgs: remove'
+    <<: *sqlite
+    upgrade: Point of no return … vcluster upgrade
+    restore: A rollback alone … The chart was … VALUES= … vcluster upgrade
+
+a patch release gets its CLI, and a restore as the last resort:
+  from: ['0.36.0']
+  to: ['0.36']
+  steps:
+    <<: *sqlite
+    upgrade: Upgrade to 0.36.1 vcluster upgrade --version=v0.36.1
+    roll-back:
+    restore: The chart was 0.36.0. VALUES= … vcluster upgrade --version=v0.36.0
+
+a rendered chart has no release to show or roll back:
+  change: any value restarts
+  installer: {isRendered: true}
+  steps:
+    check: current-context && kubectl get statefulset/shop
+    choose-the-time:
+    back-up:
+    upgrade: to chart … Use the new values
+    roll-back: Undo the last change … The chart was 0.36.1. kubectl kustomize
+
+nothing is done without a change: {change: same, effects: no-restart, steps: {}}
 
 errors in the new values are fixed before anything runs:
   from: ['0.36']

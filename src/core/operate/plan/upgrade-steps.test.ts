@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest'
+import { effect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { etcdTagOf } from '../../cluster/changes/versions.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
-import { planBetween } from './plan-between.fixture.ts'
+import type { ToolId } from '../../tool-names.ts'
+import { commandsIn } from '../runbook/stores/stand-ins.fixture.ts'
+import { inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
+import { upgradeSteps } from './upgrade-steps.ts'
 
 const stepOf = ({ steps }: Plan, id: string): string =>
   JSON.stringify(steps.find((step) => step.id === id) ?? null)
@@ -111,3 +115,86 @@ test('a feature gate that a later Kubernetes rejects is removed where it would s
     'ValidatingAdmissionPolicy',
   )
 })
+
+const unchanged = (tool: ToolId, values = {}) => inputBetween(['0.36', values], ['0.36', values], tool)
+const flag = { 'controlPlane.distro.k8s.apiServer.extraArgs': ['--cloud-config=a'] }
+
+test('an error of a later Kubernetes stops only that upgrade, and is shown once', async () => {
+  const pinned = (tag: string) => nestedValues({ ...flag, 'controlPlane.distro.k8s.image.tag': tag })
+  const input = await inputBetween(['0.36', pinned('v1.32.1')], ['0.36', pinned('v1.33.1')])
+  const edit = { op: 'unset', path: ['a'] } as const
+  const upgrades = ['1.33', '1.34'].map((minor) =>
+    upgradeIn(input, { id: `kubernetes-${minor}`, name: `Kubernetes ${minor}`, edit }),
+  )
+  const warningsOf = (...some: typeof upgrades) =>
+    upgradeSteps(input, some).filter(({ id }) => id.startsWith('warnings'))
+  expect(warningsOf(...upgrades)).toMatchObject([
+    {
+      title: expect.stringMatching(/^Do not upgrade to Kubernetes 1.33/),
+      blocks: [
+        { kind: 'warning' },
+        { isLead: true },
+        { items: [expect.stringContaining('extraArgs: remove')] },
+      ],
+    },
+  ])
+  expect(warningsOf(upgradeIn(input, { name: '0.36.1' }))).toEqual([])
+})
+
+test.each([
+  ['move-data-first', 'pause edit-files move-data-first upgrade'],
+  ['retain-claims', 'pause retain-claims edit-files upgrade'],
+  ['expand-claims', 'pause expand-claims edit-files upgrade'],
+  ['orphan-statefulset', 'pause edit-files orphan-statefulset upgrade'],
+  ['orphan-service', 'pause edit-files orphan-service upgrade'],
+  ['stop-first', 'pause edit-files stop-first upgrade'],
+  ['check-zones', 'check-zones edit-files upgrade'],
+] as const)('Flux is paused and the files are changed in time for %s', async (step, order) => {
+  const patches = new Map([['upgrade', { name: 'a.patch', files: ['a.yaml'], instructions: [] }]])
+  const input = { ...(await unchanged('flux')), patches }
+  const steps = upgradeSteps(input, [
+    upgradeIn(input, { effects: [effect('rolling', [], { steps: [step] })] }),
+  ])
+  expect(steps.map(({ id }) => id).join(' ')).toBe(`cli back-up ${order}`)
+})
+
+test('only a backup is marked as one, and a fresh one names its upgrade', async () => {
+  const input = await unchanged('helm')
+  const back = { kind: 'restore', effects: [] } as const
+  const steps = upgradeSteps(input, [upgradeIn(input, { id: 'to-0.35' }), upgradeIn(input, { back })])
+  expect(steps.flatMap(({ id, title, isBackup }) => (isBackup ? `${id}: ${title}` : []))).toEqual([
+    'back-up: Back up',
+    'snapshot-0.36: Take a fresh backup before this upgrade',
+  ])
+})
+
+test('a failure halfway through a point of no return offers no rollback', async () => {
+  const input = await unchanged('helm')
+  const back = { kind: 'restore', effects: [] } as const
+  const last = upgradeSteps(input, [upgradeIn(input, { back, effects: [effect('half-applied')] })]).at(-1)
+  expect(last).toMatchObject({ id: 'finish-or-roll-back', blocks: [{ kind: 'text' }] })
+})
+
+test('the CLI is chosen before the upgrade if the backup does not need it', async () => {
+  const input = await unchanged('vcluster', nestedValues({ [`${etcd}.deploy.enabled`]: true }))
+  const steps = upgradeSteps(input, [upgradeIn(input), upgradeIn(input)])
+  expect(
+    steps.map(({ blocks }) =>
+      commandsIn(blocks)
+        .join()
+        .match(/vcluster (?:upgrade|create)/g),
+    ),
+  ).toEqual([null, ['vcluster upgrade', 'vcluster create'], ['vcluster create']])
+})
+
+test.each([
+  ['0.24', '0.26', true],
+  ['0.25', '0.26', false],
+])(
+  'a plan from %s to %s depends on the Kubernetes version of the host cluster: %s',
+  async (from, to, depends) => {
+    const plan = await planBetween([from, {}], [to, {}])
+    expect(plan.hangsOnHost).toBe(depends)
+    expect(stepOf(plan, 'to-0.25')).not.toContain('Kubernetes goes from')
+  },
+)

@@ -25,14 +25,7 @@ export const editText = (input: PlanInput, change: Edit): string =>
     : `${ownPath(input, change.path)}: ${typeof change.value === 'string' ? change.value : JSON.stringify(change.value)}`
 
 /** What happens at every upgrade, or has a step of its own. */
-const routine: ReadonlySet<EffectName> = new Set([
-  'api-away',
-  'etcd-away',
-  'half-applied',
-  'two-control-planes',
-  'kubernetes-minor',
-  'setting-dropped',
-])
+const routine: ReadonlySet<EffectName> = new Set(['api-away', 'etcd-away', 'setting-dropped'])
 
 /** What is special about one of several upgrades. */
 const notesOn = ({ effects }: Upgrade): readonly string[] =>

@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest'
+import { effect } from '../../cluster/changes/effect.ts'
+import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import type { HostCheck } from '../../cluster/needs/check.ts'
+import type { Installer } from '../../config.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
+import { callsIn } from '../runbook/write.ts'
+import type { PlannedUpgrade } from './input.ts'
+import { inputBetween, upgradeIn } from './plan-between.fixture.ts'
+import { conditionsOf, preparations } from './preparations.ts'
+
+const usual = await inputBetween(['0.36', {}], ['0.36', {}])
+
+test.each<[Partial<Installer>, string[] | null]>([
+  [{}, null],
+  [{ wrapper: 'vcluster' }, ['CHART_FOLDER', 'Chart.lock']],
+  [{ wrapper: 'vcluster', chartFolder: 'charts/shop' }, ['Chart.lock']],
+  [{ isRendered: true }, null],
+  [{ tool: 'flux', wrapper: 'vcluster' }, ['Chart.lock', 'spec.timeout']],
+])('the check for %j mentions %j, and only reads', (installer, topics) => {
+  const [check] = preparations({ ...usual, installer: { ...usual.installer, ...installer } }, [], [])
+  const blocks = check?.blocks ?? []
+  expect(wordsIn(blocks).match(/CHART_FOLDER|Chart.lock|spec.timeout/g)).toEqual(topics)
+  expect(new Set(callsIn(blocks).map(({ changes }) => changes))).toEqual(new Set(['nothing']))
+})
+
+test.each<[string, Partial<PlannedUpgrade>, string[]]>([
+  ['stops the API', { effects: [effect('api-away')] }, ['check', 'choose-the-time']],
+  ['stops the API, but is optional', { effects: [effect('api-away')], isOptional: true }, ['check']],
+  ['keeps the API running', { effects: [effect('rolling')] }, ['check']],
+])('a later upgrade that %s is prepared by %j', (_, later, ids) => {
+  const steps = preparations(usual, [upgradeIn(usual), upgradeIn(usual, later)], [])
+  expect(steps.map(({ id }) => id)).toEqual(ids)
+})
+
+const secret = (name: string) => ({ name, valueFrom: { secretKeyRef: { name, key: 'a' } } })
+const withSecrets = (...names: readonly string[]) => ({ 'controlPlane.statefulSet.env': names.map(secret) })
+const noRole = { 'rbac.clusterRole.enabled': false }
+
+test.each<[string, JsonObject, JsonObject, string[]]>([
+  ['a second Secret', withSecrets('old'), withSecrets('old', 'new'), ['Secret new']],
+  [
+    'a ClusterRole of the user',
+    noRole,
+    { ...noRole, 'sync.fromHost.nodes.enabled': true },
+    ['ClusterRoleBinding '],
+  ],
+  ['no ClusterRole', {}, noRole, []],
+])('new values that need %s check only that on the host cluster', async (_, before, after, needed) => {
+  const input = await inputBetween(['0.36', nestedValues(before)], ['0.36', nestedValues(after)])
+  expect(conditionsOf(input, input.to).map(({ needs }) => `${needs.kind} ${needs.name}`)).toEqual(needed)
+})
+
+const noFacts = {
+  platform: null,
+  isVirtual: null,
+  kubernetes: null,
+  nodes: null,
+  storageClasses: null,
+  csiDrivers: null,
+  ingressClasses: null,
+  runtimeClasses: null,
+  namespaces: null,
+  quotas: null,
+  limitRanges: null,
+  virtualClusters: null,
+}
+
+test('a class that the host cluster is known to have is not checked again', async () => {
+  const input = await inputBetween(
+    ['0.36', {}],
+    ['0.36', nestedValues({ 'controlPlane.statefulSet.scheduling.priorityClassName': 'high' })],
+  )
+  const countWith = (priorityClasses: readonly string[]) =>
+    conditionsOf({ ...input, config: { ...input.config, host: { ...noFacts, priorityClasses } } }, input.to)
+      .length
+  expect([countWith(['high']), countWith(['low'])]).toEqual([0, 1])
+})
+
+const checkOf = (kind: 'Secret' | 'Bucket', name: string, help?: 'preparation' | 'commands'): HostCheck => ({
+  id: name,
+  needs: { kind, name, namespace: null },
+  title: name,
+  command: `find ${name}`,
+  expected: '',
+  ...(help && { help: { kind: help, title: '', label: '', text: `create ${name}` } }),
+})
+
+test('every requirement is checked, and only prepared Secrets get a command that creates them', () => {
+  const checks = [
+    checkOf('Secret', 'a', 'preparation'),
+    checkOf('Secret', 'b', 'commands'),
+    checkOf('Secret', 'c'),
+    checkOf('Bucket', 'd', 'preparation'),
+  ]
+  const blocks = preparations(usual, [], checks)[1]?.blocks ?? []
+  expect(commandsIn(blocks)).toEqual(['find a', 'find b', 'find c', 'find d', 'create a'])
+  expect(callsIn(blocks).at(-1)?.changes).toBe('cluster')
+  expect(wordsIn(blocks)).toContain('Secret a is missing')
+})
+
+test('only the images that an upgrade adds are copied', async () => {
+  const values = nestedValues({ 'controlPlane.advanced.defaultImageRegistry': 'corp.example' })
+  const input = await inputBetween(['0.35', values], ['0.36', values])
+  const mirrored = (more: Partial<PlannedUpgrade>) =>
+    preparations(input, [upgradeIn(input, { name: '0.36', ...more })], []).find(({ id }) => id === 'mirror')
+      ?.blocks
+  const blocks = mirrored({}) ?? []
+  expect(commandsIn(blocks).join()).toContain('vcluster-pro:0.36.1')
+  expect(commandsIn(blocks).join()).not.toContain('coredns')
+  expect(callsIn(blocks).map(({ changes }) => changes)).toEqual(['machine'])
+  const unneeded = [
+    { name: '' },
+    { from: input.to },
+    { to: { ...input.to, deploymentMode: 'docker' } },
+  ] as const
+  expect(unneeded.map(mirrored)).toEqual([undefined, undefined, undefined])
+})
