@@ -4,7 +4,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { scratchMachine } from '../../text/shell/scratch-machine.setup.ts'
 import type { TargetId } from '../installers/targets.ts'
 import { probe } from './index.ts'
-import { previews, written } from './written.fixture.ts'
+import { dataSource, previews, written } from './written.fixture.ts'
 
 const withHost = (domain: string) => ({ 'controlPlane.ingress.host': `${probe.name}.${domain}` })
 const hosted = withHost('example.com')
@@ -30,9 +30,9 @@ describe.each([
   ],
   ['vcluster', /^vcluster create pr-7 .*--chart-version=0.36.1 .*--upgrade/m, 'vcluster delete'],
 ] as const)('the workflow for %s', (target, install, uninstall) => {
-  const workflow = (): Workflow =>
+  const workflow = (text = firstFile(hosted, target)): Workflow =>
     load(
-      firstFile(hosted, target)
+      text
         .replaceAll('${{ github.event.pull_request.number }}', '7')
         .replaceAll('${{ secrets.HOST_KUBECONFIG }}', 'host'),
     ) as Workflow
@@ -80,6 +80,19 @@ describe.each([
     expect(permissions('temp/kubeconfig')).toBe('600')
   })
 
+  test('fills the name into the secret values, and stops without them', () => {
+    const {
+      files: [file],
+      texts,
+    } = written(target, previews, hosted, dataSource(probe.name))
+    const { create } = workflow(file?.text).jobs
+    const { calls, files } = runJob(create, { SECRET_VALUES: texts['do-not-commit/secrets.values.yaml'] })
+    expect(calls[0]).toContain('--values=temp/secrets.yaml --values=temp/own.yaml')
+    expect(files()['temp/secrets.yaml']).toContain('hunter2@db/pr-7\n')
+    expect(create.steps.at(-2)?.env).toHaveProperty('SECRET_VALUES', '${{ secrets.VCLUSTER_SECRET_VALUES }}')
+    expect(runJob(create, { SECRET_VALUES: '' }).calls).toEqual([])
+  })
+
   test('downloads the CLI for the jobs that use it', () => {
     const downloads = Object.values(workflow().jobs).map(({ steps }) =>
       steps.some(({ run }) => /v0.36.1\/vcluster-linux/.test(run ?? '')),
@@ -89,6 +102,10 @@ describe.each([
 
   test('needs no second values file if no value contains the name', () => {
     expect(firstFile({}, target).match(/--values=\S+/g)).toEqual(['--values=vclusters/values.yaml'])
+    expect(workflow(firstFile({}, target)).jobs.create.steps.at(-2)).toEqual({
+      name: expect.any(String),
+      run: expect.stringMatching(/^\w[^]*\S\n$/),
+    })
   })
 
   test('deletes only its own namespace, only on the given host cluster, and without checking out any code', () => {
@@ -111,6 +128,10 @@ test.each([
 test.each([
   ['https://github.com/acme/platform.git', {}],
   ['git@github.com:acme/platform', {}],
+  ['https://github.com/acme/platform.git/', {}],
+  ['https://github.com/acme/platform.github.io', { repo: 'platform.github.io' }],
+  ['https://github.com', { owner: 'OWNER', repo: 'REPOSITORY' }],
+  ['', { owner: 'OWNER', repo: 'REPOSITORY' }],
   ['https://git.example:8443/acme/platform/', { api: 'https://git.example:8443/' }],
 ])('Argo CD follows labelled pull requests of %s, and owns their namespaces', (repository, api) => {
   const github = { owner: 'acme', repo: 'platform', labels: ['preview'], tokenRef: expect.anything(), ...api }

@@ -34,3 +34,8 @@ test('a selector loses the name only if it cannot match another release', () => 
   expect(splitValues(narrow).shared).toHaveProperty('labelSelector.matchExpressions.0', tier)
   expect(ownFor('blue')).toEqual(wide('blue'))
 })
+
+test('a section whose settings all have the name leaves no empty section in the shared values', () => {
+  const { shared } = splitValues({ a: { b: { host: probe.name } }, c: 1 })
+  expect(shared).toEqual({ c: 1 })
+})

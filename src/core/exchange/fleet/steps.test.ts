@@ -3,7 +3,7 @@ import type { Fleet } from '../../config.ts'
 import { scriptOf, scriptText } from '../../text/shell/script.ts'
 import type { InstallStep } from '../targets/install-step.ts'
 import { fleetSteps, probe } from './index.ts'
-import { previews, twoTeams, written } from './written.fixture.ts'
+import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
 const step = (id: string, commands = `${id} ${probe.name}`): InstallStep => ({
   id,
@@ -74,3 +74,57 @@ test('pull requests warn of what each namespace needs, and commit no other workf
   ).toEqual(['prepare pr-1'])
   expect(steps[3]?.script.before).toContain('git add .github/workflows/vcluster.yaml vclusters\n')
 })
+
+test('the commit has no private file, and needs no note', () => {
+  const output = written('helm', twoTeams, {}, dataSource('a'))
+  const [commit] = fleetSteps(twoTeams, output, [step('install')], 'posix')
+  expect(commit).toMatchObject({
+    id: 'commit',
+    note: '',
+    script: { before: expect.stringMatching(/^git add vclusters\n/) },
+  })
+})
+
+test('a step without a note or a result gets no stray words', () => {
+  const bare = (id: string): InstallStep => ({ ...step(id), note: '', result: '' })
+  expect(stepsFor(twoTeams, step('install'), bare('see'), bare('connect')).slice(-2)).toMatchObject([
+    { note: '', result: '' },
+    { note: 'The others work in the same way.' },
+  ])
+  expect(stepsFor(previews, bare('prepare'), step('install'))[0]?.note).toMatch(/^Every.*\.$/)
+})
+
+test('a row is for each name if its title or its command has it, and a remedy with input stays as it is', () => {
+  const withInput = { ...scriptOf(`apply ${probe.name}`, 'posix'), input: 'kind: Role' }
+  const remedies = [{ title: 'Create it', alternatives: [{ note: `In ${probe.name}.`, script: withInput }] }]
+  const row = {
+    id: `role/${probe.name}`,
+    title: 'Role',
+    expected: '',
+    script: scriptOf('once', 'posix'),
+    remedies,
+  }
+  const checklist = [
+    { ...row, title: probe.name },
+    { ...row, script: step('get').script },
+  ]
+  const named = {
+    id: 'role/NAME',
+    isForEach: true,
+    remedies: [{ alternatives: [{ note: 'In NAME.', script: withInput }] }],
+  }
+  expect(stepsFor(twoTeams, { ...step('check'), checklist }, step('install'))[0]?.checklist).toMatchObject([
+    named,
+    named,
+  ])
+})
+
+test.each(['`', '\\', '|', '&&'])(
+  'a line that ends with %s continues its command, as an indented line does',
+  (end) => {
+    const check = step('check', `first ${end}\n${probe.name}\n  last`)
+    expect(stepsFor(twoTeams, check, step('install'))[0]?.script.before).toBe(
+      ['blue', 'red'].map((name) => `first ${end}\n${name}\n  last`).join('\n'),
+    )
+  },
+)

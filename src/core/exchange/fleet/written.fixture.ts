@@ -11,9 +11,14 @@ export const twoTeams: Fleet = {
 }
 export const previews: Fleet = { ...twoTeams, kind: 'pull-requests', names: [] }
 
-/** The fleet files and commands for a target. The keys of `values` are dotted paths, such as `sync.toHost.ingresses.enabled`. */
-export function written(target: TargetId, fleet: Fleet, values: JsonObject = {}) {
-  const probed = nestedValues(values)
+/** A secret value, which may contain the name of the virtual cluster. */
+export const dataSource = (database: string): JsonObject => ({
+  'controlPlane.backingStore.database.external.dataSource': `postgres://a:hunter2@db/${database}`,
+})
+
+/** The fleet files and commands for a target. `values` and `secrets` have dotted paths as keys, such as `sync.toHost.ingresses.enabled`. */
+export function written(target: TargetId, fleet: Fleet, values: JsonObject = {}, secrets: JsonObject = {}) {
+  const probed = nestedValues({ ...values, ...secrets })
   const config = { ...defaultConfig, overrides: probed }
   const output = writeFleet(fleetSupportOf(target), {
     fleet,
@@ -21,6 +26,7 @@ export function written(target: TargetId, fleet: Fleet, values: JsonObject = {})
     catalog: { chartVersion: '0.36.1' },
     text: '',
     probed,
+    secretPaths: Object.keys(secrets).map((path) => path.split('.')),
   })
   if (typeof output === 'string') throw new Error(output)
   return {
