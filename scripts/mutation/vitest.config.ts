@@ -3,8 +3,9 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { areas, stepRules } from './areas.ts'
 
-const { sources, tests } = areas[process.env['MUTATION_AREA'] ?? ''] ?? { sources: [], tests: [] }
-const patterns = tests.map((name) => posix.join('src', `${name}.test.ts`))
+const patterns = (areas[process.env['MUTATION_AREA'] ?? '']?.tests ?? []).map((name) =>
+  posix.join('src', `${name}.test.ts`),
+)
 
 const rankOf = ({ moduleId }: TestSpecification): number =>
   patterns.findIndex((pattern) => moduleId.includes(pattern.replace(/[*{].*/, '')))
@@ -18,8 +19,7 @@ class InListedOrder extends BaseSequencer {
 export default defineConfig({
   test: {
     include: patterns,
-    // If a test were the first to import a source, Stryker would run only that test for the faults in its constants.
-    setupFiles: ['src/properties.setup.ts', ...sources.map((path) => posix.join('src', path))],
+    setupFiles: ['src/properties.setup.ts', 'scripts/mutation/sources.setup.ts'],
     // `SEED` chooses the mutants. The properties keep the cases of `npm test`.
     env: { RULE_MODULES: stepRules, SEED: '1' },
     sequence: { sequencer: InListedOrder },
