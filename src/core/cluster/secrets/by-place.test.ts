@@ -189,3 +189,40 @@ test('names outside the values stay if they are valid, and are listed as free te
     )
   }
 })
+
+test('an installer stays only if the names of all its owners are valid', () => {
+  const kept = (name: string, namespace: string) => {
+    const owners = [{ kind: 'ApplicationSet', name, namespace }] as const
+    const installer = { tool: 'argo-cd', name: 'shop', namespace: 'argocd', owners } as const
+    const cluster = { ...defaultConfig.cluster, previous: { chart: '0.36', values: {}, installer } }
+    return split({}, { cluster }).safe.cluster.previous?.installer !== undefined
+  }
+  expect([kept('all', 'argocd'), kept('A:b', 'argocd'), kept('all', 'A:b')]).toEqual([true, false, false])
+})
+
+test('free text has its path, also in a list, a comment, the namespace and a text that cannot be read', () => {
+  const { freeText } = split(valuesAt(flags, ['--v=2', 'hunter2', { own: [] }]), {
+    release: { ...defaultConfig.release, namespace: 'A:b' },
+    text: 'sync: {} # ours\n',
+    invalidText: '[',
+  })
+  expect(freeText.map(({ path, text }) => `${path.join('.')} ${text}`)).toEqual([
+    `${flags}.1 hunter2`,
+    `${flags}.2.own []`,
+    'release.namespace A:b',
+    expect.stringMatching(/^comments\.sync .*ours/),
+    'unread [',
+  ])
+})
+
+test.each([
+  [[], false],
+  [['large'], true],
+])(
+  'the switches of a text count as ours only with a starting point or an option: %j',
+  (presetOptions, isKept) => {
+    const overrides = { global: { own: true, none: {} } }
+    const start = { presetId: null, presetOptions, text: JSON.stringify(overrides) }
+    expect(split(overrides, { start }).safe.overrides).toEqual(isKept ? overrides : {})
+  },
+)

@@ -58,6 +58,7 @@ test.each([
   ['password: &a abc', 'password: &a REPLACE-ME'],
   ['password: abc # was Tr0ub4dor', 'password: REPLACE-ME # was REPLACE-ME'],
   ['{"password": 1234, "a": 1}', '{"password": "REPLACE-ME", "a": 1}'],
+  ['{"token": 1a, "secret": a1}', '{"token": "REPLACE-ME", "secret": "REPLACE-ME"}'],
   ['password: {{ .Values.a | default "abc" }}', 'password: {{ .Values.a | default "REPLACE-ME" }}'],
   ['# password: abc\n  enabled: true\n', '# password: REPLACE-ME\n  enabled: true\n'],
   ['a: [\nenv:\n- value: abc\n  name: DB_PASS\n', 'a: [\nenv:\n- value: REPLACE-ME\n  name: DB_PASS\n'],
@@ -111,4 +112,14 @@ test('a guess spreads to no other setting, and no secret spreads to a name', () 
   const values = { ...kept, url: 'postgres://db/shop?tenant=payments01', password: 'billing02' }
   expect(redact(values).omitted.map(({ path }) => path)).toEqual([['url'], ['password']])
   expect(listSecrets(values)).toEqual(['?tenant=payments01', 'billing02'])
+})
+
+test('a secret that broke the text hides no other secret', () => {
+  expect(redactText('password: "a"b\nargs: [--token, c]')).toBe(
+    'password: REPLACE-ME\nargs: [--token, REPLACE-ME]',
+  )
+})
+
+test('the secrets of a diff are listed without its signs', () => {
+  expect(listSecrets('@@ -1 +1 @@\n-- name: TOKEN\n-  value: abc')).toEqual(['abc'])
 })

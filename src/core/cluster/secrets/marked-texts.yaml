@@ -177,3 +177,41 @@ reports:
   - "+- name: TOKEN\n+  value: «a»"
   - "As you wrote\n> - name: TOKEN\n>   value: «a»"
   - "stringData:\n  a: «b»\n+c"
+  - "@@ -1 +1 @@\n-token: «a»\ntext\n- name: TOKEN\n  value: «b»"
+  - "@@ -1 +1 @@\ntext\n- name: TOKEN\n  value: «a»\n- name: SIZE\n  value: b"
+  - "see @@ here\n- name: TOKEN\n  value: «a»"
+  - "A diff\n```diff\r\n-- name: TOKEN\r\n-  value: «a»\r\n```"
+  - "```diff\n-- name: TOKEN\n-  value: «a»"
+  - "stringData:\n@@ -1 +1 @@\n   a: b"
+  - "> - name: TOKEN\r\n>   value: «a»\r\n> - name: SIZE\r\n>   value: b\r\n"
+  - "a: b > c\nenv:\n- name: TOKEN\n  value: «d»"
+
+nested texts:
+  - "a: >\n  bob:«first\n  second»@db\nb: |\n  bob:first\n  second@db"
+  - "a: bob:«first\n  second»@db\nb: 1"
+  - "a: |\n    b: 1\n\n    env:\n    - name: TOKEN\n      value: «c»"
+  - "]\na: 'env: [{name: TOKEN, value: «b»}]'\nc: >\n  env: [{name: TOKEN,\n    value: «d»}]"
+  - 'password: ''{{ default"«a»" }}{{ b64enc \"«bc»\" }}'''
+  - '{"maxToken": "«1a»", "myToken": 1}'
+  - "token: see the manual\nsecret: a word\napiKey: «lathe work»\ncreds: «the\n  abc123»"
+  - "token: «a»\t#  old «abc123»  «def456»\nsize: abc123 # def456"
+  - "token: '' # was «abc123»"
+
+comments:
+  - "a: \"b\"# token: «c»\nd: [e]# token: «f»"
+  - "a: 1\n# - name: TOKEN\n\n  #   value: «b»"
+  - "# - name: TOKEN\na: 1\n#   value: b"
+  - "a: 1\n### kind: Secret\n### data:\n###   b: «c»"
+  - "stringData:\n  #\tc.d: «e»\n  # A note: nothing"
+  - "stringData:\n  # long-key: «a»\n  # f\n  b: «c»"
+  - "args:\n- \"--token\"\n# - «a»"
+  - "kind: Secret\ndata:\n#  a: «b»\n"
+
+siblings:
+  - '{accessKeyId: «a», secretKey: «horse», b: {accessKey: «a», secretKey: my-key}, c: {accessKey: «a», secretKey: «keyhole»}}'
+  - '{a: {myAccessKey: «a», secretKey: horse}, b: {accessKeyName: a, secretKey: horse}, c: {accessKey: «a», other: horse}}'
+  - '{annotationsOld: {a-secret: «abc»}, labels: {token: a}, byName: {token: a}}'
+  - 'secrets: {a: «Abc123», b: "Abc:123", username: Abc123, refs: «Abc123», ids: «Abc123»}'
+  - '{a: {kind: ConfigMap, about: Secret, data: {b: c}}, d: {kind: Secret, other: {b: c}}}'
+  - 'a: [{name: {b: c}, key: token, value: «a»}, {key: size, name: DSN, value: «a:b»}, {key: DSN, value: a:b}]'
+  - '{token: {name: a, value: «b»}, secret: {name: TOKEN, value: «b»}, a: [--user, "bob:«abc»", --token., a, --token, [b]]}'
