@@ -384,6 +384,12 @@ describe('without a host cluster', () => {
     expect(upgrade.out).toContain('these commands are inferred')
   })
 
+  test('a version without backups is not told to restore one', async () => {
+    const { out } = await planned(standalone, standalone, '--from-chart', '0.31', '--chart', '0.32')
+    expect(out).toContain('has no backup that can be')
+    expect(out).not.toContain('Then restore that backup')
+  })
+
   test.each([
     [workers('{name: a}'), '0.38', /--values=b\s+(?:\\\s+)?--values=do-not-commit\/s/],
     [standalone, '0.38', /Merge b, do-not-commit\/s into merged.yaml/],

@@ -213,7 +213,9 @@ function restoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[]): r
       reversePatches(input, t`Repeat this for each patch that you applied since that backup, in this order:`),
       usesCli(restores),
     ),
-    write.warning(t`Then restore that backup at once. This replaces all data of the virtual cluster.`),
+    ...(restores.some(({ kind }) => kind === 'command')
+      ? [write.warning(t`Then restore that backup at once. This replaces all data of the virtual cluster.`)]
+      : []),
     ...restores,
   ]
 }
