@@ -23,22 +23,29 @@ export const areas: Readonly<Record<string, Area>> = {
       ...modules('core/chart/generators', 'backup-job backup-scripts backup-settings'),
     ],
     tests: [
-      'core/chart/generators/backup-job',
+      'core/chart/generators/backup-*',
       'core/cluster/needs/backup-job',
+      'core/operate/runbook/back-up',
       'core/operate/runbook/stores/*',
       'wizard/steps/persistence/etcd-backups',
     ],
   },
   restores: {
     sources: modules('core/operate/runbook/stores', 'etcd etcd-members database snapshots volumes'),
-    tests: ['core/operate/runbook/stores/*'],
+    tests: ['snapshots', 'etcd', 'volumes', '*.contract', 'backup-job'].map(
+      (name) => `core/operate/runbook/stores/${name}`,
+    ),
   },
   plans: {
     sources: modules(
       'core/operate/plan',
       'plan preparations backups automation upgrades upgrade-steps effect-steps way-back without-host',
     ),
-    tests: ['scenarios.contract', 'upgrade-steps', 'plan'].map((name) => `core/operate/plan/${name}`),
+    tests: `upgrades automation effect-steps preparations way-back files.contract findings.contract
+      scenarios.contract upgrade-steps plan
+      wrong-cluster.contract table`
+      .split(/\s+/)
+      .map((name) => `core/operate/plan/${name}`),
   },
   fleets: {
     sources: [
@@ -55,7 +62,10 @@ export const areas: Readonly<Record<string, Area>> = {
       'core/cluster/secrets',
       'redact by-place in-text read-structure walk names patterns addresses logins parameters arguments quoted spans',
     ),
-    tests: ['core/cluster/secrets/in-text', 'core/cluster/secrets/*', 'wizard/actions/no-password.contract'],
+    tests: [
+      ...['names', 'parts', 'in-text', '*'].map((name) => `core/cluster/secrets/${name}`),
+      'wizard/actions/no-password.contract',
+    ],
   },
   rules: {
     sources: modules('core/checks/rules', stepRules),

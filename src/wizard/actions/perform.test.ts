@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest'
-import { type Config, defaultConfig, noStart } from '../../core/index.ts'
+import { apply, type Config, defaultConfig, noStart, type Platform } from '../../core/index.ts'
 import { editAt, valueAt } from '../form/conditions.ts'
 import { filledIn } from '../steps/access/access.fixture.ts'
 import { proxyAddress } from '../steps/start/proxy.ts'
 import type { Action } from './action.ts'
 import { earlierAnswers } from './aside.ts'
+import type { Question } from './choice.ts'
+import { choose } from './choose.ts'
+import { perform } from './perform.ts'
 import {
   acted,
+  charts,
   clicked,
   controlsOf,
   faultsOf,
@@ -185,11 +189,25 @@ test('an answer that is given again changes nothing, and each earlier answer is 
   ])
 })
 
-test('the known nodes return with their platform', () => {
-  const known = acted(clicked(firstVisit(), 'platform: eks'), {
-    type: 'edit',
-    patch: { cluster: { nodes: 6, zones: 3 } },
-  })
-  const back = clicked(known, 'platform: kind', 'platform: eks')
-  expect(back.cluster).toMatchObject({ nodes: 6, zones: 3 })
+test('facts about the host cluster return with the answer that had them', () => {
+  const place: Question = {
+    id: 'place',
+    read: ({ config }) => config.cluster.platform,
+    write: ({ config }, platform) =>
+      apply(config, { cluster: { platform: platform as Platform, nodes: null } }),
+  }
+  const known = apply(defaultConfig, { cluster: { platform: 'eks', nodes: 6 } })
+  const away = choose(known, place, 'kind', charts)
+  expect([away, choose(away, place, 'eks', charts)].map(({ cluster }) => cluster.nodes)).toEqual([null, 6])
+})
+
+test('after a reload, taking an answer back leaves the chart alone, because the earlier one is not loaded', () => {
+  const config = clicked(firstVisit(), 'fips: on', 'chart: 0.33')
+  const reloaded = { ...charts, catalogOf: () => charts.catalogOf('0.33') }
+  const back = perform(config, { type: 'answer', control: 'fips', answer: 'off' }, reloaded)
+  expect([back.chart, JSON.stringify(back.overrides).includes('fips'), viewOf(back).rejections]).toEqual([
+    '0.33',
+    false,
+    [],
+  ])
 })

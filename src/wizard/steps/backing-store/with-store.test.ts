@@ -169,3 +169,12 @@ test.each([
   const clicks = [`store: ${store}`, ...(count > 1 ? ['failures: one'] : [])]
   expect(fixed.overrides).toEqual(clicked(file({}), ...clicks).overrides)
 })
+
+test('several replicas get three members with the resources and rules of the starting point', () => {
+  const values = withStore(nestedValues({ ...embedded, [replicas]: 3 }), 'deployed-etcd', ground)
+  expect(valueAt(values, etcd)).toMatchObject({
+    highAvailability: { replicas: 3 },
+    resources: { requests: {} },
+    scheduling: { affinity: { podAntiAffinity: {} } },
+  })
+})

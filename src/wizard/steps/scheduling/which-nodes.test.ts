@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { assert, expect, test } from 'vitest'
 import type { HostFacts } from '../../../core/cluster/host/index.ts'
 import { apply, type Config, get } from '../../../core/index.ts'
 import {
@@ -133,6 +133,7 @@ const autoMode = { csiDrivers: ['ebs.csi.eks.amazonaws.com'] } as unknown as Hos
 
 test.each<[Config, string]>([
   [onEks, 'any'],
+  [firstVisit(), 'any'],
   [pooled, `pool, [Node groups], Auto Mode, ${poolRows}`],
   [noSpot, 'no-spot, no spot nodes, [Node groups], Auto Mode'],
   [clicked(noSpot, 'node-manager: automatic'), 'no-spot, no spot nodes, Node groups, [Auto Mode]'],
@@ -179,4 +180,15 @@ test('CoreDNS of 0.20 gets no rules, because it has no such settings', () => {
     valueAt(clicked(small, `chart: ${chart}`, 'which-nodes: no-spot').overrides, `${homes.coredns}.affinity`),
   )
   expect([before, since]).toEqual([undefined, { nodeAffinity: expect.anything() }])
+})
+
+test('each example is valid for its field, and each answer has a title', () => {
+  for (const row of nodesRow.more ?? [])
+    if ('lens' in row && row.example !== undefined)
+      assert.isNull(row.lens?.rejection?.(row.example), row.title)
+  expect((nodesRow.entries[0] as QuestionEntry).answers(inputOf(onEks))).toEqual([
+    { value: 'any', title: 'Any node' },
+    { value: 'no-spot', title: 'No spot nodes' },
+    { value: 'pool', title: 'A node pool' },
+  ])
 })
