@@ -233,7 +233,9 @@ export async function readBytes(io: InputIo, file: string): Promise<Uint8Array> 
     return await bytes
   } catch (error) {
     const reason = errorMessage(error)
-    throw new UsageError(reason.startsWith('ENOENT') ? `${file} does not exist` : reason, { cause: error })
+    throw new UsageError(reason.startsWith('ENOENT') ? `${file}: no such file or directory` : reason, {
+      cause: error,
+    })
   }
 }
 

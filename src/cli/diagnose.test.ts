@@ -102,7 +102,7 @@ describe('usage errors', () => {
   test.each([
     [['one', 'two'], 'takes one file'],
     [['-f', '-'], 'not both'],
-    [['missing.txt'], 'missing.txt does not exist'],
+    [['missing.txt'], 'missing.txt: no such file'],
     [['-o', 'yaml'], '--output takes text, json'],
   ])('%j', async (args, message) => {
     const { code, err } = await diagnose(args)

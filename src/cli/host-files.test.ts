@@ -62,7 +62,7 @@ test('facts about a virtual cluster are not used', async () => {
 
 test.each([
   [['--cluster', 'values.yaml'], 'no output of kubectl in values.yaml'],
-  [['--cluster', 'missing.txt'], 'missing.txt does not exist'],
+  [['--cluster', 'missing.txt'], 'missing.txt: no such file'],
 ])('%j is a usage error', async (args, reason) => {
   const { code, err } = await lint(...args)
   expect([code, err]).toEqual([2, expect.stringContaining(reason)])

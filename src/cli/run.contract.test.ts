@@ -29,7 +29,7 @@ describe('help and usage', () => {
     [['render', '--chart', '0.19'], '0.20 to 0.38'],
     [['render', '--chart', '0.19.0'], '"0.19.0"'],
     [['render', '--kube-version', 'new'], '"new"'],
-    [['render', '-f', 'none.yaml'], "no such file or directory, open 'none.yaml'"],
+    [['render', '-f', 'none.yaml'], 'none.yaml: no such file or directory'],
     [['render', '--batch', '--upgrade'], '--batch takes no other option'],
     [['values'], '--file is missing'],
     [['values', '-f', 'none.yaml'], 'no such file'],

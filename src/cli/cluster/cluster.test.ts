@@ -86,7 +86,7 @@ test.each([
   [['--run', 'nodes.txt'], 'takes no file'],
   [['--context', 'a'], '--context needs --run'],
   [['nodes.txt', '-o', 'kubectl'], '--output takes text, json'],
-  [['missing.txt'], 'missing.txt does not exist'],
+  [['missing.txt'], 'missing.txt: no such file'],
   [['--run'], 'needs a terminal'],
 ])('%j is a usage error', async (args, reason) => {
   const { code, err } = await tryRun(['cluster', ...args], { 'nodes.txt': nodes })

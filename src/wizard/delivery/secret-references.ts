@@ -16,7 +16,7 @@ import {
   set,
   variableAt,
 } from '../../core/index.ts'
-import { read } from '../../core/text/values/tree.ts'
+import { textWords } from '../form/words.ts'
 import { secretVariable } from '../form/variable-rows.ts'
 import { withLoginSecret } from '../steps/start/proxy.ts'
 
@@ -28,7 +28,7 @@ export function withSecretReferences(config: Config): JsonObject | null {
   if (!isGitOps(installerOf(config)) || fleetOf(config.cluster)?.kind === 'pull-requests') return null
   const variables = redact(config.overrides, config.notSecret).omitted.flatMap(({ path }) => {
     const name = variableAt(config.overrides, path)
-    const value = read.text(config.overrides, path)
+    const value = textWords(get(config.overrides, path), '')
     // Kubernetes does not expand `$(NAME)` in the value from a Secret.
     const isPlain = path.at(-1) === 'value' && !value.includes('$(')
     return name !== null && isPlain && path[0] === 'controlPlane' ? [{ name, value, path }] : []
@@ -68,7 +68,7 @@ function proxiesWithOneLogin(values: JsonObject, variables: readonly Variable[])
 /** The key is the name of the variable. An extra container puts its own name first, as in `exporter.DB_PASSWORD`, since its value may differ. */
 function withReference(values: JsonObject, { name, path }: Variable): JsonObject {
   const list = path.slice(0, -2)
-  const container = read.text(values, [...path.slice(0, -3), 'name'])
+  const container = textWords(get(values, [...path.slice(0, -3), 'name']), '')
   const secret = passwordSecrets[path.includes('etcd') ? 'etcd' : 'controlPlane']
   const reference = secretVariable(name, secret, container ? `${container}.${name}` : name)
   return set(values, list, listOf(get(values, list)).with(Number(path.at(-2)), reference))
