@@ -9,7 +9,7 @@
 
 export type Values = string | Readonly<Record<string, unknown>>
 
-/** The release. What is missing comes from the text, or has the default of Helm. */
+/** The Helm release. An omitted option is read from the values text, or else gets its default. */
 export interface Release {
   /** Chart version: `0.36`. */
   readonly chart?: string
@@ -19,16 +19,16 @@ export interface Release {
   readonly kubeVersion?: string
 }
 
-/** The rules and defaults of your team: what `vcluster-wizard.yaml` contains. */
+/** The rules and defaults of your team. `team` is the content of `vcluster-wizard.yaml`. */
 export interface WithTeam {
   readonly team?: Values
 }
 
-/** The release and its host cluster. Rules that depend on the host cluster need to know it. */
+/** The release and its host cluster. Some rules need these facts about the host cluster. */
 export interface Installation extends Release, WithTeam {
   /** Treat it as `helm upgrade`, not `helm install`. */
   readonly upgrade?: boolean
-  /** Without it: production if anything has several replicas, else development. */
+  /** Default: `production` if the control plane or etcd has several replicas, otherwise `development`. */
   readonly purpose?: 'development' | 'staging' | 'production'
   /** The former name of `purpose`. */
   readonly intent?: 'development' | 'staging' | 'production'
@@ -43,7 +43,7 @@ export interface Installation extends Release, WithTeam {
     | 'talos'
     | 'kind'
     | 'other'
-  /** Nodes that can run the control plane, and their availability zones. */
+  /** The number of nodes that can run the control plane, and the number of their availability zones. */
   readonly nodes?: number
   readonly zones?: number
   readonly licence?: 'none' | 'free' | 'paid'
@@ -52,7 +52,7 @@ export interface Installation extends Release, WithTeam {
 /** Values that cannot be read, or that Helm would reject. */
 export interface Rejected {
   readonly ok: false
-  /** One line for each reason, with its place: `values:3:5: …`. */
+  /** One line for each reason, starting with its position: `values:3:5: …`. */
   readonly message: string
 }
 
@@ -62,6 +62,15 @@ export interface Rendered {
   readonly docs: readonly {
     readonly source: string
     readonly object: Readonly<Record<string, unknown>> | null
+    /** With `explain`: the settings that determine each part of the object. For a given field, the longest matching `path` applies. */
+    readonly origins?: readonly {
+      readonly path: readonly string[]
+      readonly settings: readonly (readonly string[])[]
+      /** `presence`: the settings only determine that this block or object exists. Its content comes from the chart. */
+      readonly role: 'value' | 'presence'
+      /** Whether the first setting differs from the chart's default. */
+      readonly isYours: boolean
+    }[]
   }[]
   /** The configuration that vCluster reads. */
   readonly config: string
@@ -71,7 +80,7 @@ export interface Rendered {
 /** Renders the Kubernetes objects that Helm would create. */
 export declare function render(
   values: Values,
-  options?: Release & { readonly upgrade?: boolean },
+  options?: Release & { readonly upgrade?: boolean; readonly explain?: boolean },
 ): Promise<Rendered | Rejected>
 
 export interface Finding {
@@ -80,22 +89,22 @@ export interface Finding {
   readonly severity: 'error' | 'warning' | 'info'
   readonly title: string
   readonly message: string
-  /** The setting; empty if the finding is about something else. */
+  /** The path of the setting; empty if the finding is not about a setting. */
   readonly path: readonly string[]
-  /** The place in the text, from 1; the end is exclusive. */
+  /** The range in the text. Lines and columns start at 1, and the end is exclusive. */
   readonly line: number
   readonly column: number
   readonly endLine: number
   readonly endColumn: number
   readonly fix: {
-    /** Safe fixes lose nothing. Others change the architecture, or remove something. */
+    /** A `safe` fix loses nothing. A `confirm` fix changes the architecture or removes something. */
     readonly kind: 'safe' | 'confirm'
     readonly title: string
     /** The values file after the fix. */
     readonly values?: string
-    /** `values` has `REPLACE-ME` for secrets: do not save it. `kind` is `confirm` then. */
+    /** Secrets in `values` are replaced by `REPLACE-ME`, so do not save it. `kind` is then `confirm`. */
     readonly redacted?: true
-    /** With `redacted`: the changes alone, unless they contain a secret. An edit without `value` removes its key. */
+    /** With `redacted`: the fix as a list of edits, omitted if one would contain a secret. An edit without `value` removes its key. */
     readonly edits?: readonly { readonly path: readonly string[]; readonly value?: unknown }[]
   } | null
 }
@@ -105,14 +114,20 @@ export declare function lint(values: Values, options?: Installation): Promise<re
 
 export interface Plan {
   readonly ok: true
-  /** Chart versions of both sides. */
+  /** The chart versions before and after the change. */
   readonly from: string
   readonly to: string
-  /** Values that the texts only refer to. The change may have other effects if this is not empty. */
+  /** Notes about values that the texts refer to but do not contain. If there are any, the change may have other effects. */
   readonly missing: readonly string[]
-  /** What neither the texts nor the options say about the running release. The commands then have NAME and NAMESPACE. */
+  /**
+   * Facts about the running release that neither the texts nor the options give. For an unknown name or namespace, the commands contain the
+   * placeholder NAME or NAMESPACE.
+   */
   readonly assumed: readonly ('version' | 'name' | 'namespace')[]
-  /** If this is not empty, the change is a removal and a new installation, and the plan has no upgrade. */
+  /**
+   * Changes to what identifies the release, such as its name. If there are any, the change is a removal and a new installation, and the
+   * plan has no upgrade steps.
+   */
   readonly identity: readonly {
     readonly field:
       | 'name'
@@ -124,7 +139,7 @@ export interface Plan {
     readonly before: string | null
     readonly after: string | null
   }[]
-  /** Warnings that the change introduces, at the new chart version or at one on the way. */
+  /** Warnings that the change introduces, at the new chart version or at an intermediate one. */
   readonly warnings: readonly {
     readonly rule: string
     readonly chart: string
@@ -143,14 +158,14 @@ export interface Plan {
     readonly after?: unknown
     readonly says: readonly string[]
   }[]
-  /** What the new values need on the host cluster and the current ones do not, each with a command that only reads. */
+  /** New requirements on the host cluster, such as a storage class, each with a read-only command that checks it. */
   readonly conditions: readonly {
     readonly id: string
     readonly needs: {
       /** The kind of the object: `StorageClass`, `Secret`, `Node`. */
       readonly kind: string
       readonly namespace: string | null
-      /** Empty if any object of this kind counts. */
+      /** Empty if any object of this kind meets the requirement. */
       readonly name: string
       readonly keys?: readonly string[]
       readonly subject?: string
@@ -179,17 +194,20 @@ export declare function plan(
   to: Values,
   options?: Release &
     WithTeam & {
-      /** The chart version that runs. Without it, here or in `from`, that of the new values is assumed. */
+      /** The running chart version. If it is given neither here nor in `from`, the version of the new values is assumed. */
       readonly fromChart?: string
       /** The chart version of the first installation. */
       readonly created?: string
     },
 ): Promise<Plan | Rejected>
 
-/** Answers by question: `API`, `Workloads` and others. */
+/** The state after a failure, keyed by subject: `API`, `Workloads` and others. */
 export type Answers = Readonly<Record<string, string>>
 
-/** `always`: rules ensure it. `as placed`: probably. `no`: not assured. */
+/**
+ * Whether the API survives. `always`: scheduling rules ensure it. `as placed`: probably, but no rule keeps the pods where they are. `no`: a
+ * failure will or may take it down.
+ */
 export type Assurance = 'always' | 'as placed' | 'no'
 
 export interface Outlook {
@@ -203,7 +221,7 @@ export interface Outlook {
     readonly node: string | null
     readonly zone: string | null
   }[]
-  /** What happens after the given failure; null if none is given. */
+  /** What happens after the failure in `nodeOff` and `zoneOff`; null if none is given. */
   readonly off: {
     readonly nodes: readonly string[]
     readonly answers: Answers
@@ -223,14 +241,14 @@ export declare function whatif(
   },
 ): Promise<Outlook | Rejected>
 
-/** Part of the text, and what it means. */
+/** A known symptom in the text: its ID, its meaning and the excerpt that shows it. */
 export interface Sign {
   readonly symptom: string
   readonly means: string
   readonly excerpt: { readonly text: string; readonly line: number }
 }
 
-/** A setting, and its place in the values. */
+/** A setting that the diagnosis refers to. */
 export interface DiagnosedSetting {
   readonly path: readonly string[]
   readonly value: string | null
@@ -241,20 +259,20 @@ export interface DiagnosedSetting {
 /** A possible cause, and how to repair it. */
 export interface Cause {
   readonly title: string
-  /** Something else than the message speaks for it. */
+  /** Evidence other than the message confirms this cause. Otherwise, it is only probable. */
   readonly isShown: boolean
-  /** It speaks of a virtual cluster, although nothing in the text belongs to one. */
+  /** The cause assumes a virtual cluster, although nothing in the text belongs to one. */
   readonly isAssumed: boolean
-  /** Holds only if the object belongs to a virtual cluster, which the text does not prove; null if it holds anyway. */
+  /** Set if the cause applies only to objects of a virtual cluster, and the text does not prove that this is one. `text` says so. */
   readonly condition: { readonly text: string } | null
-  /** The setting behind it, and its place in the values. */
+  /** The setting behind the cause. `place` is its position in the values, such as `values:3`; null if they do not set it. */
   readonly setting: DiagnosedSetting | null
   readonly place: string | null
-  /** A command that only reads, and what it shows if this is the cause. */
+  /** A read-only command that confirms the cause, and what it shows if this is the cause. */
   readonly check: { readonly command: string; readonly expected: string | null }
   /** What must not be done, because it loses data or access. */
   readonly never: readonly string[]
-  /** They end where the text does not prove that a command may change something. */
+  /** The repair steps. If the text does not prove that a change is justified, they stop before the first command that makes one. */
   readonly steps: readonly {
     readonly text: string
     readonly commands: readonly string[]
@@ -266,7 +284,7 @@ export interface Cause {
 
 /** A known message. */
 interface Diagnosed extends Sign {
-  /** The object that it is about, as far as the text tells. */
+  /** The object that the message is about, as far as the text shows. */
   readonly about: {
     readonly name: string | null
     readonly namespace: string | null
@@ -277,17 +295,19 @@ interface Diagnosed extends Sign {
   readonly answers: readonly [Cause, ...Cause[]]
 }
 
-/** What the text says besides. */
+/** Other information in the text. */
 interface Besides {
-  /** `Control plane of lab: 1 of 1 ready`. */
+  /** Status from tables in the text, such as `Control plane of lab: 1 of 1 ready`. */
   readonly state: readonly string[]
-  /** What follows from the first message, or has another cause. */
+  /** Other symptoms, which follow from the first one or have another cause. */
   readonly also: readonly Sign[]
 }
 
 /**
- * One of three answers. `unclear`: a known consequence; `unknown`: an unknown message, or none. The output of `next`, added to the text, shows
- * more. `harmless` and `nothing`: the cluster is healthy.
+ * `answer` is `cause`, `unknown` or `healthy`, and `kind` refines it:
+ * - `unclear`: the message is a known consequence of another fault. `unknown`: the message is not known, or there is none.
+ *   In both cases, run the command in `next`, add its output to the text and diagnose again.
+ * - `harmless`: the cluster is healthy, although the lines in `seen` look like errors. `nothing`: it is healthy, with no such lines.
  */
 export type Diagnosis =
   | (Diagnosed & Besides & { readonly kind: 'cause'; readonly answer: 'cause' })

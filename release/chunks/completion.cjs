@@ -4,7 +4,7 @@ Usage: vcluster-wizard completion ${n.join(`|`)}`,i=`For the current shell, run:
 In fish, run:               vcluster-wizard completion fish | source
 To keep it, add that line to the shell's startup file.
 
-Exit codes: 0 success, 2 usage error.`,a=a=>t.n({usage:r,options:{},details:i,allowPositionals:!0,run:async(r,i,[o,...s])=>{if(o===void 0||s.length>0)throw new e.t(`name one shell: ${n.join(`, `)}`);let d=t.pr(`completion`,o,n),f=await a();return await i.out(d===`fish`?u(f):(d===`zsh`?c:``)+l(f)),0}}),o=({options:e})=>[...Object.entries(e).map(([e,n])=>({flag:t.mr(e),short:n.short,choices:n.type===`choice`?n.choices.join(` `):void 0})),{flag:`--help`}],s=e=>o(e).flatMap(({flag:t,short:n,choices:r})=>{let i=(n===void 0?[t]:[t,`-${n}`]).map(t=>`'${e.name} ${t}'`).join(` | `);return r===void 0?[]:[`      ${i}) words='${r}' ;;
+Exit codes: 0 success, 2 usage error.`,a=a=>t.n({usage:r,options:{},details:i,allowPositionals:!0,run:async(r,i,[o,...s])=>{if(o===void 0||s.length>0)throw new e.t(`name one shell: ${n.join(`, `)}`);let d=t.ur(`completion`,o,n),f=await a();return await i.out(d===`fish`?u(f):(d===`zsh`?c:``)+l(f)),0}}),o=({options:e})=>[...Object.entries(e).map(([e,n])=>({flag:t.dr(e),short:n.short,choices:n.type===`choice`?n.choices.join(` `):void 0})),{flag:`--help`}],s=e=>o(e).flatMap(({flag:t,short:n,choices:r})=>{let i=(n===void 0?[t]:[t,`-${n}`]).map(t=>`'${e.name} ${t}'`).join(` | `);return r===void 0?[]:[`      ${i}) words='${r}' ;;
 `]}),c=`autoload -U +X compinit && compinit
 autoload -U +X bashcompinit && bashcompinit
 `,l=e=>`_vcluster_wizard() {

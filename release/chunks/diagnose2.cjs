@@ -9,5 +9,5 @@ and no steps. Commands that change something are printed only if the text shows 
 the command that confirms the cause. NAME, NAMESPACE and other words in capitals stand for what the text does not say.
 
 Exit codes: 0 healthy, or a failure in "helm history" is over; 1 a cause was found or is not known yet; 2 usage error, or
-the text is too long.`,allowPositionals:!0,run:async(r,o,[c=`-`,...l])=>{if(r.printConfig)return await a.d(o,`diagnose`,r,await a.f(o,r,r.file?.[0])),0;if(l.length>0)throw new i.t(`takes one file; values files follow -f`);let u=await n.r({...r,text:c},o);return await o.out(r.output===`json`?`${i.i(e.diagnosisJson(u),2)}
+the text is too long.`,allowPositionals:!0,run:async(r,o,[c=`-`,...l])=>{if(r.printConfig)return await a.f(o,`diagnose`,r,await a.p(o,r,r.file?.[0])),0;if(l.length>0)throw new i.t(`takes one file; values files follow -f`);let u=await n.r({...r,text:c},o);return await o.out(r.output===`json`?`${i.i(e.diagnosisJson(u),2)}
 `:t.t(u)),s(u)}}),s=({diagnosis:e})=>e.kind===`healthy`||e.kind===`unknown`&&e.isResolved?0:1;exports.diagnoseCommand=o;

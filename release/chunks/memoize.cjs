@@ -1,0 +1,1 @@
+"use strict";function e(e){let t=new Map;return n=>(t.has(n)||t.set(n,e(n)),t.get(n))}Object.defineProperty(exports,"t",{enumerable:!0,get:function(){return e}});
