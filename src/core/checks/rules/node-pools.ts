@@ -77,8 +77,9 @@ function conflictOf({ values }: RuleContext, workload: WorkloadSettings): readon
     ]
   }
   // With the same key, the tenants' value replaces that of CoreDNS.
+  const replaced = new Set(tenants.map(({ key }) => key))
   const own = selectorNeeds(read.map(values, selector)).filter(
-    (need) => isPool(need) && !tenants.some(({ key }) => key === need.key),
+    (need) => isPool(need) && !replaced.has(need.key),
   )
   if (tenants.length === 0 || own.length === 0) return []
   return [

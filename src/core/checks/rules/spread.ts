@@ -11,7 +11,13 @@ import type { Example, Problem, Rule, RuleContext } from './rule.ts'
 import { editList, fix } from './fixes.ts'
 import { selectorToWrite } from './keep-apart.ts'
 import { selectorText } from './wording.ts'
-import { nodeCountFor, pendingSeverity, worstPlacement, zoneCountFor } from './worst-placement.ts'
+import {
+  nodeCountFor,
+  pendingSeverity,
+  perWorkload,
+  worstPlacement,
+  zoneCountFor,
+} from './worst-placement.ts'
 
 const docs = ['https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/']
 const zone = 'topology.kubernetes.io/zone'
@@ -69,6 +75,14 @@ export function withSpread(constraint: JsonObject, replicas = 3, etcd = 'deploy'
   )
 }
 
+/** Whether the pods fit each of their placement rules alone, but not all of them together. */
+const failsOnlyTogether = perWorkload((context, workload): boolean => {
+  const rules = placementRules(workload)
+  const fits = (some: typeof rules): boolean =>
+    worstPlacement(context, workload, some).running >= modelledPods(workload.replicas)
+  return !fits(rules) && rules.every((rule) => fits([rule]))
+})
+
 /**
  * Reports a zone constraint that can be met alone, but not together with the workload's other placement rules. For example, 5 pods that
  * need a node each cannot spread evenly over zones of 1, 1 and 3 nodes.
@@ -76,12 +90,7 @@ export function withSpread(constraint: JsonObject, replicas = 3, etcd = 'deploy'
 const unevenZones = (context: RuleContext) =>
   spreadConstraintsOf(context)
     .filter((constraint) => isStrict(constraint) && constraint.topologyKey === zone)
-    .filter(({ workload }) => {
-      const rules = placementRules(workload)
-      const fits = (some: typeof rules): boolean =>
-        worstPlacement(context, workload, some).running >= modelledPods(workload.replicas)
-      return !fits(rules) && rules.every((rule) => fits([rule]))
-    })
+    .filter(({ workload }) => failsOnlyTogether(context, workload))
     .map((constraint) => ({
       paths: [constraint.path],
       message: t`A zone has too few nodes for its share of the ${constraint.workload.pods}, so some stay Pending.`,

@@ -11,22 +11,32 @@ import { nodesFor, zonesFor } from './host-nodes.ts'
 import type { RuleContext } from './rule.ts'
 import { onceFor } from '../../text/once-for.ts'
 
+/** Computes a result once for each workload of a context, since rules ask again for each of its constraints. */
+export function perWorkload<Result>(
+  compute: (context: RuleContext, workload: WorkloadSettings) => Result,
+): typeof compute {
+  const ofContext = onceFor((context: RuleContext) =>
+    onceFor((workload: WorkloadSettings) => compute(context, workload)),
+  )
+  return (context, workload) => ofContext(context)(workload)
+}
+
 /** The nodes of the modelled host cluster, as the page's diagram shows it, that can run a workload. */
-function nodesOf(context: RuleContext, workload: WorkloadSettings): readonly SchedulableNode[] {
+const nodesOf = perWorkload((context, workload): readonly SchedulableNode[] => {
   const known = { cluster: context.cluster, host: context.host ?? null }
   const planned = plannedHost(known, [...workloadsOf(context), workload])
   const { fitting } = allowedNodes(known, planned, workload)
   return planned.nodes.filter(({ name }) => fitting?.has(name) !== false)
-}
+})
 
 /** How many nodes can run a workload; null if the node count is unknown, or nodes are created on demand. */
-export function nodeCountFor(context: RuleContext, workload: WorkloadSettings): number | null {
+export const nodeCountFor = perWorkload((context, workload): number | null => {
   if (isUnsatisfiable(workload)) return 0
   const count =
     nodesFor(context, workload)?.fitting.length ??
     (hasNodesOnDemand(context.host) ? null : context.cluster.nodes)
   return pinnedNodeOf(workload) === null ? count : Math.min(count ?? 1, 1)
-}
+})
 
 /**
  * The most crowded placement of a workload's pods that its strict rules allow, as the page's diagram shows it.

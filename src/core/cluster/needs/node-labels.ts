@@ -1,3 +1,4 @@
+import { groupBy } from '../../text/values/group-by.ts'
 import type { HostNode } from '../host/host-facts.ts'
 import type { LabelNeed } from './check.ts'
 
@@ -49,10 +50,12 @@ function meetsLabel(value: string | null | undefined, { operator, values }: Labe
 }
 
 /** The label for which no value meets all requirements, as with `pool in (a)` beside `pool notin (a)`; undefined if there is none. */
-export const contradictedLabel = (needs: readonly LabelNeed[]): string | undefined =>
-  needs.find(
-    ({ key, operator, values }) =>
-      operator === 'In' &&
-      values.length > 0 &&
-      values.every((value) => needs.some((other) => other.key === key && !meetsLabel(value, other))),
-  )?.key
+export function contradictedLabel(needs: readonly LabelNeed[]): string | undefined {
+  const byKey = groupBy(needs, ({ key }) => key)
+  for (const [key, own] of byKey) {
+    // Only a value that the first `In` lists can meet all requirements.
+    const values = own.find((need) => need.operator === 'In' && need.values.length > 0)?.values
+    if (values?.every((value) => own.some((need) => !meetsLabel(value, need)))) return key
+  }
+  return undefined
+}

@@ -94,13 +94,17 @@ const needsOwnNode = ({ pod, labels }: Workload): boolean =>
       (term) => term['topologyKey'] === 'kubernetes.io/hostname' && selects(term['labelSelector'], labels),
     )
 
+/** Each term repeats the node selector. Beyond this many labels times terms, only the selector is checked, so that the work stays linear. */
+const maxCombinations = 1000
+
 /** A pod's node requirements as alternatives: each has the node selector and one required affinity term. A node must meet one of them. */
 export function nodeNeedsOf(pod: JsonObject): readonly (readonly LabelNeed[])[] {
   const selected = selectorNeeds(read.map(pod, ['nodeSelector']))
   const terms = read.maps(pod, ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms'])
   // Kubernetes ignores empty terms.
   const needs = terms.map(termNeeds).filter((all) => all.length > 0)
-  return needs.length === 0 ? [selected] : needs.map((all) => [...selected, ...all])
+  const isTooLarge = selected.length * needs.length > maxCombinations
+  return needs.length === 0 || isTooLarge ? [selected] : needs.map((all) => [...selected, ...all])
 }
 
 /** Converts a map of labels, as in `nodeSelector`, to requirements. */
