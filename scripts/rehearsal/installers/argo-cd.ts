@@ -125,7 +125,8 @@ async function upgradeAndGoBack(
   )
   await setPaused(false)
   await follow('automation-on')
-  equal(await policy(), JSON.stringify(selfHeal))
+  // A self-healing parent may apply its previous revision once more, before it syncs the new one by itself.
+  await waitFor('selfHeal again', async () => (await policy()) === JSON.stringify(selfHeal))
   await assertSynced(checkout, installer.name)
   deepStrictEqual(await runningState(checkout, name), [older, '6Gi'])
 }
