@@ -69,17 +69,13 @@ function describe({ fileName, location: { start, end }, replacement }: MutantRes
   return `  ${relative('.', fileName)}:${start.line}  ${code}  ->  ${replacement.replaceAll(/\s+/g, ' ')}`
 }
 
-/** A fault in a constant runs all tests. If none completes, the module threw on import, which Stryker reports as a survivor. */
-const statusOf = (result: MutantResult): MutantResult['status'] =>
-  result.status === 'Survived' && result.static && result.testsCompleted === 0 ? 'Killed' : result.status
-
 for (const name of positionals.length > 0 ? positionals : Object.keys(areas)) {
   const area = areas[name]
   if (!area) throw new Error(`The areas are ${Object.keys(areas).join(', ')}.`)
   const mutants = await mutantsOf(area.sources)
   const results = await testSample(name, mutants)
-  const missed = results.filter((result) => ['Survived', 'NoCoverage'].includes(statusOf(result)))
-  const caught = results.filter((result) => ['Killed', 'Timeout'].includes(statusOf(result))).length
+  const missed = results.filter(({ status }) => status === 'Survived' || status === 'NoCoverage')
+  const caught = results.filter(({ status }) => ['Killed', 'Timeout', 'RuntimeError'].includes(status)).length
   const tried = caught + missed.length
   console.log(
     `${name}: ${Math.floor((100 * caught) / tried)}%, ${caught} of ${tried} caught, from ${mutants.length} mutants`,

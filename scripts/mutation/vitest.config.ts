@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import { defineConfig } from 'vitest/config'
-import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { BaseSequencer, type Reporter, type TestSpecification, type Vitest } from 'vitest/node'
 import { areas, stepRules } from './areas.ts'
 
 const patterns = (areas[process.env['MUTATION_AREA'] ?? '']?.tests ?? []).map((name) =>
@@ -16,6 +16,17 @@ class InListedOrder extends BaseSequencer {
   }
 }
 
+/** Stryker ignores a test file that fails while it loads. As an unhandled error, that failure catches the fault, as it would in `npm test`. */
+function failedFilesAsErrors(): Reporter {
+  let vitest: Vitest | undefined
+  return {
+    onInit: (context) => void (vitest = context),
+    onTestModuleEnd(file) {
+      for (const error of file.errors()) vitest?.state.catchError(error, 'Test file failed to load')
+    },
+  }
+}
+
 export default defineConfig({
   test: {
     include: patterns,
@@ -23,6 +34,7 @@ export default defineConfig({
     // `SEED` chooses the mutants. The properties keep the cases of `npm test`.
     env: { RULE_MODULES: stepRules, SEED: '1' },
     sequence: { sequencer: InListedOrder },
+    reporters: [failedFilesAsErrors()],
     isolate: false,
     testTimeout: 60_000,
   },
