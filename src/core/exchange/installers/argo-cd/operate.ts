@@ -145,17 +145,19 @@ function pause(installer: Installer, text: string): ToolStep {
   }
 }
 
-/** A changed Application may start an automatic sync, which would reject ours with "another operation is already in progress". */
-const syncNow = (installer: Installer): Command =>
-  sequence(
-    ...(installer.isAutomatic
-      ? [
-          argoCommand(installer, 'get', ['--refresh']),
-          argoCommand(installer, 'wait', ['--operation'], ['--timeout', '600']),
-        ]
-      : []),
-    argoCommand(installer, 'sync'),
+/**
+ * A changed Application may start an automatic sync, which would reject ours with "another operation is already in progress". It can also
+ * start just after our wait, so a rejected sync is tried once more.
+ */
+function syncNow(installer: Installer): Command {
+  const sync = argoCommand(installer, 'sync')
+  if (!installer.isAutomatic) return sync
+  const attempt = sequence(argoCommand(installer, 'wait', ['--operation'], ['--timeout', '600']), sync)
+  return sequence(
+    argoCommand(installer, 'get', ['--refresh']),
+    commandLines(shellCode`{ ${attempt} ||`, shellCode`{ ${attempt}; }; }`),
   )
+}
 
 const undoPause = (installer: Installer): string =>
   setOf(installer)
