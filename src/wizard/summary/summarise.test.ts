@@ -68,9 +68,9 @@ test("an answer that equals its step's line is stated once", () => {
   expect(stated).toEqual([...new Set(stated)])
 })
 
-test('without a host cluster, steps about pods have no line', () => {
-  const docker = apply(defaultConfig, { cluster: { tool: 'docker' } })
-  expect(statedIn(docker).filter((id) => id.startsWith('step/'))).toEqual(
+test.each(['docker', 'standalone'] as const)('with %s, steps about pods have no line', (tool) => {
+  const hostless = apply(defaultConfig, { cluster: { tool } })
+  expect(statedIn(hostless).filter((id) => id.startsWith('step/'))).toEqual(
     ['distro', 'backing-store', 'workloads', 'isolation'].map((step) => `step/${step}`),
   )
 })

@@ -170,6 +170,12 @@ test.each([
   expect(fixed.overrides).toEqual(clicked(file({}), ...clicks).overrides)
 })
 
+test('a fix that keeps SQLite leaves its replicas alone', () => {
+  const edits = [editAt('logging.encoding', 'json')]
+  const fixed = acted(file({ [replicas]: 3 }), { type: 'fix', patch: { edits } })
+  expect(fixed.overrides).toEqual(nestedValues({ [replicas]: 3, 'logging.encoding': 'json' }))
+})
+
 test('several replicas get three members with the resources and rules of the starting point', () => {
   const values = withStore(nestedValues({ ...embedded, [replicas]: 3 }), 'deployed-etcd', ground)
   expect(valueAt(values, etcd)).toMatchObject({
