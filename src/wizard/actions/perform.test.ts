@@ -189,6 +189,15 @@ test('an answer that is given again changes nothing, and each earlier answer is 
   ])
 })
 
+test('the known nodes return with their platform', () => {
+  const known = acted(clicked(firstVisit(), 'platform: eks'), {
+    type: 'edit',
+    patch: { cluster: { nodes: 6, zones: 3 } },
+  })
+  const back = clicked(known, 'platform: kind', 'platform: eks')
+  expect(back.cluster).toMatchObject({ nodes: 6, zones: 3 })
+})
+
 test('facts about the host cluster return with the answer that had them', () => {
   const place: Question = {
     id: 'place',
