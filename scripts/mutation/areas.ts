@@ -5,8 +5,11 @@ interface Area {
   readonly tests: readonly string[]
 }
 
+const within = (folder: string, names: string): readonly string[] =>
+  names.split(/\s+/).map((name) => `${folder}/${name}`)
+
 const modules = (folder: string, names: string): readonly string[] =>
-  names.split(/\s+/).map((name) => `${folder}/${name}.ts`)
+  within(folder, names).map((path) => `${path}.ts`)
 
 /** The rules of Distro, Backing store, High availability, Scheduling and Persistence, one step in each line. */
 export const stepRules = `kubernetes-version kubernetes-tag
@@ -32,20 +35,18 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   restores: {
     sources: modules('core/operate/runbook/stores', 'etcd etcd-members database snapshots volumes'),
-    tests: ['snapshots', 'etcd', 'volumes', '*.contract', 'backup-job'].map(
-      (name) => `core/operate/runbook/stores/${name}`,
-    ),
+    tests: within('core/operate/runbook/stores', 'snapshots etcd volumes *.contract backup-job'),
   },
   plans: {
     sources: modules(
       'core/operate/plan',
       'plan preparations backups automation upgrades upgrade-steps effect-steps way-back without-host',
     ),
-    tests: `upgrades automation effect-steps preparations way-back files.contract findings.contract
-      scenarios.contract upgrade-steps plan
-      wrong-cluster.contract table`
-      .split(/\s+/)
-      .map((name) => `core/operate/plan/${name}`),
+    tests: within(
+      'core/operate/plan',
+      `upgrades automation effect-steps preparations way-back files.contract findings.contract
+      scenarios.contract upgrade-steps plan wrong-cluster.contract table`,
+    ),
   },
   fleets: {
     sources: [
@@ -63,7 +64,7 @@ export const areas: Readonly<Record<string, Area>> = {
       'redact by-place in-text read-structure walk names patterns addresses logins parameters arguments quoted spans',
     ),
     tests: [
-      ...['names', 'parts', 'in-text', '*'].map((name) => `core/cluster/secrets/${name}`),
+      ...within('core/cluster/secrets', 'names parts in-text *'),
       'wizard/actions/no-password.contract',
     ],
   },
@@ -83,19 +84,13 @@ export const areas: Readonly<Record<string, Area>> = {
       ),
     ],
     tests: [
-      ...['scheduling/*', 'backing-store/*', 'distro/version', 'start/purpose'].map(
-        (name) => `wizard/steps/${name}`,
+      ...within('wizard/steps', 'scheduling/* backing-store/* distro/version start/purpose'),
+      ...within('wizard/steps/high-availability', 'budgets zones choice'),
+      ...within(
+        'wizard/actions',
+        `perform choose typed-wins.contract old-work.contract
+        rebase.contract take-back.contract wander.contract`,
       ),
-      ...['budgets', 'zones', 'choice'].map((name) => `wizard/steps/high-availability/${name}`),
-      ...[
-        'perform',
-        'choose',
-        'typed-wins.contract',
-        'old-work.contract',
-        'rebase.contract',
-        'take-back.contract',
-        'wander.contract',
-      ].map((name) => `wizard/actions/${name}`),
     ],
   },
   downloads: {
@@ -106,9 +101,9 @@ export const areas: Readonly<Record<string, Area>> = {
     ],
     tests: [
       'core/text/values/file-header',
-      ...['argo-cd', 'flux', 'terraform'].map((tool) => `core/exchange/installers/${tool}/files`),
-      ...['file-notes', 'secret-references', 'secrets', 'deliver'].map((name) => `wizard/delivery/${name}`),
-      ...['targets', 'schemas.contract'].map((name) => `core/exchange/targets/${name}`),
+      ...within('core/exchange/installers', 'argo-cd/files flux/files terraform/files'),
+      ...within('wizard/delivery', 'file-notes secret-references secrets deliver'),
+      ...within('core/exchange/targets', 'targets schemas.contract'),
       'wizard/delivery/deliver.contract',
     ],
   },
@@ -118,10 +113,8 @@ export const areas: Readonly<Record<string, Area>> = {
       ...modules('wizard/steps', 'summaries figures'),
     ],
     tests: [
-      ...['settings', 'differences', 'facts', 'markdown', 'keep-secrets'].map(
-        (name) => `wizard/summary/${name}`,
-      ),
-      ...['figures', 'summaries'].map((name) => `wizard/steps/${name}`),
+      ...within('wizard/summary', 'settings differences facts markdown keep-secrets'),
+      ...within('wizard/steps', 'figures summaries'),
       'wizard/summary/*',
     ],
   },
@@ -137,9 +130,7 @@ export const areas: Readonly<Record<string, Area>> = {
     ),
     tests: [
       'core/chart/render/templates/*',
-      ...['render/context', 'services.contract', 'policies.contract', 'corpus/corpus'].map(
-        (name) => `core/chart/${name}`,
-      ),
+      ...within('core/chart', 'render/context services.contract policies.contract corpus/corpus'),
     ],
   },
   'write-back': {
