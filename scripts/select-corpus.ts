@@ -84,7 +84,10 @@ for (const file of files.toSorted()) {
   const rendered = records.filter(({ expect }) => !expect.errorKind)
   const richest = select(rendered)
   for (const essential of richest.flatMap(essentialsOf)) covered.add(essential)
-  const rare = select(rendered, (record) => new Set(essentialsOf(record).filter((one) => !covered.has(one))))
+  const rare = select(
+    rendered,
+    (record) => new Set(essentialsOf(record).filter((essential) => !covered.has(essential))),
+  )
   for (const essential of rare.flatMap(essentialsOf)) covered.add(essential)
   // Each rejection covers only one feature and would lose against any object, so rejections are selected separately.
   const chosen = [...richest, ...select(records.filter(({ expect }) => expect.errorKind)), ...rare]

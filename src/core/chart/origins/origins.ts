@@ -51,9 +51,9 @@ function lineFinder(text: string): (path: Path) => number {
   const [locate, lines] = [locator(text), text.split('\n')]
   return (path) => {
     const line = locate(path)?.startLine ?? 0
-    // For a block scalar in a list (`- |`), the locator gives the first line of the content, not the line with the dash.
     const [above = '', own = ''] = [lines[line - 2], lines[line - 1]]
-    // A string may end with such a line, too. The field that follows it is indented less.
+    // For a block scalar in a list (`- |`), the locator gives the first line of the content, not the line with the dash. A string may
+    // end with `- |` too, but the field after it is indented less.
     const isContent = own === '' || own.search(/\S/) > above.indexOf('-')
     return isContent && /^(?: *- )+\|[-+\d]*$/.test(above) ? line - 1 : line
   }
