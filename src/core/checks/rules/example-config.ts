@@ -4,7 +4,7 @@ import type { HostFacts } from '../../cluster/host/host-facts.ts'
 import type { Example, Rule } from './rule.ts'
 
 /** Facts of which nothing was read. */
-const noFacts: HostFacts = {
+export const noFacts: HostFacts = {
   platform: null,
   isVirtual: false,
   kubernetes: null,

@@ -2,28 +2,13 @@ import { expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import { minors } from '../../chart/catalog/catalog.ts'
 import { loadVersion } from '../../chart/load-version.ts'
+import { noFacts } from '../../checks/rules/example-config.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { nestedValues } from '../changes/state.fixture.ts'
 import type { HostFacts } from '../host/host-facts.ts'
 import { endsOf } from '../../../test-depth.setup.ts'
-
-const unread: HostFacts = {
-  platform: null,
-  isVirtual: false,
-  kubernetes: null,
-  nodes: null,
-  storageClasses: null,
-  csiDrivers: null,
-  priorityClasses: null,
-  ingressClasses: null,
-  runtimeClasses: null,
-  namespaces: null,
-  quotas: null,
-  limitRanges: null,
-  virtualClusters: null,
-}
 
 async function viewOf(places: JsonObject, facts: Partial<HostFacts> = {}, chart = '0.36') {
   const version = await loadVersion(chart)
@@ -35,7 +20,7 @@ async function viewOf(places: JsonObject, facts: Partial<HostFacts> = {}, chart 
     release,
     overrides: nestedValues(places),
   })
-  return derive({ ...config, host: { ...unread, ...facts } }, version)
+  return derive({ ...config, host: { ...noFacts, ...facts } }, version)
 }
 
 const on = (section: string): JsonObject => ({ [`${section}.enabled`]: true })

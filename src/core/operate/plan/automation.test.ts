@@ -4,7 +4,7 @@ import { command } from '../../text/shell/command.ts'
 import { chaptersOf, commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { write } from '../runbook/write.ts'
 import { automationSteps, holdPause } from './automation.ts'
-import { inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
+import { blocksOfStep, inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'
 
 const release = defaultConfig.release
@@ -31,9 +31,7 @@ test('an app of apps is synced before the patch that would wake it', async () =>
     ...application,
     owners: [parent],
   })
-  expect(commandsIn(steps.find(({ id }) => id === 'automation-off')?.blocks ?? []).join()).toMatch(
-    /sync root[^]*kubectl patch/,
-  )
+  expect(commandsIn(blocksOfStep({ steps }, 'automation-off')).join()).toMatch(/sync root[^]*kubectl patch/)
 })
 
 test('a backup under Argo CD syncs no pending commit', async () => {

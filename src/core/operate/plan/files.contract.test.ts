@@ -4,15 +4,14 @@ import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import type { ToolId } from '../../tool-names.ts'
 import { commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { write } from '../runbook/write.ts'
-import { type End, planBetween } from './plan-between.fixture.ts'
+import { blocksOfStep, type End, planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanInput } from './plan.ts'
 
 const planWith = (from: End, to: End, tool: ToolId, more: Partial<PlanInput>) =>
   planBetween(from, to, tool, undefined, undefined, more)
 const ids = ({ steps }: Plan): string => steps.map(({ id }) => id).join(' ')
-const blocksOf = ({ steps }: Plan, step: string) => steps.find(({ id }) => id === step)?.blocks ?? []
 const textOf = (plan: Plan, step: string): string =>
-  `${wordsIn(blocksOf(plan, step))}\n${commandsIn(blocksOf(plan, step)).join('\n')}`
+  `${wordsIn(blocksOfStep(plan, step))}\n${commandsIn(blocksOfStep(plan, step)).join('\n')}`
 
 const usual: End = ['0.36', {}]
 const changed: End = ['0.36', { telemetry: { enabled: false } }]
@@ -39,7 +38,7 @@ test('a plan without added files has nothing to save, and lists migrated values 
     migrated: ['a is now b'],
   })
   expect(ids(plan)).toMatch(/^change-file check /)
-  expect(wordsIn(blocksOf(plan, 'change-file'))).toBe('a is now b')
+  expect(wordsIn(blocksOfStep(plan, 'change-file'))).toBe('a is now b')
 })
 
 test.each(['helm', 'terraform'] as const)(

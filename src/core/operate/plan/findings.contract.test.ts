@@ -5,7 +5,7 @@ import type { State } from '../../cluster/changes/state.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { get } from '../../text/values/tree.ts'
 import { wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
-import { type End, planBetween } from './plan-between.fixture.ts'
+import { blocksOfStep, type End, planBetween } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
 
 const [logging, telemetry] = [
@@ -52,8 +52,7 @@ const firstSteps = ({ steps }: Plan): readonly string[] =>
     .replace(/ ?check .*/, '')
     .split(' ')
     .filter(Boolean)
-const wordsOf = ({ steps }: Plan, step: string): string =>
-  wordsIn(steps.find(({ id }) => id === step)?.blocks ?? [])
+const wordsOf = (plan: Plan, step: string): string => wordsIn(blocksOfStep(plan, step))
 
 test.each(['0.35', '0.36'])('an error of %s that no fix removes stops the plan', async (minor) => {
   const plan = await planFinding(

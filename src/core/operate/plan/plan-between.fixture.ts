@@ -4,6 +4,7 @@ import { stateOfConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import type { ToolId } from '../../tool-names.ts'
+import type { RunbookBlock } from '../runbook/write.ts'
 import type { PlannedUpgrade } from './input.ts'
 import { type Plan, type PlanInput, planOf } from './plan.ts'
 
@@ -39,6 +40,10 @@ export async function inputBetween(
 
 export const planBetween = async (...change: Parameters<typeof inputBetween>): Promise<Plan> =>
   planOf(await inputBetween(...change))
+
+/** The blocks of a step; none if the plan lacks it. */
+export const blocksOfStep = ({ steps }: Pick<Plan, 'steps'>, step: string): readonly RunbookBlock[] =>
+  steps.find(({ id }) => id === step)?.blocks ?? []
 
 /** An upgrade between the states of the input that has no effects and can be rolled back, unless `more` says otherwise. */
 export const upgradeIn = ({ from, to }: PlanInput, more: Partial<PlannedUpgrade> = {}): PlannedUpgrade => ({

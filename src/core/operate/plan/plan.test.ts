@@ -10,7 +10,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { get, pathOf } from '../../text/values/tree.ts'
 import { commandsIn, withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
 import { newFindings } from './findings.ts'
-import { planBetween } from './plan-between.fixture.ts'
+import { blocksOfStep, planBetween } from './plan-between.fixture.ts'
 import type { Plan, PlanStep } from './plan.ts'
 import { endsOf, isExhaustive, sampleOf } from '../../../test-depth.setup.ts'
 
@@ -157,9 +157,7 @@ test.each([
     ['0.36', resources(name, { enabled: true, ...more })],
     ['0.36', resources(name, { enabled: false, ...more })],
   )
-  const text = commandsIn(steps.find(({ id }) => id === 'delete-copies')?.blocks ?? [])
-    .map(withoutGuard)
-    .join()
+  const text = commandsIn(blocksOfStep({ steps }, 'delete-copies')).map(withoutGuard).join()
   expect(text).toContain('kubectl delete certificates.cert-manager.io ')
   expect(text).toContain(label)
   expect(text.includes('--namespace=')).toBe(isNamespaced)

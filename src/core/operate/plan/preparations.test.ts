@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { noFacts } from '../../checks/rules/example-config.ts'
 import { effect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import type { HostCheck } from '../../cluster/needs/check.ts'
@@ -51,21 +52,6 @@ test.each<[string, JsonObject, JsonObject, string[]]>([
   const input = await inputBetween(['0.36', nestedValues(before)], ['0.36', nestedValues(after)])
   expect(conditionsOf(input, input.to).map(({ needs }) => `${needs.kind} ${needs.name}`)).toEqual(needed)
 })
-
-const noFacts = {
-  platform: null,
-  isVirtual: null,
-  kubernetes: null,
-  nodes: null,
-  storageClasses: null,
-  csiDrivers: null,
-  ingressClasses: null,
-  runtimeClasses: null,
-  namespaces: null,
-  quotas: null,
-  limitRanges: null,
-  virtualClusters: null,
-}
 
 test('a class that the host cluster is known to have is not checked again', async () => {
   const input = await inputBetween(

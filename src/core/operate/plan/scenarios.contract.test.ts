@@ -7,7 +7,7 @@ import type { Installer } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
-import { withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
+import { commandsIn, withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import { isWayBack, type PlanInput } from './plan.ts'
@@ -78,9 +78,7 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
   const remarks = forward.flatMap(({ blocks, edits }) => (edits ? [] : blocks.flatMap(remarkOf)))
   expect(remarks).toEqual([...new Set(remarks)])
   expect(effects.map(({ effect }) => effect).join(' ')).toMatch(patternOf(scenario.effects ?? ''))
-  const commands = steps.flatMap(({ blocks }) =>
-    blocks.flatMap((block) => (block.kind === 'command' ? block.text : [])),
-  )
+  const commands = steps.flatMap(({ blocks }) => commandsIn(blocks))
   expect([...upgrades, ...files, ...conditions].length > 0).toBe(commands.length > 0)
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
 })

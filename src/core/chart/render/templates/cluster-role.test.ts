@@ -1,16 +1,14 @@
 import { expect, it } from 'vitest'
-import type { Json, JsonObject } from '../../../text/json.ts'
+import { type Json, type JsonObject, listOf } from '../../../text/json.ts'
+import { templatePart } from '../../../text/values/template-part.fixture.ts'
 import { read } from '../../../text/values/tree.ts'
-import { openTestChart } from '../../open-chart.fixture.ts'
 import { setting } from '../testing/setting.fixture.ts'
 
 const writes = ['create', 'delete', 'patch', 'update', 'get', 'list', 'watch']
 const reads = ['get', 'list', 'watch']
 
-async function rulesOf(minor: string, overrides: JsonObject): Promise<readonly Json[]> {
-  const [role] = (await openTestChart(overrides, { minor })).documents('clusterrole.yaml')
-  return read.list(role, ['rules'])
-}
+const rulesOf = async (minor: string, overrides: JsonObject): Promise<readonly Json[]> =>
+  listOf(await templatePart('rules', 'clusterrole.yaml', overrides, { minor }))
 
 // The selected cases of these versions lack these rules. They are the same as Helm printed for later versions.
 it.each([

@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import type { Json, JsonObject } from '../../../text/json.ts'
+import { type Json, type JsonObject, listOf } from '../../../text/json.ts'
+import { templatePart } from '../../../text/values/template-part.fixture.ts'
 import { read } from '../../../text/values/tree.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
 import { setting } from '../testing/setting.fixture.ts'
 
 /** A list in the spec of the control-plane pod. */
-async function listOf(field: string, overrides: JsonObject): Promise<readonly Json[]> {
-  const [workload] = (await openTestChart(overrides)).documents('statefulset.yaml')
-  return read.list(workload, `spec.template.spec.${field}`.split('.'))
-}
+const podList = async (field: string, overrides: JsonObject): Promise<readonly Json[]> =>
+  listOf(await templatePart(`spec.template.spec.${field}`, 'statefulset.yaml', overrides))
 
 const persistence = 'controlPlane.statefulSet.persistence'
 
@@ -25,14 +24,14 @@ describe('plugins', () => {
   }
 
   it('an init container has the fields of its plugin', async () => {
-    const [first] = await listOf('initContainers', { plugins: { a: common } })
+    const [first] = await podList('initContainers', { plugins: { a: common } })
     expect(first).toEqual(common)
   })
 
   it.each([{ command: ['run'] }, { args: ['--fast'] }])(
     '%j replaces the whole default command',
     async (words) => {
-      const [first] = await listOf('initContainers', { plugins: { a: { image: 'own', ...words } } })
+      const [first] = await podList('initContainers', { plugins: { a: { image: 'own', ...words } } })
       expect(first).toEqual({ name: 'a', image: 'own', ...words, volumeMounts: expect.anything() })
     },
   )
@@ -54,7 +53,7 @@ describe('plugins', () => {
       { name: 'VCLUSTER_PLUGIN_NAME', value: 'a' },
       ...own.env,
     ]
-    expect((await listOf('containers', { plugin: { a: own } })).slice(1)).toEqual([{ ...own, env }])
+    expect((await podList('containers', { plugin: { a: own } })).slice(1)).toEqual([{ ...own, env }])
   })
 
   it.each<[JsonObject, boolean]>([
@@ -65,20 +64,20 @@ describe('plugins', () => {
     [{ plugins: { a: null } }, false],
     [{ plugins: null }, false],
   ])('%j needs the volume for plugins: %s', async (overrides, isNeeded) => {
-    const names = (await listOf('volumes', overrides)).map((volume) => read.text(volume, ['name']))
+    const names = (await podList('volumes', overrides)).map((volume) => read.text(volume, ['name']))
     expect(names.includes('plugins')).toBe(isNeeded)
   })
 
   it('the default registry applies to plugins', async () => {
     const registry = setting('controlPlane.advanced.defaultImageRegistry', 'mirror')
-    const [first] = await listOf('initContainers', { ...registry, plugins: { a: { image: 'own' } } })
+    const [first] = await podList('initContainers', { ...registry, plugins: { a: { image: 'own' } } })
     expect(first).toHaveProperty('image', 'mirror/own')
   })
 })
 
 it("the user's data volume replaces the empty one", async () => {
   const dataVolume = [{ name: 'data', hostPath: { path: '/data' } }]
-  const volumes = await listOf(
+  const volumes = await podList(
     'volumes',
     setting(persistence, { dataVolume, volumeClaim: { enabled: false } }),
   )
@@ -92,7 +91,7 @@ it('names the setting if there is no volume for binaries', async () => {
 
 it('names the backing stores that conflict', async () => {
   const etcd = { embedded: { enabled: true }, deploy: { enabled: true } }
-  await expect(listOf('volumes', setting('controlPlane.backingStore.etcd', etcd))).rejects.toThrow(
+  await expect(podList('volumes', setting('controlPlane.backingStore.etcd', etcd))).rejects.toThrow(
     'etcd.embedded and etcd.deploy',
   )
 })

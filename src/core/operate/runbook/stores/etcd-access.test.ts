@@ -4,10 +4,9 @@ import { type Command, changesCluster } from '../../../text/shell/command.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
 import { set } from '../../../text/values/tree.ts'
 import { etcdAccess, etcdctl, usualEtcd } from './etcd-access.ts'
-import { factsOf, storePrograms } from './stand-ins.fixture.ts'
+import { factsOf, shop, storePrograms } from './stand-ins.fixture.ts'
 
-const place = { config: { release: { name: 'shop', namespace: 'team' } } }
-const [embedded, deployed] = [usualEtcd(place, true), usualEtcd(place, false)]
+const [embedded, deployed] = [usualEtcd(shop, true), usualEtcd(shop, false)]
 const callsOf = ({ text }: Command): string => scratchMachine({}, storePrograms).run(text).calls.join('\n')
 
 test('the usual access to deployed etcd is that of the chart', async () => {

@@ -5,7 +5,7 @@ import { callsIn } from '../write.ts'
 import { usualEtcd } from './etcd-access.ts'
 import { backUpMember, replaceMember } from './etcd-members.ts'
 import { etcdProcedures } from './etcd.ts'
-import { commandsIn, factsOf, wordsIn } from './stand-ins.fixture.ts'
+import { commandsIn, factsOf, shop, wordsIn } from './stand-ins.fixture.ts'
 
 const deployed = (statefulSet: JsonObject) =>
   factsOf(nestedValues({ 'controlPlane.backingStore.etcd.deploy': { enabled: true, statefulSet } }))
@@ -38,14 +38,12 @@ test('a restore writes to the claims that have the data directory', async () => 
   expect(wordsIn(blocks)).toMatch(/needs space for both.*run the block again/)
 })
 
-const place = { config: { release: { name: 'shop', namespace: 'team' } } }
-
 test('the backup of one member only reads from the cluster', () => {
-  const calls = callsIn(backUpMember(usualEtcd(place, false))).filter(({ program }) => program === 'kubectl')
+  const calls = callsIn(backUpMember(usualEtcd(shop, false))).filter(({ program }) => program === 'kubectl')
   expect(new Set(calls.map(({ args }) => args[0]))).toEqual(new Set(['port-forward', 'get']))
 })
 
 test.each([true, false])('the reader waits for vCluster to remove a member; embedded: %s', (isEmbedded) => {
-  const words = wordsIn(replaceMember(usualEtcd(place, isEmbedded), 'shop-1', null))
+  const words = wordsIn(replaceMember(usualEtcd(shop, isEmbedded), 'shop-1', null))
   expect(words.includes('10 minutes')).toBe(isEmbedded)
 })

@@ -59,9 +59,11 @@ export const wordsIn = (blocks: readonly RunbookBlock[]): string =>
     })
     .join('\n')
 
+export const shop = { config: { release: { name: 'shop', namespace: 'team' } } }
+
 const shopCase = (values: string | JsonObject, chart: string, patch: Patch) => {
   const overrides = typeof values === 'string' ? (sampleValues[values]?.[0] ?? {}) : values
-  return runbookCase(chart, { overrides, release: { name: 'shop', namespace: 'team' } }, patch)
+  return runbookCase(chart, { overrides, ...shop.config }, patch)
 }
 
 /** The facts of the virtual cluster `shop`, with these values or a sample. */
