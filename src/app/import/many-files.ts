@@ -86,7 +86,7 @@ async function readEach(chosen: readonly File[]): Promise<readonly NamedFile[]> 
     const bytes = new Uint8Array(await file.arrayBuffer())
     const packed = await unzip(bytes)
     if (!packed.ok) throw new Rejection(packed.message)
-    for (const entry of chosen.length === 1 ? asInRepository(packed.files, bytes) : packed.files)
+    for (const entry of chosen.length === 1 ? asInRepository(packed.files, bytes, file.name) : packed.files)
       files.push(entry)
     if (files.length > zipLimits.entries) throw new Rejection(messages.tooMany(zipLimits.unpacked >> 20))
   }
@@ -95,12 +95,14 @@ async function readEach(chosen: readonly File[]): Promise<readonly NamedFile[]> 
 
 /**
  * Removes the top folder, such as `fleet-main`, from the paths of a GitHub or GitLab archive, so that they match a checkout. Such an
- * archive is recognised by the commit hash in its last 40 bytes.
+ * archive has the commit hash in its last 40 bytes. So has a plain `git archive`, whose only folder, such as `vclusters`, must stay: an
+ * added folder is named `REPOSITORY-BRANCH`, or like the zip file.
  */
-function asInRepository(files: readonly NamedFile[], zip: Uint8Array): readonly NamedFile[] {
+function asInRepository(files: readonly NamedFile[], zip: Uint8Array, zipName: string): readonly NamedFile[] {
   const top = `${files[0]?.name.split('/')[0]}/`
   const hasCommit = /^[\da-f]{40}$/.test(String.fromCodePoint(...zip.subarray(-40)))
-  if (!hasCommit || !files.every(({ name }) => name.startsWith(top))) return files
+  const isAdded = top.includes('-') || zipName.startsWith(top.slice(0, -1))
+  if (!hasCommit || !isAdded || !files.every(({ name }) => name.startsWith(top))) return files
   return files.map((file) => ({
     ...file,
     name: file.name.slice(top.length),
