@@ -11,6 +11,8 @@ export interface ToolNames {
   readonly title: string
   /** The usual namespace of the tool's own object, if it is not that of the release. */
   readonly objectNamespace?: string
+  /** A release without a namespace is installed into the namespace of the tool's own object. */
+  readonly defaultsToObjectNamespace?: boolean
   /**
    * The file with the tool's own object, if users keep one in Git. NAME stands for the name of that object.
    */

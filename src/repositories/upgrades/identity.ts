@@ -5,6 +5,7 @@ import { findDataLocation } from '../../core/cluster/changes/index.ts'
 import { type RenderedRelease, findStoreWorkload } from '../../core/cluster/changes/state.ts'
 import { getReleaseStore } from '../../core/cluster/changes/stores.ts'
 import { type ImportedRelease, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
+import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
 import { read } from '../../core/text/values/tree.ts'
 
 // Detects changes that make a tool replace a release instead of upgrading it, such as a new name, and
@@ -79,7 +80,7 @@ function applyToolDefaults(
   // The other fields belong to one tool, so they cannot be compared between two.
   if (identity.tool !== otherIdentity.tool) return { name, namespace }
   if (destination === 'https://kubernetes.default.svc') return { ...identity, destination: 'in-cluster' }
-  if (identity.tool !== 'flux') return identity
+  if (!identity.tool || !toolNames[identity.tool].defaultsToObjectNamespace) return identity
   const defaultNamespace = objectNamespace ?? otherIdentity.objectNamespace ?? null
   return {
     ...identity,
@@ -101,13 +102,11 @@ export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): r
 }
 
 function describeRemoval(tool: ReleaseIdentity['tool']): string {
-  if (tool === 'flux')
-    return t`Flux uninstalls the release, which deletes all workloads, and installs a new one.`
-  if (tool === 'terraform')
-    return t`Terraform uninstalls the release, which deletes all workloads, and installs a new one.`
-  return tool === 'argo-cd'
-    ? t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`
-    : t`This installs a second virtual cluster. The old one runs until it is uninstalled, which deletes all workloads.`
+  const toolDescription = tool && getInstallerOperations({ tool }).describeRenaming?.()
+  return (
+    toolDescription ??
+    t`This installs a second virtual cluster. The old one runs until it is uninstalled, which deletes all workloads.`
+  )
 }
 
 const retentionPath = ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']

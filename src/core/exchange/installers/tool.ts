@@ -5,7 +5,7 @@ import type { Target } from './shared/target.ts'
 
 /**
  * Everything that we know about a tool that installs releases. Plans, rules and the page read these fields
- * instead of comparing tool IDs.
+ * instead of comparing tool IDs. Only code that parses the files of one tool asks for its ID.
  */
 export interface Tool extends Omit<Target, 'title'> {
   readonly names: ToolNames

@@ -240,6 +240,8 @@ export const argoOperations: InstallerOperations = {
   takesValuesFile: false,
   ownFile: { usualName: 'application.yaml' },
   show: (installer) => buildArgoCommand(installer, 'get'),
+  describeRenaming: () =>
+    t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`,
   upgradeTitle: () => t`Commit the new Application, then sync it`,
   automation: {
     setting: 'spec.syncPolicy.automated',

@@ -46,7 +46,13 @@ function describeKubeconfigUse({ id, isInsecure }: ClusterAccess): string {
 }
 
 export const fluxTool: Tool = {
-  names: { title: 'Flux', mainFile: 'NAME.yaml', isGitOps: true, substitutesVariables: true },
+  names: {
+    title: 'Flux',
+    defaultsToObjectNamespace: true,
+    mainFile: 'NAME.yaml',
+    isGitOps: true,
+    substitutesVariables: true,
+  },
   description: () => t`A chart source and a HelmRelease with inline values.`,
   files: buildFluxFiles,
   bundleFolder: 'flux/',

@@ -53,6 +53,8 @@ export const fluxOperations: InstallerOperations = {
   // Flux stores Helm's record in the namespace of the HelmRelease, unless `storageNamespace` is set
   // (fluxcd/helm-controller docs/spec/v2).
   recordsBesideObject: true,
+  describeRenaming: () =>
+    t`Flux uninstalls the release, which deletes all workloads, and installs a new one.`,
   upgradeTitle: (isPaused) =>
     isPaused ? t`Commit the new HelmRelease, then resume Flux` : t`Commit the new HelmRelease`,
   timeoutAdvice: () =>

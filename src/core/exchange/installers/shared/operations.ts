@@ -83,6 +83,11 @@ export interface InstallerOperations {
    * namespace of the release.
    */
   readonly recordsBesideObject?: true
+  /**
+   * Says what the tool does to a release whose name or namespace changes. If unset, the tool installs a
+   * second release and leaves the first one running.
+   */
+  readonly describeRenaming?: () => string
   /** Prints the version and state of a release that Helm has no record of. */
   readonly show?: (installer: Installer) => Command
   /** Return the title of an upgrade in a plan, and a note on it. */

@@ -24,6 +24,8 @@ export const terraformOperations: InstallerOperations = {
   takesValuesFile: false,
   ownFile: { usualName: terraformFile },
   gitOps: null,
+  describeRenaming: () =>
+    t`Terraform uninstalls the release, which deletes all workloads, and installs a new one.`,
   upgradeTitle: () => t`Apply the new configuration`,
   timeoutAdvice: () =>
     t`By default, Terraform gives up after 5 minutes. Set timeout of the helm_release to 600 or more.`,
