@@ -3,16 +3,16 @@ import styles from './Choices.module.css'
 
 // A segmented control: a row of buttons of which one is selected.
 
-interface Segment {
+interface SegmentOption {
   readonly value: string
   readonly label: React.ReactNode
   readonly disabled?: boolean
 }
 
-interface SegmentsProps {
+interface SegmentedControlProps {
   /** Name of the radio group, unique on the page. */
   readonly name: string
-  readonly options: readonly Segment[]
+  readonly options: readonly SegmentOption[]
   /** Null if nothing is selected. */
   readonly value: string | null
   readonly onChange: (value: string) => void
@@ -25,8 +25,8 @@ interface SegmentsProps {
   readonly className?: string
 }
 
-/** Two to four options as one control, based on native radio buttons. */
-export function Segments(props: SegmentsProps): React.JSX.Element {
+/** Shows a few options as one control, based on native radio buttons. */
+export function Segments(props: SegmentedControlProps): React.JSX.Element {
   const { name, options, value, onChange, onBlur, labelledBy, label, describedBy, isDefault, className } =
     props
   return (

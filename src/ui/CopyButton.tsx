@@ -61,8 +61,9 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
   }, [outcome])
   const copy = (event: React.MouseEvent): void => {
     stopClickPropagation(event)
+    const textToCopy = isLoading() ? waitForProps().then((loadedProps) => loadedProps.text()) : text()
     // The write starts during the click, even if its text comes later.
-    writeClipboard(isLoading() ? waitForProps().then((loadedProps) => loadedProps.text()) : text()).then(
+    writeClipboard(textToCopy).then(
       () => {
         setOutcome('copied')
         onExport()
@@ -70,6 +71,7 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
       () => setOutcome('failed'),
     )
   }
+  const linkClassName = variant ? undefined : styles['word']
   return (
     <>
       <Button
@@ -78,8 +80,9 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
         onClick={copy}
         disabled={disabled}
         aria-label={what && copyNames[outcome](what)}
-        className={variant ? undefined : styles['word']}
+        className={linkClassName}
       >
+        {/* The style sheet reserves the width of both data attributes, so that nothing moves. */}
         <span className={styles['label']} data-idle={label} data-copied={copyText.copied()}>
           {outcome === 'idle' ? label : copyText[outcome]()}
         </span>

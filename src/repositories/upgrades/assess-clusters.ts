@@ -31,14 +31,9 @@ import {
 } from '../fields/installer-report.ts'
 
 // Assesses the virtual clusters of a repository for the upgrade table. For each one, it finds the next safe
-// upgrade, and the "blockers" that must be resolved before it. A blocker `isOpen` if a person has to decide.
-//
-// A "fault" is a file that cannot be read or evaluated.
+// upgrade, and the blockers that must be resolved before it.
 
-/**
- * A virtual cluster with its next upgrade step and its blockers. This is the last stage of a cluster: see the
- * README.
- */
+/** A virtual cluster from the user's files, with its next upgrade and its blockers. */
 export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   /** `blocked`: something must be changed or decided first. `ready`: the version alone can be changed. */
   readonly state: 'blocked' | 'ready' | 'latest'
@@ -48,7 +43,7 @@ export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   readonly tool: ToolId | null
   /** `0.35.3`, or `0.35` if the file has a range; null if it has none. */
   readonly version: string | null
-  /** The version, if only a header comment gives it. */
+  /** The chart version, if only a comment at the top of the values file gives it. */
   readonly headerVersion?: string | undefined
   readonly support: Support | null
   readonly needsDecision: boolean
@@ -79,6 +74,7 @@ export interface AssessmentOptions {
    * none.
    */
   readonly running?: readonly RunningVirtualCluster[] | undefined
+  /** Faster implementations of the encodings that the chart's templates use. */
   readonly codec?: FastEncodings
   /**
    * Called after each batch of files with the result so far and the number of files read. Return false to
@@ -95,7 +91,6 @@ export async function assessClusters(
   let assessment: ClustersAssessment = { clusters: [], faults: [], others: 0, fileOutcomes: [], otherGaps: 0 }
   const versionFileByFile = findVersionFiles(files)
   for await (const batch of importClusters(files)) {
-    const { faults, fileOutcomes } = batch
     let { clusters } = assessment
     for (const cluster of batch.clusters) {
       const versionFile = versionFileByFile.get(cluster.file)
@@ -103,23 +98,29 @@ export async function assessClusters(
     }
     assessment = {
       clusters,
-      faults: faults.length === 0 ? assessment.faults : [...assessment.faults, ...faults],
+      faults: appendItems(assessment.faults, batch.faults),
       others: assessment.others + batch.others,
-      fileOutcomes:
-        fileOutcomes.length === 0 ? assessment.fileOutcomes : [...assessment.fileOutcomes, ...fileOutcomes],
+      fileOutcomes: appendItems(assessment.fileOutcomes, batch.fileOutcomes),
       otherGaps: assessment.otherGaps + batch.otherGaps,
     }
-    if ((await options.onProgress?.(assessment, batch.filesRead)) === false) break
+    const shouldContinue = await options.onProgress?.(assessment, batch.filesRead)
+    if (shouldContinue === false) break
   }
   return assessment
+}
+
+/** Most batches add nothing to a list. The list is then returned as it is, without a copy. */
+function appendItems<Element>(list: readonly Element[], newItems: readonly Element[]): readonly Element[] {
+  return newItems.length === 0 ? list : [...list, ...newItems]
 }
 
 function insertSorted(
   sortedClusters: readonly AssessedCluster[],
   newCluster: AssessedCluster,
 ): readonly AssessedCluster[] {
-  const index = countLeading(sortedClusters, (cluster) => compareByUrgency(cluster, newCluster) <= 0)
-  return sortedClusters.toSpliced(index, 0, newCluster)
+  const belongsBeforeNewCluster = (cluster: AssessedCluster) => compareByUrgency(cluster, newCluster) <= 0
+  const insertIndex = countLeading(sortedClusters, belongsBeforeNewCluster)
+  return sortedClusters.toSpliced(insertIndex, 0, newCluster)
 }
 
 const statesByUrgency: readonly AssessedCluster['state'][] = ['blocked', 'ready', 'latest']
@@ -159,86 +160,124 @@ interface SurroundingFiles {
 
 /** Finds the next safe upgrade of one virtual cluster, and everything that blocks it. */
 export async function assessCluster(
-  { file, input: inputFromFile, release, traced, label, isInstalled }: ImportedCluster,
-  { today, chart: fallbackVersion, running = [], codec }: AssessmentOptions,
-  { files = [file], versionFile }: SurroundingFiles = {},
+  importedCluster: ImportedCluster,
+  options: AssessmentOptions,
+  { files = [importedCluster.file], versionFile }: SurroundingFiles = {},
 ): Promise<AssessedCluster> {
-  const name = inputFromFile.release.name ?? inputFromFile.installer?.name ?? guessClusterName(file.name)
-  const namespace = inputFromFile.release.namespace ?? null
-
-  // Decide the version. One that runs, or that the user has given, replaces that of a header comment.
-  const knownVersion = findRunningCluster(running, { name, namespace })?.chart ?? fallbackVersion
-  const input = knownVersion === undefined ? inputFromFile : dropHeaderVersion(inputFromFile)
-  const { version, minor } = decideVersion(input, knownVersion)
-  const supportContext = {
-    today,
-    hasPlatform: isConnectedToPlatform({ hasPlatform: input.kind === 'platform', values: input.values }),
-  }
-  // `converted` is set for values with the format before 0.20.
-  const isUnsupported = input.otherMinor !== undefined || input.converted !== null
-  const isNewCluster = false
-  const outlook =
-    minor === null || isUnsupported
-      ? { blockers: [createUnknownVersionBlocker(input, versionFile, traced)], next: null, ahead: [] }
-      : await findUpgradeOutlook(
-          {
-            input: { ...input, version: version === minor ? null : version },
-            minor,
-            commandFiles: deriveInstallerFields({ file, traced, input }),
-            release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
-          },
-          adviseVersion(supportContext, isNewCluster).minor,
-          codec,
-        )
-
-  // Check what the fields of its installer mean for the next step.
-  const definition = findDefinition({ file, input, traced }, files)
-  const currentRelease = { definition, version, values: input.values }
-  const installer = outlook.next
-    ? compareInstallers(currentRelease, { ...outlook.next, definition })
-    : emptyReport
+  const cluster = resolveNameAndVersion(importedCluster, options)
+  const { input, chartMinor } = cluster
+  const outlook = await assessUpgrade(cluster, options, versionFile)
+  const installerReport = checkInstallerFields(cluster, outlook.next, files)
   const blockers = [
     ...outlook.blockers,
     ...listMissingValuesBlockers(input),
-    ...installer.changes.flatMap(listInstallerBlockers),
+    ...installerReport.changes.flatMap(createInstallerBlockers),
   ]
   return {
     state: chooseState(blockers, outlook.next),
-    name,
-    label,
-    isInstalled,
-    namespace,
-    file,
-    release,
+    name: cluster.name,
+    label: cluster.label,
+    isInstalled: cluster.isInstalled,
+    namespace: cluster.namespace,
+    file: cluster.file,
+    release: cluster.release,
     tool: input.installer?.tool ?? null,
-    version,
+    version: cluster.version,
     headerVersion: getHeaderVersion(input),
-    support: minor === null ? null : getSupportStatus(minor, supportContext),
+    support: chartMinor === null ? null : getSupportStatus(chartMinor, buildSupportContext(input, options)),
     blockers,
     next: outlook.next,
     ahead: outlook.ahead,
     needsDecision: blockers.some(({ isOpen }) => isOpen),
     around: input.taken,
-    installer,
+    installer: installerReport,
     input,
-    traced,
+    traced: cluster.traced,
     health: null,
     difference: null,
   }
 }
 
+/** An imported cluster whose name and current chart version have been determined. */
+interface ResolvedCluster extends ImportedCluster, Pick<AssessedCluster, 'name' | 'namespace' | 'version'> {
+  readonly chartMinor: string | null
+}
+
+function resolveNameAndVersion(
+  cluster: ImportedCluster,
+  { chart: fallbackVersion, running = [] }: AssessmentOptions,
+): ResolvedCluster {
+  const { release, installer } = cluster.input
+  const name = release.name ?? installer?.name ?? guessClusterName(cluster.file.name)
+  const namespace = release.namespace ?? null
+  // A version that runs, or that the user has given, replaces that of a header comment.
+  const runningVersion = findRunningCluster(running, { name, namespace })?.chart ?? fallbackVersion
+  const input = runningVersion === undefined ? cluster.input : dropHeaderVersion(cluster.input)
+  return { ...cluster, input, name, namespace, ...decideVersion(input, runningVersion) }
+}
+
 /**
  * Returns the chart version as exactly as we know it, and its minor version. The files take precedence over
- * `knownVersion`.
+ * `runningVersion`.
  */
-function decideVersion(input: ImportedRelease, knownVersion: string | undefined) {
-  // The files have a minor version in `chart` if we support it, and for any other range in `otherMinor`.
+function decideVersion(
+  input: ImportedRelease,
+  runningVersion: string | undefined,
+): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
   const minorInFiles = input.chart?.minor ?? input.otherMinor
-  const roughVersion = minorInFiles ?? (input.version === null ? knownVersion : undefined)
-  return {
-    version: input.version ?? roughVersion ?? null,
-    minor: roughVersion?.replace(/^v?(?<minor>\d+\.\d+).*$/, '$<minor>') ?? null,
+  if (minorInFiles !== undefined) {
+    return { version: input.version ?? minorInFiles, chartMinor: toMinorVersion(minorInFiles) }
   }
+  if (input.version === null && runningVersion !== undefined) {
+    return { version: runningVersion, chartMinor: toMinorVersion(runningVersion) }
+  }
+  return { version: input.version, chartMinor: null }
+}
+
+/** Matches a version such as `v0.35.3`, whose minor version is `0.35`. */
+const versionPattern = /^v?(?<minor>\d+\.\d+).*$/
+
+const toMinorVersion = (version: string): string => version.replace(versionPattern, '$<minor>')
+
+/** Collects the facts that decide how long a chart version is supported. */
+function buildSupportContext({ kind, values }: ImportedRelease, { today }: AssessmentOptions) {
+  return { today, hasPlatform: isConnectedToPlatform({ hasPlatform: kind === 'platform', values }) }
+}
+
+/** Plans the next upgrade. If the current version is unknown or unsupported, a blocker says so instead. */
+async function assessUpgrade(
+  { file, input, traced, name, namespace, version, chartMinor }: ResolvedCluster,
+  options: AssessmentOptions,
+  versionFile: NamedFile | undefined,
+): Promise<UpgradeOutlook> {
+  const hasUnsupportedMinor = input.otherMinor !== undefined
+  const hasLegacyValues = input.converted !== null
+  if (chartMinor === null || hasUnsupportedMinor || hasLegacyValues) {
+    return { blockers: [createUnsupportedVersionBlocker(input, versionFile, traced)], next: null, ahead: [] }
+  }
+  const isOnlyMinorKnown = version === chartMinor
+  const runningRelease = {
+    input: { ...input, version: isOnlyMinorKnown ? null : version },
+    minor: chartMinor,
+    commandFiles: deriveInstallerFields({ file, traced, input }),
+    release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
+  }
+  const isNewCluster = false
+  const advisedMinor = adviseVersion(buildSupportContext(input, options), isNewCluster).minor
+  return findUpgradeOutlook(runningRelease, advisedMinor, options.codec)
+}
+
+/**
+ * Checks what the fields of the installer, such as those of a Flux HelmRelease, mean for the next upgrade.
+ */
+function checkInstallerFields(
+  { file, input, traced, version }: ResolvedCluster,
+  nextUpgrade: UpgradeOutlook['next'],
+  files: readonly NamedFile[],
+): InstallerReport {
+  const definition = findDefinition({ file, input, traced }, files)
+  if (!nextUpgrade) return emptyReport
+  return compareInstallers({ definition, version, values: input.values }, { ...nextUpgrade, definition })
 }
 
 function chooseState(
@@ -252,10 +291,10 @@ function chooseState(
 /**
  * Explains why no upgrade can be planned: the values are too old, or the chart version is unknown or missing.
  */
-function createUnknownVersionBlocker(
+function createUnsupportedVersionBlocker(
   input: ImportedRelease,
   versionFile: NamedFile | undefined,
-  cluster: TracedClusterWithFiles | null,
+  tracedCluster: TracedClusterWithFiles | null,
 ): Blocker {
   const version = input.version ?? input.otherMinor ?? null
   if (input.converted !== null)
@@ -266,7 +305,7 @@ function createUnknownVersionBlocker(
     }
   if (version !== null)
     return { title: t`Unknown version`, text: t`Chart ${version} is not known here.`, isOpen: true }
-  return { title: t`Version unknown`, text: explainMissingVersion(versionFile, cluster), isOpen: true }
+  return { title: t`Version unknown`, text: explainMissingVersion(versionFile, tracedCluster), isOpen: true }
 }
 
 function explainMissingVersion(
@@ -284,7 +323,7 @@ function explainMissingVersion(
 /**
  * Returns a blocker if a field of the installer makes the next step dangerous, or if its effect is unknown.
  */
-const listInstallerBlockers = (change: InstallerChange): readonly Blocker[] =>
+const createInstallerBlockers = (change: InstallerChange): readonly Blocker[] =>
   change.effect || change.isUnknown
     ? [{ title: change.field, text: describeInstallerChange(change), isOpen: true }]
     : []

@@ -7,17 +7,16 @@ import type { NamedFile } from './identify.ts'
 import { findTokenLines, findUnevaluatedInstaller } from './unevaluated-installers.ts'
 import { isBeyondLimits, mayHideCluster, describeUnreadReason } from './unread.ts'
 
-// A "fault" tells the user about a part of their files that we could not check. It is either a failure to
-// import a file, or a "gap": a part that we do not evaluate, such as a remote Kustomize base.
+// An import problem tells the user about a part of their files that we could not check. It is either a
+// failure to import a file, or a gap: a part that we do not evaluate, such as a remote Kustomize base.
 
 /** Line and column start at 1. */
 export interface Fault extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
   readonly file: NamedFile
-  /** Set for a gap. */
   readonly isUnevaluated?: true
-  /** Nothing is known to be broken or missing. */
+  /** Nothing is known to be broken or missing: we are just unable to evaluate this part. */
   readonly mayBeCorrect?: boolean
-  /** It is a template or a copy of the chart, and hides no virtual cluster. */
+  /** The file is a template or a copy of the chart, so no virtual cluster is missed because of it. */
   readonly isUninstalled?: true
   /** For a gap: the files, including `file`, in which a change has an unknown effect. */
   readonly files?: readonly NamedFile[]
@@ -40,12 +39,18 @@ export const createGapFault = (file: NamedFile, message: string, details?: Parti
   ...details,
 })
 
-/** Lists the gaps that the evaluation of a repository has met. */
-export const listEvaluationGaps = ({ unevaluated, getFile }: RepositoryWithFiles): readonly Fault[] =>
-  unevaluated.map(
-    ({ file: filePath, reason, line = 1, files: usedPaths = [filePath], mayBeCorrect = false }) =>
-      createGapFault(getFile(filePath), reason, { line, files: usedPaths.map(getFile), mayBeCorrect }),
-  )
+/** Returns a problem for each gap that the evaluation of a repository has met. */
+export function listEvaluationGaps({ unevaluated: gaps, getFile }: RepositoryWithFiles): readonly Fault[] {
+  return gaps.map((gap) => {
+    const affectedFilePaths = gap.files ?? [gap.file]
+    return createGapFault(getFile(gap.file), gap.reason, {
+      line: gap.line ?? 1,
+      files: affectedFilePaths.map(getFile),
+      // The evaluation also reports broken and missing files, so it must say if a part may be valid.
+      mayBeCorrect: gap.mayBeCorrect ?? false,
+    })
+  })
+}
 
 /**
  * Returns a gap if a file belongs to an installer that we do not evaluate, or if we have not read it and it
@@ -53,29 +58,36 @@ export const listEvaluationGaps = ({ unevaluated, getFile }: RepositoryWithFiles
  */
 export function findSkippedFileGap(file: NamedFile, { getPath, getFile }: RepositoryWithFiles): Fault | null {
   const filePath = getPath(file)
-  const hasNeighbour = (relativePath: string): boolean =>
-    getFile(joinPath(filePath, '..', relativePath)).text !== ''
+  const hasNeighbour = (relativePath: string): boolean => {
+    const neighbour = getFile(joinPath(filePath, '..', relativePath))
+    // A file that does not exist is returned with an empty text.
+    return neighbour.text !== ''
+  }
   const installer = findUnevaluatedInstaller(file, hasNeighbour)
   if (installer) return createGapFault(file, installer.message, { line: installer.line })
 
-  const { unread: reason } = file
-  if (!reason || !mayHideCluster(filePath, reason)) return null
-  return createGapFault(file, describeUnreadReason(reason), { mayBeCorrect: isBeyondLimits(reason) })
+  if (!file.unread || !mayHideCluster(filePath, file.unread)) return null
+  return createGapFault(file, describeUnreadReason(file.unread), {
+    mayBeCorrect: isBeyondLimits(file.unread),
+  })
 }
 
 /**
- * Replaces the faults on lines with template tokens, such as `__NODES__`, by one gap per file, which says
- * that the file is a template.
+ * Replaces the problems on lines with template placeholders, such as `__NODES__`, by one gap per file, which
+ * says that the file is a template.
  */
-export const collapseTemplateFaults = (faults: readonly Fault[]): readonly Fault[] =>
-  [...groupItems(faults, ({ file }) => file.name).values()].flatMap(collapseFaultsOfOneFile)
+export function collapseTemplateFaults(problems: readonly Fault[]): readonly Fault[] {
+  const problemsByFileName = groupItems(problems, ({ file }) => file.name)
+  return [...problemsByFileName.values()].flatMap(collapseProblemsOfOneFile)
+}
 
-function collapseFaultsOfOneFile(faults: readonly Fault[]): readonly Fault[] {
-  const tokenLineNumbers = findTokenLines(faults[0]?.file.text ?? '')
-  const firstTokenFault = faults.find(({ line }) => tokenLineNumbers.has(line))
-  if (!firstTokenFault) return faults
+function collapseProblemsOfOneFile(problems: readonly Fault[]): readonly Fault[] {
+  const placeholderLines = findTokenLines(problems[0]?.file.text ?? '')
+  const placeholderProblem = problems.find(({ line }) => placeholderLines.has(line))
+  if (!placeholderProblem) return problems
   const message = t`The virtual cluster in this template is not evaluated.`
-  const templateGap = createGapFault(firstTokenFault.file, message, { line: firstTokenFault.line })
-  const otherFaults = faults.filter(({ line }) => !tokenLineNumbers.has(line))
-  return [...otherFaults, { ...firstTokenFault, ...templateGap }]
+  const templateGap = createGapFault(placeholderProblem.file, message, { line: placeholderProblem.line })
+  const otherProblems = problems.filter(({ line }) => !placeholderLines.has(line))
+  // The gap keeps `affectedFiles` and `hidesNoCluster` of the first problem that it replaces.
+  return [...otherProblems, { ...placeholderProblem, ...templateGap }]
 }

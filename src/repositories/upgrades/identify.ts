@@ -1,5 +1,3 @@
-import { findNearestKey } from '../../core/chart/catalog/fields.ts'
-import { type Lifetimes, loadLifetimeTree } from '../../core/chart/catalog/lifetimes.ts'
 import {
   type ImportedRelease,
   type ImportFailure,
@@ -7,7 +5,6 @@ import {
   readInput,
 } from '../../core/exchange/import/index.ts'
 import {
-  distinctiveSettings,
   containsVclusterRelease,
   installsVcluster,
   mentionsVcluster,
@@ -18,6 +15,13 @@ import { readValues } from '../../core/text/values/yaml.ts'
 import { isObject, type JsonObject } from '../../core/text/json.ts'
 import type { FileEncoding } from '../../core/text/values/decode-file.ts'
 import type { UnreadReason } from './unread.ts'
+import {
+  areCurrentVclusterValues,
+  areLegacyVclusterValues,
+  embeddedLegacySectionPattern,
+  type FileNameHint,
+  getFileNameHint,
+} from './recognise-values.ts'
 
 // Decides whether a single file is about vCluster, and imports it if so. A repository has many other YAML
 // files, and values files have no `kind`, so this relies on names and typical keys.
@@ -26,23 +30,35 @@ import type { UnreadReason } from './unread.ts'
 export interface NamedFile {
   readonly name: string
   readonly text: string
-  /** Null if it is not text. */
+  /** Null if the file is binary or was not read. Its text is then empty. */
   readonly encoding?: FileEncoding | null | undefined
   readonly hasByteOrderMark?: true
   /** The reason why the file was not read, if it was not. */
   readonly unread?: UnreadReason | undefined
-  /** The name of the file or folder that a `link` points to. */
+  /** For a symbolic link: the name of the file or folder that it points to. */
   readonly target?: string | undefined
 }
 
 /** Files that often lie next to values files, but are never one: a team's rules, and Terraform variables. */
 const ignoredFilePattern = /(?:^|[/\\])vcluster-wizard\.yaml$|\.tfvars$/
 
-/** Checks whether a file looks like values of vCluster, without parsing it. */
+const chartDefaultsFilePattern = /(?:^|[/\\])values\.yaml$/
+const yamlFilePattern = /\.ya?ml$/
+const manifestKeyPattern = /^(?:kind|apiVersion):/m
+const typicalSectionPattern = /^(?:controlPlane|sync|syncer|exportKubeConfig|privateNodes):/m
+
+/** Matches the title of an imported release whose values come from a ConfigMap or Secret. */
+const dataObjectTitlePattern = /^(?:ConfigMap|Secret)\b/
+
+/** Starts a multi-line text in YAML, as in `values.yaml: |`. */
+const blockScalarMarker = ': |'
+
+/**
+ * Checks, without parsing it, whether a file is YAML, is not a manifest, and has a section of vCluster's
+ * values.
+ */
 export const hasValuesKeys = ({ name, text }: NamedFile): boolean =>
-  /\.ya?ml$/.test(name) &&
-  !/^(?:kind|apiVersion):/m.test(text) &&
-  /^(?:controlPlane|sync|syncer|exportKubeConfig|privateNodes):/m.test(text)
+  yamlFilePattern.test(name) && !manifestKeyPattern.test(text) && typicalSectionPattern.test(text)
 
 /** The facts about a file apart from its text. */
 export interface FileContext {
@@ -62,72 +78,83 @@ export interface FileContext {
  */
 export async function importIfAboutVcluster(
   file: NamedFile,
-  { isChosen = false, path = file.name, chart, around = [] }: FileContext = {},
+  { isChosen = false, path = file.name, chart: chartYamlText, around = [] }: FileContext = {},
 ): Promise<ImportResult | null> {
   const { name, text, encoding } = file
   if (ignoredFilePattern.test(name) || !mentionsVcluster(`${name}\n${text}`)) return null
-  const belongsToOtherChart = !isChosen && chart !== undefined && !wrapsVcluster(chart)
+  const belongsToOtherChart =
+    !isChosen && chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
   // The values.yaml of a chart, even of a copy of vCluster's, holds defaults and does not describe a virtual
   // cluster.
-  if (belongsToOtherChart && /(?:^|[/\\])values\.yaml$/.test(name)) return null
+  if (belongsToOtherChart && chartDefaultsFilePattern.test(name)) return null
   const content = parseMap(text)
   if (arePlatformValues(content) && !containsVclusterRelease(content)) return null
-  const input = await readInput(text, { around, encoding, path: name })
+
+  const importResult = await readInput(text, { around, encoding, path: name })
   // In another chart, the names of the folders say nothing about the file.
-  const hint = getNameHint(belongsToOtherChart ? (path.split(/[/\\]/).at(-1) ?? '') : path)
-  const evidence = { file, content, hint, isChosen }
-  const isAboutVcluster = input.ok
-    ? await isVclusterRelease(input, evidence)
-    : await isMeantForVcluster(input, evidence)
-  return isAboutVcluster ? input : null
+  const baseName = path.split(/[/\\]/).at(-1) ?? ''
+  const nameHint = getFileNameHint(belongsToOtherChart ? baseName : path)
+  const evidence = { file, content, nameHint, isNamedByUser: isChosen }
+  const isAboutVcluster = importResult.ok
+    ? await shouldKeepRelease(importResult, evidence)
+    : await shouldReportFailure(importResult, evidence)
+  return isAboutVcluster ? importResult : null
 }
 
 interface Evidence {
   readonly file: NamedFile
   /** The file as a YAML map. */
   readonly content: JsonObject
-  readonly hint: NameHint
-  readonly isChosen: boolean
+  readonly nameHint: FileNameHint
+  readonly isNamedByUser: boolean
 }
 
 /** The importer accepts almost any values, so this checks whether those that it has read are vCluster's. */
-async function isVclusterRelease(
-  input: ImportedRelease,
-  { file: { text }, content, hint, isChosen }: Evidence,
+async function shouldKeepRelease(
+  release: ImportedRelease,
+  { file: { text }, content, nameHint, isNamedByUser }: Evidence,
 ): Promise<boolean> {
-  if (isChosen || addsPlugin(content, text)) return true
-  if (input.kind === 'legacy-values') return areOldValues(content, hint)
-  if (input.kind === 'values') return areVclusterValues(input.values, hint)
+  if (isNamedByUser || addsPlugin(content, text)) return true
+  if (release.kind === 'legacy-values') return areLegacyVclusterValues(content, nameHint)
+  if (release.kind === 'values') return areCurrentVclusterValues(release.values, nameHint)
   // Embedded values that look like those of a chart before 0.20 may be another chart's, so they need a
   // section typical of vCluster.
-  const isEmbedded = /^(?:ConfigMap|Secret)\b/.test(input.title) && text.includes(': |')
-  const hasOldFormat = input.converted !== null
-  return isEmbedded && hasOldFormat ? oldSectionInText.test(text) : true
+  const hasEmbeddedValues = dataObjectTitlePattern.test(release.title) && text.includes(blockScalarMarker)
+  const hasLegacyFormat = release.converted !== null
+  if (hasEmbeddedValues && hasLegacyFormat) return embeddedLegacySectionPattern.test(text)
+  return true
 }
 
-/**
- * Checks whether a file that could not be imported seems to be meant for vCluster, so that the failure is
- * worth reporting.
- */
-async function isMeantForVcluster(
+/** Checks whether a file that could not be imported seems to be meant for vCluster. */
+async function shouldReportFailure(
   { reason }: ImportFailure,
-  { file, content, hint, isChosen }: Evidence,
+  { file, content, nameHint, isNamedByUser }: Evidence,
 ): Promise<boolean> {
-  // The file has several releases of vCluster.
-  if (reason === 'several') return true
-  // Valid YAML in a format that no reader knows is not a broken values file, unless it has the name of one.
-  const isOtherFormat = reason === 'unrecognised' && (hint !== 'usual-name' || 'kind' in content)
-  if (!isOtherFormat && installsVcluster(file.text)) return true
-  if (reason === 'ambiguous') return isChosen || areOldValues(content, hint)
-  if (reason === 'unreadable') return hint === 'usual-name' || (hint === 'in-path' && hasValuesKeys(file))
-  return areVclusterValues(content, hint)
+  const hasUsualName = nameHint === 'usual-name'
+  switch (reason) {
+    // The file has several releases of vCluster.
+    case 'several':
+      return true
+    // The values look like those before 0.20, but fit the charts of several distributions.
+    case 'ambiguous':
+      return installsVcluster(file.text) || isNamedByUser || areLegacyVclusterValues(content, nameHint)
+    // The file cannot be parsed, so only its name and text can be judged.
+    case 'unreadable':
+      return installsVcluster(file.text) || hasUsualName || (nameHint === 'in-path' && hasValuesKeys(file))
+    // The file is valid YAML in a format that the importer does not know.
+    case 'unrecognised': {
+      const mayBeValuesFile = hasUsualName && !('kind' in content)
+      if (mayBeValuesFile && installsVcluster(file.text)) return true
+      return areCurrentVclusterValues(content, nameHint)
+    }
+  }
 }
 
-/**
- * Checks whether a Chart.yaml has vCluster as a dependency. It is searched as text, because it may not be
- * valid YAML.
- */
-const wrapsVcluster = (chart: string): boolean => installsVcluster(chart.slice(chart.indexOf('dependencies')))
+/** Searches a Chart.yaml as text, because it may not be valid YAML. */
+function hasVclusterDependency(chartYamlText: string): boolean {
+  const dependenciesIndex = chartYamlText.indexOf('dependencies')
+  return dependenciesIndex !== -1 && installsVcluster(chartYamlText.slice(dependenciesIndex))
+}
 
 /** Returns an empty map if the text is not a YAML map. */
 function parseMap(text: string): JsonObject {
@@ -146,81 +173,3 @@ const addsPlugin = ({ plugin }: JsonObject, text: string): boolean =>
   isObject(plugin) &&
   Object.values(plugin).some((entry) => isObject(entry) && 'image' in entry) &&
   namesVcluster(text)
-
-/**
- * How strongly a path suggests vCluster. `usual-name`: it has a usual name, such as vcluster.yaml. `in-path`:
- * "vcluster" is elsewhere in the path.
- */
-type NameHint = 'usual-name' | 'in-path' | 'none'
-
-function getNameHint(path: string): NameHint {
-  if (/(?:^|[/\\])vcluster(?:[-_.]values)?\.ya?ml$/i.test(path)) return 'usual-name'
-  return namesVcluster(path) ? 'in-path' : 'none'
-}
-
-/**
- * The sections that identify values from before 0.20. Most of their other keys, such as `replicas` and
- * `service`, occur in any chart.
- */
-const oldSections = ['syncer', 'mapServices', 'multiNamespaceMode', 'embeddedEtcd']
-const likelyOldSections = [
-  ...oldSections,
-  'vcluster',
-  'sync',
-  'isolation',
-  'coredns',
-  'etcd',
-  'fallbackHostDns',
-]
-const oldSectionInText = new RegExp(`^[ \\t]+(?:${oldSections.join('|')}|vcluster|sync|isolation):`, 'm')
-
-const areOldValues = (values: JsonObject, hint: NameHint): boolean =>
-  hint === 'usual-name' || (hint === 'in-path' ? likelyOldSections : oldSections).some((key) => key in values)
-
-/**
- * Checks whether values are vCluster's. Much other software has `controlPlane`, `sync` or
- * `networking` too, so the keys in and beside those sections decide.
- */
-async function areVclusterValues(values: JsonObject, hint: NameHint): Promise<boolean> {
-  if ('apiVersion' in values) return false
-  // This tree has the keys of all chart versions.
-  const keyTree = await loadLifetimeTree()
-  // Every chart has `global`.
-  const entries = Object.entries(values).filter(([key]) => key !== 'global')
-  const sections: string[] = []
-  // These are the keys of the second level, with null for each that vCluster does not have. A node has its
-  // keys in `below`, where `*` means that any key is allowed.
-  const settings: (string | null)[] = []
-  for (const [writtenKey, value] of entries) {
-    const section = findIntendedKey(writtenKey, keyTree)
-    const node = keyTree.below.get(section ?? '')
-    if (section === null || !node) continue
-    sections.push(section)
-    for (const key of isObject(value) && !node.below.has('*') ? Object.keys(value) : []) {
-      const setting = findIntendedKey(key, node)
-      settings.push(setting && `${section}.${setting}`)
-    }
-  }
-  if (distinctiveSettings.some((setting) => sections.includes(setting) || settings.includes(setting)))
-    return true
-  if (sections.length === 0 || hint === 'usual-name') return sections.length > 0
-  const unknownCount = settings.filter((setting) => setting === null).length
-  const knownCount = settings.length - unknownCount
-  const knownMinusUnknown = knownCount - unknownCount
-  const hasOnlyKnownSections = sections.length === entries.length
-  if (hint === 'in-path') return knownMinusUnknown > 0 || (hasOnlyKnownSections && knownMinusUnknown === 0)
-  return (
-    sections.includes('controlPlane') && hasOnlyKnownSections && (unknownCount === 0 || knownMinusUnknown > 0)
-  )
-}
-
-const maxShortKeyLength = 5
-
-/**
- * Returns the known key that `key` stands for, allowing for typos, or null. Short keys must match exactly,
- * because they are too alike.
- */
-function findIntendedKey(key: string, { below: knownKeys }: Lifetimes): string | null {
-  if (knownKeys.has(key)) return key
-  return key.length > maxShortKeyLength ? findNearestKey(key, [...knownKeys.keys()]) : null
-}

@@ -12,13 +12,16 @@ import { isEmptyLoop } from './installer-files.ts'
 import { guessClusterName, toNamePattern, createUniqueLabels, type LabelParts } from './labels.ts'
 
 // Imports all virtual clusters from the files that the user has opened. First the files are evaluated
-// together as a repository, which gives "traced" clusters. Then each file that this does not cover is
-// imported on its own. A "gap" is a part that we cannot evaluate.
+// together as a repository, which gives traced clusters: their values know the file and line that set them.
+// Then each file that this does not cover is imported on its own.
 
-/** One batch of results from `importClusters`. */
+/** One batch of results from `importClustersInBatches`. */
 export interface ImportBatch {
   readonly clusters: readonly ImportedCluster[]
-  /** The unreadable files, and those gaps that can hide or change a virtual cluster. */
+  /**
+   * The files that cannot be imported, and the parts that we cannot evaluate (gaps) if they can hide or
+   * change a virtual cluster.
+   */
   readonly faults: readonly Fault[]
   /** What we did with each file about vCluster. Only the last batch has them. */
   readonly fileOutcomes: readonly FileOutcome[]
@@ -41,54 +44,86 @@ const emptyBatch: ImportBatch = {
 
 /**
  * Finds the virtual clusters in `files`, and yields small batches so that the page can respond: first the
- * faults, then one batch for each cluster, and finally the outcome of each file.
+ * problems, then one batch for each cluster, and finally the outcome of each file.
  */
 export async function* importClusters(files: readonly NamedFile[]): AsyncGenerator<ImportBatch> {
   const repository = evaluateFiles(files)
-  const { getFile, otherGaps } = repository
-  const tracedClusters = [...repository.clusters, ...repository.uninstalledClusters]
   const singleFiles = await importSingleFiles(files, repository)
-  const labels = createUniqueLabels([
-    ...tracedClusters.map(getTracedLabelParts),
-    ...singleFiles.clusters.map((cluster) => getSingleFileLabelParts(cluster, repository)),
-  ])
+  const clustersToImport = listClustersToImport(repository, singleFiles.clusters)
+  const labels = createUniqueLabels(clustersToImport.map(({ labelParts }) => labelParts))
   const estimateFilesRead = (clusterIndex: number): number =>
     Math.floor((files.length * (clusterIndex + 1)) / (labels.length + 1))
-  const createClusterBatch = (cluster: UnlabelledCluster, clusterIndex: number): ImportBatch => ({
-    ...emptyBatch,
-    clusters: [{ ...cluster, label: labels[clusterIndex] ?? '' }],
-    filesRead: estimateFilesRead(clusterIndex),
-  })
 
-  const faults = collapseTemplateFaults([...listEvaluationGaps(repository), ...singleFiles.faults])
-  yield { ...emptyBatch, faults, otherGaps, filesRead: estimateFilesRead(0) }
+  const problems = collapseTemplateFaults([...listEvaluationGaps(repository), ...singleFiles.faults])
+  yield { ...emptyBatch, faults: problems, otherGaps: repository.otherGaps, filesRead: estimateFilesRead(0) }
 
   const importedClusters: UnlabelledCluster[] = []
-  const importFailures: Fault[] = []
-  for (const [index, traced] of tracedClusters.entries()) {
-    const file = getFile(traced.file)
-    const input = await importTracedCluster(traced, getFile)
-    if (!input.ok) {
-      importFailures.push(createFailureFault(file, input))
+  const laterProblems: Fault[] = []
+  for (const [index, { runImport }] of clustersToImport.entries()) {
+    const result = await runImport()
+    if ('problem' in result) {
+      laterProblems.push(result.problem)
       continue
     }
-    const hasInstaller = index < repository.clusters.length
-    const isInstalled = decideIsInstalled(traced, hasInstaller, repository)
-    const cluster = { file, input, release: null, traced: { ...traced, getFile }, isInstalled }
-    importedClusters.push(cluster)
-    yield createClusterBatch(cluster, index)
-  }
-  for (const [index, cluster] of singleFiles.clusters.entries()) {
-    importedClusters.push(cluster)
-    yield createClusterBatch(cluster, tracedClusters.length + index)
+    importedClusters.push(result.cluster)
+    const labelledCluster = { ...result.cluster, label: labels[index] ?? '' }
+    yield { ...emptyBatch, clusters: [labelledCluster], filesRead: estimateFilesRead(index) }
   }
 
-  const fileOutcomes = listFileOutcomes(importedClusters, singleFiles.valuesSourceFiles, [
-    ...faults,
-    ...importFailures,
-  ])
-  const others = countOtherFiles(files, fileOutcomes)
-  yield { ...emptyBatch, faults: importFailures, fileOutcomes, others, filesRead: files.length }
+  const allProblems = [...problems, ...laterProblems]
+  const fileOutcomes = listFileOutcomes(importedClusters, singleFiles.valuesSourceFiles, allProblems)
+  const unrelatedFileCount = countUnrelatedFiles(files, fileOutcomes)
+  yield {
+    ...emptyBatch,
+    faults: laterProblems,
+    fileOutcomes,
+    others: unrelatedFileCount,
+    filesRead: files.length,
+  }
+}
+
+type ClusterOrProblem = { readonly cluster: UnlabelledCluster } | { readonly problem: Fault }
+
+/** Unique labels need the names of all clusters in advance, whereas each import waits for its batch. */
+interface ClusterToImport {
+  readonly labelParts: LabelParts
+  readonly runImport: () => ClusterOrProblem | Promise<ClusterOrProblem>
+}
+
+function listClustersToImport(
+  repository: RepositoryWithFiles,
+  singleFileClusters: readonly UnlabelledCluster[],
+): readonly ClusterToImport[] {
+  const prepareTracedImport = (traced: TracedCluster, installerSearch: InstallerSearch): ClusterToImport => ({
+    labelParts: getTracedLabelParts(traced),
+    runImport: () => importRepositoryCluster(traced, installerSearch, repository),
+  })
+  return [
+    ...repository.clusters.map((traced) => prepareTracedImport(traced, 'found')),
+    ...repository.uninstalledClusters.map((traced) => prepareTracedImport(traced, 'not-found')),
+    ...singleFileClusters.map((cluster) => ({
+      labelParts: getSingleFileLabelParts(cluster, repository),
+      runImport: () => ({ cluster }),
+    })),
+  ]
+}
+
+/** Whether the evaluation of the repository has found something that installs a cluster. */
+type InstallerSearch = 'found' | 'not-found'
+
+async function importRepositoryCluster(
+  traced: TracedCluster,
+  installerSearch: InstallerSearch,
+  repository: RepositoryWithFiles,
+): Promise<ClusterOrProblem> {
+  const { getFile } = repository
+  const file = getFile(traced.file)
+  const importResult = await importTracedCluster(traced, getFile)
+  if (!importResult.ok) return { problem: createFailureFault(file, importResult) }
+  const isInstalled = decideIsInstalled(traced, installerSearch, repository)
+  return {
+    cluster: { file, input: importResult, release: null, traced: { ...traced, getFile }, isInstalled },
+  }
 }
 
 function getTracedLabelParts({
@@ -116,17 +151,17 @@ const getSingleFileLabelParts = (
 /** Returns null if we found no installer, but a gap may install the cluster. */
 function decideIsInstalled(
   traced: TracedCluster,
-  hasInstaller: boolean,
+  installerSearch: InstallerSearch,
   { isInGap }: RepositoryWithFiles,
 ): boolean | null {
   // Terraform installs nothing for `count = 0` or an empty `for_each`.
   if (traced.notes?.some(isEmptyLoop)) return false
-  if (hasInstaller) return true
+  if (installerSearch === 'found') return true
   return listClusterPaths(traced).some(isInGap) ? null : false
 }
 
 /** Counts the files that could have been about vCluster, but are not. */
-function countOtherFiles(files: readonly NamedFile[], fileOutcomes: readonly FileOutcome[]): number {
+function countUnrelatedFiles(files: readonly NamedFile[], fileOutcomes: readonly FileOutcome[]): number {
   const vclusterFileNames = new Set(fileOutcomes.map(({ file }) => file.name))
   return files.filter((file) => isCandidateFile(file) && !vclusterFileNames.has(file.name)).length
 }

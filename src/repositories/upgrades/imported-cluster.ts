@@ -15,8 +15,9 @@ export interface ImportedCluster {
   /** Its name, plus whatever tells it apart from others of that name. Unique within one result. */
   readonly label: string
   /**
-   * False if we did not find what installs it. That is only a doubt: it may be commented out, but it may also
-   * be applied by hand or by a tool that we do not read. Null if a part that may install it is not evaluated.
+   * False does not prove that nothing installs the cluster: the installer may be commented out, but the file
+   * may also be applied by hand or by a tool that we do not read. Null if a part that may install it is not
+   * evaluated.
    */
   readonly isInstalled: boolean | null
 }
@@ -27,5 +28,8 @@ export interface TracedClusterWithFiles extends TracedCluster {
 }
 
 /** Lists the files that determine the name, version or values of a virtual cluster. */
-export const listClusterFiles = ({ file, traced }: ImportedCluster): readonly NamedFile[] =>
-  traced ? [...new Set([file, ...listClusterPaths(traced).map(traced.getFile)])] : [file]
+export function listClusterFiles({ file, traced }: ImportedCluster): readonly NamedFile[] {
+  if (!traced) return [file]
+  const sourceFiles = listClusterPaths(traced).map(traced.getFile)
+  return [...new Set([file, ...sourceFiles])]
+}

@@ -14,11 +14,11 @@ import type { FileSpan } from './installer-places.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
-// Finds the releases that shell scripts, workflows, Helmfiles, Terraform modules and README files install.
-// The `sources` of an `Installation` describe how it is written: its `layers` of values (files or inline
-// values), and its `loop`, which is `item` for one pass of a known loop, `empty` or `unknown`.
+// Finds the installations of vCluster in shell scripts, workflows, Helmfiles, Terraform modules and README
+// files. An installation is a command or block that installs one release, such as `helm install` or a
+// `helm_release` resource.
 
-/** A release in a file of the repository. */
+/** An installation, with its location in the repository. */
 export interface InstallationInFile {
   /** What the importer has read from its command or block. */
   readonly parsed: Installation
@@ -32,69 +32,102 @@ export interface InstallationInFile {
   readonly variablePaths: readonly string[]
 }
 
-const isTerraform = (path: string): boolean => /\.(?:tf|tfvars|hcl)$/.test(path)
+const isTerraformFile = (filePath: string): boolean => /\.(?:tf|tfvars|hcl)$/.test(filePath)
 
-/** Matches scripts by their extension, and files without one, such as a Makefile, except a README. */
-const scriptPattern = /\.(?:sh|bash|zsh|ps1|mk|just)$|(?:^|\/)(?!readme)\.?[\w-]+$/i
+/** Matches `deploy.sh`. */
+const scriptExtensionPattern = /\.(?:sh|bash|zsh|ps1|mk|just)$/i
+/** Matches a file without an extension, such as `Makefile` or `bin/deploy`, except a README. */
+const extensionlessFilePattern = /(?:^|\/)(?!readme)\.?[\w-]+$/i
 const yamlPattern = /\.(?:ya?ml|gotmpl)$/
+const manifestKindPattern = /^kind:/m
+/** Matches `team-a`, but not a placeholder such as `<name>` or `$NAME`. */
+const fixedNamePattern = /^[a-z\d-]+$/
+/** Matches the Terraform arguments `chart =` and `chart_name =`. */
+const chartArgumentPattern = /\bchart(?:_name)?[ \t]*=/
 
 const usesValuesFiles = ({ sources }: Installation): boolean =>
   sources.layers.some((layer) => 'file' in layer)
 
-const isUnrolledLoop = ({ sources: { loop } }: Installation): boolean => loop === 'item' || loop === 'empty'
+/**
+ * Checks whether an installation is in a loop whose items we know: it stands for one item, or there is none.
+ */
+const isInKnownLoop = ({ sources: { loop } }: Installation): boolean => loop === 'item' || loop === 'empty'
 
-/** `origin` is the place of the values in the text, if they are written there. */
-const isCommandWithoutInlineValues = ({ kind, origin }: Installation): boolean =>
-  kind === 'command' && origin === null
+const isCommandWithoutInlineValues = ({ kind, origin: inlineValuesLocation }: Installation): boolean =>
+  kind === 'command' && inlineValuesLocation === null
 
 /** Checks whether a file is a script, a workflow, a Helmfile or part of a Terraform module. */
-export const canInstallRelease = (path: string, text: string): boolean =>
-  isTerraform(path) || scriptPattern.test(path) || (yamlPattern.test(path) && !/^kind:/m.test(text))
+export function canInstallRelease(filePath: string, text: string): boolean {
+  if (
+    isTerraformFile(filePath) ||
+    scriptExtensionPattern.test(filePath) ||
+    extensionlessFilePattern.test(filePath)
+  )
+    return true
+  // A YAML file that is not a Kubernetes manifest may be a workflow or a Helmfile.
+  return yamlPattern.test(filePath) && !manifestKindPattern.test(text)
+}
 
 /**
- * Lists the releases that need other files, such as values files or the call of their module, and those of
- * scripts.
- * @param includeSelfContained whether to list the others too, which can be read from their own file alone
+ * Lists the installations in all files. By default, it leaves out YAML and Terraform files that are
+ * self-contained, because those can be imported on their own. A file is not self-contained if it needs
+ * others, such as values files or the call of its module.
  */
 export function findInstallations(
-  texts: ReadonlyMap<string, string>,
+  textsByFilePath: ReadonlyMap<string, string>,
   includeSelfContained = false,
 ): readonly InstallationInFile[] {
-  const scriptInstallations = [...texts]
-    .filter(([path, text]) => !isTerraform(path) && canInstallRelease(path, text) && mentionsVcluster(text))
-    .flatMap(([path, text]) => {
-      const installations = findScriptInstallations(path, text, texts)
-      const isSelfContained = yamlPattern.test(path) && !installations.some(mayNeedOtherFiles)
-      return isSelfContained && !includeSelfContained ? [] : installations
-    })
+  return [
+    ...findNonTerraformInstallations(textsByFilePath, includeSelfContained),
+    ...findTerraformInstallations(textsByFilePath, includeSelfContained),
+  ]
+}
 
-  const terraformFiles = [...texts].filter(([path]) => isTerraform(path))
-  if (!terraformFiles.some(([, text]) => mentionsVcluster(text))) return scriptInstallations
-  const filesByFolder = groupItems(terraformFiles, ([path]) => getFolderPath(path))
-  const modulesByFolder = new Map(
-    [...filesByFolder].map(([folder, files]) => [folder, readModule(new Map(files))]),
-  )
-  const moduleInstallations = findModuleInstallations(modulesByFolder, texts, includeSelfContained)
-  return [...scriptInstallations, ...moduleInstallations.map(addEmptyLoopNote)]
+function findNonTerraformInstallations(
+  textsByFilePath: ReadonlyMap<string, string>,
+  includeSelfContained: boolean,
+): readonly InstallationInFile[] {
+  const installations: InstallationInFile[] = []
+  for (const [filePath, text] of textsByFilePath) {
+    if (isTerraformFile(filePath) || !canInstallRelease(filePath, text) || !mentionsVcluster(text)) continue
+    const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
+    const isSelfContained = yamlPattern.test(filePath) && !installationsOfFile.some(mayNeedOtherFiles)
+    if (includeSelfContained || !isSelfContained) installations.push(...installationsOfFile)
+  }
+  return installations
+}
+
+function findTerraformInstallations(
+  textsByFilePath: ReadonlyMap<string, string>,
+  includeSelfContained: boolean,
+): readonly InstallationInFile[] {
+  const terraformFiles = [...textsByFilePath]
+    .filter(([filePath]) => isTerraformFile(filePath))
+    .map(([filePath, text]) => ({ filePath, text }))
+  if (!terraformFiles.some(({ text }) => mentionsVcluster(text))) return []
+  const filesByFolder = groupItems(terraformFiles, (file) => getFolderPath(file.filePath))
+  const modulesByFolder = new Map([...filesByFolder].map(([folder, files]) => [folder, readModule(files)]))
+  return findModuleInstallations(modulesByFolder, textsByFilePath, includeSelfContained).map(addEmptyLoopNote)
 }
 
 const mayNeedOtherFiles = ({ parsed }: InstallationInFile): boolean =>
   usesValuesFiles(parsed) || isCommandWithoutInlineValues(parsed)
 
+/** If the script loops over files, its installations are listed once for each pass of the loop. */
 const findScriptInstallations = (
-  path: string,
+  filePath: string,
   text: string,
-  texts: ReadonlyMap<string, string>,
+  textsByFilePath: ReadonlyMap<string, string>,
 ): readonly InstallationInFile[] =>
-  unrollFileLoop(text, path, texts).flatMap((pass) =>
-    findInstallationsInFile(pass.text, { path }).map((parsed) =>
-      locateInstallation(parsed, path, [...pass.valuesPaths, path]),
+  unrollFileLoop(text, filePath, textsByFilePath).flatMap((pass) =>
+    findInstallationsInFile(pass.text, { path: filePath }).map((parsed) =>
+      locateInstallation(parsed, filePath, [...pass.valuesPaths, filePath]),
     ),
   )
 
-/** Checks whether a note says that the loop of a release has no items. */
-export const isEmptyLoop = ({ kind, path }: ImportNote): boolean =>
-  kind === 'changed' && path[0] === 'for_each'
+/** Recognises the note that `addEmptyLoopNote` adds. */
+export const isEmptyLoop = (note: ImportNote): boolean =>
+  note.kind === 'changed' && note.path[0] === 'for_each'
 
 function addEmptyLoopNote(installation: InstallationInFile): InstallationInFile {
   if (installation.parsed.sources.loop !== 'empty') return installation
@@ -106,19 +139,21 @@ function addEmptyLoopNote(installation: InstallationInFile): InstallationInFile 
   }
 }
 
-export const isReadme = (path: string): boolean => /(?:^|\/)readme\.md$/i.test(path)
+export const isReadme = (filePath: string): boolean => /(?:^|\/)readme\.md$/i.test(filePath)
 
 /** Lists the commands in README files that install values files under a fixed name. */
-export const findReadmeInstallations = (texts: ReadonlyMap<string, string>): readonly InstallationInFile[] =>
-  [...texts]
-    .filter(([path, text]) => isReadme(path) && mentionsVcluster(text))
-    .flatMap(([path, text]) =>
-      findInstallationsInFile(text, { path })
+export const findReadmeInstallations = (
+  textsByFilePath: ReadonlyMap<string, string>,
+): readonly InstallationInFile[] =>
+  [...textsByFilePath]
+    .filter(([filePath, text]) => isReadme(filePath) && mentionsVcluster(text))
+    .flatMap(([filePath, text]) =>
+      findInstallationsInFile(text, { path: filePath })
         .filter(
           (installation) =>
-            usesValuesFiles(installation) && /^[a-z\d-]+$/.test(installation.release.name ?? ''),
+            usesValuesFiles(installation) && fixedNamePattern.test(installation.release.name ?? ''),
         )
-        .map((parsed) => locateInstallation(parsed, path, [path])),
+        .map((parsed) => locateInstallation(parsed, filePath, [filePath])),
     )
 
 const locateInstallation = (
@@ -132,33 +167,42 @@ const locateInstallation = (
   variablePaths,
 })
 
-/** The Terraform files of one folder. */
-interface Module {
-  readonly paths: readonly string[]
-  readonly fileObjects: readonly JsonObject[]
-  readonly files: readonly (readonly [path: string, text: string])[]
-  readonly filesWithCharts: Module['files']
+interface TerraformFile {
+  readonly filePath: string
+  readonly text: string
 }
 
-function readModule(texts: ReadonlyMap<string, string>): Module {
-  const files = [...texts].filter(([path]) => !path.endsWith('.tfvars'))
+/** The Terraform files of one folder. */
+interface TerraformModule {
+  readonly filePaths: readonly string[]
+  /** All files in the form in which the importer takes the neighbours of a file. */
+  readonly fileObjects: readonly JsonObject[]
+  /** The files that can have blocks, which are all but the .tfvars files. */
+  readonly codeFiles: readonly TerraformFile[]
+  /** The code files that have a `chart` argument, and so may install a release. */
+  readonly filesWithCharts: readonly TerraformFile[]
+}
+
+function readModule(files: readonly TerraformFile[]): TerraformModule {
+  const codeFiles = files.filter(({ filePath }) => !filePath.endsWith('.tfvars'))
   return {
-    paths: [...texts.keys()],
-    fileObjects: [...texts].map(([path, text]) => createFileObject(path, text)),
-    files,
-    filesWithCharts: files.filter(([, text]) => /\bchart(?:_name)?[ \t]*=/.test(text)),
+    filePaths: files.map(({ filePath }) => filePath),
+    fileObjects: files.map(({ filePath, text }) => createFileObject(filePath, text)),
+    codeFiles,
+    filesWithCharts: codeFiles.filter(({ text }) => chartArgumentPattern.test(text)),
   }
 }
 
-const listModuleReleases = (
-  { filesWithCharts, fileObjects, paths }: Module,
+/** Lists the installations of a module that is called with the arguments `inputs`. */
+const listModuleInstallations = (
+  { filesWithCharts, fileObjects, filePaths }: TerraformModule,
   inputs: JsonObject,
-  texts: ReadonlyMap<string, string>,
+  textsByFilePath: ReadonlyMap<string, string>,
 ): readonly InstallationInFile[] =>
-  filesWithCharts.flatMap(([path, text]) =>
-    unrollFileLoop(text, path, texts).flatMap((pass) =>
-      findInstallationsInFile(pass.text, { path, around: fileObjects, inputs }).map((parsed) =>
-        locateInstallation(parsed, path, [...pass.valuesPaths, ...paths]),
+  filesWithCharts.flatMap(({ filePath, text }) =>
+    unrollFileLoop(text, filePath, textsByFilePath).flatMap((pass) =>
+      findInstallationsInFile(pass.text, { path: filePath, around: fileObjects, inputs }).map((parsed) =>
+        locateInstallation(parsed, filePath, [...pass.valuesPaths, ...filePaths]),
       ),
     ),
   )
@@ -171,59 +215,81 @@ function inheritLoop(parsed: Installation, callLoop: Installation['sources']['lo
   return isInherited ? { ...parsed, sources: { ...parsed.sources, loop: callLoop } } : parsed
 }
 
-/** Lists the releases of the modules that `caller` calls, once for each call. */
-const listCalledReleases = (
-  caller: Module,
-  modules: ReadonlyMap<string, Module>,
-  allTexts: ReadonlyMap<string, string>,
-) =>
-  caller.files.flatMap(([filePath, text]) =>
-    findModuleCalls(text, filePath, caller.fileObjects).flatMap(
-      ({ source, inputs, loop, line, lastLine }) => {
-        const isScript = false
-        const calledModule = listCandidatePaths(source, { filePath, callerPath: filePath }, isScript)
-          .map((folder) => modules.get(folder))
-          .find((candidate) => candidate !== undefined)
-        if (!calledModule) return []
-        return listModuleReleases(calledModule, inputs, allTexts).map((installation) => ({
+type InstallationWithCall = InstallationInFile & { readonly call: FileSpan }
+
+/** Lists the installations of the modules that `caller` calls, once for each call. */
+function listCalledInstallations(
+  caller: TerraformModule,
+  modulesByFolder: ReadonlyMap<string, TerraformModule>,
+  textsByFilePath: ReadonlyMap<string, string>,
+): readonly InstallationWithCall[] {
+  const installations: InstallationWithCall[] = []
+  for (const { filePath, text } of caller.codeFiles) {
+    for (const { source, inputs, loop, line, lastLine } of findModuleCalls(
+      text,
+      filePath,
+      caller.fileObjects,
+    )) {
+      const calledModule = findCalledModule(source, filePath, modulesByFolder)
+      if (!calledModule) continue
+      for (const installation of listModuleInstallations(calledModule, inputs, textsByFilePath)) {
+        installations.push({
           ...installation,
           parsed: inheritLoop(installation.parsed, loop),
           inputs,
           call: { filePath, line, lastLine },
-          variablePaths: [...caller.paths, ...installation.variablePaths],
-        }))
-      },
-    ),
-  )
+          variablePaths: [...caller.filePaths, ...installation.variablePaths],
+        })
+      }
+    }
+  }
+  return installations
+}
+
+/**
+ * Finds the module that the `source` of a call in the file at `filePath` refers to, such as `../vcluster`.
+ */
+function findCalledModule(
+  source: string,
+  filePath: string,
+  modulesByFolder: ReadonlyMap<string, TerraformModule>,
+): TerraformModule | undefined {
+  const isScript = false
+  return listCandidatePaths(source, { filePath, callerPath: filePath }, isScript)
+    .map((folder) => modulesByFolder.get(folder))
+    .find((module) => module !== undefined)
+}
 
 /** Each call of a module installs its releases. A module that nobody calls is applied by itself. */
 function findModuleInstallations(
-  modules: ReadonlyMap<string, Module>,
-  allTexts: ReadonlyMap<string, string>,
+  modulesByFolder: ReadonlyMap<string, TerraformModule>,
+  textsByFilePath: ReadonlyMap<string, string>,
   includeSelfContained: boolean,
 ): readonly InstallationInFile[] {
-  const calledReleases = [...modules.values()].flatMap((caller) =>
-    listCalledReleases(caller, modules, allTexts),
+  const modules = [...modulesByFolder.values()]
+  const calledInstallations = modules.flatMap((caller) =>
+    listCalledInstallations(caller, modulesByFolder, textsByFilePath),
   )
-  const calledSpans = new Set(
-    calledReleases.flatMap(({ span, call }) => [formatSpanKey(span), formatSpanKey(call)]),
-  )
-  const uncalledReleases = [...modules.values()]
-    .flatMap((module) => listModuleReleases(module, {}, allTexts))
-    .filter(({ span }) => !calledSpans.has(formatSpanKey(span)))
-  const pathsNeedingOtherFiles = new Set([
-    ...calledReleases.flatMap(({ span, call }) => [span.filePath, call.filePath]),
-    ...uncalledReleases
-      .filter(
-        ({ parsed, span }) =>
-          usesValuesFiles(parsed) || isUnrolledLoop(parsed) || span.filePath.endsWith('.hcl'),
-      )
-      .map(({ span }) => span.filePath),
-  ])
-  return [
-    ...calledReleases,
-    ...uncalledReleases.filter(
-      ({ span }) => includeSelfContained || pathsNeedingOtherFiles.has(span.filePath),
-    ),
+  const calledSpans = calledInstallations.flatMap(({ span, call }) => [span, call])
+  const calledSpanKeys = new Set(calledSpans.map(formatSpanKey))
+  const uncalledInstallations = modules
+    .flatMap((module) => listModuleInstallations(module, {}, textsByFilePath))
+    .filter(({ span }) => !calledSpanKeys.has(formatSpanKey(span)))
+  if (includeSelfContained) return [...calledInstallations, ...uncalledInstallations]
+
+  const dependentSpans = [
+    ...calledSpans,
+    ...uncalledInstallations.filter(needsWholeModule).map(({ span }) => span),
   ]
+  const dependentFilePaths = new Set(dependentSpans.map(({ filePath }) => filePath))
+  return [
+    ...calledInstallations,
+    ...uncalledInstallations.filter(({ span }) => dependentFilePaths.has(span.filePath)),
+  ]
+}
+
+/** Checks whether a Terraform installation cannot be left to the import of its single file. */
+function needsWholeModule({ parsed, span }: InstallationInFile): boolean {
+  const isTerragruntFile = span.filePath.endsWith('.hcl')
+  return usesValuesFiles(parsed) || isInKnownLoop(parsed) || isTerragruntFile
 }

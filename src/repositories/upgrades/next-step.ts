@@ -61,8 +61,8 @@ export interface NextStep {
 }
 
 /**
- * The upgrade prospects of a virtual cluster. `next` is null if it runs the latest version, or there is no
- * safe step.
+ * The upgrade prospects of a virtual cluster. `nextUpgrade` is null if it runs the latest version, or there
+ * is no safe upgrade.
  */
 export interface UpgradeOutlook {
   readonly blockers: readonly Blocker[]
@@ -74,7 +74,7 @@ export interface UpgradeOutlook {
 interface RunningRelease {
   readonly input: ImportedRelease
   readonly minor: string
-  /** The user's files that the commands of the plan name. */
+  /** Replaces fields of the assumed installer, so that the commands of the plan name the user's own files. */
   readonly commandFiles?: Partial<Installer>
   readonly release: Config['release']
 }
@@ -87,9 +87,31 @@ const k8sTagPath: Path = ['controlPlane', 'distro', 'k8s', 'image', 'tag']
 
 const stripFinalPeriod = (text: string): string => text.replace(/\.$/, '')
 
+/** The running release, rendered with its current chart and values. */
+interface CurrentRelease extends RunningRelease {
+  /**
+   * The chart that we ship for the running minor version. Its patch version may differ from the running one.
+   */
+  readonly minorChart: LoadedChart
+  readonly codec: FastEncodings | undefined
+  readonly rendered: RenderedRelease
+}
+
+interface UpgradeTarget {
+  readonly kind: NextStep['kind']
+  readonly chart: LoadedChart
+  readonly laterUpgradeCount: number
+}
+
+/** The values for a later chart, and a blocker for each change that was needed to get them. */
+interface Migration {
+  readonly values: JsonObject
+  readonly blockers: readonly Blocker[]
+}
+
 /**
- * Finds the next safe step towards the latest version: one minor version, the conversion from k3s that must
- * come before 0.33, or a patch release.
+ * Finds the next safe upgrade towards the latest version: one minor version, the conversion from k3s that
+ * must come before 0.33, or a patch release. The outlook is empty if we do not have the running chart.
  */
 export async function findUpgradeOutlook(
   running: RunningRelease,
@@ -99,159 +121,181 @@ export async function findUpgradeOutlook(
   const { input, minor, release } = running
   const minorChart = await loadChart(minor)
   if (!minorChart) return { blockers: [], next: null, ahead: [] }
-  const config: Config = { ...defaultConfig, release }
-  const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease =>
-    renderReleaseForComparison({ ...config, chart: chart.catalog.minor, overrides }, chart, codec)
-  const runningChart = {
-    ...minorChart,
-    catalog: getPatchCatalog(minorChart.catalog, input.version ?? undefined),
+  const runningChart = selectPatchVersion(minorChart, input.version ?? undefined)
+  const rendered = renderRelease({ release, codec }, runningChart, input.values)
+  const [rejection] = rendered.rejections
+  if (rejection) {
+    const blocker = { title: t`Rejected by chart ${minor}`, text: rejection.message, isOpen: true }
+    return { blockers: [blocker], next: null, ahead: [] }
   }
-  const from = render(runningChart, input.values)
-  const [rejection] = from.rejections
-  if (rejection)
-    return {
-      blockers: [{ title: t`Rejected by chart ${minor}`, text: rejection.message, isOpen: true }],
-      next: null,
-      ahead: [],
-    }
 
-  // Choose the kind of step. `minors` lists the newest first, so the last of the newer ones is the next.
+  const current: CurrentRelease = { ...running, minorChart, codec, rendered }
+  // Like `minors`, this lists the newest first.
   const newerMinors = minors.filter(
     (other) => compareMinors(other, minor) > 0 && compareMinors(other, latestMinor) <= 0,
   )
-  const nextMinor = newerMinors.at(-1)
-  const nextChart = await loadChart(nextMinor ?? minor)
-  const start = { ...running, minorChart, config, codec, render, from }
-  const kind = chooseStepKind(start, nextMinor, nextChart)
-  const latestPatchChart = {
-    ...minorChart,
-    catalog: getPatchCatalog(minorChart.catalog, getLatestPatchVersion(minorChart.catalog)),
-  }
-  const targetChart = { convert: runningChart, patch: latestPatchChart, minor: nextChart }[kind]
-
-  const ahead = await describeLaterSteps(start, kind, newerMinors)
-  if (!targetChart || (kind === 'patch' && !isNewer(targetChart, from)))
-    return { blockers: [], next: null, ahead }
-  const laterCount = kind === 'minor' ? newerMinors.length - 1 : newerMinors.length
-  return { ...planNextStep(start, kind, targetChart, laterCount), ahead }
+  const { kind, chart, laterUpgradeCount } = await chooseUpgrade(current, runningChart, newerMinors)
+  const laterNotes = await describeLaterUpgrades(current, kind, newerMinors)
+  const isUpToDate = kind === 'patch' && chart !== null && !hasNewerChartVersion(chart, rendered)
+  if (!chart || isUpToDate) return { blockers: [], next: null, ahead: laterNotes }
+  return { ...planUpgrade(current, { kind, chart, laterUpgradeCount }), ahead: laterNotes }
 }
 
-/** The running release, with everything that is needed to plan a step from it. */
-interface StepStart extends RunningRelease {
-  /** The chart of the running minor version. */
-  readonly minorChart: LoadedChart
-  readonly config: Config
-  readonly codec: FastEncodings | undefined
-  /** Renders this release with any chart and values. */
-  readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
-  /** The release as it runs. */
-  readonly from: RenderedRelease
+function selectPatchVersion(chart: LoadedChart, version: string | undefined): LoadedChart {
+  return { ...chart, catalog: getPatchCatalog(chart.catalog, version) }
+}
+
+function renderRelease(
+  { release, codec }: Pick<CurrentRelease, 'release' | 'codec'>,
+  chart: LoadedChart,
+  overrides: JsonObject,
+): RenderedRelease {
+  const config: Config = { ...defaultConfig, release, chart: chart.catalog.minor, overrides }
+  return renderReleaseForComparison(config, chart, codec)
 }
 
 const usesK3s = ({ effective }: RenderedRelease): boolean => get(effective, k3sPath) === true
 
-function chooseStepKind(
-  { input, minor, minorChart, render, from }: StepStart,
-  nextMinor: string | undefined,
-  nextChart: LoadedChart | null,
-): NextStep['kind'] {
-  if (nextMinor === undefined) return 'patch'
+/** Chooses the kind of the next upgrade and its chart, which is null if it cannot be loaded. */
+async function chooseUpgrade(
+  current: CurrentRelease,
+  runningChart: LoadedChart,
+  newerMinors: readonly string[],
+): Promise<Omit<UpgradeTarget, 'chart'> & { readonly chart: LoadedChart | null }> {
+  const { minor, minorChart, rendered } = current
+  const laterUpgradeCount = newerMinors.length
+  const latestPatchChart = selectPatchVersion(minorChart, getLatestPatchVersion(minorChart.catalog))
+  const patchUpgrade: UpgradeTarget = { kind: 'patch', chart: latestPatchChart, laterUpgradeCount }
+  const nextMinor = newerMinors.at(-1)
+  if (nextMinor === undefined) return patchUpgrade
+
+  const nextChart = await loadChart(nextMinor)
   const nextMinorRemovesK3s = !isAtLeast(minor, '0.33') && isAtLeast(nextMinor, '0.33')
-  if (nextMinorRemovesK3s && usesK3s(from)) return 'convert'
-  // If the running etcd is too old for the next chart, a patch release of the running version comes first.
-  const needsPatchFirst =
-    nextChart !== null &&
-    isNewer(minorChart, from) &&
-    isEtcdTooOld(from, render(nextChart, migrateToChart(input.values, nextChart).values))
-  return needsPatchFirst ? 'patch' : 'minor'
+  if (nextMinorRemovesK3s && usesK3s(rendered))
+    return { kind: 'convert', chart: runningChart, laterUpgradeCount }
+  if (nextChart && needsPatchFirst(current, nextChart)) return patchUpgrade
+  return { kind: 'minor', chart: nextChart, laterUpgradeCount: laterUpgradeCount - 1 }
+}
+
+/** If the running etcd is too old for the next chart, a patch release of the running version comes first. */
+function needsPatchFirst(current: CurrentRelease, nextChart: LoadedChart): boolean {
+  const hasNewerPatch = hasNewerChartVersion(current.minorChart, current.rendered)
+  if (!hasNewerPatch) return false
+  const { values } = migrateToChart(current.input.values, nextChart)
+  return isEtcdTooOld(current.rendered, renderRelease(current, nextChart, values))
 }
 
 /** Lists the notes about the way to the latest version, which is the first of `newerMinors`. */
-async function describeLaterSteps(
-  { minor, minorChart, from }: StepStart,
+async function describeLaterUpgrades(
+  { minor, minorChart, rendered }: CurrentRelease,
   kind: NextStep['kind'],
   newerMinors: readonly string[],
 ): Promise<readonly string[]> {
   const notes: string[] = []
-  if (usesK3s(from) && kind !== 'convert' && newerMinors.some((other) => isAtLeast(other, '0.33')))
-    notes.push(describeLaterConversion())
-  if (get(from.effective, k0sPath) === true && !isAtLeast(minor, '0.26')) notes.push(describeK0sRemoval())
+  const keepsK3s = usesK3s(rendered) && kind !== 'convert'
+  if (keepsK3s && newerMinors.some((other) => isAtLeast(other, '0.33'))) notes.push(describeLaterConversion())
+  const usesK0s = get(rendered.effective, k0sPath) === true
+  if (usesK0s && !isAtLeast(minor, '0.26')) notes.push(describeK0sRemoval())
   const latestChart = (await loadChart(newerMinors[0] ?? minor)) ?? minorChart
-  return [...notes, ...describePinnedKubernetes(from, latestChart)]
+  return [...notes, ...describePinnedKubernetes(rendered, latestChart)]
 }
 
-function planNextStep(
-  { input, minor, release, commandFiles, minorChart, config, codec, render, from }: StepStart,
-  kind: NextStep['kind'],
-  targetChart: LoadedChart,
-  laterCount: number,
+function planUpgrade(
+  current: CurrentRelease,
+  target: UpgradeTarget,
 ): Pick<UpgradeOutlook, 'blockers' | 'next'> {
+  const { input, rendered: from } = current
+  const { kind, chart } = target
   const migration =
-    kind === 'convert'
-      ? {
-          values: migrateRunningOverrides(input.values, targetChart.catalog).values,
-          blockers: [createConversionBlocker()],
-        }
-      : migrateToChart(input.values, targetChart)
-  const plan = buildPlan({
-    config: { ...config, chart: targetChart.catalog.minor },
-    from,
-    to: render(targetChart, migration.values),
-    chart: kind === 'minor' ? { ...targetChart, running: minorChart } : targetChart,
-    codec,
-    installer: {
-      ...resolveInstaller({
-        release,
-        cluster: { ...config.cluster, previous: buildPreviousRelease(input, minor, release) },
-        overrides: input.values,
-      }),
-      ...commandFiles,
-    },
-  })
+    kind === 'convert' ? convertK3sValues(input.values, chart) : migrateToChart(input.values, chart)
+  const plan = buildUpgradePlan(current, target, migration.values)
 
-  // If some values are in sources that we cannot read, the rendered cluster is not the one that runs, so its
-  // effects are ignored.
-  const hasUnknownValues = input.notes.some(({ isOpen: refersToMissingValues }) => refersToMissingValues)
-  const correctionSteps = hasUnknownValues ? [] : plan.steps.filter(({ edits }) => edits)
-  const to = hasUnknownValues ? render(targetChart, migration.values) : plan.to
-  const version = targetChart.catalog.chartVersion
-  const fixes = migration.blockers.length + correctionSteps.length
+  // If some values are in sources that we cannot read, the rendered cluster is not the one that runs. The
+  // plan's corrections and effects are then ignored.
+  const hasUnreadableValues = input.notes.some(({ isOpen }) => isOpen)
+  const stepsWithEdits = hasUnreadableValues ? [] : plan.steps.filter(({ edits }) => edits)
+  const to = hasUnreadableValues ? renderRelease(current, chart, migration.values) : plan.to
+  const fixBlockers = [...migration.blockers, ...stepsWithEdits.map(createCorrectionBlocker)]
+  const errorBlockers = hasUnreadableValues ? [] : listPlanErrorBlockers(from, plan)
   return {
-    blockers: [
-      ...migration.blockers,
-      ...correctionSteps.map(createCorrectionBlocker),
-      ...plan.intermediate
-        .flatMap(({ corrections }) => corrections)
-        .map(({ title }) => ({ title, text: title, isOpen: true })),
-      ...(hasUnknownValues ? [] : listHarmBlockers(from, plan)),
-    ],
-    next: { kind, version, values: to.overrides, fixes, later: laterCount, from, to, plan },
+    blockers: [...fixBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
+    next: {
+      kind,
+      version: chart.catalog.chartVersion,
+      values: to.overrides,
+      fixes: fixBlockers.length,
+      later: target.laterUpgradeCount,
+      from,
+      to,
+      plan,
+    },
   }
 }
 
+function convertK3sValues(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
+  return {
+    values: migrateRunningOverrides(runningValues, catalog).values,
+    blockers: [createConversionBlocker()],
+  }
+}
+
+function buildUpgradePlan(
+  current: CurrentRelease,
+  { kind, chart }: UpgradeTarget,
+  newValues: JsonObject,
+): Plan {
+  const { input, minor, release, commandFiles, minorChart, codec, rendered } = current
+  const assumedInstaller = resolveInstaller({
+    release,
+    cluster: { ...defaultConfig.cluster, previous: buildPreviousRelease(input, minor, release) },
+    overrides: input.values,
+  })
+  return buildPlan({
+    config: { ...defaultConfig, release, chart: chart.catalog.minor },
+    from: rendered,
+    to: renderRelease(current, chart, newValues),
+    chart: kind === 'minor' ? { ...chart, running: minorChart } : chart,
+    codec,
+    installer: { ...assumedInstaller, ...commandFiles },
+  })
+}
+
+/** Lists a blocker for each correction of the values that is needed on the way to the plan's target. */
+function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
+  return plan.intermediate
+    .flatMap(({ corrections }) => corrections)
+    .map(({ title }) => ({ title, text: title, isOpen: true }))
+}
+
 /**
- * Lists a blocker for each harmful effect of a plan, and for each error of the running cluster that must be
- * fixed first.
+ * Lists a blocker for each error that the upgrade would cause, and for each error of the running cluster that
+ * must be fixed first.
  */
-function listHarmBlockers(from: RenderedRelease, plan: Plan): readonly Blocker[] {
-  const effects = plan.to.rejections.length > 0 ? listChangeEffects(from, plan.to) : plan.effects
+function listPlanErrorBlockers(from: RenderedRelease, plan: Plan): readonly Blocker[] {
+  const areNewValuesRejected = plan.to.rejections.length > 0
+  const effects = areNewValuesRejected ? listChangeEffects(from, plan.to) : plan.effects
   return [
-    ...effects.filter(({ severity }) => severity === 'error').map(createDamageBlocker),
-    ...plan.steps.filter(({ id }) => id === 'fix-running').flatMap(listErrorBlockers),
+    ...effects.filter(({ severity }) => severity === 'error').map(createEffectBlocker),
+    ...plan.steps.filter(({ id }) => id === 'fix-running').flatMap(listRunningErrorBlockers),
   ]
 }
 
-function createCorrectionBlocker({ title, blocks: [reason] }: PlanStep): Blocker {
-  const reasonText = reason && 'text' in reason ? reason.text : title
+/**
+ * Converts a step that corrects the values. The first part of its content gives the reason, if that is a
+ * text.
+ */
+function createCorrectionBlocker({ title, blocks: contentParts }: PlanStep): Blocker {
+  const [firstPart] = contentParts
+  const reasonText = firstPart && 'text' in firstPart ? firstPart.text : title
   return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, isOpen: false }
 }
 
-const listErrorBlockers = ({ title, blocks }: PlanStep): readonly Blocker[] =>
-  blocks.flatMap((block) =>
-    block.kind === 'list' ? block.items.map((text) => ({ title, text, isOpen: true })) : [],
-  )
+const listRunningErrorBlockers = ({ title, blocks: contentParts }: PlanStep): readonly Blocker[] =>
+  contentParts
+    .flatMap((part) => (part.kind === 'list' ? part.items : []))
+    .map((text) => ({ title, text, isOpen: true }))
 
-const isNewer = (
+const hasNewerChartVersion = (
   candidate: Pick<RenderedRelease, 'catalog'>,
   reference: Pick<RenderedRelease, 'catalog'>,
 ): boolean =>
@@ -278,28 +322,29 @@ const describeK0sRemoval = (): string =>
  */
 function describePinnedKubernetes(from: RenderedRelease, { catalog }: LoadedChart): readonly string[] {
   // Only the path of the setting is needed, so the version is left empty.
-  const { path } = buildKubernetesVersionEdit(from, '')
-  const [tag, defaultTag] = [get(from.overrides, path), get(catalog.defaults, k8sTagPath)]
-  const [pinnedMinor, defaultMinor] = [tag, defaultTag].map((imageTag) =>
-    parseMinorNumber(typeof imageTag === 'string' ? imageTag : null),
-  )
-  if (!pinnedMinor || !defaultMinor || pinnedMinor >= defaultMinor) return []
+  const { path: imageTagPath } = buildKubernetesVersionEdit(from, '')
+  const pinnedKubeMinor = readKubeMinor(from.overrides, imageTagPath)
+  const defaultKubeMinor = readKubeMinor(catalog.defaults, k8sTagPath)
+  if (!pinnedKubeMinor || !defaultKubeMinor || pinnedKubeMinor >= defaultKubeMinor) return []
   return [
-    t`The values keep Kubernetes at 1.${pinnedMinor}, but chart ${catalog.minor} comes with 1.${defaultMinor}. Upgrade it one minor version at a time.`,
+    t`The values keep Kubernetes at 1.${pinnedKubeMinor}, but chart ${catalog.minor} comes with 1.${defaultKubeMinor}. Upgrade it one minor version at a time.`,
   ]
 }
 
-const createDamageBlocker = ({ effect }: ChangeEffect): Blocker => ({
+/** Returns 33 for the image tag `v1.33.4`. */
+function readKubeMinor(values: JsonObject, imageTagPath: Path): number | null {
+  const imageTag = get(values, imageTagPath)
+  return parseMinorNumber(typeof imageTag === 'string' ? imageTag : null)
+}
+
+const createEffectBlocker = ({ effect }: ChangeEffect): Blocker => ({
   title: stripFinalPeriod(summariseEffect(effect)),
   text: summariseEffect(effect),
   isOpen: true,
 })
 
 /** Migrates values to a later chart. Each moved or removed setting becomes a blocker. */
-function migrateToChart(
-  runningValues: JsonObject,
-  { catalog }: LoadedChart,
-): { readonly values: JsonObject; readonly blockers: readonly Blocker[] } {
+function migrateToChart(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
   const { values, moves, dropped } = migrateValues(runningValues, catalog)
   const blockers = [
     ...moves.map((move) => ({ title: t`Moved setting`, text: describeSettingMove(move), isOpen: false })),

@@ -12,11 +12,11 @@ import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 export interface FolderEntry {
   readonly name: string
   /**
-   * Reads the content, unless it has more than `limit` bytes. If this is a reason instead of a function, it
-   * is reported whatever the name is.
+   * A function that reads the content unless it has more than `limit` bytes, or the reason why the entry
+   * cannot be read. Such a reason is passed on even if the file's name is of no interest.
    */
   readonly read: UnreadReason | ((limit: number) => Promise<Uint8Array | UnreadReason>)
-  /** The name of the entry or folder that a `link` points to. */
+  /** For a symbolic link: the name of the entry or folder that it points to. */
   readonly target?: string
 }
 
@@ -24,16 +24,30 @@ export interface FolderEntry {
 const toolFolderPattern =
   /^(?:node_modules|__MACOSX|__pycache__|\.(?:git|hg|svn|jj|terraform|terragrunt-stack|venv|tox|direnv|devbox|devenv|idea|vscode|history|worktrees|next|yarn|npm|pnpm-store|gradle|m2|kube|ssh|aws|gnupg|Trash)|\.[\w.-]*cache)$/
 
-/** Checks whether a path is, or lies in, a folder of a tool. These are neither read nor reported. */
+/**
+ * Checks whether a path is, or lies in, a folder such as .git or node_modules. These are neither read nor
+ * reported.
+ */
 export const belongsToTool = (path: string): boolean =>
   // macOS keeps the metadata of a file in another one that starts with `._`.
   path.split(/[/\\]/).some((part) => toolFolderPattern.test(part) || part.startsWith('._'))
 
+/** Matches the extensions of manifests, modules and scripts, such as `.yaml`, `.tf` and `.sh`. */
+const relevantExtensionPattern =
+  /\.(?:ya?ml|tf|tfvars|hcl|json|jsonnet|libsonnet|cue|nix|env|properties|tpl|tftpl|gotmpl|sh|bash|zsh|ps1|mk|just)$/i
+/** Matches a template or example of a YAML file, such as `values.yaml.j2`. */
+const yamlTemplatePattern = /\.ya?ml\.(?:j2|jinja2?|tmpl|example|sample)$/i
+/** Matches files that are known by their whole name, such as `Makefile` and `Chart.lock`. */
+const wellKnownNamePattern =
+  /^(?:readme\.md|kustomization|(?:(?:gnu)?make|task|earth|jenkins|tilt)file|\.?justfile|(?:chart|requirements)\.lock)$/i
+
 /** Checks by its name whether a file can contain values, or affect them. */
-export const isRelevantFileName = (path: string): boolean =>
-  /\.(?:ya?ml|tf|tfvars|hcl|json|jsonnet|libsonnet|cue|nix|env|properties|tpl|tftpl|gotmpl|sh|bash|zsh|ps1|mk|just|ya?ml\.(?:j2|jinja2?|tmpl|example|sample))$|^(?:readme\.md|kustomization|(?:(?:gnu)?make|task|earth|jenkins|tilt)file|\.?justfile|(?:chart|requirements)\.lock)$/i.test(
-    getBaseName(path),
+export function isRelevantFileName(filePath: string): boolean {
+  const baseName = getBaseName(filePath)
+  return [relevantExtensionPattern, yamlTemplatePattern, wellKnownNamePattern].some((pattern) =>
+    pattern.test(baseName),
   )
+}
 
 /** Source code is only read in projects of Pulumi and the CDKs, or if it is named after vCluster. */
 const programPattern = /(?<![._]test)\.(?:ts|js|py|go|cs)$/
@@ -44,20 +58,29 @@ const mayBeScript = (path: string): boolean =>
   /^[\w-]+$/.test(getBaseName(path)) &&
   (namesVcluster(getBaseName(path)) || /(?:^|[/\\])(?:vclusters?|bin|scripts|hack)[/\\]/.test(path))
 
+const maxImportBytes = inputLimits.length
+
 /**
- * Manifests are read beyond the limit of the import: only their text tells a large bundle of CRDs from a
- * virtual cluster.
+ * YAML and Terraform files are read even if they are too large to import. Only their text shows whether they
+ * are about vCluster, or just something like a large bundle of CRDs.
  */
-const maxManifestBytes = 16 * inputLimits.length
+const maxManifestBytes = 16 * maxImportBytes
 
 const getMaxBytes = (name: string): number =>
-  /\.(?:ya?ml|tf)$/i.test(name) ? maxManifestBytes : inputLimits.length
+  /\.(?:ya?ml|tf)$/i.test(name) ? maxManifestBytes : maxImportBytes
 
 export async function readEntry({ name, read, target }: FolderEntry): Promise<NamedFile> {
-  const content = typeof read === 'string' ? read : await read(getMaxBytes(name))
-  return typeof content === 'string'
-    ? { name, text: '', encoding: null, unread: content, ...(target !== undefined && { target }) }
-    : { name, ...(decodeFile(content) ?? { text: '', encoding: null }) }
+  const bytesOrReason = typeof read === 'string' ? read : await read(getMaxBytes(name))
+  if (typeof bytesOrReason === 'string') {
+    const unreadFile = createUnreadFile(name, bytesOrReason)
+    return target === undefined ? unreadFile : { ...unreadFile, target }
+  }
+  const binaryContent = { text: '', encoding: null }
+  return { name, ...(decodeFile(bytesOrReason) ?? binaryContent) }
+}
+
+function createUnreadFile(name: string, reason: UnreadReason): NamedFile {
+  return { name, text: '', encoding: null, unread: reason }
 }
 
 /** Kustomize, Flux and Argo CD read the files that they are given, whatever their extension is. */
@@ -68,8 +91,8 @@ const canReferToAnyFile = ({ name, text }: NamedFile): boolean =>
 const maxParameterFileLength = 65_536
 
 /**
- * Reports and dashboards can be most of a repository. A small file may have parameters, which need not name
- * vCluster.
+ * Recognises large JSON files that have nothing to do with vCluster, such as reports and dashboards, which
+ * can be most of a repository. Small ones are kept, because they may hold parameters without naming vCluster.
  */
 const isLargeDataFile = ({ name, text }: NamedFile): boolean =>
   /(?<!\.schema)\.json$/.test(name) &&
@@ -90,10 +113,10 @@ export async function readEntries(
       .filter(({ name }) => projectFilePattern.test(getBaseName(name)))
       .map(({ name }) => getFolderPath(name)),
   )
-  // First read the files whose names are promising.
+  // First read the files whose names suggest that they matter.
   const fileByEntry = new Map<FolderEntry, NamedFile>()
   for (const [index, entry] of entries.entries()) {
-    if (!isPromising(entry, projectFolders)) continue
+    if (!shouldReadFirst(entry, projectFolders)) continue
     const file = await readEntry(entry)
     if (!isLargeDataFile(file)) fileByEntry.set(entry, file)
     onProgress?.(index + 1)
@@ -101,17 +124,20 @@ export async function readEntries(
 
   // Then read the other files that those refer to.
   const referencedNames = collectReferencedNames([...fileByEntry.values()], entries)
+  // The pattern `*.json` refers to all JSON files.
   const isReferenced = ({ name }: FolderEntry): boolean =>
     referencedNames.has(getBaseName(name)) || (name.endsWith('.json') && referencedNames.has('*.json'))
   const allFiles: NamedFile[] = []
   for (const entry of entries) {
-    const skippedEntry: FolderEntry = { name: entry.name, read: 'other-kind' }
-    allFiles.push(fileByEntry.get(entry) ?? (await readEntry(isReferenced(entry) ? entry : skippedEntry)))
+    const alreadyReadFile = fileByEntry.get(entry)
+    if (alreadyReadFile) allFiles.push(alreadyReadFile)
+    else if (isReferenced(entry)) allFiles.push(await readEntry(entry))
+    else allFiles.push(createUnreadFile(entry.name, 'other-kind'))
   }
   return allFiles
 }
 
-function isPromising({ name, read }: FolderEntry, projectFolders: ReadonlySet<string>): boolean {
+function shouldReadFirst({ name, read }: FolderEntry, projectFolders: ReadonlySet<string>): boolean {
   const hasUnreadReason = typeof read === 'string'
   if (hasUnreadReason || isRelevantFileName(name) || mayBeScript(name)) return true
   if (!programPattern.test(name)) return false
@@ -123,17 +149,22 @@ function isPromising({ name, read }: FolderEntry, projectFolders: ReadonlySet<st
   )
 }
 
+/** Matches the name of a file that holds a list, such as `teams.txt`. */
+const listFilePattern = /\.(?:txt|[ct]sv|list)$/
+
 /** Collects the words in `files` that may be the name of another file. */
 function collectReferencedNames(
   files: readonly NamedFile[],
   entries: readonly FolderEntry[],
 ): ReadonlySet<string> {
   const names = new Set(files.filter(canReferToAnyFile).flatMap(({ text }) => text.split(/[\s"'/=,[\]{}]+/)))
-  // A loop of a script or module may take its items from a list, such as teams.txt.
+  // A script or Terraform module may install one virtual cluster for each line of a list file.
   for (const { name, text } of files) {
-    const mayHaveLoop = name.endsWith('.tf') || (!name.endsWith('.md') && mentionsVcluster(text))
-    if (!mayHaveLoop) continue
-    for (const word of text.split(/[^\w.-]+/)) if (/\.(?:txt|[ct]sv|list)$/.test(word)) names.add(word)
+    const mayInstallClusters = name.endsWith('.tf') || (!name.endsWith('.md') && mentionsVcluster(text))
+    if (!mayInstallClusters) continue
+    for (const word of text.split(/[^\w.-]+/)) {
+      if (listFilePattern.test(word)) names.add(word)
+    }
   }
   // If a symbolic link is named, its target is needed too.
   for (const { name, target } of entries)

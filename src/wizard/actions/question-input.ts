@@ -15,7 +15,7 @@ import { listEarlierAnswers, hasSavedValues } from './aside.ts'
 // Defines how actions see a question of the wizard, such as "Which backing store?": as a pair of functions
 // that read the answer from the config and write a new one.
 
-/** Gives actions access to the loaded charts. */
+/** What an action needs besides the config: access to the loaded charts, and an option for how it runs. */
 export interface LoadedCharts {
   readonly catalogOf: (chart: string) => Catalog
   /**
@@ -24,15 +24,17 @@ export interface LoadedCharts {
    */
   readonly manifestsOf: (config: Config) => readonly Manifest[]
   /**
-   * True for an intermediate answer that the user never sees. `changeAnswer` then does not recompute the
-   * values saved for other answers, because that cost would multiply when questions answer other questions.
+   * Set while an answer is only tried out, to see which values it would give. `changeAnswer` then does not
+   * recompute the values saved for other answers. That would try out further answers, and the cost would
+   * multiply.
    */
   readonly isTrial?: boolean
 }
 
 /**
- * Builds the input for a question's `read` and `write`. To keep clicks fast, the view has no findings, and
- * its manifests are rendered only when they are accessed.
+ * Builds the state that the functions of a question receive. Its `view` is what is computed from the config,
+ * such as the effective values. To keep clicks fast, the view has no findings, and a getter renders its
+ * manifests only when they are accessed.
  */
 export function buildQuestionInput(config: Config, { catalogOf, manifestsOf }: LoadedCharts): QuestionInput {
   const catalog = catalogOf(config.chart)
@@ -43,8 +45,8 @@ export function buildQuestionInput(config: Config, { catalogOf, manifestsOf }: L
 }
 
 /**
- * A question whose answers rewrite the config. `write` may discard values: `changeAnswer` saves them in
- * `config.aside`, and restores them when the user switches back.
+ * A question whose answers rewrite the config. `applyAnswer` may discard values: `changeAnswer` saves them in
+ * the config, and restores them when the user switches back.
  */
 export interface Question {
   /** Saved drafts contain this ID and the IDs of the answers, so neither may be renamed. */
@@ -53,36 +55,35 @@ export interface Question {
   readonly read: (input: QuestionInput) => string | null
   readonly write: (input: QuestionInput, answer: string, charts: LoadedCharts) => Config
   /**
-   * Checks whether later edits have undone what the current answer promises. Giving that answer again then
-   * rewrites it.
+   * Checks whether later edits have changed settings that the current answer wrote and relies on. Giving that
+   * answer again then writes them again, where it would normally do nothing.
    */
   readonly isBroken?: (input: QuestionInput) => boolean
   /** Lists the charts that must be loaded for an answer, if the current chart is not enough. */
   readonly chartsFor?: (config: Config, answer: string) => readonly string[]
   /**
-   * Set if another question (`choice`) writes and saves the answers. `answerFor` converts an answer to that
-   * question's: for example, the distribution `k3s` becomes the version `k3s@0.32`.
+   * Set if this question passes its answers on to another question, which writes and saves them. For example,
+   * the distribution `k3s` is passed to the version question as `k3s@0.32`.
    */
   readonly storedAs?: {
     readonly choice: Question
     readonly answerFor: (config: Config, answer: string) => string
   }
   /**
-   * Replaces the default handling if one click answers several questions. For example, choosing a platform
-   * also leaves Standalone.
+   * Set if one answer also answers other questions. It is then called instead of `changeAnswer`. For example,
+   * choosing a platform also leaves Standalone.
    */
   readonly click?: (config: Config, answer: string, charts: LoadedCharts) => Config
 }
 
 /** Applies edits. A value that equals its default has no effect, so it is removed. */
-export const withEdits = ({ config, catalog }: QuestionInput, edits: readonly Edit[]): Config =>
-  apply(config, {
-    edits: edits.map((edit) =>
-      edit.op === 'set' && equals(edit.value, get(catalog.defaults, edit.path))
-        ? { op: 'unset', path: edit.path }
-        : edit,
-    ),
-  })
+export function withEdits({ config, catalog }: QuestionInput, edits: readonly Edit[]): Config {
+  const unsetIfDefault = (edit: Edit): Edit => {
+    const setsDefault = edit.op === 'set' && equals(edit.value, get(catalog.defaults, edit.path))
+    return setsDefault ? { op: 'unset', path: edit.path } : edit
+  }
+  return apply(config, { edits: edits.map(unsetIfDefault) })
+}
 
 /** The answer that is shown when the values match none of a question's answers. */
 const customAnswer = 'custom'
@@ -95,8 +96,8 @@ export const toQuestion = (entry: QuestionEntry): Question => ({
 })
 
 /**
- * Lists the answers to offer. An answer that stands for the user's own settings (`isOwn`), such as "Custom",
- * is offered only while it is selected or has saved values to restore.
+ * Lists the answers to offer. An answer that stands for the user's own settings, such as "Custom", is offered
+ * only while it is selected or has saved values to restore.
  */
 export function listOfferedAnswers(entry: QuestionEntry, input: QuestionInput): readonly AnswerOption[] {
   const currentAnswer = toQuestion(entry).read(input)

@@ -90,6 +90,12 @@ export const allHold =
   (config, view) =>
     conditions.every((condition) => condition(config, view))
 
+/** Holds if the condition does not. */
+export const not =
+  (condition: ConfigCondition): ConfigCondition =>
+  (config, view) =>
+    !condition(config, view)
+
 /** Holds for every config. */
 export const always: ConfigCondition = () => true
 
@@ -98,6 +104,12 @@ export const beforeVersion =
   (minorVersion: string): ConfigCondition =>
   ({ chart }) =>
     !isAtLeast(chart, minorVersion)
+
+/** Holds for charts of this minor version and later. */
+export const sinceVersion =
+  (minorVersion: string): ConfigCondition =>
+  ({ chart }) =>
+    isAtLeast(chart, minorVersion)
 
 /** Returns the value at a dotted path, or undefined if a key is missing. */
 export const getDottedValue = (values: JsonObject, path: string): Json | undefined =>
@@ -126,18 +138,6 @@ const migratesFromDeployedEtcd = isSettingTrue(
 /** Holds if the chart creates etcd pods: for deployed etcd, or while embedded etcd migrates from it. */
 export const hasEtcdPods: ConfigCondition = (config, view) =>
   hasDeployedEtcd(config, view) || (hasEmbeddedEtcd(config, view) && migratesFromDeployedEtcd(config, view))
-
-/** Holds if the condition does not. */
-export const not =
-  (condition: ConfigCondition): ConfigCondition =>
-  (config, view) =>
-    !condition(config, view)
-
-/** Holds for charts of this minor version and later. */
-export const sinceVersion =
-  (minorVersion: string): ConfigCondition =>
-  ({ chart }) =>
-    isAtLeast(chart, minorVersion)
 
 /** Holds if k3s and k0s are off. The chart then uses k8s, even if that is off too. */
 export const usesK8s: ConfigCondition = (_, { effective }) => readDistroId(effective) === 'k8s'

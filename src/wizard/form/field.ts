@@ -1,7 +1,8 @@
 import { get, resolveDeploymentMode } from '../../core/index.ts'
 import type { ConfigCondition, FieldEntry, FieldSet, StepEntry } from './step.ts'
 
-// Shorthands for declaring the fields and rows of a wizard step.
+// Shorthands for declaring the fields and rows of a wizard step, and a condition that many of those rows
+// share.
 
 /** Declares a field that needs no format, options or suggestions. It is shown only if `when` holds. */
 export const defineField = (

@@ -8,13 +8,13 @@ import type { FormatName, Json, JsonArray, JsonObject, Parsed } from '../../core
  * select.
  */
 export interface RowColumn {
-  /** Returns the name of the input, which is also its placeholder. */
+  /** Returns the name of the input, which is also its placeholder if there is no example. */
   readonly title: () => string
   /** In a list of objects, the property that the column edits. */
   readonly property?: string
   /**
-   * The sign shown in front of the column. Typing it in an earlier column moves the rest of the text here, as
-   * in `pool=infra`.
+   * The character shown between the previous column and this one. Typing it in an earlier column moves the
+   * rest of the text here, as in `pool=infra`.
    */
   readonly sign?: '=' | ':'
   /** The options of the select. It also has an empty option, which leaves the property out. */
@@ -27,6 +27,7 @@ export interface RowColumn {
   readonly word?: () => string
   /** Set if the texts are usually longer than those of the other columns. */
   readonly isWide?: true
+  /** An example value, which is shown in the placeholder. */
   readonly example?: string
   /** Set if the column must be filled in. Spaces around its text are dropped. */
   readonly isRequired?: true
@@ -38,19 +39,21 @@ export interface RowColumn {
    * whole row.
    */
   readonly parse?: (text: string, cells: readonly string[]) => Parsed<string>
-  /** Replaces the placeholder in some rows. */
+  /** Returns a placeholder that depends on the other cells of the row, or undefined for the usual one. */
   readonly hint?: (cells: readonly string[]) => string | undefined
 }
 
 /**
- * How a map or list is edited as rows. A map has two columns, key and value; a list of strings has one
- * without a property.
+ * How a map or list is edited as rows. A map has two columns, key and value. A list of strings has one
+ * column, and a list of objects has one for each property.
  */
 export interface RowShape {
   readonly type: 'object' | 'array'
-  /** Matches the end of the dotted path. */
+  /** Selects the settings that are edited in this shape, by the end of their dotted path. */
   readonly path?: RegExp
-  /** The type of the values or items in the schema. */
+  /**
+   * Selects the settings that are edited in this shape, by the type of their values or items in the schema.
+   */
   readonly of?: 'string'
   /** Returns the noun for one row, such as "label" in "Add label". */
   readonly item: () => string
@@ -63,7 +66,10 @@ export interface RowShape {
     readonly properties: readonly string[]
     readonly add: (item: JsonObject) => JsonObject
   }
-  /** If items are deeper than the columns: converts an item to their properties, and back. */
+  /**
+   * Converts an item to the flat properties that the columns edit, and back. For example, a volume mount has
+   * the boolean `readOnly`, which its column edits as text.
+   */
   readonly nested?: {
     /** Returns undefined if the item has more than a row can show. */
     readonly read: (item: JsonObject) => JsonObject | undefined
@@ -71,7 +77,10 @@ export interface RowShape {
   }
   /** Sorts the items before they are written. The rows on the screen stay where they are. */
   readonly arrange?: (items: JsonArray) => JsonArray
-  /** If the rows stand for a whole section: converts it to the map or list of `type`, and back. */
+  /**
+   * Converts a whole section of the values to the map or list that the rows edit, and back. For example,
+   * `{ enabled: true, mappings: { byName } }` is edited as just the map `byName`.
+   */
   readonly section?: {
     /** Returns undefined if the section has more than rows can show. */
     readonly read: (section: JsonObject) => Json | undefined

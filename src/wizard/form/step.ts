@@ -4,8 +4,8 @@ import type { RowShape } from './row-shape.ts'
 // The types with which the wizard's form is declared as data. From the outside in:
 //
 // - A `Step` is one page of the wizard, and consists of `FieldGroup`s.
-// - A group contains `FieldSet`s: rows, table cells and folds (collapsible sections).
-// - A field set contains entries. A `FieldEntry` edits one setting. A `QuestionEntry` offers answers that
+// - A group contains rows, tables, tabs and collapsible sections.
+// - Each of those contains entries. A `FieldEntry` edits one setting. A `QuestionEntry` offers answers that
 //   edit several.
 //
 // Callbacks receive the user's `Config`, the `View` that is computed from it (such as the effective values),
@@ -67,8 +67,8 @@ export interface Lens {
 }
 
 /**
- * A form field for one setting. Its type, default, marks and availability come from the chart's catalog. It
- * is hidden if the chart lacks the path.
+ * A form field for one setting. The chart's catalog supplies its type and default, and says whether it is
+ * deprecated or needs a licence. It is hidden if the chart lacks the path.
  *
  * A path can end inside a free-form map of the schema (`controlPlane.statefulSet.resources.requests.cpu`);
  * its value is then text. Two entries can share a path if their conditions exclude each other, because some
@@ -86,8 +86,8 @@ export interface FieldEntry {
   readonly example?: string
   readonly format?: FieldFormat
   /**
-   * The only valid values, or valid items of a list. An empty text stands for the default, and `true` and
-   * `false` also stand for booleans if the schema allows them.
+   * The only valid values, or valid items of a list. The option `''` selects the default. The options
+   * `'true'` and `'false'` also match the booleans, if the schema allows booleans.
    */
   readonly options?: readonly string[]
   /** Labels for options whose values are unclear. For example, `Retain` is shown as "kept". */
@@ -96,8 +96,8 @@ export interface FieldEntry {
   readonly suggestions?: Suggest
   readonly when?: ConfigCondition
   /**
-   * Holds if the chart renders the value as a Go template. The field then lists the functions that the
-   * preview supports.
+   * The condition under which the chart renders the value as a Go template. The field then lists the
+   * functions that the preview supports.
    */
   readonly templated?: ConfigCondition
   /** Adds buttons that change a number by one. */
@@ -126,7 +126,7 @@ export interface Suggestion {
 
 export type Suggest = (config: Config, catalog: Catalog) => readonly Suggestion[]
 
-/** The state from which a question reads its answer and computes its edits. */
+/** The current state of the form: the user's config, what is computed from it, and the chart's settings. */
 export interface QuestionInput {
   readonly config: Config
   readonly view: View
@@ -164,7 +164,7 @@ export interface SummaryRules {
   /** Returns a text to show instead of the answer's title, or null to keep the title. */
   readonly words?: (input: QuestionInput) => string | null
   /**
-   * The names of lenses that get no row, because `words` or the step's row already shows their values:
+   * The names of lenses that get no row, because `formatAnswer` or the step's row already shows their values:
    * `['SCHEDULE', 'BUCKET']`.
    */
   readonly covers?: readonly string[]
@@ -175,7 +175,10 @@ export interface SummaryRules {
   readonly figures?: (input: QuestionInput) => readonly Edit[]
   /** Returns a note to show below the step's row: `Control plane × 3, etcd × 3`. */
   readonly stepNote?: (input: QuestionInput) => string
-  /** Marks the question for the starting point. The summary replays all other answers on top of it. */
+  /**
+   * Marks the question that selects the starting point. To find out what the answers imply, the summary
+   * applies all other answers to the values of this one.
+   */
   readonly isStart?: true
 }
 
@@ -192,12 +195,12 @@ export interface QuestionEntry {
    */
   readonly paths: readonly string[]
   /**
-   * Dotted paths of other settings that `write` reads. Switching back then also replays later related
-   * answers: see `rebase.ts`.
+   * Dotted paths of other settings that `write` reads. If the user returns to an earlier answer, related
+   * questions that were answered in between are undone first, and answered again afterwards.
    */
   readonly dependsOn?: readonly string[]
   /** Describes the answer in a few words for the list of steps. An empty text adds nothing. */
-  readonly brief?: (outcome: ConfigWithView) => string
+  readonly brief?: (state: ConfigWithView) => string
   readonly title: string
   readonly help: string
   readonly answers: (input: QuestionInput) => readonly AnswerOption[]
@@ -218,7 +221,10 @@ export interface QuestionEntry {
   readonly needs?: string
 }
 
-/** A text input whose value is written to several settings, such as the address of the API. */
+/**
+ * A text input whose value is written to several settings, such as the address of the API. It is declared by
+ * a set-up, and is not an entry of a row.
+ */
 export interface TextEntry {
   /** Returns the dotted path of the main setting. */
   readonly path: (input: QuestionInput) => string
@@ -233,13 +239,15 @@ export interface TextEntry {
 
 export type StepEntry = FieldEntry | QuestionEntry
 
-/** Fields under one title: a row, a table cell, or a fold (a collapsible section). */
+/**
+ * A row of the form: entries under one title. Table cells and collapsible sections have the same properties.
+ */
 export interface FieldSet {
   readonly title: string
   readonly entries: readonly StepEntry[]
   /**
-   * Returns the text that a fold shows next to its title. By default, it shows the number of fields that are
-   * set.
+   * Returns the text that a collapsible section shows next to its title. By default, it shows the number of
+   * fields that are set.
    */
   readonly summarise?: Summariser
   readonly when?: ConfigCondition
@@ -250,11 +258,11 @@ export interface FieldSet {
   readonly note?: (config: Config, view: View) => string | null
   /** Fields that apply to some answers only. They are shown below the question. */
   readonly more?: readonly StepEntry[]
-  /** Shows the fields of `more` side by side, with small labels. */
+  /** Shows the follow-up entries side by side, with small labels. */
   readonly isInline?: true
 }
 
-/** A column of a `ComponentTable`. */
+/** A column of a `FormTable`. */
 export interface Column {
   readonly id: string
   readonly title: string
@@ -265,7 +273,7 @@ export interface Column {
 /** The fields of a table cell. */
 export type CellEntry = Omit<FieldSet, 'title'>
 
-/** A table row for one component of the virtual cluster, such as etcd. */
+/** A table row for one component of the virtual cluster, such as etcd, or for one kind of synced object. */
 export interface ComponentRow {
   readonly id: string
   readonly title: string
@@ -274,7 +282,7 @@ export interface ComponentRow {
   readonly cells: Readonly<Record<string, CellEntry>>
 }
 
-/** A table of fields, with one row for each component. */
+/** A table whose cells contain fields. */
 export interface ComponentTable {
   /** Title of the first column: `Component`. */
   readonly rowTitle: string

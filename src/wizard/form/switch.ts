@@ -25,7 +25,7 @@ export const buildDottedEdits = (values: ValuesByPath): readonly Edit[] =>
 export const buildEditsToReach = ({ config }: QuestionInput, values: JsonObject): readonly Edit[] =>
   diffValues(config.overrides, values).map(toEdit)
 
-type SwitchTexts = Pick<
+type SwitchDeclaration = Pick<
   QuestionEntry,
   'choice' | 'paths' | 'title' | 'help' | 'needs' | 'when' | 'dependsOn' | 'brief' | 'obstacle' | 'summary'
 >
@@ -43,11 +43,11 @@ export const listOnOffAnswers = (): readonly AnswerOption[] => [
  * Declares a switch. `isActive` reads its state, and `writeState` returns the edits that turn it on or off.
  */
 export const defineSwitch = (
-  texts: SwitchTexts,
+  declaration: SwitchDeclaration,
   isActive: ConfigCondition,
   writeState: (input: QuestionInput, isOn: boolean) => readonly Edit[],
 ): SwitchEntry => ({
-  ...texts,
+  ...declaration,
   isSwitch: true,
   isActive,
   answers: listOnOffAnswers,
@@ -55,24 +55,24 @@ export const defineSwitch = (
   write: (input, answer) => writeState(input, answer === 'on'),
 })
 
-interface FeatureDeclaration extends Omit<SwitchTexts, 'paths'> {
+interface FeatureDeclaration extends Omit<SwitchDeclaration, 'paths'> {
   /**
    * The values to write when the switch is turned on, by dotted path. The switch is hidden if the chart lacks
    * one of these settings.
    */
   readonly on: Readonly<Record<string, Json>>
   /**
-   * Dotted paths of settings that have no effect while the feature is off. Turning it off removes them, and
-   * turning it on again restores them.
+   * Dotted paths of settings that have no effect while the feature is off. Turning it off removes them. As
+   * for any question, the wizard saves removed values and restores them when the user switches back.
    */
   readonly options?: readonly string[]
-  /** Whether the feature is on. By default, it is on if the first setting in `on` is true. */
+  /** Whether the feature is on. By default, it is on if the first setting in `valuesWhenOn` is true. */
   readonly isActive?: ConfigCondition
   /**
-   * Returns further values to write when the switch is toggled, if they depend on other settings. `turnsOn`
-   * is the new state.
+   * Returns further values to write when the switch is toggled, if they depend on other settings. `isOn` is
+   * the new state.
    */
-  readonly also?: (turnsOn: boolean, config: Config, view: View) => ValuesByPath
+  readonly also?: (isOn: boolean, config: Config, view: View) => ValuesByPath
 }
 
 /**
@@ -84,27 +84,29 @@ export function defineFeatureSwitch({
   options = [],
   also,
   isActive,
-  ...texts
+  ...declaration
 }: FeatureDeclaration): SwitchEntry {
   const paths = Object.keys(on)
   const offValues = Object.fromEntries([...paths, ...options].map((path) => [path, undefined]))
   const entry = defineSwitch(
-    { ...texts, paths },
+    { ...declaration, paths },
     isActive ?? isSettingTrue(paths[0] ?? ''),
-    ({ config, view }, turnsOn) =>
-      buildDottedEdits({ ...(turnsOn ? on : offValues), ...also?.(turnsOn, config, view) }),
+    ({ config, view }, isOn) =>
+      buildDottedEdits({ ...(isOn ? on : offValues), ...also?.(isOn, config, view) }),
   )
   const isSupportedByChart = ({ catalog }: QuestionInput): boolean =>
     paths
       .map((path) => describeField(catalog, path.split('.')))
       .every((setting) => setting && !setting.rejected)
+  // The form hides a question that has no answers.
   return { ...entry, answers: (input) => (isSupportedByChart(input) ? entry.answers(input) : []) }
 }
 
 /**
- * Holds if the values file has the setting. `minimal` holds the values that differ from the chart defaults.
+ * Builds the condition that the values file has a setting, which means that it differs from the chart
+ * default.
  */
 export const isInValuesFile =
   (path: string): ConfigCondition =>
-  (_, { minimal }) =>
-    getDottedValue(minimal, path) !== undefined
+  (_, view) =>
+    getDottedValue(view.minimal, path) !== undefined

@@ -17,7 +17,7 @@ import { findQuestionByPath, findFirstFieldPlace, lensFieldsByAnchor } from '../
 import { formatFullPath } from './path-text.ts'
 import { parseSyncedKind } from '../steps/workloads/synced-kinds.ts'
 
-// Builds the documents for the search index: one for each setting and section of the chart, and one for each
+// Builds the entries of the search index: one for each setting and section of the chart, and one for each
 // guide.
 
 /** A search result that is not a setting: a chapter of the runbook or a view. */
@@ -33,7 +33,7 @@ export interface Guide {
   readonly open: () => void
 }
 
-/** Searchable data of a setting or section. */
+/** Something that the search can find: a setting, a section or a guide. */
 export interface SettingDoc {
   readonly path: Path
   /** The path as text: `plugins.*.image`. */
@@ -46,7 +46,6 @@ export interface SettingDoc {
   readonly field: Path
   /** The title of the wizard step that edits it; null if only "All settings" has it. */
   readonly step: string | null
-  /** Whether it needs a licence. */
   readonly pro: boolean
   readonly deprecated: boolean
   /** The chart versions that have the setting; null if the selected version has it. */
@@ -57,7 +56,7 @@ export interface SettingDoc {
 
 const nonSettingDefaults = { path: [], field: [], pro: false, deprecated: false, elsewhere: null }
 
-const buildGuideDoc = (guide: Guide): SettingDoc => ({
+const buildGuideEntry = (guide: Guide): SettingDoc => ({
   ...nonSettingDefaults,
   text: guide.id,
   title: guide.title,
@@ -67,55 +66,65 @@ const buildGuideDoc = (guide: Guide): SettingDoc => ({
 })
 
 /**
- * Builds the documents for fields that edit one part of a setting, such as a single flag. A field is left out
- * if a guide has the same title.
+ * Builds the entries for fields that edit one part of a setting, such as a single flag. A field is left out
+ * if the chart lacks its setting, or if a guide has the same title.
  */
-const buildLensFieldDocs = (catalog: Catalog, guides: readonly Guide[]): readonly SettingDoc[] =>
-  [...lensFieldsByAnchor].flatMap(([anchor, { titles, entry }]) => {
-    if (!describeField(catalog, entry.path.split('.'))) return []
-    if (guides.some(({ title }) => title === translate(entry.title))) return []
-    return {
+function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): readonly SettingDoc[] {
+  const entries: SettingDoc[] = []
+  for (const [anchor, { rowTitle, entry: field }] of lensFieldsByAnchor) {
+    const setting = describeField(catalog, field.path.split('.'))
+    const fieldTitle = translate(field.title)
+    if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
+    // A part of a setting has no path, so the field's ID in the page (its anchor) takes that role.
+    entries.push({
       ...nonSettingDefaults,
       path: [anchor],
       field: [anchor],
       text: anchor,
-      title: titles.map(translate).join(': '),
-      help: translate(entry.help),
+      title: `${translate(rowTitle)}: ${fieldTitle}`,
+      help: translate(field.help),
       step: findStepTitle([anchor]),
-    }
-  })
+    })
+  }
+  return entries
+}
 
 /**
  * Returns the title of the step that edits a setting. Returns null for sections and for settings without a
  * field.
  */
 function findStepTitle(path: Path): string | null {
-  const place = findFirstFieldPlace(path)
-  // A field also edits everything below its setting. So a path has a field, and is not just a section, if a
-  // made-up child of it has the same place.
-  if (!place || (!parseSyncedKind(path) && findFirstFieldPlace([...path, '']) !== place)) return null
-  return translate(steps.find(({ id }) => id === place.step)?.title ?? '')
+  const fieldPlace = findFirstFieldPlace(path)
+  if (!fieldPlace) return null
+  // For a mere section, the lookup returns the first field inside it. A made-up child of the path tells the
+  // two apart, because only a field at or above the path also edits that child.
+  const madeUpChildPath = [...path, '']
+  // The places of synced kinds are built anew on each lookup, so they cannot be compared.
+  const hasField = Boolean(parseSyncedKind(path)) || findFirstFieldPlace(madeUpChildPath) === fieldPlace
+  if (!hasField) return null
+  return translate(steps.find(({ id }) => id === fieldPlace.step)?.title ?? '')
 }
 
-/** Builds the search data of a path in this or another chart version. */
-function buildSettingDoc(catalog: Catalog, path: Path, elsewhere: Lifetime | null = null): SettingDoc {
-  const setting = elsewhere ? null : describeField(catalog, path)
-  const text = formatFullPath(path)
-  // `closed` marks a section, whose keys the schema fixes.
-  const hasSwitch = setting?.closed === true && describeField(catalog, [...path, 'enabled']) !== null
-  const field = hasSwitch ? [...path, 'enabled'] : path
-  const question = findQuestionByPath(text)
+/** Builds the entry of a path. `otherVersions` is given if only other chart versions have the path. */
+function buildSettingEntry(catalog: Catalog, path: Path, otherVersions: Lifetime | null = null): SettingDoc {
+  const setting = otherVersions ? null : describeField(catalog, path)
+  const pathText = formatFullPath(path)
+  const isSection = setting?.closed === true
+  const switchPath = [...path, 'enabled']
+  const switchSetting = isSection ? describeField(catalog, switchPath) : null
+  const editedPath = switchSetting ? switchPath : path
+  const question = findQuestionByPath(pathText)
   const title = question ? translate(question.title) : findTranslatedSettingTitle(path)
   return {
     path,
-    field,
-    text,
+    field: editedPath,
+    text: pathText,
     title: title ?? '',
     help: findHelpText(path) ?? setting?.description ?? '',
-    step: elsewhere ? null : findStepTitle(field),
-    pro: (hasSwitch ? describeField(catalog, field) : setting)?.pro ?? false,
+    step: otherVersions ? null : findStepTitle(editedPath),
+    pro: (switchSetting ?? setting)?.pro ?? false,
     deprecated: (setting?.deprecated ?? false) || (setting?.rejected ?? false),
-    elsewhere,
+    elsewhere: otherVersions,
   }
 }
 
@@ -130,7 +139,7 @@ function* walkTreePaths(node: TreeNode): Generator<Path> {
 }
 
 /** Limits the index; further entries can be found in the values file. */
-const maxUserPathDocs = 500
+const maxUserPathEntries = 500
 
 function* walkValuePaths(value: Json, path: Path): Generator<Path> {
   if (path.length > 0) yield path
@@ -139,7 +148,7 @@ function* walkValuePaths(value: Json, path: Path): Generator<Path> {
 }
 
 /**
- * Builds the documents for all settings and sections of a chart version, for those that only other versions
+ * Builds the entries for all settings and sections of a chart version, for those that only other versions
  * have, and for the guides.
  */
 export function buildCatalogDocs(
@@ -147,39 +156,39 @@ export function buildCatalogDocs(
   lifetimes: LoadedLifetimes,
   guides: readonly Guide[],
 ): readonly SettingDoc[] {
-  const schemaDocs = [...walkTreePaths(buildCatalogTree(catalog))].map((path) =>
-    buildSettingDoc(catalog, path),
+  const schemaEntries = [...walkTreePaths(buildCatalogTree(catalog))].map((path) =>
+    buildSettingEntry(catalog, path),
   )
-  const indexedPaths = new Set(schemaDocs.map(({ text }) => text))
+  const indexedPaths = new Set(schemaEntries.map(({ text }) => text))
   // Entries that the chart defaults add to free-form maps: limits, requests, annotations.
-  const freeFormDocs = [...walkValuePaths(catalog.defaults, [])]
+  const freeFormEntries = [...walkValuePaths(catalog.defaults, [])]
     .filter((path) => !indexedPaths.has(formatFullPath(path)))
-    .map((path) => buildSettingDoc(catalog, path))
-  for (const { text } of freeFormDocs) indexedPaths.add(text)
-  const otherVersionDocs = lifetimes.flatMap(([text, lifetime]) => {
+    .map((path) => buildSettingEntry(catalog, path))
+  for (const { text } of freeFormEntries) indexedPaths.add(text)
+  const otherVersionEntries = lifetimes.flatMap(([text, lifetime]) => {
     const path = indexedPaths.has(text) ? null : parseValuesPath(text)
-    return path ? [buildSettingDoc(catalog, path, lifetime)] : []
+    return path ? [buildSettingEntry(catalog, path, lifetime)] : []
   })
   return [
-    ...schemaDocs,
-    ...freeFormDocs,
-    ...otherVersionDocs,
-    ...buildLensFieldDocs(catalog, guides),
-    ...guides.map(buildGuideDoc),
+    ...schemaEntries,
+    ...freeFormEntries,
+    ...otherVersionEntries,
+    ...buildLensFieldEntries(catalog, guides),
+    ...guides.map(buildGuideEntry),
   ]
 }
 
-/** Builds the documents for the paths that only the user's values have: custom keys and list items. */
+/** Builds the entries for the paths that only the user's values have: custom keys and list items. */
 export function buildUserPathDocs(
   catalog: Catalog,
   values: JsonObject,
-  indexedDocs: ReadonlyMap<string, SettingDoc>,
+  indexedEntries: ReadonlyMap<string, SettingDoc>,
 ): readonly SettingDoc[] {
-  const docs = new Map<string, SettingDoc>()
+  const entriesByPath = new Map<string, SettingDoc>()
   for (const path of walkValuePaths(values, [])) {
     const text = formatFullPath(path)
-    if (!indexedDocs.has(text)) docs.set(text, buildSettingDoc(catalog, path))
-    if (docs.size === maxUserPathDocs) break
+    if (!indexedEntries.has(text)) entriesByPath.set(text, buildSettingEntry(catalog, path))
+    if (entriesByPath.size === maxUserPathEntries) break
   }
-  return [...docs.values()]
+  return [...entriesByPath.values()]
 }

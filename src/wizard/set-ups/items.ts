@@ -18,12 +18,13 @@ const isManifestsPath = (path: string): boolean => /\.manifests(?:Template)?$/.t
 
 function getManifestKey(text: string): string {
   const { kind, name } = readEmbeddedManifest(text)
+  // Manifests without a name are told apart by their whole text.
   return `${kind}/${name || text}`
 }
 
-function getEntryKey(entry: Json): string {
-  const name = get(entry, ['name'])
-  return typeof name === 'string' ? name : JSON.stringify(entry)
+function getElementKey(element: Json): string {
+  const name = get(element, ['name'])
+  return typeof name === 'string' ? name : JSON.stringify(element)
 }
 
 /** Splits the value of the setting at a dotted path into its items. */
@@ -31,7 +32,7 @@ export function splitIntoItems(path: string, value: Json | undefined): readonly 
   if (path.endsWith('.extraArgs'))
     return parseNamedArgs(asList(value)).map(({ name, items }) => ({ key: name, entries: items }))
   if (!isManifestsPath(path))
-    return asList(value).map((entry) => ({ key: getEntryKey(entry), entries: [entry] }))
+    return asList(value).map((element) => ({ key: getElementKey(element), entries: [element] }))
   return splitManifestTexts(typeof value === 'string' ? value : '').map((text) => ({
     key: getManifestKey(text),
     entries: [text],
@@ -47,35 +48,38 @@ export function joinItems(path: string, items: readonly Item[]): Json | undefine
 
 /**
  * Replaces all items that have `key` by `newItems`, at the position of the last one. If no item has the key,
- * they go before the first item for which `isLater` holds, or else at the end.
+ * they go before the first item that must follow them, or else at the end.
  */
 export function replaceItems(
   items: readonly Item[],
   key: string,
   newItems: readonly Item[],
-  isLater: (item: Item) => boolean = () => false,
+  mustFollowNewItems: (item: Item) => boolean = () => false,
 ): readonly Item[] {
-  const lastIndexWithKey = items.findLastIndex((item) => item.key === key)
-  const firstLaterIndex = items.findIndex(isLater)
-  const insertIndex = [lastIndexWithKey, firstLaterIndex].find((index) => index >= 0) ?? items.length
-  return items
-    .toSpliced(insertIndex, 0, ...newItems)
-    .filter((item) => item.key !== key || newItems.includes(item))
+  let insertIndex = items.findLastIndex((item) => item.key === key)
+  if (insertIndex === -1) insertIndex = items.findIndex(mustFollowNewItems)
+  if (insertIndex === -1) insertIndex = items.length
+  const shouldKeep = (item: Item): boolean => item.key !== key || newItems.includes(item)
+  const itemsBefore = items.slice(0, insertIndex).filter(shouldKeep)
+  const itemsAfter = items.slice(insertIndex).filter(shouldKeep)
+  return [...itemsBefore, ...newItems, ...itemsAfter]
 }
 
 /**
- * Adds or replaces an item in the list at `path`. An item without entries is removed. Items whose keys are in
- * `order` keep that order.
+ * Adds or replaces an item in the list at `path`. An item without elements leaves nothing in the joined list,
+ * so it removes the old item. Items whose keys are in `keyOrder` keep that order, and other keys rank before
+ * them.
  */
 export function withItem(
   values: JsonObject,
   path: string,
   item: Item,
-  order: readonly string[] = [],
+  keyOrder: readonly string[] = [],
 ): JsonObject {
-  const isLater = (other: Item): boolean => order.indexOf(other.key) > order.indexOf(item.key)
-  const items = replaceItems(splitIntoItems(path, getDottedValue(values, path)), item.key, [item], isLater)
-  return withDottedValue(values, path, joinItems(path, items))
+  const mustFollowItem = (other: Item): boolean => keyOrder.indexOf(other.key) > keyOrder.indexOf(item.key)
+  const oldItems = splitIntoItems(path, getDottedValue(values, path))
+  const newItems = replaceItems(oldItems, item.key, [item], mustFollowItem)
+  return withDottedValue(values, path, joinItems(path, newItems))
 }
 
 /** Adds the manifests in `text` to those at `path`. They replace manifests of the same kind and name. */
@@ -83,16 +87,18 @@ export const withManifests = (values: JsonObject, path: string, text: string): J
   splitIntoItems(path, text).reduce((result, item) => withItem(result, path, item), values)
 
 /** Removes the settings and list items that belong to a set-up. */
-export function withoutSetUp(values: JsonObject, { settings = [], items = {} }: Ownership): JsonObject {
-  const valuesWithoutSettings = settings.reduce(
-    (result, path) => withDottedValue(result, path, undefined),
-    values,
-  )
-  return Object.entries(items).reduce((result, [path, isOwned]) => {
-    const list = splitIntoItems(path, getDottedValue(result, path))
-    const remainingItems = list.filter((item) => !isOwned(item, values))
-    return remainingItems.length < list.length
-      ? withDottedValue(result, path, joinItems(path, remainingItems))
-      : result
-  }, valuesWithoutSettings)
+export function withoutSetUp(
+  originalValues: JsonObject,
+  { settings = [], items = {} }: Ownership,
+): JsonObject {
+  let values = originalValues
+  for (const path of settings) values = withDottedValue(values, path, undefined)
+  for (const [path, isOwned] of Object.entries(items)) {
+    const allItems = splitIntoItems(path, getDottedValue(values, path))
+    // Ownership is judged by the original values, because it may depend on settings that are removed by now.
+    const remainingItems = allItems.filter((item) => !isOwned(item, originalValues))
+    if (remainingItems.length < allItems.length)
+      values = withDottedValue(values, path, joinItems(path, remainingItems))
+  }
+  return values
 }

@@ -28,9 +28,8 @@ export interface Ownership {
 }
 
 /**
- * The declaration of a set-up. Other code knows a set-up only through its entry in the list `setUps`, which
- * lets starting points, fixes and other answers keep its settings together. `Prerequisites` adds checks of
- * the host cluster and install steps.
+ * The declaration of a set-up. All set-ups are registered in the list `setUps`, and the wizard calls their
+ * functions when the config changes. `Prerequisites` adds checks of the host cluster and install steps.
  */
 export interface SetUp extends Ownership, Prerequisites {
   /**
@@ -40,8 +39,8 @@ export interface SetUp extends Ownership, Prerequisites {
   /** Text inputs whose values are written to several settings, such as the proxy URL. */
   readonly texts?: readonly TextEntry[]
   /**
-   * A precondition: for example, the backup job requires etcd pods. When it stops holding, the set-up's
-   * settings are removed and saved in `config.aside`. They are restored when it holds again.
+   * For example, the backup job requires etcd pods. When the precondition stops holding, the set-up's
+   * settings are removed from the values and saved in the config. They are restored when it holds again.
    */
   readonly requires?: ConfigCondition
   /**
@@ -51,14 +50,14 @@ export interface SetUp extends Ownership, Prerequisites {
    */
   readonly needs?: (before: QuestionInput, after: QuestionInput) => JsonObject
   /**
-   * Applies the change from `base` to `current`, such as a new backup schedule, to `manifest`. All three are
-   * versions of a manifest that the set-up owns. Without this function, a saved manifest is restored exactly
-   * as it was saved.
+   * Applies the change from `beforeChange` to `afterChange`, such as a new backup schedule, to `manifest`.
+   * All three are versions of a manifest that the set-up owns. Without this function, a saved manifest is
+   * restored exactly as it was saved.
    */
-  readonly carryOver?: (manifest: string, base: string, current: string) => string
+  readonly carryOver?: (manifest: string, beforeChange: string, afterChange: string) => string
   /**
    * Adapts the set-up's values when the host platform changes, such as from EKS to GKE. It is also called for
-   * the saved values in `config.aside`.
+   * the values that are saved for earlier answers.
    */
   readonly move?: (values: JsonObject, from: Platform | null, to: Platform | null) => JsonObject
 }

@@ -24,9 +24,8 @@ import { parseSyncedKind, buildSyncedKindQuestion, syncedTableTitles } from './w
 // Collects the forms of all wizard steps, and indexes them so that a link can lead from a setting to the
 // field that edits it.
 //
-// A step has groups, a group has field sets, and a field set has entries. An entry is a field (it has a
-// `path`) or a question (it has an ID in `choice`). A field with a `lens` edits only part of a setting. A
-// block is a part of a step with its own React component.
+// A step has groups, and a group has field sets: rows, table cells, tabs and collapsible sections. A field
+// set has entries, each of which is a field or a question.
 
 /** The steps that edit values. */
 export const formSteps: readonly Step[] = [
@@ -48,7 +47,9 @@ interface PlacedFieldSet {
   /** Empty for a cell of a table. */
   readonly title: string
   readonly entries: readonly StepEntry[]
-  /** The set is shown only if all of these conditions hold. */
+  /**
+   * The set is shown only if all of these conditions hold. A level without a condition contributes undefined.
+   */
   readonly when: readonly (ConfigCondition | undefined)[]
 }
 
@@ -92,20 +93,20 @@ export const listStepFields = ({ groups }: Step): readonly FieldEntry[] =>
     .flatMap(({ entries }) => entries)
     .filter((entry) => 'path' in entry)
 
-/** The place in the wizard where a setting is edited. */
+/** Where in the wizard a setting is edited. */
 export interface FieldPlace {
   readonly step: string
-  /** The ID of the field set that contains the field; null for a block, which is always open. */
+  /** The ID of the field set that contains the field; null for a custom component, which is always open. */
   readonly fieldSetId: string | null
-  /** Anchor in the page: the dotted path of the field, or the name of the block. */
+  /** The ID of the element to scroll to: that of the entry, or the name of the custom component. */
   readonly anchor: string
-  /** Unset for a block. */
+  /** Unset for a custom component. */
   readonly entry?: StepEntry
   /** The conditions of the group and field set that contain the entry. */
   readonly when: PlacedFieldSet['when']
 }
 
-/** Returns the unique anchor of an entry in the page. */
+/** Returns the unique ID of an entry's element in the page, which links scroll to. */
 export const getEntryAnchor = (entry: StepEntry): string => {
   if ('choice' in entry) return entry.choice
   return entry.lens ? `${entry.path}/${entry.lens.name}` : entry.path
@@ -116,69 +117,90 @@ export const allFieldSets = formSteps.flatMap(({ id: step, groups }) =>
   groups.flatMap((group) => [...listFieldSets(group)]).map((fieldSet) => ({ ...fieldSet, step })),
 )
 
-/** The fields that edit a whole value (those without a lens), in page order. */
+/** The fields that edit a whole setting rather than a part of it, in page order. */
 export const wholeSettingFields = formSteps.flatMap(listStepFields).filter(({ lens }) => !lens)
 
-/**
- * The fields that edit part of a value, such as one flag, by anchor. `titles` has the title of the field set,
- * then that of the field.
- */
-export const lensFieldsByAnchor: ReadonlyMap<
-  string,
-  { readonly titles: readonly string[]; readonly entry: FieldEntry }
-> = new Map(
-  allFieldSets.flatMap(({ title, entries }) =>
-    entries.flatMap((entry) =>
-      'path' in entry && entry.lens && title !== ''
-        ? [[getEntryAnchor(entry), { titles: [title, entry.title], entry }] as const]
-        : [],
-    ),
-  ),
-)
+/** A field that edits a part of a setting, such as one flag in a list of arguments. */
+interface LensField {
+  readonly rowTitle: string
+  readonly entry: FieldEntry
+}
+
+export const lensFieldsByAnchor: ReadonlyMap<string, LensField> = indexLensFields()
+
+function indexLensFields(): ReadonlyMap<string, LensField> {
+  const fieldsById = new Map<string, LensField>()
+  for (const { title, entries } of allFieldSets) {
+    const isTableCell = title === ''
+    if (isTableCell) continue
+    for (const entry of entries) {
+      if ('path' in entry && entry.lens) fieldsById.set(getEntryAnchor(entry), { rowTitle: title, entry })
+    }
+  }
+  return fieldsById
+}
 
 /**
- * If several entries of a set edit the same path, links prefer a field that is always visible (0) to other
- * entries (1).
- */
-const getLinkRank = (entry: StepEntry): number => ('path' in entry && !entry.when && !entry.rare ? 0 : 1)
-
-/**
- * Checks whether questions, such as alerts or FIPS, cover only some of the possible content of a path. Its
- * plain field then comes first.
+ * Checks whether questions cover only some of the possible content of a setting. For example, the question
+ * about alerts writes one manifest to `manifestsTemplate`, and the one about FIPS writes one particular image
+ * `repository`.
  */
 const isPartlyCoveredByQuestions = (path: string): boolean => /\.(?:manifestsTemplate|repository)$/.test(path)
 
-/** The places at which each dotted path is edited. The two loops below fill it when the module loads. */
-const placesByPath = new Map<string, readonly FieldPlace[]>()
-function addPlace(path: string, place: FieldPlace): void {
-  const existingPlaces = placesByPath.get(path) ?? []
-  placesByPath.set(
-    path,
-    isPartlyCoveredByQuestions(path) && place.anchor === path
-      ? [place, ...existingPlaces]
-      : [...existingPlaces, place],
-  )
+/** Matches the slash before the name of a flag or variable, as in `extraArgs/--v` and `env/SCHEDULE`. */
+const slashBeforePartPattern = /\/(?=--|[A-Z]+$)/
+
+/** The locations at which each dotted path is edited, with the best target for a link first. */
+const locationsByPath = indexLocations()
+
+function indexLocations(): ReadonlyMap<string, readonly FieldPlace[]> {
+  const index = new Map<string, readonly FieldPlace[]>()
+  const addLocation = (path: string, location: FieldPlace): void => {
+    const knownLocations = index.get(path) ?? []
+    const isPlainField = location.anchor === path
+    const comesFirst = isPlainField && isPartlyCoveredByQuestions(path)
+    index.set(path, comesFirst ? [location, ...knownLocations] : [...knownLocations, location])
+  }
+  for (const store of backingStores) {
+    addLocation(store.enabled, { step: 'backing-store', fieldSetId: null, anchor: 'stores', when: [] })
+  }
+  for (const { step, id: fieldSetId, entries, when } of allFieldSets) {
+    for (const entry of putAlwaysVisibleFieldsFirst(entries)) {
+      const anchor = getEntryAnchor(entry)
+      for (const path of listLookupPaths(entry)) addLocation(path, { step, fieldSetId, anchor, entry, when })
+    }
+  }
+  return index
 }
 
-for (const { enabled } of backingStores)
-  addPlace(enabled, { step: 'backing-store', fieldSetId: null, anchor: 'stores', when: [] })
-for (const { step, id: fieldSetId, entries, when } of allFieldSets)
-  for (const entry of entries.toSorted((a, b) => getLinkRank(a) - getLinkRank(b))) {
-    const anchor = getEntryAnchor(entry)
-    // A field with a lens is not registered for the whole value. A flag or variable is also registered by
-    // name: the anchor `extraArgs/--oidc-client-id` gives `extraArgs.--oidc-client-id`.
-    const paths =
-      'choice' in entry
-        ? entry.paths
-        : new Set([anchor, anchor.replace('/--', '.--'), anchor.replace(/\/(?=--|[A-Z]+$)/, '.')])
-    for (const path of paths) addPlace(path, { step, fieldSetId, anchor, entry, when })
-  }
+function isAlwaysVisibleField(entry: StepEntry): boolean {
+  return 'path' in entry && !entry.when && !entry.rare
+}
+
+/** If several entries of a set edit the same path, links prefer a field that is always visible. */
+function putAlwaysVisibleFieldsFirst(entries: readonly StepEntry[]): readonly StepEntry[] {
+  return [...entries.filter(isAlwaysVisibleField), ...entries.filter((entry) => !isAlwaysVisibleField(entry))]
+}
+
+/**
+ * Lists the dotted paths that lead to an entry. A field for one flag or variable is not found by the path of
+ * the whole setting. It is found by its element ID, such as `extraArgs/--oidc-client-id`, and as if it were a
+ * key: `extraArgs.--oidc-client-id`.
+ */
+function listLookupPaths(entry: StepEntry): Iterable<string> {
+  if ('choice' in entry) return entry.paths
+  const elementId = getEntryAnchor(entry)
+  return new Set([elementId, elementId.replace('/--', '.--'), elementId.replace(slashBeforePartPattern, '.')])
+}
 
 const questionEntries: readonly QuestionEntry[] = allFieldSets
   .flatMap(({ entries }) => entries)
   .filter((entry) => 'choice' in entry)
 
-/** Finds the question whose answers describe the value at a dotted path. */
+/**
+ * Finds the question whose answers describe the value at a dotted path. Only the first of a question's paths
+ * counts, which is its main setting.
+ */
 export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
   isPartlyCoveredByQuestions(path) ? undefined : questionEntries.find(({ paths }) => paths[0] === path)
 
@@ -187,10 +209,12 @@ export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
  * write the same setting.
  */
 export function listRelatedQuestionPlaces({ step, fieldSetId, entry }: FieldPlace): readonly FieldPlace[] {
-  const placesInSameSet = [...placesByPath.values()].flat().filter((place) => place.fieldSetId === fieldSetId)
-  const placesOfSameSetting = entry && 'path' in entry ? (placesByPath.get(entry.path) ?? []) : []
-  return [...placesInSameSet, ...placesOfSameSetting].filter(
-    (place) => place.step === step && place.entry && 'choice' in place.entry,
+  const locationsInSameSet = [...locationsByPath.values()]
+    .flat()
+    .filter((location) => location.fieldSetId === fieldSetId)
+  const locationsOfSameSetting = entry && 'path' in entry ? (locationsByPath.get(entry.path) ?? []) : []
+  return [...locationsInSameSet, ...locationsOfSameSetting].filter(
+    (location) => location.step === step && location.entry && 'choice' in location.entry,
   )
 }
 
@@ -198,7 +222,7 @@ export function listRelatedQuestionPlaces({ step, fieldSetId, entry }: FieldPlac
  * Finds the cell for `path` in the table of synced kinds. The rows depend on the chart, so only the shape of
  * the path is checked.
  */
-function findSyncedKindPlaces(path: Path): readonly FieldPlace[] {
+function findSyncedKindLocations(path: Path): readonly FieldPlace[] {
   const kind = parseSyncedKind(path)
   const group = workloadsStep.groups.find(({ block }) => block === 'synced')
   if (!kind || !group) return []
@@ -217,16 +241,17 @@ function findSyncedKindPlaces(path: Path): readonly FieldPlace[] {
 
 /** Finds the fields for a path or for its nearest ancestor, in page order. */
 export function findFieldPlaces(path: Path): readonly FieldPlace[] {
-  const syncedKindPlaces = findSyncedKindPlaces(path)
-  if (syncedKindPlaces.length > 0) return [...(placesByPath.get(path.join('.')) ?? []), ...syncedKindPlaces]
+  const syncedKindLocations = findSyncedKindLocations(path)
+  if (syncedKindLocations.length > 0)
+    return [...(locationsByPath.get(path.join('.')) ?? []), ...syncedKindLocations]
   for (let length = path.length; length > 0; length--) {
-    const ancestorPlaces = placesByPath.get(path.slice(0, length).join('.'))
-    if (ancestorPlaces) return ancestorPlaces
+    const ancestorLocations = locationsByPath.get(path.slice(0, length).join('.'))
+    if (ancestorLocations) return ancestorLocations
   }
   // For a section, use its first field.
   const prefix = `${path.join('.')}.`
-  for (const [fieldPath, descendantPlaces] of placesByPath)
-    if (fieldPath.startsWith(prefix)) return descendantPlaces
+  for (const [fieldPath, descendantLocations] of locationsByPath)
+    if (fieldPath.startsWith(prefix)) return descendantLocations
   return []
 }
 

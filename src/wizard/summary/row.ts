@@ -9,7 +9,6 @@ export interface SummaryRow {
   /** Stable across configs, so that two summaries can be compared row by row. */
   readonly id: string
   readonly title: string
-  /** The value as text. */
   readonly words: string
   /** Secondary text, such as the path of a setting or the replica counts that result from an answer. */
   readonly note?: string
@@ -18,11 +17,11 @@ export interface SummaryRow {
   readonly path?: Path
   /** The summary options of the row's question, or of the question to which its field belongs. */
   readonly rules?: SummaryRules | undefined
-  /** Whether `words` is YAML, to be shown as code. */
+  /** Whether `valueText` is YAML, to be shown as code. */
   readonly isCode?: boolean
   /**
-   * Set if the row follows from the ready-made configuration that the user began with, or from other rows. It
-   * is then hidden, and used only to compare two summaries.
+   * Set if the row follows from the starting point or from other rows. It is then hidden, and used only to
+   * compare two summaries.
    */
   readonly isImplied?: boolean
 }

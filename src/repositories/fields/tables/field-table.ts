@@ -1,27 +1,28 @@
 import { isPlaceholder } from '../../../core/text/values/placeholders.ts'
 import { getPlainString, type Traced } from '../../evaluate/traced.ts'
 
-/**
- * Says how a plan treats a field of an object that installs a release, such as a Flux HelmRelease. A field
- * that its table does not list is `unchecked`.
- *
- * - `input`: we compute the release's name, version or values from it, and compare those.
- * - `folder-input`: like `input` if we have the whole folder, and otherwise like `origin`.
- * - `version`: like `input`, for the chart version. If it is removed, the effect is unknown.
- * - `policy`: it decides removals, rollbacks or automatic syncs. A change is named.
- * - `host`: it selects the host cluster. After a change, the release is installed again.
- * - `origin`: we assume that it leads to these files and our chart. The effect of a change is unknown.
- * - `harmless`: it cannot affect a running release, so it is ignored.
- * - `unchecked`: it is listed under "Not checked". The effect of a change is unknown.
- */
+// Types and helpers for the tables that classify the fields of an installer's object, such as a Flux
+// HelmRelease. When such an object changes, the role of each changed field decides what the upgrade plan
+// tells the user.
+
+/** How the upgrade plan treats a field. A field that its table does not list is `unchecked`. */
 export type FieldRole =
+  // We compute the release's name or values from the field, and compare those instead of the field.
   | 'input'
+  // The field refers to other files. It counts as `input` if we have the whole folder, or else as `origin`.
   | 'folder-input'
+  // We compute the chart version from the field. If the field is removed, the effect is unknown.
   | 'version'
+  // The field decides about removals, rollbacks or automatic syncs. The plan mentions a change.
   | 'policy'
+  // The field selects the host cluster. After a change, the release is installed again.
   | 'host'
+  // The field says where the chart or the files come from, such as a repository URL. We assume that it points
+  // to the vCluster chart and the opened files, so the effect of a change is unknown.
   | 'origin'
+  // The field cannot affect a running release, so it is ignored.
   | 'harmless'
+  // The plan lists the field under "Not checked". The effect of a change is unknown.
   | 'unchecked'
 
 /**
@@ -38,24 +39,33 @@ export interface FieldTable {
   readonly [key: string]: FieldRule
 }
 
-/** Gives several fields the same rule. */
-export const assignRule = (rule: FieldRule, keys: readonly string[]): FieldTable =>
-  Object.fromEntries(keys.map((key) => [key, rule]))
+/** Builds a table in which all of the given fields have the same role. */
+export const assignRule = (roleSpec: FieldRule, fieldNames: readonly string[]): FieldTable =>
+  Object.fromEntries(fieldNames.map((fieldName) => [fieldName, roleSpec]))
 
-/** Creates the rule for a field that is harmless with one of these values, usually its default. */
+/**
+ * Makes a field `harmless` while it has one of `harmlessValues`, usually its default. With any other value,
+ * it has `roleOtherwise`. Values are compared as text, so the boolean false is `'false'`.
+ */
 export const allowValues =
-  (values: readonly string[], otherRole: FieldRole = 'unchecked'): FieldRule =>
+  (harmlessValues: readonly string[], roleOtherwise: FieldRole = 'unchecked'): FieldRule =>
   (value) =>
-    values.includes(getPlainString(value, [])) ? 'harmless' : otherRole
+    harmlessValues.includes(readFieldText(value)) ? 'harmless' : roleOtherwise
 
-/** The rule for a switch that is not checked while it is on. */
+/** Makes a boolean field `harmless` while it is false, and `unchecked` otherwise. */
 export const offByDefault = allowValues(['false'])
 
 /**
- * Creates the rule for a name or version. It can only be evaluated if it is not a placeholder that another
- * tool fills in.
+ * Gives `role` to a field with a name or version, unless its value is a placeholder that another tool fills
+ * in. We cannot compute anything from a placeholder, so the field is then `origin`: a change has an unknown
+ * effect.
  */
 export const requireLiteral =
   (role: 'input' | 'version'): FieldRule =>
   (value) =>
-    isPlaceholder(getPlainString(value, [])) ? 'origin' : role
+    isPlaceholder(readFieldText(value)) ? 'origin' : role
+
+function readFieldText(value: Traced): string {
+  const rootPath = [] as const
+  return getPlainString(value, rootPath)
+}

@@ -16,23 +16,60 @@ import {
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { hasBudgetSetting, hasBudgets, withDnsBudget } from '../high-availability/budgets.ts'
 
-// The pieces of Helm values from which the starting points are built. A starting point, or preset, is a
-// ready-made configuration such as "Highly available".
+// The pieces of Helm values from which the presets are built. A preset is a ready-made configuration such as
+// "Highly available", which the page calls a starting point.
+
+/** The inputs from which a preset generates its values. */
+export interface PresetInput {
+  /** The release name, for label selectors. */
+  readonly name: string
+  /** The namespace of the release. */
+  readonly namespace: string
+  /** The minor version of the chart. */
+  readonly chart: string
+  /** Null if unknown. */
+  readonly platform: Platform | null
+  /** A class with fast disks that fit the host cluster. Null where the default class is used. */
+  readonly storageClass: string | null
+  /** Whether the default storage class can be used for volumes that need not be fast. */
+  readonly hasUsableDefault: boolean
+  /** The number of zones with labelled nodes. Null if unknown. */
+  readonly zones: number | null
+}
+
+/**
+ * Values that belong together, and their comments. The values file of a preset is merged from several layers.
+ */
+export interface PresetLayer {
+  /**
+   * Returns the layer's values. The file keeps their key order, so put the main settings first. `baseValues`
+   * are those of earlier layers.
+   */
+  readonly values: (presetInput: PresetInput, baseValues: JsonObject) => JsonObject
+  /** Of several comments above the same key, the last one is written. */
+  readonly comments: readonly FileComment[]
+  /** Comments that are true on one platform only. */
+  readonly commentsOn?: Readonly<Partial<Record<Platform, readonly FileComment[]>>>
+  /**
+   * Paths of optional settings that the user must fill in for this layer, such as the registry. The file has
+   * a comment in their place.
+   */
+  readonly asks?: readonly Path[]
+}
 
 /**
  * Builds the disruption budgets that the chart has no setting for, as host manifests. Spread the result into
  * the root of the values. Helm fills in the release name.
  */
 export function buildBudgetManifests(chart: string, workloads: { readonly etcd: boolean }): JsonObject {
-  const manifests = [
-    ...(hasBudgetSetting(chart) ? [] : [buildDisruptionBudgetManifest('vcluster')]),
-    ...(workloads.etcd ? [buildDisruptionBudgetManifest('vcluster-etcd')] : []),
-  ]
+  const manifests: string[] = []
+  if (!hasBudgetSetting(chart)) manifests.push(buildDisruptionBudgetManifest('vcluster'))
+  if (workloads.etcd) manifests.push(buildDisruptionBudgetManifest('vcluster-etcd'))
   if (manifests.length === 0) return {}
   return { experimental: { deploy: { host: { manifestsTemplate: manifests.join('---\n') } } } }
 }
 
-/** Builds a volume claim for SSD block storage. */
+/** Builds a `persistence` section with a volume claim for SSD block storage. */
 export const buildFastClaim = (size: string, { storageClass }: PresetInput): JsonObject => ({
   volumeClaim: { size, ...(storageClass === null ? {} : { storageClass }) },
 })
@@ -49,15 +86,16 @@ export function buildProductionResources(chart: string): JsonObject {
 }
 
 /** Builds a required anti-affinity: at most one pod of an app (`vcluster`, `vcluster-etcd`) per node. */
-function buildOnePerNodeAffinity(app: string, release: string): JsonObject {
+function buildOnePerNodeAffinity(appLabel: string, release: string): JsonObject {
   return {
     podAntiAffinity: {
-      [affinityLists.required]: [buildNodeAntiAffinityTerm({ app, release })],
+      [affinityLists.required]: [buildNodeAntiAffinityTerm({ app: appLabel, release })],
     },
   }
 }
 
-const requiredSpread = { whenUnsatisfiable: 'DoNotSchedule', minDomains: requiredZoneCount }
+const requiredNodeSpread = { whenUnsatisfiable: 'DoNotSchedule' }
+const requiredZoneSpread = { whenUnsatisfiable: 'DoNotSchedule', minDomains: requiredZoneCount }
 const preferredSpread = { whenUnsatisfiable: 'ScheduleAnyway' }
 
 const buildSpreadConstraint = (
@@ -71,14 +109,16 @@ const buildSpreadConstraint = (
   labelSelector: { matchLabels },
 })
 
-const zoneKey = 'topology.kubernetes.io/zone'
+const zoneLabel = 'topology.kubernetes.io/zone'
 
 /** Builds the scheduling for three replicas: one pod per node, and one per zone if there are enough zones. */
-export function buildSpreadScheduling(app: string, { name, zones }: PresetInput): JsonObject {
-  const strictness = (zones ?? 0) >= requiredZoneCount ? requiredSpread : preferredSpread
+export function buildSpreadScheduling(appLabel: string, { name, zones }: PresetInput): JsonObject {
+  const strictness = (zones ?? 0) >= requiredZoneCount ? requiredZoneSpread : preferredSpread
   return {
-    affinity: buildOnePerNodeAffinity(app, name),
-    topologySpreadConstraints: [buildSpreadConstraint(zoneKey, strictness, { app, release: name })],
+    affinity: buildOnePerNodeAffinity(appLabel, name),
+    topologySpreadConstraints: [
+      buildSpreadConstraint(zoneLabel, strictness, { app: appLabel, release: name }),
+    ],
   }
 }
 
@@ -87,13 +127,14 @@ export function buildSpreadScheduling(app: string, { name, zones }: PresetInput)
  * different zones if possible.
  */
 export function buildDnsReplicas(replicas: number, { chart }: PresetInput): JsonObject {
+  // A version that cannot be parsed gets the labels of the newest chart.
   const labels = getCorednsLabels(parseMinorNumber(chart) ?? Infinity)
   return {
     deployment: {
       replicas,
       topologySpreadConstraints: [
-        buildSpreadConstraint('kubernetes.io/hostname', { whenUnsatisfiable: 'DoNotSchedule' }, labels),
-        buildSpreadConstraint(zoneKey, preferredSpread, labels),
+        buildSpreadConstraint('kubernetes.io/hostname', requiredNodeSpread, labels),
+        buildSpreadConstraint(zoneLabel, preferredSpread, labels),
       ],
     },
   }
@@ -106,9 +147,9 @@ export function buildDnsReplicas(replicas: number, { chart }: PresetInput): Json
 const getEtcdCpuRequest = ({ platform }: PresetInput): string => (platform === 'gke' ? '500m' : '200m')
 
 /**
- * Updates values that release 1.2.0 of the wizard wrote to match what this release writes: the etcd CPU
- * request and the CoreDNS disruption budget. Use it only for comparisons, because saved values must never
- * change by themselves.
+ * Updates values that version 1.2.0 of the wizard wrote to match what the builders in this file write: the
+ * etcd CPU request and the CoreDNS disruption budget. Use it only for comparisons, because saved values must
+ * never change by themselves.
  */
 export function normaliseOldPresetValues(values: JsonObject, presetInput: PresetInput): JsonObject {
   const cpuPath = 'controlPlane.backingStore.etcd.deploy.statefulSet.resources.requests.cpu'
@@ -147,42 +188,3 @@ export const replicaComments: readonly FileComment[] = [
 
 /** Comments for the settings of embedded etcd. */
 export const memberComments: readonly FileComment[] = [fileComments.embeddedEtcd, fileComments.members]
-
-/** The inputs from which a starting point generates its values. */
-export interface PresetInput {
-  /** The release name, for label selectors. */
-  readonly name: string
-  /** The namespace of the release. */
-  readonly namespace: string
-  /** The minor version of the chart. */
-  readonly chart: string
-  /** Null if unknown. */
-  readonly platform: Platform | null
-  /** A class with fast disks that fit the host cluster. Null where the default class is used. */
-  readonly storageClass: string | null
-  /** Whether the default storage class can be used for volumes that need not be fast. */
-  readonly hasUsableDefault: boolean
-  /** Zones with labelled nodes. Null if unknown. */
-  readonly zones: number | null
-}
-
-/**
- * Values that belong together, and their comments in the file. A starting point's file is merged from several
- * layers.
- */
-export interface PresetLayer {
-  /**
-   * Returns the layer's values. The file keeps their key order, so put the main settings first. `baseValues`
-   * are those of earlier layers.
-   */
-  readonly values: (presetInput: PresetInput, baseValues: JsonObject) => JsonObject
-  /** Of several comments above the same key, the last one is written. */
-  readonly comments: readonly FileComment[]
-  /** Comments that are true on one platform only. */
-  readonly commentsOn?: Readonly<Partial<Record<Platform, readonly FileComment[]>>>
-  /**
-   * Paths of optional settings that the user must fill in for this layer, such as the registry. The file has
-   * a comment in their place.
-   */
-  readonly asks?: readonly Path[]
-}

@@ -1,12 +1,12 @@
 /**
- * The titles and descriptions of the starting points on the Start step. A starting point, or preset, is a
- * ready-made configuration. Their values are in `starting-points.ts` and `option-layers.ts`, which load after
- * the first paint.
+ * The titles and descriptions of the presets on the Start step. A preset is a ready-made configuration, which
+ * the page calls a starting point. Their values are in `starting-points.ts` and `option-layers.ts`, which
+ * load after the first paint.
  */
 
 import type { DeploymentMode } from '../../../core/index.ts'
 
-/** A value that only the user knows. The file has a comment in its place. */
+/** A value that only the user knows. The generated values file has a comment in its place. */
 export interface ValueToFillIn {
   /** Dotted path of the setting. */
   readonly path: string
@@ -48,7 +48,7 @@ export interface Preset extends Named<PresetId> {
   readonly deploymentMode?: DeploymentMode
 }
 
-/** The starting points that are always shown, most common first. */
+/** The presets that are always shown, most common first. */
 export const mainPresets: readonly Preset[] = [
   {
     id: 'ha',
@@ -70,7 +70,7 @@ export const mainPresets: readonly Preset[] = [
   },
 ]
 
-/** Starting points for special purposes. */
+/** Presets for special purposes. */
 export const specialPresets: readonly Preset[] = [
   {
     id: 'ha-embedded',
@@ -119,8 +119,8 @@ export const specialPresets: readonly Preset[] = [
 ]
 
 /**
- * Starting points that need no host cluster, the default of each deployment mode first. Their nodes are
- * machines or containers.
+ * Presets that need no host cluster, the default of each deployment mode first. Their nodes are machines or
+ * containers.
  */
 export const hostlessPresets: readonly Preset[] = [
   {
@@ -161,12 +161,15 @@ export const allPresets: readonly Preset[] = [...mainPresets, ...specialPresets,
 
 export type PresetOptionId = 'offline' | 'rootless' | 'untrusted'
 
-/** Additional requirements for any starting point. */
+/** Additional requirements that the user can choose for any preset. */
 export const presetOptions: readonly Named<PresetOptionId>[] = [
   { id: 'offline', title: 'No internet access' },
   { id: 'rootless', title: 'Non-root pods only' },
   { id: 'untrusted', title: 'Harden shared nodes' },
 ]
 
-/** The platform that is assumed for each deployment mode without a host cluster. */
+/**
+ * The platform that is assumed for each deployment mode without a host cluster. Docker is treated like kind,
+ * whose nodes are containers too.
+ */
 export const platformOfMode = { docker: 'kind', standalone: 'bare-metal' } as const
