@@ -37,15 +37,16 @@ export interface CodePaneProps {
   readonly text: string
   /** YAML by default. */
   readonly syntax?: 'yaml' | 'plaintext'
+  /** Underlines for findings. */
   readonly markers?: readonly EditorMarker[]
   /**
-   * Markers for a text that may have been edited since. They are set only when the array changes, so Monaco
-   * can move them with edits.
+   * Underlines for a text that the user may have edited since. They are kept apart from `markers`, so that
+   * new findings do not reset them, and Monaco can move them with the edits.
    */
   readonly problems?: readonly EditorMarker[]
   /** Highlighted lines, starting at 1. */
   readonly markedLines?: readonly number[]
-  /** Lines with a rule below them, where other lines were removed. */
+  /** Lines with a divider below them, where other lines were removed. */
   readonly gapLines?: readonly number[]
   /** Lines with a bar in the margin. */
   readonly barredLines?: readonly number[]
@@ -86,11 +87,17 @@ function toMarkerData(marker: EditorMarker): monaco.editor.IMarkerData {
  * scroll position and folding.
  */
 export default function CodePane(props: CodePaneProps): React.JSX.Element {
-  const host = useRef<HTMLDivElement>(null)
+  const { container, editor } = useMonacoEditor(props)
+  useDisplayProps(editor, props)
+  return <div ref={container} style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
+}
+
+/** Creates the editor in `container`, keeps its text up to date, and reports what the user does in it. */
+function useMonacoEditor(props: CodePaneProps) {
+  const container = useRef<HTMLDivElement>(null)
   /** Set while the page updates the editor, so that its own edits are not reported as user input. */
   const isUpdating = useRef(false)
   const [editor, setEditor] = useState<Editor | null>(null)
-  const { service, markers = noMarkers, problems = noMarkers } = props
   const canWrite = props.writing !== undefined
   const handleTyping = useEffectEvent((text: string) => {
     if (!isUpdating.current) props.writing?.onEdit(restoreFileFormat(text, props.text))
@@ -101,13 +108,13 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
   const undo = useEffectEvent(() => props.writing?.onUndo())
   const redo = useEffectEvent(() => props.writing?.onRedo())
 
-  // Create the editor, and report what the user does in it.
   useEffect(() => {
-    if (!host.current) return undefined
-    const newEditor = createEditor(host.current, props.label, canWrite)
+    if (!container.current) return undefined
+    const newEditor = createEditor(container.current, props.label, canWrite)
     const model = newEditor.getModel()
+    const isUserTyping = (): boolean => !isUpdating.current
     const unbind = canWrite
-      ? bindKeys(newEditor, { onUndo: () => undo(), onRedo: () => redo() }, () => !isUpdating.current)
+      ? bindKeys(newEditor, { onUndo: () => undo(), onRedo: () => redo() }, isUserTyping)
       : undefined
     model?.onDidChangeContent(() => handleTyping(model.getValue()))
     newEditor.onDidChangeCursorPosition(({ position, source }) => {
@@ -126,12 +133,17 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
     }
   }, [props.label, canWrite])
 
-  // Keep the editor in step with each prop.
   useEffect(() => {
     isUpdating.current = true
     if (editor) showText(editor, toEditorText(props.text), props.foldedBlocks)
     isUpdating.current = false
   }, [editor, props.text, props.foldedBlocks])
+  return { container, editor }
+}
+
+/** Keeps the editor's syntax, underlines, position, line marks and theme in step with the props. */
+function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
+  const { service, markers = noMarkers, problems = noMarkers } = props
   useEffect(() => showSyntax(editor, props.syntax ?? 'yaml'), [editor, props.syntax])
   useEffect(() => showMarkers(editor, 'findings', markers), [editor, markers])
   useEffect(() => showMarkers(editor, 'problems', problems), [editor, problems])
@@ -140,11 +152,10 @@ export default function CodePane(props: CodePaneProps): React.JSX.Element {
     if (editor && props.reveal) showLine(editor, props.reveal, props.foldedBlocks)
   }, [editor, props.reveal, props.foldedBlocks])
   useEffect(() => markLines(editor, highlightStyle, props.markedLines), [editor, props.markedLines])
-  useEffect(() => markLines(editor, removalStyle, props.gapLines), [editor, props.gapLines])
-  useEffect(() => markLines(editor, barStyle, props.barredLines), [editor, props.barredLines])
-  useEffect(() => showNumbers(editor, props.lineNumbers), [editor, props.lineNumbers])
+  useEffect(() => markLines(editor, removedBelowStyle, props.gapLines), [editor, props.gapLines])
+  useEffect(() => markLines(editor, marginBarStyle, props.barredLines), [editor, props.barredLines])
+  useEffect(() => showLineNumbers(editor, props.lineNumbers), [editor, props.lineNumbers])
   useEffect(() => monaco.editor.setTheme(`wizard-${props.theme}`), [props.theme])
-  return <div ref={host} style={{ position: 'absolute', inset: 0 }} data-testid="code-pane" />
 }
 
 function showText(editor: Editor, text: string, foldedBlocks: RegExp | undefined): void {
@@ -164,11 +175,11 @@ function showSyntax(editor: Editor | null, syntax: string): void {
   if (model) monaco.editor.setModelLanguage(model, syntax)
 }
 
-/** Opens the folds that hide a line, except those that match `keptBlocks`. */
-function unfoldLine(editor: Editor, line: number, keptBlocks: RegExp | undefined): void {
+/** Opens the folds that hide a line, except those that match `autoFoldPattern`. */
+function unfoldLine(editor: Editor, line: number, autoFoldPattern?: RegExp): void {
   const folds = readFolds(editor)
   if (!folds.some((fold) => hidesLine(fold, line))) return
-  const keptLines = new Set(findBlocks(editor.getValue(), keptBlocks).map((block) => block.line))
+  const keptLines = new Set(findBlocks(editor.getValue(), autoFoldPattern).map((block) => block.line))
   const remainingFolds = folds.filter((fold) => !hidesLine(fold, line) || keptLines.has(fold.line))
   if (remainingFolds.length < folds.length) setFolds(editor, remainingFolds)
 }
@@ -180,33 +191,48 @@ function scrollToLines(editor: Editor, line: number, lastLine: number): void {
   const folds = readFolds(editor)
   const findTop = (number: number): number => editor.getTopForLineNumber(findVisibleLine(folds, number))
   const marginPx = 2 * lineHeightPx
-  const [top, bottom] = [findTop(line) - marginPx, findTop(lastLine) + marginPx]
-  const [scrollTop, { height }] = [editor.getScrollTop(), editor.getLayoutInfo()]
-  if (top < scrollTop || bottom > scrollTop + height)
-    editor.setScrollTop(Math.min(top, (top + bottom - height) / 2), Immediate)
+  const top = findTop(line) - marginPx
+  const bottom = findTop(lastLine) + marginPx
+  const viewTop = editor.getScrollTop()
+  const viewHeight = editor.getLayoutInfo().height
+  const isOutOfView = top < viewTop || bottom > viewTop + viewHeight
+  if (isOutOfView) {
+    const centredViewTop = (top + bottom - viewHeight) / 2
+    editor.setScrollTop(Math.min(top, centredViewTop), Immediate)
+  }
   editor.setScrollLeft(0, Immediate)
 }
 
-/** Goes to a line. A read-only editor does not scroll while the user moves through it. */
-function showLine(editor: Editor, request: LineRequest, foldedBlocks: RegExp | undefined): void {
-  const { line, lastLine = line, place } = request
+/** Selects the requested line, or only scrolls to it. */
+function showLine(editor: Editor, request: LineRequest, autoFoldPattern: RegExp | undefined): void {
+  const { line, lastLine = line, place: alignment } = request
   const model = editor.getModel()
-  const isReadOnly = editor.getOption(monaco.editor.EditorOption.readOnly)
   if (!model || line > model.getLineCount()) return
-  const onlyScrolls = place !== undefined
-  if (onlyScrolls && isReadOnly && editor.hasTextFocus()) return
-  if (place === 'top') {
-    // Two lines above it stay visible.
-    const top = line > 3 ? editor.getTopForLineNumber(line - 2) : 0
-    editor.setScrollTop(top, monaco.editor.ScrollType.Immediate)
-  } else {
-    unfoldLine(editor, line, onlyScrolls ? foldedBlocks : undefined)
+  if (alignment === undefined) {
+    unfoldLine(editor, line)
     scrollToLines(editor, line, lastLine)
-  }
-  if (!onlyScrolls) {
     editor.setSelection(new monaco.Range(line, 1, line, model.getLineMaxColumn(line)))
     editor.focus()
-  } else if (isReadOnly) editor.setPosition({ lineNumber: line, column: 1 })
+    return
+  }
+
+  const isReadOnly = editor.getOption(monaco.editor.EditorOption.readOnly)
+  const isUserReading = isReadOnly && editor.hasTextFocus()
+  if (isUserReading) return
+  if (alignment === 'top') {
+    scrollLineToTop(editor, line)
+  } else {
+    unfoldLine(editor, line, autoFoldPattern)
+    scrollToLines(editor, line, lastLine)
+  }
+  if (isReadOnly) editor.setPosition({ lineNumber: line, column: 1 })
+}
+
+function scrollLineToTop(editor: Editor, line: number): void {
+  const visibleLinesAbove = 2
+  const firstVisibleLine = line - visibleLinesAbove
+  const top = firstVisibleLine > 1 ? editor.getTopForLineNumber(firstVisibleLine) : 0
+  editor.setScrollTop(top, monaco.editor.ScrollType.Immediate)
 }
 
 /** Underlines errors and warnings. */
@@ -222,13 +248,17 @@ const highlightStyle = {
   marginClassName: 'wizard-marked-line',
 }
 
-const removalStyle = {
+const removedBelowStyle = {
   isWholeLine: true,
   className: 'wizard-removed-below',
   marginClassName: 'wizard-removed-below',
 }
-const barStyle = { isWholeLine: true, marginClassName: 'wizard-barred-line' }
-const gapStyle = { isWholeLine: true, className: 'wizard-gap-line', marginClassName: 'wizard-gap-line' }
+const marginBarStyle = { isWholeLine: true, marginClassName: 'wizard-barred-line' }
+const omittedLinesStyle = {
+  isWholeLine: true,
+  className: 'wizard-gap-line',
+  marginClassName: 'wizard-gap-line',
+}
 
 /**
  * Marks lines, and the first line of each fold that hides some of them. Returns a function to remove the
@@ -251,12 +281,12 @@ function markLines(
  * Shows custom line numbers, and marks the lines that replace omitted ones. Returns a function to remove the
  * marks.
  */
-function showNumbers(editor: Editor | null, numbers: CodePaneProps['lineNumbers']): (() => void) | undefined {
+function showLineNumbers(
+  editor: Editor | null,
+  numbers: CodePaneProps['lineNumbers'],
+): (() => void) | undefined {
   if (!numbers) return undefined
   editor?.updateOptions({ lineNumbers: (line) => String(numbers[line - 1] ?? ''), lineNumbersMinChars: 5 })
-  return markLines(
-    editor,
-    gapStyle,
-    numbers.flatMap((number, index) => (number === null ? index + 1 : [])),
-  )
+  const placeholderLines = numbers.flatMap((number, index) => (number === null ? [index + 1] : []))
+  return markLines(editor, omittedLinesStyle, placeholderLines)
 }

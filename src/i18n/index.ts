@@ -11,6 +11,18 @@
 /** A language of the page, as `lang` and `Intl` name it. */
 export type LanguageId = 'en' | 'de'
 
+/** A value that is inserted into a message: a name, a path or a number. */
+export type Value = string | number
+
+/**
+ * A message in another language. It is a text with `{0}`, `{1}` for the values, or a function if the wording
+ * depends on them.
+ */
+export type Translation = string | ((...values: readonly Value[]) => string)
+
+/** Translations by the English message, in which `{0}`, `{1}` stand for its values. */
+export type Translations = Readonly<Record<string, Translation>>
+
 interface Language {
   readonly id: LanguageId
   readonly translations: Translations
@@ -42,20 +54,29 @@ const findTranslation = (message: string): Translations[string] | undefined =>
  * Translates a message into the page's language: t`Use ${3} members`. Without a translation, it returns the
  * English text. Call it only inside functions, because modules are evaluated before the language is known.
  */
-export function t(texts: TemplateStringsArray, ...values: readonly Value[]): string {
-  const translation = findTranslation(buildMessageKey(texts))
+export function t(literalParts: TemplateStringsArray, ...values: readonly Value[]): string {
+  const translation = findTranslation(buildMessageKey(literalParts))
   if (typeof translation === 'function') return translation(...values)
   if (translation !== undefined && translation !== '') return fillPlaceholders(translation, values)
-  return texts.map((text, index) => (index === 0 ? text : `${values[index - 1] ?? ''}${text}`)).join('')
+  return joinParts(literalParts, (index) => values[index] ?? '')
 }
 
 /** Builds the key under which a message is translated: `Use {0} members`. */
-export const buildMessageKey = (texts: readonly string[]): string =>
-  texts.map((text, index) => (index === 0 ? text : `{${index - 1}}${text}`)).join('')
+export const buildMessageKey = (literalParts: readonly string[]): string =>
+  joinParts(literalParts, (index) => `{${index}}`)
 
 /**
- * Formats a number as `2.5`, or `2,5` in German. `t` does this to all numbers, so pass versions and values
- * that the user must type as strings.
+ * Joins the literal parts of a template, with `getInsert(0)` after the first, `getInsert(1)` after the
+ * second, and so on.
+ */
+function joinParts(parts: readonly string[], getInsert: (index: number) => Value): string {
+  const lastIndex = parts.length - 1
+  return parts.map((part, index) => (index === lastIndex ? part : `${part}${getInsert(index)}`)).join('')
+}
+
+/**
+ * Formats a number as `2.5`, or `2,5` in German. `t` does this to the numbers that it inserts into a
+ * translated text, so pass versions and values that the user must type as strings.
  */
 export const formatLocalNumber = (value: number): string =>
   language.id === 'de' ? String(value).replace('.', ',') : String(value)
@@ -69,19 +90,11 @@ const fillPlaceholders = (text: string, values: readonly Value[]): string =>
 /**
  * Translates a fixed text from a table of data, such as a step's title, a rule's reason or a setting's help.
  */
-export const translate = (text: string): string => t(Object.assign([text], { raw: [text] }))
-
-/** A value that is inserted into a message: a name, a path or a number. */
-export type Value = string | number
-
-/**
- * A message in another language. It is a text with `{0}`, `{1}` for the values, or a function if the wording
- * depends on them.
- */
-export type Translation = string | ((...values: readonly Value[]) => string)
-
-/** Translations by the English message, in which `{0}`, `{1}` stand for its values. */
-export type Translations = Readonly<Record<string, Translation>>
+export function translate(text: string): string {
+  // This is what `t` receives as the tag of a template without values.
+  const templateParts = Object.assign([text], { raw: [text] })
+  return t(templateParts)
+}
 
 /** Returns the English plural ending for a count. A translation that needs the count is a function. */
 export const pluralSuffix = (count: number): string => (count === 1 ? '' : 's')

@@ -136,7 +136,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
   {
     file: 'src/diagnosis/symptoms',
     data: symptoms,
-    keys: ['means', 'title', 'expected', 'never', 'text'],
+    keys: ['meaning', 'title', 'outputIfConfirmed', 'warningText', 'text'],
   },
   { file: 'src/diagnosis/choices', data: symptomChoices, keys: ['title'] },
   { file: 'src/core/chart/facts/defects', data: defects, keys: ['title', 'workaround'] },

@@ -1,4 +1,4 @@
-import { type Evidence, kubeletPodPattern } from './evidence.ts'
+import { type Evidence, kubeletPodPattern, type SeenObject } from './evidence.ts'
 
 // Finds out which virtual clusters the pasted output mentions, from its objects, commands and messages.
 
@@ -10,45 +10,22 @@ export interface VirtualCluster {
 
 export type VirtualClusters = ReadonlyMap<string, VirtualCluster>
 
-/** True unless both namespaces are known and differ. */
-export const isInNamespace = (object: Pick<VirtualCluster, 'namespace'>, namespace?: string): boolean =>
-  object.namespace === undefined || namespace === undefined || object.namespace === namespace
+/** Records a cluster, or completes the namespace of a known one. An undefined name is ignored. */
+type AddCluster = (name: string | undefined, namespace?: string) => void
 
-/** An image of vCluster, also in a mirror. */
+/** Matches an image of vCluster, such as `ghcr.io/loft-sh/vcluster-pro:0.30.0`, also in a mirror. */
 export const vclusterImagePattern =
   /(?:^|\/)(?:loft-sh\/)?vcluster(?:-pro|-oss|-cli)?(?:[:@]|$)|loft-sh\/kubernetes/
 
-/** A synced object: NAME-x-NAMESPACE-x-VCLUSTER. */
+/** Matches the name that vCluster gives its copy of a tenant's object: NAME-x-NAMESPACE-x-VCLUSTER. */
 export const syncedNamePattern =
   /-x-(?<namespace>[a-z0-9][a-z0-9-]*?)-x-(?<cluster>[a-z0-9][a-z0-9-]*[a-z0-9]|[a-z0-9])(?![a-z0-9])/
 
-/** The context that `vcluster connect` creates: vcluster_NAME_NAMESPACE_CONTEXT. */
-export const connectedContextPattern = /^vcluster_([a-z0-9-]+?)_([a-z0-9-]+?)(?:_|$)/
+/** Matches the kubectl context that `vcluster connect` creates: vcluster_NAME_NAMESPACE_CONTEXT. */
+export const connectedContextPattern = /^vcluster_(?<name>[a-z0-9-]+?)_(?<namespace>[a-z0-9-]+?)(?:_|$)/
 
-/**
- * Whether vCluster has truncated a synced name and appended a hash. The cluster name at its end is then
- * incomplete.
- */
-export const isShortenedSyncedName = (name: string): boolean =>
-  name.length >= 62 && name.length <= 63 && /-[0-9a-f]{10}$/.test(name)
-
-/** Returns the cluster at the end of a synced name; undefined if it has none. */
-const findClusterOfSyncedName = (name: string): string | undefined =>
-  isShortenedSyncedName(name) ? undefined : syncedNamePattern.exec(name.slice(-200))?.groups?.['cluster']
-
-/**
- * Returns the name of the workload that owns a pod or ReplicaSet: its own name without the ordinal or random
- * suffix.
- */
-const stripPodSuffix = (name: string): string =>
-  name.replace(/-[0-9a-f]{6,10}-[a-z0-9]{5}$|-[0-9a-f]{8,10}$|-\d+$/, '')
-
-/** Returns the release in the labels of a control plane or its etcd. */
-export const readReleaseLabel = (labels: string): string | undefined =>
-  /(?<![\w./-])release=([a-z0-9-]+)/.exec(labels)?.[1]
-
-/** Messages that name a virtual cluster. */
-const clusterMessages: readonly RegExp[] = [
+/** Match messages that name a virtual cluster. */
+const clusterMessagePatterns: readonly RegExp[] = [
   /system:serviceaccount:(?<namespace>[a-z0-9-]+):vc-(?:workload-)?(?<name>[a-z0-9-]+)/g,
   /release (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+?)(?:\.v\d+)? with chart vcluster@/g,
   // The Service of a control plane, as the vCluster CLI and Helm name it: dev.vcluster-dev.svc
@@ -61,114 +38,170 @@ const clusterMessages: readonly RegExp[] = [
   /pods? "(?<name>[a-z0-9-]+)-\d+" is forbidden.*\b(?:syncer|loft-sh\/vcluster)\b/g,
 ]
 
-/** A quick filter for long logs: only matching lines are searched for names of virtual clusters. */
-const mayNameCluster = /serviceaccount:|-x-|with chart/
+/** Match lines that can only be about a control-plane pod. */
+const controlPlaneLinePatterns: readonly RegExp[] = [
+  /pod\/(?<cluster>[a-z0-9-]+)-\d+\s+(?:Stopping|Created|Started) container:? "?(?:syncer|vcluster)\b/,
+  // While it waits, the vCluster CLI reports no other pods.
+  /^\[?\d\d:\d\d:\d\d\]? \[?(?:warn|info)\]?\s+Pod (?<cluster>[a-z0-9-]+)-\d+: /,
+]
 
-/** A text with more lines than this is treated as a log, and filtered with `mayNameCluster`. */
+/** A text with more lines than this is treated as a log, and only searched in part. */
 const maxShortTextLines = 20_000
 
 /**
  * Returns the virtual clusters that the pasted output proves to exist. A name such as `web-0` is no proof:
  * any StatefulSet has such a pod.
  */
-export function findProvenClusters(evidence: Evidence): VirtualClusters {
+export function findProvenClusters(output: Evidence): VirtualClusters {
   const clusters = new Map<string, VirtualCluster>()
-  const add = (name: string | undefined, namespace?: string): void => {
-    // The empty string, `vcluster`, `pod` and the placeholder NAME do not count as names.
-    if (name === undefined || /^(?:|vcluster|pod|NAME)$/.test(name)) return
+  const addCluster: AddCluster = (name, namespace) => {
+    if (name === undefined || ['', 'vcluster', 'pod', 'NAME'].includes(name)) return
     const knownCluster = clusters.get(name)
     if (knownCluster) knownCluster.namespace ??= namespace
     else clusters.set(name, { name, namespace })
   }
-  const { rawLines: lines } = evidence
-  addFromObjects(evidence, add)
-  addFromCommands(evidence, add)
-  if (lines.length <= maxShortTextLines) {
-    addFromLines(evidence, add)
-    // The kubelet's lines add the namespace of clusters that are already known.
-    for (const line of lines) {
-      const [, pod = '', namespace] = kubeletPodPattern.exec(line) ?? []
-      const clusterName = stripPodSuffix(pod).replace(/-etcd$/, '')
-      if (clusters.has(clusterName)) add(clusterName, namespace)
-    }
+
+  for (const object of output.objects) {
+    addCluster(object.installs?.name, object.installs?.namespace)
+    addCluster(findClusterOfObject(object), object.namespace)
   }
-  // Finally, search all messages for the names of clusters and of synced objects.
-  const text = (
-    lines.length > maxShortTextLines ? lines.filter((line) => mayNameCluster.test(line)) : lines
-  ).join('\n')
-  for (const pattern of clusterMessages)
-    for (const { groups } of text.matchAll(pattern)) add(groups?.['name'], groups?.['namespace'])
-  for (const name of new Set(text.match(/[a-z0-9][a-z0-9-]*/g)?.filter((word) => word.includes('-x-'))))
-    add(findClusterOfSyncedName(name))
+  addByNamingConvention(output, addCluster)
+  addFromCommands(output, addCluster)
+
+  const lines = output.rawLines
+  if (lines.length > maxShortTextLines) {
+    const promisingLines = lines.filter((line) => /serviceaccount:|-x-|with chart/.test(line))
+    addFromMessages(promisingLines, addCluster)
+    return clusters
+  }
+  addFromControlPlaneLines(output, addCluster)
+  completeNamespacesFromKubelet(lines, clusters)
+  addFromMessages(lines, addCluster)
   return clusters
 }
 
-type AddCluster = (name: string | undefined, namespace?: string) => void
+/** Returns the virtual cluster that an object's name, labels, images or table row identify, if any. */
+function findClusterOfObject(object: SeenObject): string | undefined {
+  const { name, labels, images, kind, row } = object
+  const syncingCluster = findClusterOfSyncedName(name)
+  if (syncingCluster !== undefined) return syncingCluster
+  if (isShortenedSyncedName(name)) return /vcluster\.loft\.sh\/managed-by=([a-z0-9-]+)/.exec(labels)?.[1]
 
-function addFromObjects({ objects, rows, findByName, findSection }: Evidence, add: AddCluster): void {
-  for (const { name, namespace, labels, images, kind, row, installs } of objects) {
-    // `installs` is the release that an Argo CD Application installs.
-    add(installs?.name, installs?.namespace)
-    const owner = findClusterOfSyncedName(name)
-    if (owner !== undefined) add(owner, namespace)
-    else if (isShortenedSyncedName(name))
-      add(/vcluster\.loft\.sh\/managed-by=([a-z0-9-]+)/.exec(labels)?.[1], namespace)
-    else if (/\bapp=vcluster(?:-etcd)?(?![\w-])/.test(labels))
-      add(readReleaseLabel(labels) ?? stripPodSuffix(name).replace(/-etcd$/, ''), namespace)
-    else if (images.some((image) => vclusterImagePattern.test(image)))
-      add(kind === 'statefulset' || kind === 'deployment' ? name : stripPodSuffix(name), namespace)
-    else if (kind === 'release' && /^vcluster-v?\d/.test(row['CHART'] ?? '')) add(name, namespace)
-    else if (kind === 'vcluster') add(name, namespace)
-    // A control plane's Service is recognised by its ports: 443 for the API, and 10250, where it stands in
-    // for the kubelets.
-    else if (kind === 'service' && /^443(?::\d+)?\/TCP,10250\b/.test(row['PORT(S)'] ?? ''))
-      add(name, namespace)
-  }
-  // The vCluster CLI and most pipelines name the namespace or the Application `vcluster-NAME`.
-  for (const { name, images, kind, line, ...object } of [...objects, ...rows.values()]) {
-    const namespace = object.namespace ?? findSection(line).command?.namespace
-    const nameFromNamespace = namespace?.replace(/^vcluster-/, '')
-    const clusterName =
-      name === nameFromNamespace ? name : stripPodSuffix(name.replace(/^data-/, '')).replace(/-etcd$/, '')
-    const followsNamingConvention =
-      namespace === `vcluster-${clusterName}` ||
-      findByName(`vcluster-${clusterName}`).some((candidate) => candidate.kind === 'application')
-    if (images.length === 0 && followsNamingConvention && partKinds.test(kind)) add(clusterName, namespace)
+  const hasChartLabel = /\bapp=vcluster(?:-etcd)?(?![\w-])/.test(labels)
+  if (hasChartLabel) return readReleaseLabel(labels) ?? podNameToClusterName(name)
+
+  const hasVclusterImage = images.some((image) => vclusterImagePattern.test(image))
+  if (hasVclusterImage) return kind === 'statefulset' || kind === 'deployment' ? name : stripPodSuffix(name)
+
+  const isVclusterRelease = kind === 'release' && /^vcluster-v?\d/.test(row['CHART'] ?? '')
+  // A control plane's Service has the ports 443, for the API, and 10250, where it stands in for the kubelets.
+  const isControlPlaneService = kind === 'service' && /^443(?::\d+)?\/TCP,10250\b/.test(row['PORT(S)'] ?? '')
+  return isVclusterRelease || isControlPlaneService || kind === 'vcluster' ? name : undefined
+}
+
+/** The vCluster CLI and most pipelines name the namespace or the Argo CD Application `vcluster-NAME`. */
+function addByNamingConvention(output: Evidence, addCluster: AddCluster): void {
+  // An empty kind is an unknown one.
+  const controlPlaneKindPattern = /^(?:pod|statefulset|deployment|replicaset|persistentvolumeclaim|event|)$/
+  for (const object of [...output.objects, ...output.rows.values()]) {
+    // Images are better evidence than names, and `findClusterOfObject` has already judged them.
+    if (object.images.length > 0 || !controlPlaneKindPattern.test(object.kind)) continue
+    const namespace = object.namespace ?? output.findSection(object.line).command?.namespace
+    const isNamedLikeNamespace = object.name === namespace?.replace(/^vcluster-/, '')
+    // The volume claim `data-dev-0` belongs to the pod `dev-0`.
+    const podName = object.name.replace(/^data-/, '')
+    const clusterName = isNamedLikeNamespace ? object.name : podNameToClusterName(podName)
+    const conventionalName = `vcluster-${clusterName}`
+    const followsConvention =
+      namespace === conventionalName ||
+      output.findByName(conventionalName).some(({ kind }) => kind === 'application')
+    if (followsConvention) addCluster(clusterName, namespace)
   }
 }
 
-/** The kinds of objects that are named after a control plane. The empty kind is an unknown one. */
-const partKinds = /^(?:pod|statefulset|deployment|replicaset|persistentvolumeclaim|event|)$/
-
-function addFromCommands({ sections, rawLines: lines }: Evidence, add: AddCluster): void {
-  for (const { command, start } of sections) {
+function addFromCommands(output: Evidence, addCluster: AddCluster): void {
+  const searchedLogLineCount = 30
+  for (const { command, start } of output.sections) {
     if (!command) continue
     const { tool, verb, object, namespace, context = '', args } = command
-    const [, connectedCluster, hostNamespace] = connectedContextPattern.exec(context) ?? []
-    add(connectedCluster, hostNamespace)
-    if (tool === 'vcluster') add(object.name, namespace)
+    const connectedCluster = connectedContextPattern.exec(context)?.groups
+    addCluster(connectedCluster?.['name'], connectedCluster?.['namespace'])
+    if (tool === 'vcluster') addCluster(object.name, namespace)
+
     // For example, `helm install NAME loft/vcluster`.
-    if (tool === 'helm' && /(?:^|\/)vcluster(?:$|-\d|:)/.test(args[1] ?? '')) add(args[0], namespace)
-    // A pod whose log starts with lines of vCluster is a control plane.
-    if (tool === 'kubectl' && verb === 'logs' && object.name !== undefined)
-      if (lines.slice(start, start + 30).some((line) => line.includes('"component": "vcluster"')))
-        add(stripPodSuffix(object.name), namespace)
+    const [releaseName, chart = ''] = args
+    if (tool === 'helm' && /(?:^|\/)vcluster(?:$|-\d|:)/.test(chart)) addCluster(releaseName, namespace)
+
+    if (tool === 'kubectl' && verb === 'logs' && object.name !== undefined) {
+      const firstLogLines = output.rawLines.slice(start, start + searchedLogLineCount)
+      const isControlPlaneLog = firstLogLines.some((line) => line.includes('"component": "vcluster"'))
+      if (isControlPlaneLog) addCluster(stripPodSuffix(object.name), namespace)
+    }
   }
+}
+
+function addFromControlPlaneLines(output: Evidence, addCluster: AddCluster): void {
+  for (const [lineIndex, line] of output.rawLines.entries()) {
+    for (const pattern of controlPlaneLinePatterns) {
+      const name = pattern.exec(line)?.groups?.['cluster']
+      if (name !== undefined) addCluster(name, output.findSection(lineIndex).command?.namespace)
+    }
+  }
+}
+
+function completeNamespacesFromKubelet(lines: readonly string[], clusters: VirtualClusters): void {
+  for (const line of lines) {
+    const { pod = '', namespace } = kubeletPodPattern.exec(line)?.groups ?? {}
+    const cluster = clusters.get(podNameToClusterName(pod))
+    if (cluster) cluster.namespace ??= namespace
+  }
+}
+
+function addFromMessages(lines: readonly string[], addCluster: AddCluster): void {
+  const text = lines.join('\n')
+  for (const pattern of clusterMessagePatterns) {
+    for (const { groups } of text.matchAll(pattern)) addCluster(groups?.['name'], groups?.['namespace'])
+  }
+  const words = text.match(/[a-z0-9][a-z0-9-]*/g) ?? []
+  const syncedNames = new Set(words.filter((word) => word.includes('-x-')))
+  for (const syncedName of syncedNames) addCluster(findClusterOfSyncedName(syncedName))
+}
+
+/** Returns `dev` for `web-x-shop-x-dev`, and undefined for a name that is shortened or not synced. */
+function findClusterOfSyncedName(name: string): string | undefined {
+  if (isShortenedSyncedName(name)) return undefined
+  const maxSearchedLength = 200
+  return syncedNamePattern.exec(name.slice(-maxSearchedLength))?.groups?.['cluster']
 }
 
 /**
- * Patterns for lines that can only be about a control-plane pod. Group 1 is the name of the virtual cluster.
+ * Checks whether vCluster has truncated a synced name to the 63 characters that Kubernetes allows, and
+ * appended a hash. The cluster name at its end is then incomplete.
  */
-const controlPlaneLines: readonly RegExp[] = [
-  /pod\/([a-z0-9-]+)-\d+\s+(?:Stopping|Created|Started) container:? "?(?:syncer|vcluster)\b/,
-  // While it waits, the vCluster CLI reports no other pods.
-  /^\[?\d\d:\d\d:\d\d\]? \[?(?:warn|info)\]?\s+Pod ([a-z0-9-]+)-\d+: /,
-]
+export function isShortenedSyncedName(name: string): boolean {
+  const isAtLengthLimit = name.length >= 62 && name.length <= 63
+  return isAtLengthLimit && /-[0-9a-f]{10}$/.test(name)
+}
 
-function addFromLines({ rawLines: lines, findSection }: Evidence, add: AddCluster): void {
-  for (const [index, line] of lines.entries())
-    for (const pattern of controlPlaneLines) {
-      const name = pattern.exec(line)?.[1]
-      if (name !== undefined) add(name, findSection(index).command?.namespace)
-    }
+/** Returns `dev` for the control-plane pod `dev-0` and for the etcd pod `dev-etcd-0`. */
+function podNameToClusterName(podName: string): string {
+  return stripPodSuffix(podName).replace(/-etcd$/, '')
+}
+
+/**
+ * Removes the ordinal or random suffix from the name of a pod or ReplicaSet, which leaves its workload's
+ * name.
+ */
+function stripPodSuffix(name: string): string {
+  return name.replace(/-[0-9a-f]{6,10}-[a-z0-9]{5}$|-[0-9a-f]{8,10}$|-\d+$/, '')
+}
+
+/** Returns `dev` for the labels `app=vcluster,release=dev`. */
+export function readReleaseLabel(labelsText: string): string | undefined {
+  return /(?<![\w./-])release=([a-z0-9-]+)/.exec(labelsText)?.[1]
+}
+
+/** Returns true unless both namespaces are known and differ. */
+export function isInNamespace(object: Pick<VirtualCluster, 'namespace'>, namespace?: string): boolean {
+  return object.namespace === undefined || namespace === undefined || object.namespace === namespace
 }

@@ -22,11 +22,11 @@ export interface Evidence {
   readonly lines: readonly string[]
   /** The same lines with nothing left out. */
   readonly rawLines: readonly string[]
-  /** The number of each line in the original text, from 0. */
+  /** For each line, the index of the pasted line that it was made from. */
   readonly origins: readonly number[]
   readonly sections: readonly OutputSection[]
   readonly objects: readonly SeenObject[]
-  /** The object or event of a table row, by its line. */
+  /** The object or event that each row of a table shows, by the index of the row's line. */
   readonly rows: ReadonlyMap<number, SeenObject>
   /** Returns the section (one command, table or description) that a line belongs to. */
   readonly findSection: (line: number) => OutputSection
@@ -34,68 +34,91 @@ export interface Evidence {
 }
 
 /**
- * Limits a line to 20,000 characters, from its start and its end, before any pattern is matched against it.
+ * Matches a pod as the kubelet names it: `pod=web_shop(UID)`, `pod web_shop(UID)` or `pod: "web_shop(UID)"`.
  */
-const truncateLine = (line: string): string =>
-  line.length > 20_000 ? `${line.slice(0, 15_000)} … ${line.slice(-5000)}` : line
+export const kubeletPodPattern = /\bpod(?:[= ]|: ")(?<pod>[a-z0-9-]+)_(?<namespace>[a-z0-9-]+)\(/
 
-/** Parses the objects in a text, and blanks the lines that are not messages about the present. */
-export function readEvidence(escapedLines: readonly string[]): Evidence {
-  // 1. Bring all output into one format, and split it into sections.
-  const plainLines = escapedLines.map((line) => (line === '' ? line : normalizeOutputLine(line)))
-  const { lines: describedLines, origins } = describeObjects(replaceColumnBars(plainLines), escapedLines)
-  const rawLines = describedLines.map(truncateLine)
-  const { messages: lines, sections, objects, rows, events } = readSections(rawLines)
+/** Longer texts are not searched for the kubelet's messages. */
+const maxSearchedLineCount = 20_000
+
+/** Of a longer line, only the start and the end are kept, before any pattern is matched against it. */
+const maxLineLength = 20_000
+const keptStartLength = 15_000
+const keptEndLength = 5000
+
+/** An output that is repeated thousands of times says nothing new, so only the latest objects count. */
+const maxObjectsPerName = 20
+
+/** Finds the commands and objects in the pasted lines, and which lines can report a current fault. */
+export function readEvidence(pastedLines: readonly string[]): Evidence {
+  const { allLines, origins } = convertToCommonFormat(pastedLines)
+  const { messages, sections, objects, rows, events } = readSections(allLines)
   const findSection = createSectionFinder(sections)
-  // 2. Complete the namespace and context of each object, from its command and, unless the text is very long,
-  //    from the kubelet's lines.
+  const findByName = createNameLookup(objects)
+
   const eventRows = [...rows.values()].filter(({ kind }) => kind === 'event')
   for (const object of [...objects, ...eventRows]) {
     const { command } = findSection(object.line)
     object.namespace ??= command?.namespace
     object.context = command?.context
   }
-  const findByName = createNameLookup(objects)
-  if (rawLines.length <= 20_000) addNamespaces(rawLines, findByName)
-  // 3. Blank the events whose problem is over.
-  const state = { findByName, listedNamespaces: findFullyListedNamespaces(sections) }
-  for (const { line } of findPastEvents([...events, ...eventRows.map(convertRowToEvent)], state)) {
-    lines[line] = ''
-    const row = rows.get(line)
-    if (row) row.isReady = undefined
+  if (allLines.length <= maxSearchedLineCount) completeNamespacesFromKubelet(allLines, findByName)
+
+  // An event whose problem is over reports no fault, neither by its message nor as a row that is not ready.
+  const allEvents = [...events, ...eventRows.map(convertRowToEvent)]
+  const listedNamespaces = findFullyListedNamespaces(sections)
+  for (const { line } of findPastEvents(allEvents, { findByName, listedNamespaces })) {
+    messages[line] = ''
+    const eventRow = rows.get(line)
+    if (eventRow) eventRow.isReady = undefined
   }
-  return { lines, rawLines, origins, sections, objects, rows, findSection, findByName }
+  return { lines: messages, rawLines: allLines, origins, sections, objects, rows, findSection, findByName }
 }
 
-/** Returns the namespaces of which a command lists every pod, because it has no name, selector or pipe. */
-const findFullyListedNamespaces = (sections: readonly OutputSection[]): ReadonlySet<string> =>
-  new Set(
-    sections.flatMap(({ command, table }) => {
-      // Only a table of pods has the column RESTARTS.
-      if (command?.verb !== 'get' || !table?.titles.includes('RESTARTS')) return []
-      const isUnfiltered = command.args.length === 1 && !/[|/]| -l|selector/.test(command.text)
-      return isUnfiltered ? (command.namespace ?? []) : []
-    }),
-  )
+/** Rewrites tables, JSON and YAML into the formats of `kubectl get` and `kubectl describe`. */
+function convertToCommonFormat(pastedLines: readonly string[]) {
+  const cleanLines = pastedLines.map((line) => (line === '' ? line : normalizeOutputLine(line)))
+  // Parsing JSON needs the pasted lines too, because their backslash escapes are intact.
+  const converted = describeObjects(replaceColumnBars(cleanLines), pastedLines)
+  return { allLines: converted.lines.map(truncateLine), origins: converted.origins }
+}
 
-/** The kubelet writes pod=NAME_NAMESPACE(UID). */
-export const kubeletPodPattern = /\bpod(?:[= ]|: ")([a-z0-9-]+)_([a-z0-9-]+)\(/
+function truncateLine(line: string): string {
+  if (line.length <= maxLineLength) return line
+  return `${line.slice(0, keptStartLength)} … ${line.slice(-keptEndLength)}`
+}
 
-function addNamespaces(lines: readonly string[], findByName: Evidence['findByName']): void {
+/** Returns the namespaces of which a command lists every pod. */
+function findFullyListedNamespaces(sections: readonly OutputSection[]): ReadonlySet<string> {
+  const namespaces = new Set<string>()
+  for (const { command, table } of sections) {
+    // Only a table of pods has the column RESTARTS.
+    if (command?.verb !== 'get' || !table?.titles.includes('RESTARTS')) continue
+    const namesOnlyKind = command.args.length === 1
+    // These are a pipe, a name as in `pod/web`, and a label selector.
+    const hasFilter = /[|/]| -l|selector/.test(command.text)
+    if (namesOnlyKind && !hasFilter && command.namespace !== undefined) namespaces.add(command.namespace)
+  }
+  return namespaces
+}
+
+function completeNamespacesFromKubelet(lines: readonly string[], findObjects: Evidence['findByName']): void {
   for (const line of lines) {
-    const [, pod, namespace] = kubeletPodPattern.exec(line) ?? []
-    for (const object of pod === undefined ? [] : findByName(pod)) object.namespace ??= namespace
+    const { pod, namespace } = kubeletPodPattern.exec(line)?.groups ?? {}
+    if (pod === undefined) continue
+    for (const object of findObjects(pod)) object.namespace ??= namespace
   }
 }
 
 function createSectionFinder(sections: readonly OutputSection[]): Evidence['findSection'] {
   const starts = sections.map(({ start }) => start)
-  return (line) =>
-    sections[findLineIndex(starts, line)] ?? { start: 0, command: null, object: null, table: null }
+  return (line) => {
+    const sectionIndex = findLineIndex(starts, line)
+    return sections[sectionIndex] ?? { start: 0, command: null, object: null, table: null }
+  }
 }
 
 function createNameLookup(objects: readonly SeenObject[]): Evidence['findByName'] {
   const objectsByName = groupItems(objects, ({ name }) => name)
-  // Outputs that are repeated thousands of times say nothing new.
-  return (name) => objectsByName.get(name)?.slice(-20) ?? []
+  return (name) => objectsByName.get(name)?.slice(-maxObjectsPerName) ?? []
 }

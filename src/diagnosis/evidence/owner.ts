@@ -14,108 +14,134 @@ import type { Evidence } from './evidence.ts'
 // plane, etcd or workload. vCluster names its copy of a tenant's object NAME-x-NAMESPACE-x-VCLUSTER (a
 // "synced name").
 
-/** The owner of an object. */
 export interface ObjectOwner {
+  /** `other` if the object does not belong to vCluster, and `unknown` if no role is evident. */
   readonly role: Role
   readonly cluster?: VirtualCluster | undefined
 }
 
-/**
- * Finds the owner that a label, an image or a name proves. The role is `other` if the object is proven not to
- * belong to vCluster.
- */
+/** Finds the virtual cluster and the role of an object, from its name, labels and images. */
 export function findProvenOwner(
   objectName: string,
   namespace: string | undefined,
-  { findByName }: Pick<Evidence, 'findByName'>,
+  output: Pick<Evidence, 'findByName'>,
   clusters: VirtualClusters,
 ): ObjectOwner {
   // A volume claim (`data-web-0`) belongs to its pod (`web-0`).
   const name = objectName.replace(/^data-(?=.*-\d+$)/, '')
-  if (isShortenedSyncedName(name) && name.includes('-x-'))
-    return findOwnerOfShortenedName(name, namespace, clusters)
-  const { namespace: tenantNamespace, cluster: clusterName } = syncedNamePattern.exec(name)?.groups ?? {}
-  if (clusterName !== undefined)
-    return {
-      role: tenantNamespace === 'kube-system' && name.startsWith('coredns') ? 'coredns' : 'workload',
-      cluster: clusters.get(clusterName) ?? { name: clusterName, namespace: undefined },
-    }
-  // The chart's labels `app` and `release` prove a control plane or its etcd.
-  const sameNameObjects = findByName(name).filter((other) => isInNamespace(other, namespace))
-  const images = sameNameObjects.flatMap((seen) => seen.images)
-  const labels = sameNameObjects.map((seen) => seen.labels).join(' ')
-  const [, app] = /(?<![\w./-])app=(vcluster(?:-etcd)?)(?![\w-])/.exec(labels) ?? []
-  const labeledCluster = app === undefined ? undefined : clusters.get(readReleaseLabel(labels) ?? '')
-  if (labeledCluster) return { role: app === 'vcluster' ? 'control-plane' : 'etcd', cluster: labeledCluster }
-  // A pod of the backup job belongs to its cluster, but is neither its control plane nor a workload.
-  const backedUpCluster = clusters.get(/^(.+)-backup-/.exec(name)?.[1] ?? '')
-  if (
-    backedUpCluster &&
-    isInNamespace(backedUpCluster, namespace) &&
-    !matchControlPlaneName(name, namespace, clusters)
-  )
-    return { role: 'unknown', cluster: backedUpCluster }
-  // Images or the label of another chart prove that it is not vCluster's. Otherwise, the name decides.
-  const isForeign =
-    images.length > 0 &&
-    !images.some((image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image)) &&
-    !/\bapp=vcluster/.test(labels)
-  if (isForeign) return { role: /\bcoredns\b/.test(images.join(' ')) ? 'coredns' : 'other' }
-  if (/helm\.sh\/chart=(?!vcluster)/.test(labels)) return { role: 'other' }
-  const member = matchControlPlaneName(name, namespace, clusters)
-  if (member) return member
+  const syncedMembership = matchSyncedName(name, namespace, clusters)
+  if (syncedMembership) return syncedMembership
+
+  const sameNameObjects = output.findByName(name).filter((object) => isInNamespace(object, namespace))
+  const images = sameNameObjects.flatMap((object) => object.images)
+  const labelsText = sameNameObjects.map((object) => object.labels).join(' ')
+  const membership =
+    matchChartLabels(labelsText, clusters) ??
+    matchBackupName(name, namespace, clusters) ??
+    matchOtherSoftware(images, labelsText) ??
+    matchControlPlaneName(name, namespace, clusters)
+  if (membership) return membership
   if (name.startsWith('coredns-')) return { role: 'coredns' }
-  // If the text has virtual clusters and a pod fits none of them, it belongs to something else.
+
+  const isPodOfNoKnownCluster = clusters.size > 0 && sameNameObjects.some(({ kind }) => kind === 'pod')
+  return { role: isPodOfNoKnownCluster ? 'other' : 'unknown' }
+}
+
+function matchSyncedName(
+  name: string,
+  namespace: string | undefined,
+  clusters: VirtualClusters,
+): ObjectOwner | null {
+  // `isShortenedSyncedName` looks only at the length and the hash.
+  if (isShortenedSyncedName(name) && name.includes('-x-'))
+    return matchShortenedName(name, namespace, clusters)
+  const { namespace: tenantNamespace, cluster: clusterName } = syncedNamePattern.exec(name)?.groups ?? {}
+  if (clusterName === undefined) return null
   return {
-    role: clusters.size > 0 && sameNameObjects.some((seen) => seen.kind === 'pod') ? 'other' : 'unknown',
+    role: getSyncedObjectRole(name, tenantNamespace),
+    cluster: clusters.get(clusterName) ?? { name: clusterName, namespace: undefined },
   }
+}
+
+function getSyncedObjectRole(name: string, tenantNamespace: string | undefined): Role {
+  return tenantNamespace === 'kube-system' && name.startsWith('coredns') ? 'coredns' : 'workload'
+}
+
+/** Recognises a control plane or its etcd by the chart's labels, such as `app=vcluster,release=dev`. */
+function matchChartLabels(labelsText: string, clusters: VirtualClusters): ObjectOwner | null {
+  const appLabel = /(?<![\w./-])app=(vcluster(?:-etcd)?)(?![\w-])/.exec(labelsText)?.[1]
+  if (appLabel === undefined) return null
+  const cluster = clusters.get(readReleaseLabel(labelsText) ?? '')
+  if (!cluster) return null
+  return { role: appLabel === 'vcluster' ? 'control-plane' : 'etcd', cluster }
+}
+
+/** A pod of the backup job, such as `dev-backup-123`, belongs to its cluster, but has none of the roles. */
+function matchBackupName(
+  name: string,
+  namespace: string | undefined,
+  clusters: VirtualClusters,
+): ObjectOwner | null {
+  const cluster = clusters.get(/^(.+)-backup-/.exec(name)?.[1] ?? '')
+  if (!cluster || !isInNamespace(cluster, namespace)) return null
+  // A virtual cluster can itself be called `dev-backup`.
+  if (matchControlPlaneName(name, namespace, clusters)) return null
+  return { role: 'unknown', cluster }
+}
+
+/** Recognises an object that has only images of other software, or the label of another chart. */
+function matchOtherSoftware(images: readonly string[], labelsText: string): ObjectOwner | null {
+  const hasSignOfVcluster =
+    images.some((image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image)) ||
+    /\bapp=vcluster/.test(labelsText)
+  if (images.length > 0 && !hasSignOfVcluster) {
+    const isCoreDns = /\bcoredns\b/.test(images.join(' '))
+    return { role: isCoreDns ? 'coredns' : 'other' }
+  }
+  const isFromOtherChart = /helm\.sh\/chart=(?!vcluster)/.test(labelsText)
+  return isFromOtherChart ? { role: 'other' } : null
 }
 
 /** Limits the time, because every shortened name is compared with every cluster. */
 const maxComparedClusters = 200
 
 /**
- * vCluster shortens long synced names. The owner is then the only cluster that fits the namespace and what
+ * A synced name that vCluster has shortened belongs to the only cluster that fits the namespace and what
  * remains of the name.
  */
-function findOwnerOfShortenedName(
+function matchShortenedName(
   name: string,
   namespace: string | undefined,
   clusters: VirtualClusters,
 ): ObjectOwner {
-  const [, tenantNamespace, clusterPrefix = ''] = name.replace(/-[0-9a-f]{10}$/, '').split('-x-')
+  const nameWithoutHash = name.replace(/-[0-9a-f]{10}$/, '')
+  const [, tenantNamespace, clusterPrefix = ''] = nameWithoutHash.split('-x-')
   const comparedClusters = clusters.size > maxComparedClusters ? [] : [...clusters.values()]
-  const [cluster, ...others] = comparedClusters.filter(
+  const fittingClusters = comparedClusters.filter(
     (candidate) => candidate.name.startsWith(clusterPrefix) && isInNamespace(candidate, namespace),
   )
   return {
-    role: tenantNamespace === 'kube-system' && name.startsWith('coredns') ? 'coredns' : 'workload',
-    cluster: others.length === 0 ? cluster : undefined,
+    role: getSyncedObjectRole(name, tenantNamespace),
+    cluster: fittingClusters.length === 1 ? fittingClusters[0] : undefined,
   }
 }
 
-/**
- * The suffixes that follow the name of a cluster in the names of its parts. A ReplicaSet has a hash, and its
- * pods have five more characters.
- */
+/** The suffixes that follow the name of a cluster, here `dev`, in the names of its parts. */
 const nameSuffixes = [
-  ['control-plane', /$/],
-  ['etcd', /-etcd(?:-\d+|-headless)?$/],
-  ['control-plane', /-(?:\d+|headless)$/],
-  ['control-plane', /-[0-9a-f]{8,10}$/],
-  ['control-plane', /-[0-9a-f]{6,10}-[a-z0-9]{5}$/],
+  { role: 'control-plane', suffix: /$/ }, // dev, without a suffix
+  { role: 'etcd', suffix: /-etcd(?:-\d+|-headless)?$/ }, // dev-etcd-0
+  { role: 'control-plane', suffix: /-(?:\d+|headless)$/ }, // dev-0
+  { role: 'control-plane', suffix: /-[0-9a-f]{8,10}$/ }, // dev-5d9c7b6f4, a ReplicaSet
+  { role: 'control-plane', suffix: /-[0-9a-f]{6,10}-[a-z0-9]{5}$/ }, // dev-5d9c7b6f4-x2k8p, its pod
 ] as const
 
-/**
- * Returns the owner if the name is that of a pod, workload or Service of a known control plane, or of its
- * etcd.
- */
+/** Recognises the name of a pod, workload or Service of a known control plane, or of its etcd. */
 function matchControlPlaneName(
   name: string,
   namespace: string | undefined,
   clusters: VirtualClusters,
 ): ObjectOwner | null {
-  for (const [role, suffix] of nameSuffixes) {
+  for (const { role, suffix } of nameSuffixes) {
     const cluster = suffix.test(name) ? clusters.get(name.replace(suffix, '')) : undefined
     if (cluster && isInNamespace(cluster, namespace)) return { role, cluster }
   }
@@ -123,22 +149,22 @@ function matchControlPlaneName(
 }
 
 /**
- * Adds the cluster that the user's file and options name, if the text shows one of its objects, or names no
- * other.
+ * Adds the cluster that the user's file and options name, if the text is about it. It then replaces a cluster
+ * of the same name in another namespace.
  */
 export function addRequestedCluster(
   clustersInText: VirtualClusters,
   requestedCluster: VirtualCluster,
   { objects }: Evidence,
 ): VirtualClusters {
-  const requestedOnly = new Map([[requestedCluster.name, requestedCluster]])
-  const isShown = objects.some(({ name, namespace }) => matchControlPlaneName(name, namespace, requestedOnly))
-  const namesake = clustersInText.get(requestedCluster.name)
-  // Two namespaces can have clusters of the same name.
-  const isNamesakeElsewhere =
-    namesake?.namespace !== undefined && !isInNamespace(requestedCluster, namesake.namespace)
-  const isElsewhereOnly =
-    isNamesakeElsewhere && !objects.some(({ namespace }) => namespace === requestedCluster.namespace)
-  const shouldAdd = namesake ? isNamesakeElsewhere && !isElsewhereOnly : clustersInText.size === 0 || isShown
-  return shouldAdd ? new Map([...clustersInText, ...requestedOnly]) : clustersInText
+  const onlyRequested = new Map([[requestedCluster.name, requestedCluster]])
+  const withRequested = new Map([...clustersInText, ...onlyRequested])
+  const sameNameCluster = clustersInText.get(requestedCluster.name)
+  if (sameNameCluster) {
+    if (isInNamespace(requestedCluster, sameNameCluster.namespace)) return clustersInText
+    const showsRequestedNamespace = objects.some(({ namespace }) => namespace === requestedCluster.namespace)
+    return showsRequestedNamespace ? withRequested : clustersInText
+  }
+  const isShown = objects.some(({ name, namespace }) => matchControlPlaneName(name, namespace, onlyRequested))
+  return isShown || clustersInText.size === 0 ? withRequested : clustersInText
 }

@@ -1,194 +1,189 @@
 import { connectedContextPattern, type VirtualClusters } from './clusters.ts'
 import { type Evidence, kubeletPodPattern, type OutputSection, type SeenObject } from './evidence.ts'
 import { type ObjectOwner, findProvenOwner } from './owner.ts'
+import { findMentionedObjectName, type MentionedObjectName } from './names-in-message.ts'
 
-// Finds the "subject" of a line in pasted output: the Kubernetes object that the line is about, and the
-// virtual cluster that it belongs to.
+// Finds the Kubernetes object that a line of pasted output is about, and the virtual cluster that it belongs
+// to.
 
-/** The object that a line is about. */
 export interface LineSubject extends ObjectOwner {
   readonly name?: string | undefined
-  /** Empty if unknown. */
+  /** In lowercase and singular, such as `pod`, `event`, or `release` for a Helm release. Empty if unknown. */
   readonly kind: string
   /** The object's namespace on the host cluster. */
   readonly namespace?: string | undefined
   /** Its namespace in the virtual cluster, if the output is from there. */
   readonly inside?: string | undefined
-  /** It belongs to a tenant, whose namespaces are not those of the host cluster. */
+  /** Whether the line is from or about the inside of a virtual cluster, which has its own namespaces. */
   readonly isTenant: boolean
   readonly node?: string | undefined
 }
 
-/** Messages that name an object with its namespace. */
-const qualifiedNamePatterns: readonly RegExp[] = [
-  /for release (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9-]+)/,
-  /system:serviceaccount:(?<namespace>[a-z0-9-]+):vc-(?:workload-)?(?<name>[a-z0-9-]+)/,
-  /\bpod(?:[= ]|: ")(?<name>[a-z0-9-]+)_(?<namespace>[a-z0-9-]+)\(/,
-  /assigned (?<namespace>[a-z0-9-]+)\/(?<name>[a-z0-9.-]+) to/,
-]
-
-/**
- * Matches the name of a pod or workload in forms such as `pod "a"`, `pod/a` and `statefulset/a`. Each form
- * has its own group.
- */
-const namePattern =
-  /\bpods? "([a-z0-9.-]+)"|\bpod\/([a-z0-9.-]+)|create Pod (\S+) in StatefulSet|StatefulSet\.apps "([^"]+)"|(?:statefulset|deployment|replicaset)\/([a-z0-9.-]+)|pods?\/"([a-z0-9.-]+)"|(?:\b[Pp]od|\b[Ll]og) (?:\w+ )?"?([a-z0-9][a-z0-9-]*-\d+)\b/
-
-const namespacePatterns: readonly RegExp[] = [
-  /-n "([a-z0-9-]+)"/,
-  /namespaces? "?([a-z0-9-]+)"?(?: because| exists| not found|$|;)/,
-]
-
-interface ObjectName {
-  readonly name: string | undefined
-  readonly namespace: string | undefined
+/** A line with what surrounds it. */
+interface LineInContext {
+  readonly line: string
+  readonly lineIndex: number
+  /** The object that the line shows, if it is a row of a table. */
+  readonly rowObject: SeenObject | undefined
+  /** The object whose `kubectl describe` output contains the line. */
+  readonly describedObject: OutputSection['object']
+  /** The command that printed the line. */
+  readonly command: OutputSection['command']
 }
 
-function findNameInLine(line: string): ObjectName {
-  const qualifiedName = qualifiedNamePatterns.map((pattern) => pattern.exec(line)?.groups).find(Boolean)
-  // "web-5d9c-" is a pod without its last part, because it was never created.
-  const [, ...names] = namePattern.exec(line) ?? []
+/** How far above a line we look for the lines that explain it. */
+const maxLinesAbove = 20
+
+/**
+ * Finds the object that a line is about. Sources, in order: the line itself, its table row, the described
+ * object, and the command.
+ */
+export function findLineSubject(lineIndex: number, output: Evidence, clusters: VirtualClusters): LineSubject {
+  if (isSchemaErrorOfOtherChart(lineIndex, output)) return { kind: 'release', role: 'other', isTenant: false }
+  const { object: describedObject, command } = output.findSection(lineIndex)
+  const rowObject = output.rows.get(lineIndex)
+  const context = { line: output.lines[lineIndex] ?? '', lineIndex, rowObject, describedObject, command }
+
+  const nameInMessage = findNameInMessage(context, output)
+  const name = nameInMessage.name ?? rowObject?.name ?? describedObject?.name ?? findNameInCommand(context)
+  const namespace = findHostNamespace(context, name, nameInMessage.namespace)
+  const membership =
+    findMembershipFromContext(context, name, clusters) ??
+    findMembershipFromMessage(context.line, { name, namespace }, output, clusters)
   return {
-    name: qualifiedName?.['name'] ?? names.find(Boolean)?.replace(/-$/, ''),
-    namespace:
-      qualifiedName?.['namespace'] ??
-      namespacePatterns.flatMap((pattern) => pattern.exec(line)?.[1] ?? [])[0],
+    name,
+    kind: inferKind(context, name),
+    namespace: describedObject?.installs?.namespace ?? namespace ?? membership.cluster?.namespace,
+    isTenant: isAboutVirtualClusterContent(context),
+    node: rowObject?.node ?? describedObject?.node,
+    ...membership,
   }
+}
+
+function listLinesUpTo(lineIndex: number, output: Evidence): readonly string[] {
+  return output.rawLines.slice(Math.max(0, lineIndex - maxLinesAbove), lineIndex + 1)
+}
+
+/** Helm prints the name of a chart above its schema errors. */
+function isSchemaErrorOfOtherChart(lineIndex: number, output: Evidence): boolean {
+  const textAbove = listLinesUpTo(lineIndex, output).join('\n')
+  return /following chart\(s\):\n[\w-]+:\n/.test(textAbove) && !/vcluster|controlPlane/i.test(textAbove)
+}
+
+function findNameInMessage(context: LineInContext, output: Evidence): MentionedObjectName {
+  const nameInLine = findMentionedObjectName(context.line)
+  const isObjectKnown = Boolean(nameInLine.name || context.rowObject?.name || context.describedObject)
+  if (isObjectKnown) return nameInLine
+  return findScheduledPod(context.lineIndex, output) ?? nameInLine
 }
 
 /**
  * Finds the pod of events that were pasted without their object: the scheduler's "Successfully assigned"
  * event above them names it.
  */
-function findScheduledPod(lineIndex: number, { rawLines }: Evidence): ObjectName | null {
-  for (const line of rawLines.slice(Math.max(0, lineIndex - 20), lineIndex + 1).toReversed()) {
-    if (!/^\s*(?:Normal|Warning)\s/.test(line)) break
-    if (line.includes('Successfully assigned ')) return findNameInLine(line)
+function findScheduledPod(lineIndex: number, output: Evidence): MentionedObjectName | null {
+  for (const line of listLinesUpTo(lineIndex, output).toReversed()) {
+    const isEvent = /^\s*(?:Normal|Warning)\s/.test(line)
+    if (!isEvent) break
+    if (line.includes('Successfully assigned ')) return findMentionedObjectName(line)
   }
   return null
 }
 
-/**
- * Checks whether a line is a Helm schema error of another chart than vCluster. Helm prints the chart's name
- * above its errors.
- */
-function isFaultOfOtherChart(lineIndex: number, { rawLines }: Evidence): boolean {
-  const linesAbove = rawLines.slice(Math.max(0, lineIndex - 20), lineIndex + 1).join('\n')
-  return /following chart\(s\):\n[\w-]+:\n/.test(linesAbove) && !/vcluster|controlPlane/i.test(linesAbove)
+function findNameInCommand({ command }: LineInContext): string | undefined {
+  const relevantKindPattern = /^(?:pod|statefulset|deployment|replicaset|release|vcluster)$/
+  return command && relevantKindPattern.test(command.object.kind) ? command.object.name : undefined
 }
 
-/**
- * Finds the object that a line is about. Sources, in order: the line itself, its table row, and its section's
- * object or command.
- */
-export function findLineSubject(
-  lineIndex: number,
-  evidence: Evidence,
-  clusters: VirtualClusters,
-): LineSubject {
-  const line = evidence.lines[lineIndex] ?? ''
-  const section = evidence.findSection(lineIndex)
-  const row = evidence.rows.get(lineIndex)
-  const { command } = section
-  if (isFaultOfOtherChart(lineIndex, evidence)) return { kind: 'release', role: 'other', isTenant: false }
-  // A request that a virtual cluster denied names a namespace inside that cluster, not the namespace of the
-  // release.
-  const isDeniedInside =
-    line.includes('User "system:anonymous"') ||
-    (command?.tool === 'vcluster' && command.verb === 'connect' && line.includes('forbidden: User '))
-  // The name: from the line, else from its row, its description, or the command.
-  const nameInLine = findNameInLine(line)
-  const scheduledPod =
-    nameInLine.name || row?.name || section.object ? null : findScheduledPod(lineIndex, evidence)
-  const statedName = { ...(scheduledPod ?? nameInLine), ...(isDeniedInside && { namespace: undefined }) }
-  const nameInCommand = /^(?:pod|statefulset|deployment|replicaset|release|vcluster)$/.test(
-    command?.object.kind ?? '',
-  )
-    ? command?.object.name
-    : undefined
-  const name = statedName.name ?? row?.name ?? section.object?.name ?? nameInCommand
-  // The namespace: that of a tenant's output is inside the virtual cluster, so it is not used.
-  const isTenant =
-    /-syncer\b|SyncError/.test(line) ||
-    connectedContextPattern.test(command?.context ?? '') ||
-    (command?.tool === 'vcluster' && command.inner !== '')
-  const surroundingNamespace =
-    row && row.name !== name
-      ? (row.namespace ?? command?.namespace)
-      : (row?.namespace ?? section.object?.namespace ?? command?.namespace)
-  const namespace = statedName.namespace ?? (isTenant ? undefined : surroundingNamespace)
-  const owner = findOwner({ line, name, namespace, row, section }, evidence, clusters)
-  return {
-    name,
-    kind: inferKind(line, name, row, section),
-    namespace: section.object?.installs?.namespace ?? namespace ?? owner.cluster?.namespace,
-    isTenant,
-    node: row?.node ?? section.object?.node,
-    ...owner,
-  }
-}
-
-function inferKind(
-  line: string,
+/** Finds the object's namespace on the host cluster. Namespaces inside a virtual cluster do not count. */
+function findHostNamespace(
+  context: LineInContext,
   name: string | undefined,
-  row: SeenObject | undefined,
-  { command }: OutputSection,
-): string {
-  if (row) return row.kind
+  namespaceInMessage: string | undefined,
+): string | undefined {
+  const { line, rowObject, describedObject, command } = context
+  const isConnectCommand = command?.tool === 'vcluster' && command.verb === 'connect'
+  const isDeniedByVirtualCluster =
+    line.includes('User "system:anonymous"') || (isConnectCommand && line.includes('forbidden: User '))
+  if (namespaceInMessage !== undefined && !isDeniedByVirtualCluster) return namespaceInMessage
+  if (isAboutVirtualClusterContent(context)) return undefined
+
+  const isRowOfAnotherObject = rowObject !== undefined && rowObject.name !== name
+  if (isRowOfAnotherObject) return rowObject.namespace ?? command?.namespace
+  return rowObject?.namespace ?? describedObject?.namespace ?? command?.namespace
+}
+
+function isAboutVirtualClusterContent({ line, command }: LineInContext): boolean {
+  const isFromSyncer = /-syncer\b|SyncError/.test(line)
+  // For example, `vcluster connect dev -- kubectl get pods`.
+  const runsThroughVclusterCli = command?.tool === 'vcluster' && command.inner !== ''
+  return isFromSyncer || runsThroughVclusterCli || connectedContextPattern.test(command?.context ?? '')
+}
+
+function inferKind({ line, rowObject, command }: LineInContext, name: string | undefined): string {
+  if (rowObject) return rowObject.kind
   if (command?.tool === 'helm' && name === command.object.name) return 'release'
-  return name !== undefined && name === kubeletPodPattern.exec(line)?.[1] ? 'pod' : ''
+  const isNamedByKubelet = name !== undefined && name === kubeletPodPattern.exec(line)?.groups?.['pod']
+  return isNamedByKubelet ? 'pod' : ''
 }
 
 /**
- * Matches a quoted object that is not a pod. If it has a synced name (`…-x-…`), the message is about a
- * tenant's workload.
+ * Tries an Argo CD Application, the kind of the row, the kubectl context and a Helm command, in this order.
  */
-const otherObject = /\b(?:configmap|secret|persistentvolumeclaim|service)s? "([a-z0-9.-]{1,253})"/i
-
-/**
- * Messages that must be about a tenant's workload: the syncer creates only tenants' objects, and adds its
- * init container only to their pods.
- */
-const aboutWorkload =
-  /(?:\bSyncError\b|\spod-syncer\s|Error syncing to |"controller": "pod").{0,1000}(?:create object|is forbidden|is invalid|denied the request)|container: vcluster-rewrite-hosts/
-
-interface LineContext extends ObjectName {
-  readonly line: string
-  readonly row: SeenObject | undefined
-  readonly section: OutputSection
-}
-
-/**
- * Finds the owner from the first source that tells: an Argo CD Application, the kind, the kubectl context,
- * the Helm command, then the names in the line.
- */
-function findOwner(
-  { line, name, namespace, row, section: { command, object } }: LineContext,
-  evidence: Evidence,
+function findMembershipFromContext(
+  { line, rowObject, describedObject, command }: LineInContext,
+  name: string | undefined,
   clusters: VirtualClusters,
-): ObjectOwner & Pick<LineSubject, 'inside'> {
-  if (object?.installs)
-    return { role: 'control-plane', cluster: clusters.get(object.installs.name) ?? object.installs }
-  if (row?.kind === 'node') return { role: 'unknown' }
-  if (row?.kind === 'namespace')
+): (ObjectOwner & Pick<LineSubject, 'inside'>) | null {
+  const release = describedObject?.installs
+  if (release) return { role: 'control-plane', cluster: clusters.get(release.name) ?? release }
+  if (rowObject?.kind === 'node') return { role: 'unknown' }
+  if (rowObject?.kind === 'namespace') {
     return { role: 'unknown', cluster: [...clusters.values()].find((cluster) => cluster.namespace === name) }
-  const [, connectedCluster, hostNamespace] = connectedContextPattern.exec(command?.context ?? '') ?? []
-  if (connectedCluster !== undefined)
+  }
+
+  const { name: clusterName, namespace: hostNamespace } =
+    connectedContextPattern.exec(command?.context ?? '')?.groups ?? {}
+  if (clusterName !== undefined) {
     return {
       role: name?.startsWith('coredns-') ? 'coredns' : 'workload',
-      inside: row?.namespace ?? command?.namespace,
-      cluster: clusters.get(connectedCluster) ?? { name: connectedCluster, namespace: hostNamespace },
+      inside: rowObject?.namespace ?? command?.namespace,
+      cluster: clusters.get(clusterName) ?? { name: clusterName, namespace: hostNamespace },
     }
+  }
+
+  if (command?.tool !== 'helm') return null
   // For example, `helm install NAME bitnami/redis`.
-  const isForeignChart =
-    command?.tool === 'helm' &&
-    name === command.args[0] &&
-    /^[\w-]+\/(?!vcluster)[\w-]+$/.test(command.args[1] ?? '') &&
-    !line.includes('vcluster')
-  if (isForeignChart) return { role: 'other' }
-  const owner = name === undefined ? null : findProvenOwner(name, namespace, evidence, clusters)
-  if (owner && (owner.cluster || owner.role === 'coredns')) return owner
-  const [, mentionedName = ''] = otherObject.exec(line) ?? []
-  if (mentionedName.includes('-x-')) return findProvenOwner(mentionedName, namespace, evidence, clusters)
-  return aboutWorkload.test(line) ? { role: 'workload' } : (owner ?? { role: 'unknown' })
+  const [releaseName, chart = ''] = command.args
+  const installsOtherChart = name === releaseName && /^[\w-]+\/(?!vcluster)[\w-]+$/.test(chart)
+  return installsOtherChart && !line.includes('vcluster') ? { role: 'other' } : null
+}
+
+/** Matches a quoted object that is not a pod, such as `secret "db-x-shop-x-dev"`. */
+const quotedObjectPattern =
+  /\b(?:configmap|secret|persistentvolumeclaim|service)s? "(?<name>[a-z0-9.-]{1,253})"/i
+
+/** Matches the syncer's failure to create an object. It creates only objects of tenants. */
+const syncerFailurePattern =
+  /(?:\bSyncError\b|\spod-syncer\s|Error syncing to |"controller": "pod").{0,1000}(?:create object|is forbidden|is invalid|denied the request)/
+
+/** Tries the object's name, then a synced name (`…-x-…`) in the message, then the wording of the message. */
+function findMembershipFromMessage(
+  line: string,
+  { name, namespace }: MentionedObjectName,
+  output: Evidence,
+  clusters: VirtualClusters,
+): ObjectOwner {
+  const membership: ObjectOwner =
+    name === undefined ? { role: 'unknown' } : findProvenOwner(name, namespace, output, clusters)
+  const isConclusive = membership.cluster !== undefined || membership.role === 'coredns'
+  if (isConclusive) return membership
+
+  const quotedName = quotedObjectPattern.exec(line)?.groups?.['name'] ?? ''
+  if (quotedName.includes('-x-')) return findProvenOwner(quotedName, namespace, output, clusters)
+
+  // The syncer adds this init container only to the pods of tenants.
+  const isAboutWorkload =
+    syncerFailurePattern.test(line) || line.includes('container: vcluster-rewrite-hosts')
+  return isAboutWorkload ? { role: 'workload' } : membership
 }

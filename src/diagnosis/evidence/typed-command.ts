@@ -10,20 +10,20 @@ export interface TypedCommand {
   readonly verb: string
   /** The arguments after the verb. */
   readonly args: readonly string[]
-  /** The command after `--`, which runs elsewhere. */
+  /** The command after `--`, as in `vcluster connect dev -- kubectl get pods`. Empty if there is none. */
   readonly inner: string
   readonly text: string
   readonly namespace: string | undefined
   readonly context: string | undefined
-  /** The object that it names. */
+  /** The object that the command acts on, such as the pod of `kubectl logs`. */
   readonly object: { readonly kind: string; readonly name: string | undefined }
 }
 
 /**
- * Tools whose command lines are recognized without a prompt, each with a pattern for the start of its next
- * word. `-` stands for an option, and `.` for anything.
+ * The tools whose command lines are recognized without a prompt. Each has the source of a regular expression
+ * for the start of the word after it: a verb, the dash of an option, or any character (`.`).
  */
-const verbsByTool: Readonly<Record<string, string>> = {
+const verbPatternsByTool: Readonly<Record<string, string>> = {
   kubectl:
     'get|describe|logs|exec|top|apply|delete|create|edit|patch|auth|cp|drain|rollout|scale|version|config|events|port-forward|run|cluster-info|-|api-resources',
   helm: 'upgrade|install|list|ls|get|history|rollback|template|status|uninstall|diff|repo|-',
@@ -42,16 +42,23 @@ const verbsByTool: Readonly<Record<string, string>> = {
   kubeadm: '.',
 }
 
-/** Matches a shell prompt, such as `$ `, `(venv) user@host:~$ `, `[root@a ~]# ` or `PS C:\> `. */
-const prompt = /^\s*(?:\([\w.-]+\) )?(?:[\w.@:~/\\()[\]-]*\s?[$#%❯➜]|\[[^\]]*\][$#]|PS [^>]*>)\s+(?=\S)/
-const promptlessCommand = new RegExp(
-  `^(?:${Object.entries(verbsByTool)
+/** Matches a shell prompt. It may start with a Python environment, such as `(venv) `. */
+const promptPattern = new RegExp(
+  String.raw`^\s*(?:\([\w.-]+\) )?(?:${[
+    /[\w.@:~/\\()[\]-]*\s?[$#%❯➜]/.source, // `$` or `user@host:~$`
+    /\[[^\]]*\][$#]/.source, // `[root@a ~]#`
+    /PS [^>]*>/.source, // `PS C:\>`
+  ].join('|')})\s+(?=\S)`,
+)
+
+const promptlessCommandPattern = new RegExp(
+  `^(?:${Object.entries(verbPatternsByTool)
     .map(([tool, verbs]) => `${tool} (?:${verbs})`)
     .join('|')})`,
 )
 
-/** Options without a value. All others of these tools take one. */
-const switches =
+/** Matches the options after which we expect no value. */
+const valuelessOptionPattern =
   /^(?:-[Aiwtd]+|-it|--(?:all-namespaces|previous|install|create-namespace|reuse-values|reset-values|wait|atomic|debug|watch|follow|show-labels|cluster|all-containers|force|no-headers|rm|dry-run|tail|include-crds|i))$/
 
 /**
@@ -59,70 +66,80 @@ const switches =
  * the whole line would find "-n" in "--create-namespace".
  */
 export function parseTypedCommand(line: string): TypedCommand | null {
-  const hasPrompt = prompt.test(line)
-  if (!hasPrompt && !promptlessCommand.test(line)) return null
-  const text = hasPrompt ? line.replace(prompt, '') : line
-  // Splits at spaces outside quotes, and removes the quotes.
-  const words = (text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) =>
-    word.replaceAll(/^["']|["']$/g, ''),
-  )
-  // The command ends at a pipe, `&&`, `;` or `--`.
-  const endIndex = words.findIndex((word) => /^(?:\||&&|;|--)$/.test(word))
-  const outerWords = (endIndex < 0 ? words : words.slice(0, endIndex)).filter((word) => word !== 'sudo')
-  const tool = outerWords[0] === 'k' ? 'kubectl' : (outerWords[0] ?? '')
-  const { args, options } = parseArguments(outerWords)
-  const [verb = '', ...laterArgs] = args
+  const hasPrompt = promptPattern.test(line)
+  if (!hasPrompt && !promptlessCommandPattern.test(line)) return null
+  const text = hasPrompt ? line.replace(promptPattern, '') : line
+  const words = splitShellWords(text)
+  const separatorIndex = words.findIndex((word) => ['|', '&&', ';', '--'].includes(word))
+  const firstCommandWords = separatorIndex < 0 ? words : words.slice(0, separatorIndex)
+  const [program = '', ...programArguments] = firstCommandWords.filter((word) => word !== 'sudo')
+  const tool = program === 'k' ? 'kubectl' : program
+  const { positionals, options } = parseArguments(program, programArguments)
+  const [verb = '', ...args] = positionals
   return {
     tool,
     verb,
-    args: laterArgs,
-    inner: words[endIndex] === '--' ? words.slice(endIndex + 1).join(' ') : '',
+    args,
+    inner: words[separatorIndex] === '--' ? words.slice(separatorIndex + 1).join(' ') : '',
     text,
     namespace: options.get('-n') ?? options.get('--namespace'),
     context: options.get('--context') ?? options.get('--kube-context'),
-    object: findNamedObject(tool, verb, laterArgs),
+    object: findNamedObject(tool, verb, args),
   }
 }
 
-interface ParsedWords {
-  readonly args: readonly string[]
+/** Splits a text at the spaces outside quotes, and removes the quotes. */
+function splitShellWords(text: string): readonly string[] {
+  const quotedWords = text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
+  return quotedWords.map((word) => word.replaceAll(/^["']|["']$/g, ''))
+}
+
+interface ParsedArguments {
+  readonly positionals: readonly string[]
   readonly options: ReadonlyMap<string, string>
 }
 
-function parseArguments(words: readonly string[]): ParsedWords {
+/** Matches `-n`, `--namespace` and `--namespace=dev`. */
+const optionPattern = /^(?<option>--?[\w-]+)(?:=(?<value>.*))?$/s
+
+function parseArguments(program: string, words: readonly string[]): ParsedArguments {
   const options = new Map<string, string>()
-  const args: string[] = []
-  for (let index = 1; index < words.length; index++) {
-    const word = words[index] ?? ''
-    const [, option, value] = /^(--?[\w-]+)(?:=(.*))?$/s.exec(word) ?? []
-    // "-f" follows the log with "kubectl logs", and names a file elsewhere.
-    const isSwitch = switches.test(word) || (words[0] === 'kubectl' && option === '-f' && args[0] === 'logs')
-    if (option === undefined) args.push(word)
-    else if (value !== undefined) options.set(option, value)
-    // `-ndev` has its value attached.
-    else if (/^-n[a-z0-9]/.test(option)) options.set('-n', option.slice(2))
-    else if (!isSwitch) {
-      // The next word is the value of the option.
-      index++
-      options.set(option, words[index] ?? '')
+  const positionals: string[] = []
+  const remainingWords = words.values()
+  for (const word of remainingWords) {
+    const { option, value } = optionPattern.exec(word)?.groups ?? {}
+    // `-f` follows the log in `kubectl logs`, and names a file elsewhere.
+    const isFollowOption = program === 'kubectl' && option === '-f' && positionals[0] === 'logs'
+    if (option === undefined) {
+      positionals.push(word)
+    } else if (value !== undefined) {
+      options.set(option, value)
+    } else if (/^-n[a-z0-9]/.test(option)) {
+      // The namespace is attached, as in `-ndev`.
+      options.set('-n', option.slice('-n'.length))
+    } else if (!isFollowOption && !valuelessOptionPattern.test(word)) {
+      options.set(option, remainingWords.next().value ?? '')
     }
   }
-  return { args, options }
+  return { positionals, options }
 }
 
 function findNamedObject(tool: string, verb: string, args: readonly string[]): TypedCommand['object'] {
-  const [first] = args
-  if (tool === 'kubectl' || tool === 'oc') {
-    if (verb === 'logs' || verb === 'exec') return { kind: 'pod', name: first?.replace(/^pods?\//, '') }
-    const [kind = '', name] = first?.includes('/') ? first.split('/') : args
-    return { kind: toSingularKind(kind), name }
+  if (tool === 'kubectl' || tool === 'oc') return findKubectlObject(verb, args)
+  if (tool === 'helm') return { kind: 'release', name: args[0] }
+  if (tool === 'vcluster') {
+    const subcommandPattern = /^(?:create|check|rotate|get|vcluster|list)$/
+    return { kind: 'vcluster', name: args.find((word) => !subcommandPattern.test(word)) }
   }
-  if (tool === 'helm') return { kind: 'release', name: first }
-  // The name is the first argument that is not a subcommand.
-  if (tool === 'vcluster')
-    return {
-      kind: 'vcluster',
-      name: args.find((word) => !/^(?:create|check|rotate|get|vcluster|list)$/.test(word)),
-    }
+  // Other tools may put the kind first and the name last, as in `argocd app get shop`.
   return { kind: verb, name: args.at(-1) }
+}
+
+function findKubectlObject(verb: string, args: readonly string[]): TypedCommand['object'] {
+  const [firstArgument] = args
+  if (verb === 'logs' || verb === 'exec') return { kind: 'pod', name: firstArgument?.replace(/^pods?\//, '') }
+  // kubectl accepts both `pod/web` and `pod web`.
+  const kindAndName = firstArgument?.includes('/') ? firstArgument.split('/') : args
+  const [kind = '', name] = kindAndName
+  return { kind: toSingularKind(kind), name }
 }

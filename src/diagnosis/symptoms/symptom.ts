@@ -7,7 +7,10 @@ import type { SymptomStage } from './stages.ts'
 // error message or state. It has possible causes, and each cause has a command to confirm it and steps to
 // repair it.
 
-/** The program that wrote a line; `unknown` if the text does not show it. */
+/**
+ * The program that wrote a line. `component` is any program with the log format of Kubernetes' own
+ * components, and `unknown` means that the text does not show it.
+ */
 export type LogSource =
   | 'argo-cd'
   | 'cli'
@@ -39,6 +42,7 @@ export type Role = 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'other' |
  */
 export interface Symptom {
   readonly id: string
+  /** If a log shows several symptoms, the one in the earliest group is taken as the cause of the others. */
   readonly stage: SymptomStage
   /**
    * The symptom counts only in lines from these programs. For example, the same timeout has another cause in
@@ -50,7 +54,8 @@ export interface Symptom {
    */
   readonly isGeneral?: true
   /**
-   * Set if the message comes from an API server, either that of the host cluster or that of a virtual one.
+   * Set if the API server of either the host cluster or a virtual one can send this message. The diagnosis
+   * then adds a note on which one answered.
    */
   readonly isFromApiServer?: true
   /**
@@ -63,13 +68,15 @@ export interface Symptom {
   readonly needsValues?: true
   /** Other programs write the same message, so it counts only if some line of the text matches this. */
   readonly needsLine?: RegExp
-  /** A pattern for earlier lines of the same output that report no failure, because the program went on. */
+  /**
+   * Earlier lines of the same output that match this are no failure, because this symptom shows that the
+   * program went on after them.
+   */
   readonly settles?: RegExp
-  /** Only this deployment mode has the symptom. */
   readonly deploymentMode?: DeploymentMode
   /**
    * Set if other programs write the same message, so that it counts only if the values or other lines show
-   * `deploymentMode`.
+   * the mode in `onlyInDeploymentMode`.
    */
   readonly needsDeploymentMode?: true
   /** If the message repeats for this many seconds, it shows the symptom `id` instead. */
@@ -86,15 +93,16 @@ export interface Symptom {
 
 /** A condition on a setting in the values: `['sync.toHost.services.enabled', 'is', false]`. */
 export type SettingCondition =
-  | readonly [path: string, is: 'set' | 'unset']
-  | readonly [path: string, is: 'is' | 'not' | 'gt' | 'contains', value: Json]
+  | readonly [path: string, operator: 'set' | 'unset']
+  | readonly [path: string, operator: 'is' | 'not' | 'gt' | 'contains', value: Json]
 
 /** A possible cause of a symptom, with the evidence for and against it. */
 export interface Cause {
   readonly title: string
   /**
-   * The cause applies only to objects with these roles. A cause with only `other` is the advice while the
-   * owner is unknown.
+   * The cause applies only to objects with these roles, or with an unknown one. The default is every role but
+   * `other`. For an unknown role, a cause with only `other` ranks high if the message occurs in any cluster
+   * and nothing points to vCluster, and otherwise low.
    */
   readonly of?: readonly Role[]
   /**
@@ -105,13 +113,15 @@ export interface Cause {
   /** A message from one of these log sources makes this cause more likely. */
   readonly by?: readonly LogSource[]
   /**
-   * Whether a computer `outside` or something `inside` a cluster asked for a name that exists only inside
-   * one.
+   * For a failed DNS lookup of a Service's name: whether it must have come from inside or outside a cluster.
    */
   readonly asker?: 'inside' | 'outside'
   /** A match in the text makes this cause more likely. */
   readonly also?: readonly RegExp[]
-  /** How much more than usual a match of `also` counts. */
+  /**
+   * Points that are added to the usual score of a match of `supportingPatterns`. The default is 0; see
+   * `likely-causes.ts` for the scale.
+   */
   readonly weight?: number
   /** A match of any of these patterns in the text rules the cause out. */
   readonly unless?: readonly RegExp[]
@@ -126,8 +136,7 @@ export interface Cause {
    */
   readonly likelyIf?: readonly SettingCondition[]
   /**
-   * The cause requires the permission that the message denies to be in the rendered roles, or to be missing
-   * there.
+   * For a message that denies a permission: whether the chart's rendered RBAC roles must have it, or lack it.
    */
   readonly permission?: 'rendered' | 'missing'
   /**
@@ -136,11 +145,13 @@ export interface Cause {
    */
   readonly isVersionMismatch?: true
   /**
-   * A pattern with names such as `$PVC`. Commands that change something are shown only if the text matches
-   * it.
+   * The source of a regular expression, in which names such as `$PVC` are filled in. Commands that change
+   * something are shown only if the pasted text matches it.
    */
   readonly proof?: string
-  /** The cause is possible only in versions with this defect, and only if `also` matches. */
+  /**
+   * The cause is possible only in chart versions with this defect, and only if `supportingPatterns` match.
+   */
   readonly defect?: DefectId
   /** The cause is not possible in versions with this defect. */
   readonly withoutDefect?: DefectId
@@ -149,7 +160,7 @@ export interface Cause {
    * `k3s 1.22.2`.
    */
   readonly fixedIn?: readonly string[]
-  /** The first release that has the bug of `fixedIn`. */
+  /** The first release that has the bug of `fixedInVersions`. */
   readonly since?: string
   /** Further settings that may be involved. Only those that the values contain count. */
   readonly settings?: readonly string[]
@@ -160,7 +171,7 @@ export interface Cause {
    * Standalone or of the Docker driver.
    */
   readonly check: string
-  /** What `check` shows if this is the cause. */
+  /** What `checkCommand` shows if this is the cause. */
   readonly expected?: string
   /** A warning against an action that would lose data or access. */
   readonly never?: string

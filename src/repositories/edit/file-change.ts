@@ -28,7 +28,7 @@ export { findConfiguredCluster, findFilesToEdit } from './find-source.ts'
 // 3. Plan again, so that the steps can refer to the patches.
 //
 // The "relatives" of a virtual cluster are those that share a file with it, such as a Kustomize base. The
-// user can apply the change to them as well. The "members" of a change are the virtual clusters that get it.
+// user can apply the change to them as well.
 
 /** A change that the user has made in the form, for the virtual cluster with `label` in `files`. */
 export interface FileChangeRequest extends ClusterSource {
@@ -44,13 +44,13 @@ export interface FileChangeRequest extends ClusterSource {
 }
 
 export interface FileChange extends Omit<WrittenUpgrades, 'editByUpgradeId'> {
-  /** The virtual clusters that change, the requested one first. */
+  /** The plan of each virtual cluster that changes, the requested one first. */
   readonly members: readonly ClusterUpgradePlan[]
   /** The labels of the other virtual clusters that share a file with the requested one. */
   readonly relatives: readonly string[]
   /** Why the relatives cannot all get this change; null if they can. */
   readonly reasonAgainstChangingAll: string | null
-  /** The steps of all members, merged into one list. */
+  /** The steps of all plans, merged into one list. */
   readonly steps: readonly PlanStep[]
   /** Whether the only file was pasted. We then offer the whole new file, because no patch would fit. */
   readonly isPasted: boolean
@@ -62,39 +62,42 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
   const cluster = clusters.find(({ label }) => label === request.label)
   if (!cluster) throw new Error(`the files have no virtual cluster ${request.label}`)
   const clusterAndRelatives = listClusterAndRelatives(clusters, cluster)
-  const whyNotAll = findReasonAgainstChangingAll(clusterAndRelatives, request.input)
-  const clustersToChange = request.isForAll && whyNotAll === null ? clusterAndRelatives : [cluster]
+  const relatives = clusterAndRelatives.slice(1)
+  const reasonAgainstChangingAll = findReasonAgainstChangingAll(relatives, request.input)
+  const canChangeAll = reasonAgainstChangingAll === null
+  const clustersToChange = request.isForAll && canChangeAll ? clusterAndRelatives : [cluster]
 
-  const draftMembers = await planMembers(request, clustersToChange)
-  const canSwitchToAll = whyNotAll === null && clustersToChange.length < clusterAndRelatives.length
+  const draftPlans = await planEachCluster(request, clustersToChange)
+  const canSwitchToAll = canChangeAll && clustersToChange.length < clusterAndRelatives.length
   const { editByUpgradeId, patches, instructions, files } = await writeUpgrades(
     request,
-    draftMembers,
+    draftPlans,
     canSwitchToAll,
   )
 
-  const members: ClusterUpgradePlan[] = []
-  for (const member of draftMembers) {
+  const clusterPlans: ClusterUpgradePlan[] = []
+  for (const draftPlan of draftPlans) {
     await request.pause?.()
-    members.push({ ...member, plan: buildPlan({ ...member.input, patches: editByUpgradeId }) })
+    clusterPlans.push({ ...draftPlan, plan: buildPlan({ ...draftPlan.input, patches: editByUpgradeId }) })
   }
-  const steps = mergeSteps(members.map(getClusterSteps))
+  const steps = mergeSteps(clusterPlans.map(getClusterSteps))
   return {
     patches,
     instructions,
     files,
     isPasted: request.isPasted === true,
-    members,
+    members: clusterPlans,
     steps,
-    reasonAgainstChangingAll: whyNotAll,
-    relatives: clusterAndRelatives.slice(1).map(({ label }) => label),
+    reasonAgainstChangingAll,
+    relatives: relatives.map(({ label }) => label),
   }
 }
 
 function getClusterSteps({ cluster, input, plan }: ClusterUpgradePlan): ClusterSteps {
   const { name, namespace } = input.config.release
-  // An unknown part of the release is only assumed, so a shared script must not list it.
-  const hasAddress = !input.from.deploymentMode && (input.unknown ?? []).length === 0
+  // If the files lack the release's name or namespace, we have only assumed it, so no script may list it.
+  const isReleaseFullyKnown = (input.unknown ?? []).length === 0
+  const hasAddress = !input.from.deploymentMode && isReleaseFullyKnown
   return {
     label: cluster.label,
     address: hasAddress ? { name, namespace, app: input.installer.name } : null,
@@ -105,10 +108,10 @@ function getClusterSteps({ cluster, input, plan }: ClusterUpgradePlan): ClusterS
 
 /** Explains why the relatives cannot all get the change, or returns null if they can. */
 function findReasonAgainstChangingAll(
-  clusterAndRelatives: readonly ImportedCluster[],
+  relatives: readonly ImportedCluster[],
   { from, to }: PlanInput,
 ): string | null {
-  const relativeMinors = clusterAndRelatives.slice(1).map(({ input }) => input.chart?.minor)
+  const relativeMinors = relatives.map(({ input }) => input.chart?.minor)
   if (relativeMinors.includes(undefined)) return t`The files do not have the version of each one.`
 
   const changesVersion = from.catalog.chartVersion !== to.catalog.chartVersion
@@ -121,38 +124,37 @@ function findReasonAgainstChangingAll(
  * Plans the change for each of `clusters`. The first is the one that the user has edited, and the others
  * follow its changes.
  */
-async function planMembers(
+async function planEachCluster(
   { input: formInput, pause, files, isPasted }: FileChangeRequest,
   clusters: readonly ImportedCluster[],
 ): Promise<readonly ClusterUpgradePlan[]> {
-  const participants = clusters.map((cluster) => ({
+  const clustersWithRelease = clusters.map((cluster) => ({
     cluster,
     release: { ...formInput.config.release, ...cluster.input.release },
   }))
   const valuesInFiles = clusters[0]?.input.values ?? {}
   const changes = diffValues(valuesInFiles, computeValuesToWrite(valuesInFiles, formInput, formInput.to))
 
-  const members: ClusterUpgradePlan[] = []
-  for (const participant of participants) {
+  const clusterPlans: ClusterUpgradePlan[] = []
+  for (const clusterWithRelease of clustersWithRelease) {
     await pause?.()
-    const { cluster } = participant
-    const clusterInput =
-      participant === participants[0]
-        ? formInput
-        : await buildRelativeInput(
-            participant,
-            applyChangesToRelative(changes, participants, participant),
-            formInput,
-          )
-    // The commands of the plan name the user's own files.
+    const { cluster } = clusterWithRelease
+    let clusterInput = formInput
+    const isRelative = clusterWithRelease !== clustersWithRelease[0]
+    if (isRelative) {
+      const newValues = applyChangesToRelative(changes, clustersWithRelease, clusterWithRelease)
+      clusterInput = await buildRelativeInput(clusterWithRelease, newValues, formInput)
+    }
+    // The commands of the plan name the user's own files, which a pasted text is not.
+    const filesOnDisk = isPasted ? [] : files
     const input = {
       ...clusterInput,
       hasOwnFile: true,
-      installer: { ...clusterInput.installer, ...deriveInstallerFields(cluster, isPasted ? [] : files) },
+      installer: { ...clusterInput.installer, ...deriveInstallerFields(cluster, filesOnDisk) },
     }
-    members.push({ cluster, input, plan: buildPlan(input) })
+    clusterPlans.push({ cluster, input, plan: buildPlan(input) })
   }
-  return members
+  return clusterPlans
 }
 
 /**
@@ -165,10 +167,10 @@ async function buildRelativeInput(
   formInput: PlanInput,
 ): Promise<PlanInput> {
   const minor = importedRelease.chart?.minor ?? formInput.from.catalog.minor
-  const minorChart = (await loadVersion(minor)) ?? formInput.chart
+  const chartOfMinor = (await loadVersion(minor)) ?? formInput.chart
   const runningChart = {
-    ...minorChart,
-    catalog: getPatchCatalog(minorChart.catalog, importedRelease.version ?? undefined),
+    ...chartOfMinor,
+    catalog: getPatchCatalog(chartOfMinor.catalog, importedRelease.version ?? undefined),
   }
   const targetVersion = formInput.to.catalog.chartVersion
   const keepsVersion =
@@ -187,8 +189,8 @@ async function buildRelativeInput(
   }
   const from = renderReleaseWithExactChart(config, runningChart, importedRelease.values)
   const to = renderReleaseWithExactChart(config, chart, overrides)
-  // `release` borrows what the files lack from the edited cluster, so commands must have placeholders
-  // instead.
+  // If the relative's files lack its name or namespace, commands must have a placeholder for it, because
+  // `release` then has that of the edited cluster.
   const unknown = (['name', 'namespace'] as const).filter((part) => !importedRelease.release[part])
   return { config, chart, from, to, installer: previous.installer, unknown }
 }

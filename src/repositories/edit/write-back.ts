@@ -19,8 +19,8 @@ import type { ClusterEditTask } from './edit-task.ts'
 import { analyseFileSharing, listBystanders } from './file-sharing.ts'
 import { findSuspectTasks, hasVersion, listWrongClusters, toMinorVersion } from './verify-edits.ts'
 
-// Writes new values and chart versions back to the user's files. Choosing the right file is a guess, so each
-// attempt is verified by evaluating the edited files again.
+// Computes the texts of the user's files with new values and chart versions. Choosing the right file for a
+// setting is a guess, so each attempt is verified by evaluating the edited files again.
 
 /** The state that one virtual cluster of the opened files should have after the edit. */
 export interface DesiredReleaseState {
@@ -32,7 +32,7 @@ export interface DesiredReleaseState {
   readonly allowedSecrets?: readonly string[]
 }
 
-/** An edit task of which nothing was written. */
+/** The changes to one virtual cluster, of which none could be written. */
 export interface BlockedEditTask extends ClusterEditTask {
   /** Empty if all edits were possible, but gave a wrong result. */
   readonly obstacles: readonly SettingObstacle[]
@@ -59,10 +59,9 @@ export const importAllClusters = memoizePerObject(
 )
 
 /**
- * Writes changes back to the user's files, for the page, `lint --fix` and the upgrade table. The result is
- * verified by evaluating the files again: each changed virtual cluster must have the wanted state, and all
- * others must be unchanged, except for bystanders (releases for which we found no installer). A virtual
- * cluster gets all of its changes or none.
+ * Edits copies of the user's files, for the page, `lint --fix` and the upgrade table. Afterwards, each
+ * changed virtual cluster has its desired state, and all others are unchanged, except for releases for which
+ * we found no installer. A virtual cluster gets all of its changes or none.
  */
 export async function writeBack(
   files: readonly NamedFile[],
@@ -70,39 +69,57 @@ export async function writeBack(
 ): Promise<WriteBackResult> {
   const clusters = await importAllClusters(files)
   const allTasks = await createEditTasks(clusters, desiredStates)
-  const attemptByTask = new Map(allTasks.map((task) => [task, 0]))
+  // Each attempt of a task chooses other places for its edits. The loop ends, because `draftEdits` blocks a
+  // task after a few attempts.
+  const attemptByOpenTask = new Map(allTasks.map((task) => [task, 0]))
   const blockedTasks: BlockedEditTask[] = []
-  while (attemptByTask.size > 0) {
-    const tasks = [...attemptByTask.keys()]
-    const sharing = analyseFileSharing(clusters, tasks)
-    const { textByFile, obstaclesByBlockedTask } = await draftEdits(sharing, attemptByTask)
+  while (attemptByOpenTask.size > 0) {
+    const openTasks = [...attemptByOpenTask.keys()]
+    const sharing = analyseFileSharing(clusters, openTasks)
+    const { textByFile, obstaclesByBlockedTask } = await draftEdits(sharing, attemptByOpenTask)
     for (const [task, obstacles] of obstaclesByBlockedTask) {
-      attemptByTask.delete(task)
-      // Without an obstacle, the files that we had chosen gave a wrong result.
-      const chosenFiles = obstacles.length > 0 ? listChosenFiles(task, sharing) : []
-      blockedTasks.push({ ...task, obstacles, chosenFiles })
+      attemptByOpenTask.delete(task)
+      const hadWrongResult = obstacles.length === 0
+      blockedTasks.push({
+        ...task,
+        obstacles,
+        chosenFiles: hadWrongResult ? [] : listChosenFiles(task, sharing),
+      })
     }
     // Draft again without the blocked tasks: a shared edit may now reach a cluster that no longer changes.
     if (obstaclesByBlockedTask.size > 0) continue
-    const editedFiles = files.map((file) =>
-      textByFile.has(file) ? { ...file, text: textByFile.get(file) ?? '' } : file,
-    )
+
+    const editedFiles = files.map((file) => applyNewText(file, textByFile.get(file)))
     const clustersAfter = await importAllClusters(editedFiles)
-    const suspects = findSuspectTasks(clusters, clustersAfter, tasks)
-    if (suspects.length === 0) {
-      const changed = [...textByFile].map(([{ name, text }, after]) => ({ name, before: text, after }))
-      return {
-        files: editedFiles,
-        changed: changed.filter(({ before, after }) => before !== after),
-        blockedTasks,
-        changedBystanders: listWrongClusters(listBystanders(clusters, tasks), clustersAfter, []).map(
-          ({ label }) => label,
-        ),
-      }
+    const tasksToRetry = findSuspectTasks(clusters, clustersAfter, openTasks)
+    if (tasksToRetry.length === 0) {
+      const changedBystanders = listChangedLabels(listBystanders(clusters, openTasks), clustersAfter)
+      return { files: editedFiles, changed: listChangedFiles(textByFile), blockedTasks, changedBystanders }
     }
-    for (const task of suspects) attemptByTask.set(task, (attemptByTask.get(task) ?? 0) + 1)
+    for (const task of tasksToRetry) attemptByOpenTask.set(task, (attemptByOpenTask.get(task) ?? 0) + 1)
   }
   return { files, changed: [], blockedTasks, changedBystanders: [] }
+}
+
+function applyNewText(file: NamedFile, newText: string | undefined): NamedFile {
+  return newText === undefined ? file : { ...file, text: newText }
+}
+
+function listChangedFiles(newTextByFile: ReadonlyMap<NamedFile, string>): readonly ChangedFile[] {
+  const changedFiles: ChangedFile[] = []
+  for (const [file, newText] of newTextByFile) {
+    if (newText !== file.text) changedFiles.push({ name: file.name, before: file.text, after: newText })
+  }
+  return changedFiles
+}
+
+function listChangedLabels(
+  clustersBefore: readonly ImportedCluster[],
+  clustersAfter: readonly ImportedCluster[],
+): readonly string[] {
+  // Without tasks, every change counts as wrong.
+  const changedClusters = listWrongClusters(clustersBefore, clustersAfter, [])
+  return changedClusters.map(({ label }) => label)
 }
 
 /** Compares the files with the desired states, and returns a task for each virtual cluster that changes. */
@@ -110,21 +127,17 @@ export async function createEditTasks(
   clusters: readonly ImportedCluster[],
   desiredStates: readonly DesiredReleaseState[],
 ): Promise<readonly ClusterEditTask[]> {
-  const byLabel = new Map(clusters.map((cluster) => [cluster.label, cluster]))
+  const clustersByLabel = new Map(clusters.map((cluster) => [cluster.label, cluster]))
   const tasks: ClusterEditTask[] = []
-  for (const {
-    label,
-    values: desiredValues,
-    version: requestedVersion,
-    allowedSecrets = [],
-  } of desiredStates) {
-    const cluster = byLabel.get(label)
+  for (const desiredState of desiredStates) {
+    const { label, values: desiredValues, version: requestedVersion, allowedSecrets = [] } = desiredState
+    const cluster = clustersByLabel.get(label)
     if (!cluster) throw new Error(`the files have no virtual cluster ${label}`)
     const { input } = cluster
-    const version =
-      requestedVersion === undefined || hasVersion(input, requestedVersion) ? null : requestedVersion
-    const defaults =
-      (await loadCatalog(requestedVersion ? toMinorVersion(requestedVersion) : input.target))?.defaults ?? {}
+    const keepsVersion = requestedVersion === undefined || hasVersion(input, requestedVersion)
+    const version = keepsVersion ? null : requestedVersion
+    const chartMinor = requestedVersion ? toMinorVersion(requestedVersion) : input.target
+    const defaults = (await loadCatalog(chartMinor))?.defaults ?? {}
     const changes = diffValues(input.values, desiredValues)
     if (changes.length > 0 || version !== null)
       tasks.push({ cluster, changes, values: desiredValues, version, defaults, allowedSecrets })
@@ -133,19 +146,22 @@ export async function createEditTasks(
 }
 
 /**
- * Plans and the form omit settings that repeat a chart default. This restores those that the user's files
- * have, so that their lines are not deleted.
+ * Returns the values that the files should have in order to express `overrides`. Plans and the form omit
+ * settings that repeat a chart default. Those that the files have are kept, so that their lines are not
+ * deleted.
  */
-export const keepWrittenDefaults = (
+export function keepWrittenDefaults(
   valuesInFiles: JsonObject,
   { overrides, catalog }: Pick<RenderedRelease, 'overrides' | 'catalog'>,
-): JsonObject =>
-  diffValues(valuesInFiles, overrides)
-    .filter(({ path, before, after }) => {
-      const chartDefault = get(catalog.defaults, path)
-      const isRemoval = after === undefined
-      const repeatsDefault = equals(before, chartDefault) || (equals(before, {}) && isObject(chartDefault))
-      return !(isRemoval && repeatsDefault)
-    })
-    .map(toEdit)
-    .reduce(applyEdit, valuesInFiles)
+): JsonObject {
+  let values = valuesInFiles
+  for (const change of diffValues(valuesInFiles, overrides)) {
+    const { path, before, after } = change
+    const chartDefault = get(catalog.defaults, path)
+    const repeatsDefault = equals(before, chartDefault) || (equals(before, {}) && isObject(chartDefault))
+    const isRemoval = after === undefined
+    if (isRemoval && repeatsDefault) continue
+    values = applyEdit(values, toEdit(change))
+  }
+  return values
+}

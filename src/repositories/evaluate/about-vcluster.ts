@@ -1,4 +1,4 @@
-import { isObject, type Json } from '../../core/text/json.ts'
+import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 import { get } from '../../core/text/values/tree.ts'
 import { parseYaml } from '../../core/text/values/yaml.ts'
@@ -7,27 +7,31 @@ import { isVclusterChart } from '../../core/exchange/import/releases.ts'
 // Guesses from a file's text whether it has to do with vCluster, so that the rest of a repository is neither
 // parsed nor reported.
 
-/**
- * Also matches typical settings and `chart = var.…`, because values need not contain the word "vcluster", and
- * Terraform may have the name of the chart in another file.
- */
-const mentionPattern =
-  /v(?:irtual)?cluster|charts\.loft\.sh|^(?:controlPlane|sync|privateNodes|mapServices|multiNamespaceMode|enableHA):|^syncer:\s+(?:extraArgs|kubeConfigContextName):|\b(?:backingStore|toHost|fromHost|exportKubeConfig|controlPlane"?:[\s{"]*(?:distro|statefulSet))\b|^[ \t]*chart[ \t]*=[ \t]*(?:var|local)\./im
+/** Values need not contain the word "vcluster", so typical settings count too. */
+const hintPatterns: readonly RegExp[] = [
+  /v(?:irtual)?cluster|charts\.loft\.sh/,
+  // Top-level settings of current and old chart versions.
+  /^(?:controlPlane|sync|privateNodes|mapServices|multiNamespaceMode|enableHA):/,
+  /^syncer:\s+(?:extraArgs|kubeConfigContextName):/,
+  // Settings at any depth, also in JSON.
+  /\b(?:backingStore|toHost|fromHost|exportKubeConfig|controlPlane"?:[\s{"]*(?:distro|statefulSet))\b/,
+  // `chart = var.name` in Terraform, which may have the name of the chart in another file.
+  /^[ \t]*chart[ \t]*=[ \t]*(?:var|local)\./,
+]
+const anyHintPattern = new RegExp(hintPatterns.map(({ source }) => source).join('|'), 'im')
 
 /**
  * Checks quickly whether a text can be about vCluster. Most files are about something else, and parsing them
  * is slow.
  */
-export const mentionsVcluster = (text: string): boolean => mentionPattern.test(text)
+export const mentionsVcluster = (text: string): boolean => anyHintPattern.test(text)
 
 /**
- * Checks whether a name or path refers to vCluster itself, such as `apps/vclusters`, and not to another
- * product of its makers, such as `vcluster-platform`.
+ * Matches `vcluster` and `apps/vclusters`, but no other product of its makers, such as `vcluster-platform`.
  */
-export const namesVcluster = (text: string): boolean =>
-  /vcluster(?![-_]?(?:platform|hpm|control-plane|runtime)|\.loft\.sh)s?(?![a-z])/i.test(text)
+const vclusterNamePattern = /vcluster(?![-_]?(?:platform|hpm|control-plane|runtime)|\.loft\.sh)s?(?![a-z])/i
 
-export const stripYamlComments = (text: string): string => text.replaceAll(/(?<!\S)#.*/g, '')
+export const namesVcluster = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
 
 /** Settings that other software does not have. */
 export const distinctiveSettings: readonly string[] = [
@@ -42,10 +46,10 @@ export const distinctiveSettings: readonly string[] = [
 ]
 
 /**
- * Matches the signs that `containsVclusterRelease` looks for, in texts that cannot be parsed: templates and
+ * Matches the signs that `jsonDefinesVcluster` looks for, in texts that cannot be parsed: templates and
  * broken files.
  */
-const releasePattern = new RegExp(
+const definitionPattern = new RegExp(
   [
     // `chart: vcluster`, or a URL that ends with the name of the chart.
     String.raw`\b(?:chart|url|repoURL)["']?[ \t]*[:=][ \t]*["']?[\w.:/-]{0,200}(?<![\w-])vcluster(?:-(?:pro|k8s|k0s|eks))?(?![\w./-])`,
@@ -65,15 +69,17 @@ const releasePattern = new RegExp(
  * Checks whether a text installs the chart or has its values. A comment, a label or a schema that names
  * vCluster does not count.
  */
-export const installsVcluster = (text: string): boolean =>
-  mentionsVcluster(text) &&
-  splitDocuments(text).some((document) => {
-    if (/^kind: CustomResourceDefinition\b/m.test(document.text)) return false
-    const parsed = parseYaml(document.text)
-    return parsed.ok && typeof parsed.value === 'object' && !document.text.includes('{{')
-      ? containsVclusterRelease(parsed.value)
-      : releasePattern.test(stripYamlComments(document.text))
-  })
+export function installsVcluster(text: string): boolean {
+  if (!mentionsVcluster(text)) return false
+  return splitDocuments(text).some((document) => documentDefinesVcluster(document.text))
+}
+
+function documentDefinesVcluster(text: string): boolean {
+  if (/^kind: CustomResourceDefinition\b/m.test(text)) return false
+  const parsed = parseYaml(text)
+  const isPlainYaml = parsed.ok && typeof parsed.value === 'object' && !text.includes('{{')
+  return isPlainYaml ? containsVclusterRelease(parsed.value) : definitionPattern.test(stripYamlComments(text))
+}
 
 /**
  * Checks whether parsed YAML has the chart, its settings or an object that stands for a virtual cluster, at
@@ -81,19 +87,28 @@ export const installsVcluster = (text: string): boolean =>
  */
 export function containsVclusterRelease(value: Json, key = ''): boolean {
   if (typeof value === 'string') {
-    if (value.includes('\n')) return releasePattern.test(stripYamlComments(value))
-    return /^(?:chart(?:_?name)?|url|repoURL)$/i.test(key) && isVclusterChart(value)
+    const mayBeEmbeddedYaml = value.includes('\n')
+    if (mayBeEmbeddedYaml) return definitionPattern.test(stripYamlComments(value))
+    const isChartKey = /^(?:chart(?:_?name)?|url|repoURL)$/i.test(key)
+    return isChartKey && isVclusterChart(value)
   }
   // The schema in a CRD describes such settings, but installs nothing.
   if (typeof value !== 'object' || value === null || key === 'openAPIV3Schema') return false
-  if (isObject(value)) {
-    const { kind, name } = value
-    const hasPath = (path: string): boolean => get(value, path.split('.')) !== undefined
-    if (typeof kind === 'string' && /^(?:VirtualCluster|VCluster)/.test(kind) && hasPath('metadata'))
-      return true
-    const isChart = typeof name === 'string' && isVclusterChart(name)
-    if (isChart && ['repo', 'repository', 'version', 'alias', 'releaseName'].some(hasPath)) return true
-    if (distinctiveSettings.some(hasPath)) return true
-  }
-  return Object.entries(value).some(([name, item]) => containsVclusterRelease(item, name))
+  if (isObject(value) && hasVclusterFields(value)) return true
+  return Object.entries(value).some(([childKey, child]) => containsVclusterRelease(child, childKey))
+}
+
+/** Recognises a virtual-cluster object, a reference to the chart, or values for it. */
+function hasVclusterFields(map: JsonObject): boolean {
+  const { kind, name } = map
+  const hasPath = (path: string): boolean => get(map, path.split('.')) !== undefined
+  const hasVirtualClusterKind = typeof kind === 'string' && /^(?:VirtualCluster|VCluster)/.test(kind)
+  if (hasVirtualClusterKind && hasPath('metadata')) return true
+  const hasChartName = typeof name === 'string' && isVclusterChart(name)
+  if (hasChartName && ['repo', 'repository', 'version', 'alias', 'releaseName'].some(hasPath)) return true
+  return distinctiveSettings.some(hasPath)
+}
+
+export function stripYamlComments(text: string): string {
+  return text.replaceAll(/(?<!\S)#.*/g, '')
 }

@@ -11,6 +11,7 @@ import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './
 import { isTemplate, openRepository, type Repository } from './repository.ts'
 import type { TracedMap } from './traced.ts'
 import type { UnreadFile } from './unread-files.ts'
+import { getFolderPath } from '../../core/text/basics.ts'
 
 export { joinPath } from './repository.ts'
 export { singleFileKindsPattern } from './covered-files.ts'
@@ -28,7 +29,7 @@ export {
   traceJson,
   type TracedText,
 } from './traced.ts'
-import { getFolderPath } from '../../core/text/basics.ts'
+export { memoize } from './memoize.ts'
 export { type BlockExtent, listRepeatedBlockKeys, type YamlBlock } from './yaml-blocks.ts'
 
 // The entry point for evaluating a Git repository as Flux, Argo CD, Kustomize and Helm do. A "gap" is a part
@@ -39,15 +40,13 @@ export interface EvaluatedRepository {
   readonly clusters: readonly TracedCluster[]
   /** Virtual clusters that no entry point reaches: commented out, excluded or applied in another way. */
   readonly uninstalledClusters: readonly TracedCluster[]
-  /** The parts that are not evaluated, if they can hide or change a virtual cluster. */
+  /** The gaps that can hide or change a virtual cluster. */
   readonly unevaluated: readonly UnevaluatedPart[]
-  /** The number of all other parts that are not evaluated. */
   readonly otherGaps: number
-  /** Whether a file belongs to one of `unevaluated`. */
   readonly isInGap: (path: string) => boolean
   /**
-   * Whether a file looks like one of a set that is in use: a file of the same name in a sibling folder
-   * supplies values, or its folder is a Kustomize base of a virtual cluster.
+   * True for `teams/b/values.yaml` if `teams/a/values.yaml` supplies values, and for a file in a folder that
+   * is a Kustomize base of a virtual cluster.
    */
   readonly hasUsedPeer: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
@@ -68,33 +67,23 @@ export interface EvaluatedRepository {
  * follows what each of them installs, and `find-clusters.ts` decides which virtual clusters are really
  * installed.
  * @param files texts by path, from the root of the repository
+ * @param skippedFiles the paths without a text: files that were not loaded, and symbolic links
  */
 export function evaluateRepository(
   files: ReadonlyMap<string, string>,
-  unread?: ReadonlyMap<string, UnreadFile>,
+  skippedFiles?: ReadonlyMap<string, UnreadFile>,
 ): EvaluatedRepository {
-  const repository = openRepository(files, unread)
+  const repository = openRepository(files, skippedFiles)
   const { clusters, spare: uninstalledClusters, applied, hasStructure } = findRepositoryClusters(repository)
-  reportTemplates(repository)
+  // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
+  reportTemplateGaps(repository)
   const contributingFiles = new Set([...clusters, ...uninstalledClusters].flatMap(listClusterPaths))
   const unevaluated = findRelevantGaps(repository, contributingFiles)
   const unevaluatedFiles = new Set(unevaluated.flatMap((gap) => gap.files ?? []))
-  // The following sets are for `hasUsedPeer`. Only files at least two folders deep have peers.
-  const peerPatterns = new Set(
-    [...contributingFiles].flatMap((path) => (path.split('/').length > 2 ? [toPeerPattern(path)] : [])),
-  )
-  const builtPaths = findReachablePaths([...contributingFiles].filter(isKustomizationFile), (path) =>
-    listReferencedPaths(repository, path),
-  )
-  const baseFolders = new Set(
-    [...builtPaths]
-      .filter((path) => isKustomizationFile(path) && !contributingFiles.has(path))
-      .map(getFolderPath),
-  )
   return {
-    hasUsedPeer: (path) => peerPatterns.has(toPeerPattern(path)) || baseFolders.has(getFolderPath(path)),
-    clusters: assignOwnFiles(clusters),
-    uninstalledClusters: assignOwnFiles(uninstalledClusters),
+    hasUsedPeer: createUsedLocationTest(repository, contributingFiles),
+    clusters: assignDistinctFiles(clusters),
+    uninstalledClusters: assignDistinctFiles(uninstalledClusters),
     unevaluated,
     otherGaps: repository.unevaluated.length - unevaluated.length,
     isInGap: (path) => unevaluatedFiles.has(path),
@@ -106,24 +95,43 @@ export function evaluateRepository(
   }
 }
 
-/**
- * Replaces the name of a file's folder by a wildcard, so that `teams/a/values.yaml` and `teams/b/values.yaml`
- * give the same pattern.
- */
-const toPeerPattern = (path: string): string => path.split('/').toSpliced(-2, 1, '*').join('/')
+/** Creates the test `isLocatedLikeUsedFile`, from the files that contribute to a virtual cluster. */
+function createUsedLocationTest(
+  repository: Repository,
+  contributingFiles: ReadonlySet<string>,
+): (path: string) => boolean {
+  const filesTwoFoldersDeep = [...contributingFiles].filter((path) => path.split('/').length > 2)
+  const usedPatterns = new Set(filesTwoFoldersDeep.map(replaceFolderWithWildcard))
+
+  const usedKustomizations = [...contributingFiles].filter(isKustomizationFile)
+  const includedPaths = findReachablePaths(usedKustomizations, (path) =>
+    listReferencedPaths(repository, path),
+  )
+  const baseKustomizations = [...includedPaths].filter(
+    (path) => isKustomizationFile(path) && !contributingFiles.has(path),
+  )
+  const baseFolders = new Set(baseKustomizations.map(getFolderPath))
+  return (path) => usedPatterns.has(replaceFolderWithWildcard(path)) || baseFolders.has(getFolderPath(path))
+}
+
+/** Returns the same pattern for `teams/a/values.yaml` and `teams/b/values.yaml`. */
+function replaceFolderWithWildcard(path: string): string {
+  return path.split('/').toSpliced(-2, 1, '*').join('/')
+}
 
 /**
- * If several clusters come from one file, such as an ApplicationSet, gives each the file that has its own
- * name or namespace.
+ * If several clusters come from one file, such as an ApplicationSet, gives each the file that sets its
+ * release name or namespace instead.
  */
-function assignOwnFiles(clusters: readonly TracedCluster[]): readonly TracedCluster[] {
-  const byFile = groupItems(clusters, ({ file }) => file)
+function assignDistinctFiles(clusters: readonly TracedCluster[]): readonly TracedCluster[] {
+  const clustersByFile = groupItems(clusters, ({ file }) => file)
   return clusters.map((cluster) => {
     const { file, name, namespace } = cluster
-    const ownFile = [name, namespace].map((text) => text?.at.file ?? file).find((path) => path !== file)
-    return ownFile !== undefined && (byFile.get(file)?.length ?? 0) > 1
-      ? { ...cluster, file: ownFile }
-      : cluster
+    const sharesFile = (clustersByFile.get(file)?.length ?? 0) > 1
+    if (!sharesFile) return cluster
+    if (name.at.file !== file) return { ...cluster, file: name.at.file }
+    if (namespace && namespace.at.file !== file) return { ...cluster, file: namespace.at.file }
+    return cluster
   })
 }
 
@@ -131,17 +139,17 @@ function assignOwnFiles(clusters: readonly TracedCluster[]): readonly TracedClus
  * Reports templates that contain `vcluster create`, or objects of vCluster Platform, Cluster API or k3s. We
  * read these only from plain files.
  */
-function reportTemplates(repository: Repository): void {
-  for (const [file, text] of repository.files)
-    if (
-      isTemplate(repository, file) &&
-      (/^[ \t]*vcluster create /m.test(text) || (singleFileKindsPattern.test(text) && installsVcluster(text)))
-    )
-      repository.report({
-        file,
-        reason: t`The virtual cluster in this template is not evaluated.`,
-        isAboutVcluster: true,
-        mayBeCorrect: true,
-      })
+function reportTemplateGaps(repository: Repository): void {
+  for (const [file, text] of repository.files) {
+    if (!isTemplate(repository, file)) continue
+    const runsVclusterCreate = /^[ \t]*vcluster create /m.test(text)
+    const hasVclusterObject = singleFileKindsPattern.test(text) && installsVcluster(text)
+    if (!runsVclusterCreate && !hasVclusterObject) continue
+    repository.report({
+      file,
+      reason: t`The virtual cluster in this template is not evaluated.`,
+      isAboutVcluster: true,
+      mayBeCorrect: true,
+    })
+  }
 }
-export { memoize } from './memoize.ts'

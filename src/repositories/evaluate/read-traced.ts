@@ -15,8 +15,7 @@ import {
   type TracedScalar,
 } from './traced.ts'
 
-// Parses YAML into "traced" values, which carry the file and line where they are written, in `at`. In the
-// syntax tree, `start`, `body` and `end` are offsets in the text; `body` is where the value itself begins.
+// Parses YAML into "traced" values, which carry the file and line where they are written.
 
 /** The reason why a text cannot be parsed. */
 export interface UnreadableText {
@@ -34,13 +33,13 @@ export type ReadDocuments = { readonly ok: true; readonly documents: readonly Tr
 export type YamlDialect = 'helm' | 'kustomize'
 
 /** Reads the YAML documents of a file, with the line of each value. Empty ones are left out. */
-export const readTracedFile = (text: string, file: string, reader?: YamlDialect): ReadDocuments =>
-  readTracedText(text.startsWith('\ufeff') ? text.slice(1) : text, (line) => ({ file, line }), reader)
+export const readTracedFile = (text: string, file: string, dialect?: YamlDialect): ReadDocuments =>
+  readTracedText(text.startsWith('\ufeff') ? text.slice(1) : text, (line) => ({ file, line }), dialect)
 
 /** Reads the YAML documents in a string, such as a patch. */
-export const readTracedScalar = ({ value, at, lines }: TracedScalar, reader?: YamlDialect): ReadDocuments =>
-  // Without `lines`, every line of the string is located at the string itself.
-  readTracedText(String(value ?? ''), lines ?? (() => at), reader)
+export const readTracedScalar = ({ value, at, lines }: TracedScalar, dialect?: YamlDialect): ReadDocuments =>
+  // If the string's lines have no locations of their own, all of them get that of the string.
+  readTracedText(String(value ?? ''), lines ?? (() => at), dialect)
 
 /** Checks whether a text may contain words such as `yes`, which Helm and Kustomize read differently. */
 export const hasBooleanWords = (text: string): boolean =>
@@ -71,7 +70,7 @@ export function readTracedValues(
 export function readTracedText(
   text: string,
   locate: LineLocator,
-  reader: YamlDialect = 'helm',
+  dialect: YamlDialect = 'helm',
 ): ReadDocuments {
   if (text.length > inputLimits.length)
     return { ok: false, message: limitMessages.length(text), at: locate(1) }
@@ -80,96 +79,138 @@ export function readTracedText(
     return { ok: false, message: limitMessages.documents(parts.length), at: locate(1) }
   const documents: Traced[] = []
   for (const part of parts) {
+    // A part can still contain an end marker (`...`), after which nothing counts.
     const source = extractFirstDocument(part.text)
     const parsed = parseYaml(source)
     if (!parsed.ok)
       return { ok: false, message: getYamlErrorReason(parsed), at: locate(part.line + parsed.line) }
     const [root] = parseYamlRoots(source)
-    const lines: LineLocator = (line, ...columns) => locate(part.line + line, ...columns)
-    if (root) documents.push(traceDocument(parsed.value, { root, source, placeOf: lines, reader }))
+    if (!root) continue
+    const locateInPart: LineLocator = (line, ...columns) => locate(part.line + line, ...columns)
+    documents.push(traceDocument(parsed.value, root, { source, locate: locateInPart, dialect }))
   }
   return { ok: true, documents }
 }
 
-interface ParsedSource {
-  readonly root: YamlNode
+interface DocumentSource {
   readonly source: string
-  readonly placeOf: LineLocator
-  readonly reader: YamlDialect
+  readonly locate: LineLocator
+  readonly dialect: YamlDialect
 }
 
-/** Walks a parsed value together with its syntax tree, to give each part of it a position. */
-function traceDocument(value: Json, { root, source, placeOf: locate, reader }: ParsedSource): Traced {
-  const keepsWords = reader === 'kustomize' && hasBooleanWords(source)
-  const { lineStarts } = indexTextPositions(source)
-  const toLineNumber = (offset: number): number => findLineIndex(lineStarts, offset) + 1
-  const anchors = source.includes('&') ? indexAnchors(root) : new Map<string, YamlNode>()
-  const resolveAlias = (node: YamlNode): YamlNode =>
-    node.kind === 'alias' ? (anchors.get(node.anchor ?? '') ?? node) : node
+/** A document's text, with the indexes that tracing needs. */
+interface IndexedSource extends DocumentSource {
+  /** The offset at which each line starts. */
+  readonly lineStarts: readonly number[]
+  readonly nodesByAnchor: ReadonlyMap<string, YamlNode>
+  /** Whether words such as `yes`, which the parser has made booleans, become text again. */
+  readonly restoresBooleanWords: boolean
+}
 
-  /** Finds the entry of a key in a map, including one that a merge key (`<<`) adds. */
-  const findEntry = (node: YamlNode, key: string): Child | undefined => {
-    const [directEntry] = findPathEntries(node, [key])
-    if (directEntry) return directEntry
-    for (const merge of node.children.filter(({ isMerge }) => isMerge).toReversed()) {
-      const mergeSource = resolveAlias(merge.value)
-      for (const mergedMap of mergeSource.kind === 'list'
-        ? mergeSource.children.map((item) => resolveAlias(item.value))
-        : [mergeSource]) {
-        const entry = findEntry(mergedMap, key)
-        if (entry) return entry
-      }
+/** Walks a parsed value together with its syntax tree, to give each part of it a location. */
+function traceDocument(value: Json, root: YamlNode, { source, locate, dialect }: DocumentSource): Traced {
+  const document: IndexedSource = {
+    source,
+    locate,
+    dialect,
+    lineStarts: indexTextPositions(source).lineStarts,
+    nodesByAnchor: source.includes('&') ? indexAnchors(root) : new Map(),
+    restoresBooleanWords: dialect === 'kustomize' && hasBooleanWords(source),
+  }
+  return traceValue(value, root, toLineNumber(root.start, document), document)
+}
+
+/** @param keyLine the line of the key or dash, for values that have no text of their own */
+function traceValue(
+  json: Json,
+  nodeOrAlias: YamlNode | undefined,
+  keyLine: number,
+  document: IndexedSource,
+): Traced {
+  const node = nodeOrAlias && resolveAlias(nodeOrAlias, document)
+  if (json === null || typeof json !== 'object') return traceScalar(json, node, keyLine, document)
+
+  const location = document.locate(keyLine)
+  const traceChild = (childJson: Json, child: Child | undefined): Traced =>
+    traceValue(childJson, child?.value, child ? toLineNumber(child.start, document) : keyLine, document)
+  if (Array.isArray(json)) {
+    const items = (json as readonly Json[]).map((item, index) => traceChild(item, node?.children[index]))
+    return { kind: 'list', items, at: location }
+  }
+  const entries = Object.entries(json).map(([parsedKey, childJson]) => {
+    const child = node && findEntry(node, parsedKey, document)
+    // For example, the key `on` was parsed as `true`.
+    const needsOriginalSpelling =
+      document.restoresBooleanWords && child && isTrueOrFalse(parsedKey) && !isTrueOrFalse(child.written)
+    return [needsOriginalSpelling ? child.written : parsedKey, traceChild(childJson, child)] as const
+  })
+  return createTracedMap(location, entries)
+}
+
+function traceScalar(
+  json: TracedScalar['value'],
+  node: YamlNode | undefined,
+  keyLine: number,
+  document: IndexedSource,
+): Traced {
+  const { source, locate, lineStarts } = document
+  if (!node) return { kind: 'scalar', value: json, at: locate(keyLine) }
+
+  const valueOffset = node.body
+  const line = node.kind === 'empty' ? keyLine : toLineNumber(valueOffset, document)
+  const lineOffset = lineStarts[line - 1] ?? 0
+  const startColumn = valueOffset - lineOffset
+  const endColumn = node.end - lineOffset
+  const scalar: TracedScalar = {
+    kind: 'scalar',
+    value: document.restoresBooleanWords ? restoreBooleanWord(json, node, source) : json,
+    at: locate(line, startColumn, endColumn),
+    ...(node.quote && { isQuoted: true }),
+  }
+  const isLiteralBlock = node.kind === 'block-scalar' && source[valueOffset] === '|'
+  if (!isLiteralBlock) return scalar
+
+  // A literal block may contain YAML that is parsed later, so its lines get locations too.
+  const indentation = node.contentColumn
+  const locateInBlock: LineLocator = (lineInBlock, startInBlock = 0, endInBlock = Infinity) =>
+    locate(line + lineInBlock, startInBlock + indentation, endInBlock + indentation)
+  return { ...scalar, lines: locateInBlock }
+}
+
+/** Returns `yes` for a boolean that is written as `yes`. Other values stay as they are. */
+function restoreBooleanWord(
+  json: TracedScalar['value'],
+  node: YamlNode,
+  source: string,
+): TracedScalar['value'] {
+  if (typeof json !== 'boolean') return json
+  const spelling = source.slice(node.innerStart, node.innerEnd)
+  return isTrueOrFalse(spelling) ? json : spelling
+}
+
+/** Finds the entry of a key in a map, including one that a merge key (`<<`) adds. The last merge key wins. */
+function findEntry(map: YamlNode, key: string, document: IndexedSource): Child | undefined {
+  const [directEntry] = findPathEntries(map, [key])
+  if (directEntry) return directEntry
+  for (const mergeEntry of map.children.filter(({ isMerge }) => isMerge).toReversed()) {
+    const merged = resolveAlias(mergeEntry.value, document)
+    const mergedMaps =
+      merged.kind === 'list' ? merged.children.map((item) => resolveAlias(item.value, document)) : [merged]
+    for (const mergedMap of mergedMaps) {
+      const entry = findEntry(mergedMap, key, document)
+      if (entry) return entry
     }
-    return undefined
   }
+  return undefined
+}
 
-  /** Returns the spelling of a boolean such as `yes`, or null if it is written as `true` or `false`. */
-  const readBooleanWord = ({ innerStart, innerEnd }: YamlNode): string | null => {
-    const word = source.slice(innerStart, innerEnd)
-    return isTrueOrFalse(word) ? null : word
-  }
+function resolveAlias(node: YamlNode, { nodesByAnchor }: IndexedSource): YamlNode {
+  if (node.kind !== 'alias') return node
+  return nodesByAnchor.get(node.anchor ?? '') ?? node
+}
 
-  /** @param line the line of the key or dash, for values that have no text of their own */
-  const trace = (json: Json, sourceNode: YamlNode | undefined, line: number): Traced => {
-    const node = sourceNode && resolveAlias(sourceNode)
-    const at = locate(line)
-    if (json === null || typeof json !== 'object') return traceScalar(json, node, line)
-    if (Array.isArray(json)) {
-      const items = (json as readonly Json[]).map((item, index) => {
-        const child = node?.children[index]
-        return trace(item, child?.value, child ? toLineNumber(child.start) : line)
-      })
-      return { kind: 'list', items, at }
-    }
-    const entries = Object.entries(json).map(([key, item]) => {
-      const child = node && findEntry(node, key)
-      // A key such as `on` was parsed as `true`. For Kustomize, it gets back the spelling that is `written`
-      // in the file.
-      const name =
-        keepsWords && child && isTrueOrFalse(key) && !isTrueOrFalse(child.written) ? child.written : key
-      return [name, trace(item, child?.value, child ? toLineNumber(child.start) : line)] as const
-    })
-    return createTracedMap(at, entries)
-  }
-
-  const traceScalar = (json: TracedScalar['value'], node: YamlNode | undefined, line: number): Traced => {
-    const start = node && node.kind !== 'empty' ? toLineNumber(node.body) : line
-    const column = (offset: number): number => offset - (lineStarts[start - 1] ?? 0)
-    const at = node ? locate(start, column(node.body), column(node.end)) : locate(start)
-    const word = keepsWords && node && typeof json === 'boolean' ? readBooleanWord(node) : null
-    const scalar: TracedScalar = {
-      kind: 'scalar',
-      value: word ?? json,
-      at,
-      ...(node?.quote && { isQuoted: true }),
-    }
-    if (node?.kind !== 'block-scalar' || source[node.body] !== '|') return scalar
-    // A literal block (`|`) may contain YAML that is parsed later, so its lines get positions too.
-    const lines: LineLocator = (lineInBlock, from = 0, to = Infinity) =>
-      locate(start + lineInBlock, from + node.contentColumn, to + node.contentColumn)
-    return { ...scalar, lines }
-  }
-  return trace(value, root, toLineNumber(root.start))
+function toLineNumber(offset: number, { lineStarts }: IndexedSource): number {
+  return findLineIndex(lineStarts, offset) + 1
 }
 
 /**

@@ -7,8 +7,8 @@ import { getTracedItems, getPlainString, getTracedText, type Traced, type Traced
 import { followLinks, LinkedTexts, type UnreadFile, findUnreadCause } from './unread-files.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
-// Gives the evaluation access to the files of a repository, and collects the parts that cannot be evaluated.
-// "Traced" values carry the file and line where they are written.
+// Gives the evaluation access to the files of a repository, and collects its gaps: the parts that cannot be
+// evaluated. "Traced" values carry the file and line where they are written.
 
 /** The files of a repository. Each is parsed once, when it is needed. */
 export interface Repository {
@@ -18,10 +18,9 @@ export interface Repository {
    * Returns the YAML documents of a file. Returns none if it does not exist or cannot be parsed, which is
    * reported.
    */
-  readonly documents: (path: string, reader?: YamlDialect) => readonly Traced[]
-  /** Whether a file is valid YAML. Only `documents` reports that it is not. */
+  readonly documents: (path: string, dialect?: YamlDialect) => readonly Traced[]
+  /** Unlike `readDocuments`, this reports no gap. */
   readonly isReadable: (path: string) => boolean
-  /** Whether `documents` was called for a file. */
   readonly wasRead: (path: string) => boolean
   /**
    * Lists the paths directly in a folder, sorted: files, and folders with a slash at the end. The root is an
@@ -32,15 +31,12 @@ export interface Repository {
   readonly realPath: (path: string) => string
   /** Explains why a path that exists is not among `files`. Returns null if it does not exist. */
   readonly whyUnread: (path: string) => string | null
-  /**
-   * Whether a path that is not among `files` may still be correct: it is outside of the folder, or too large.
-   */
+  /** Whether we cannot see a path that may well exist: it is outside of the folder, or too large. */
   readonly isOutOfReach: (path: string) => boolean
-  /** Records a part that cannot be evaluated, in `unevaluated`. */
-  readonly report: (problem: UnevaluatedPart) => void
+  readonly report: (gap: UnevaluatedPart) => void
   readonly unevaluated: readonly UnevaluatedPart[]
-  /** Runs a function, and returns what it reports instead of keeping it. */
-  readonly collect: <T>(run: () => T) => readonly [result: T, problems: readonly UnevaluatedPart[]]
+  /** Runs a function, and returns the gaps that it reports instead of adding them to `gaps`. */
+  readonly collect: <T>(run: () => T) => readonly [result: T, gaps: readonly UnevaluatedPart[]]
   /**
    * Counts work, in steps of about one object. Files that include each other can multiply it, so all of it
    * has one limit.
@@ -62,83 +58,109 @@ export class TooMuchWorkError extends Error {}
 /** The work that every repository may cause. Each character of its files adds one step. */
 const baseStepBudget = 500_000
 
-/** @param unread the paths without a text: skipped files, and symbolic links, which have a `target` */
+/**
+ * @param skippedFiles the paths without a text: files that were not loaded, and symbolic links, which have a
+ *   `target`
+ */
 export function openRepository(
   texts: ReadonlyMap<string, string>,
-  unread: ReadonlyMap<string, UnreadFile> = new Map(),
+  skippedFiles: ReadonlyMap<string, UnreadFile> = new Map(),
 ): Repository {
-  const links = [...unread].flatMap(([path, file]) => ('target' in file ? [path] : []))
-  const resolveLinks = (path: string): string => (links.length > 0 ? followLinks(unread, path) : path)
+  const linkPaths = [...skippedFiles].filter(([, file]) => 'target' in file).map(([path]) => path)
+  const followAllLinks = (path: string): string =>
+    linkPaths.length > 0 ? followLinks(skippedFiles, path) : path
   const files = new LinkedTexts(
     [...texts].map(([path, text]) => [joinPath(path), text]),
-    resolveLinks,
+    followAllLinks,
   )
-  // As in the real tools, a folder lists links to files, but we do not descend into links to folders.
-  const listPaths = (): readonly string[] => [...files.keys(), ...links.filter((path) => files.has(path))]
-  const parseCache = new Map<string, ReadDocuments>()
+  const parseFile = createCachingParser(files)
+  const gapLog = createGapLog()
   const requestedPaths = new Set<string>()
-  let problems = new Map<string, UnevaluatedPart>()
-  const report = (problem: UnevaluatedPart): void => {
-    problems.set(`${problem.file}\n${problem.reason}`, problem)
-  }
-  const parseFile = (path: string, reader: YamlDialect = 'helm'): ReadDocuments => {
-    const text = files.get(path) ?? ''
-    const key = `${reader} ${path}`
-    // Both readers give the same result unless the text has words such as `yes`, so they can share it.
-    const result =
-      parseCache.get(key) ??
-      (reader === 'kustomize' && !hasBooleanWords(text)
-        ? parseFile(path)
-        : readTracedFile(text, path, reader))
-    parseCache.set(key, result)
-    return result
-  }
-  let remainingSteps = [...files.values()].reduce((sum, text) => sum + text.length, baseStepBudget)
-  let folders: ReadonlyMap<string, readonly string[]> | null = null
+  let entriesByFolder: ReadonlyMap<string, readonly string[]> | null = null
   return {
     files,
-    documents: (name, reader) => {
-      const path = resolveLinks(name)
+    documents: (pathWithLinks, dialect) => {
+      const path = followAllLinks(pathWithLinks)
       requestedPaths.add(path)
-      const result = parseFile(path, reader)
+      const result = parseFile(path, dialect)
       if (result.ok) return result.documents
-      // A file that is only too long for us may be valid.
-      const mayBeCorrect = (files.get(path)?.length ?? 0) > inputLimits.length
-      report({ file: path, reason: result.message, line: result.at.line, mayBeCorrect })
+      const isTooLongForUs = (files.get(path)?.length ?? 0) > inputLimits.length
+      gapLog.add({ file: path, reason: result.message, line: result.at.line, mayBeCorrect: isTooLongForUs })
       return []
     },
-    isReadable: (path) => parseFile(resolveLinks(path)).ok,
-    wasRead: (path) => requestedPaths.has(resolveLinks(path)),
+    isReadable: (path) => parseFile(followAllLinks(path)).ok,
+    wasRead: (path) => requestedPaths.has(followAllLinks(path)),
     entries: (folder) => {
-      folders ??= indexFolderEntries(listPaths())
-      return folders.get(resolveLinks(folder)) ?? []
+      // As in the real tools, a folder lists links to files, but we do not descend into links to folders.
+      entriesByFolder ??= indexFolderEntries([
+        ...files.keys(),
+        ...linkPaths.filter((path) => files.has(path)),
+      ])
+      return entriesByFolder.get(followAllLinks(folder)) ?? []
     },
-    realPath: resolveLinks,
+    realPath: followAllLinks,
     whyUnread: (path) => {
-      const cause = findUnreadCause(unread, path)
+      const cause = findUnreadCause(skippedFiles, path)
       return cause && `${path}: ${cause.reason}`
     },
-    isOutOfReach: (path) => path.startsWith('..') || findUnreadCause(unread, path)?.mayBeCorrect === true,
-    report,
-    collect: (run) => {
-      const outerProblems = problems
-      problems = new Map()
-      try {
-        return [run(), [...problems.values()]]
-      } finally {
-        problems = outerProblems
-      }
-    },
-    spend: (count) => {
-      remainingSteps -= count
-      if (remainingSteps < 0)
-        throw new TooMuchWorkError(
-          t`This file is not evaluated, because the repository creates too many objects.`,
-        )
-    },
+    isOutOfReach: (path) =>
+      path.startsWith('..') || findUnreadCause(skippedFiles, path)?.mayBeCorrect === true,
+    report: gapLog.add,
+    collect: gapLog.capture,
+    spend: createWorkBudget(files),
     get unevaluated() {
-      return [...problems.values()]
+      return gapLog.list()
     },
+  }
+}
+
+/** Returns a function that parses each file at most once for each dialect. */
+function createCachingParser(
+  files: Repository['files'],
+): (path: string, dialect?: YamlDialect) => ReadDocuments {
+  const cache = new Map<string, ReadDocuments>()
+  return function parseFile(path, dialect = 'helm'): ReadDocuments {
+    const cacheKey = `${dialect} ${path}`
+    const cachedResult = cache.get(cacheKey)
+    if (cachedResult) return cachedResult
+    const text = files.get(path) ?? ''
+    // The dialects differ only in words such as `yes`.
+    const canShareHelmResult = dialect === 'kustomize' && !hasBooleanWords(text)
+    const result = canShareHelmResult ? parseFile(path, 'helm') : readTracedFile(text, path, dialect)
+    cache.set(cacheKey, result)
+    return result
+  }
+}
+
+/** Creates a list of gaps that has one entry for each file and reason. */
+function createGapLog() {
+  let gapsByKey = new Map<string, UnevaluatedPart>()
+  const list = (): readonly UnevaluatedPart[] => [...gapsByKey.values()]
+  const add = (gap: UnevaluatedPart): void => {
+    gapsByKey.set(`${gap.file}\n${gap.reason}`, gap)
+  }
+  const capture: Repository['collect'] = (run) => {
+    const outerGaps = gapsByKey
+    gapsByKey = new Map()
+    try {
+      return [run(), list()]
+    } finally {
+      gapsByKey = outerGaps
+    }
+  }
+  return { list, add, capture }
+}
+
+/** Returns a function that subtracts steps from the budget of these files, and throws when it is used up. */
+function createWorkBudget(files: Repository['files']): (stepCount: number) => void {
+  let remainingSteps = [...files.values()].reduce((sum, text) => sum + text.length, baseStepBudget)
+  return (stepCount) => {
+    remainingSteps -= stepCount
+    if (remainingSteps < 0) {
+      throw new TooMuchWorkError(
+        t`This file is not evaluated, because the repository creates too many objects.`,
+      )
+    }
   }
 }
 
@@ -183,15 +205,14 @@ export function listFilesRecursively(repository: Repository, folder: string): re
 export const readFileObjects = (
   repository: Repository,
   path: string,
-  reader?: YamlDialect,
-): readonly TracedMap[] => repository.documents(path, reader).flatMap(expandList)
+  dialect?: YamlDialect,
+): readonly TracedMap[] => repository.documents(path, dialect).flatMap(expandList)
 
 function expandList(document: Traced): readonly TracedMap[] {
-  const kind = getTracedText(document, ['kind'])?.value
-  if (document.kind !== 'map' || kind === undefined) return []
-  return kind.endsWith('List') && document.entries.has('items')
-    ? getTracedItems(document, ['items']).flatMap(expandList)
-    : [document]
+  const kubernetesKind = getTracedText(document, ['kind'])?.value
+  if (document.kind !== 'map' || kubernetesKind === undefined) return []
+  const isObjectList = kubernetesKind.endsWith('List') && document.entries.has('items')
+  return isObjectList ? getTracedItems(document, ['items']).flatMap(expandList) : [document]
 }
 
 /** Checks whether an object has a kind of an API group, in any version. */

@@ -37,10 +37,7 @@ interface InstallingBlock {
   readonly call: { readonly file: string; readonly line: number; readonly inputs: JsonObject } | null
 }
 
-/**
- * A virtual cluster that a repository installs, with the result of evaluating all files together. This is the
- * first stage of a cluster: see the README.
- */
+/** A virtual cluster that a repository installs, as it results from evaluating all files together. */
 export interface TracedCluster {
   readonly tool: ToolId
   /** Name of the Helm release. */
@@ -58,7 +55,7 @@ export interface TracedCluster {
   readonly values: TracedMap
   /** The values files that a command or module names, in order, including those without values. */
   readonly valuesFiles?: readonly string[]
-  /** The same for Argo CD, Flux and Kustomize, which read the files themselves, so no command names them. */
+  /** The values files that Argo CD, Flux or Kustomize read themselves, so that no command names them. */
   readonly gitOpsValuesFiles?: readonly string[]
   /**
    * Set if vCluster is a dependency of a chart in the repository. Its values are then below `key`, such as
@@ -85,7 +82,10 @@ export interface TracedCluster {
   readonly installer?: Omit<InstalledBy, 'tool'> | undefined
   /** The Flux and Argo CD objects that install it, directly or through each other, the nearest first. */
   readonly chain?: readonly OwnerLink[]
-  /** The objects that lead to it, with all of their fields, the nearest first. */
+  /**
+   * The objects that lead to it, the nearest first. Unlike `gitOpsOwners`, these have traced fields and their
+   * Flux sources.
+   */
   readonly lineage?: readonly AppliedObject[]
   /** Set if Terraform or Helmfile installs it. */
   readonly block?: InstallingBlock | undefined
@@ -108,7 +108,7 @@ export interface InstalledContent {
 
 export const nothingInstalled: InstalledContent = { clusters: [], objects: [] }
 
-/** A part of the repository that could not be evaluated, also called a "gap". */
+/** A part of the repository that could not be evaluated. */
 export interface UnevaluatedPart {
   readonly file: string
   readonly reason: string
@@ -157,7 +157,7 @@ export const listClusterLeaves = ({
 
 /**
  * Lists the paths of the files that contribute to a virtual cluster: its own file, those that set one of its
- * values, and its values files. A path may repeat.
+ * values, and those that its command names. A path may repeat.
  */
 export const listClusterPaths = (cluster: TracedCluster): readonly string[] => [
   cluster.file,

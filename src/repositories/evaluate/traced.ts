@@ -1,9 +1,9 @@
 import type { Json, JsonObject, Path } from '../../core/text/json.ts'
 import { put } from '../../core/text/values/tree.ts'
 
-// Defines "traced" values: YAML values in which each part carries the file and line that determine it, in
-// `at`. They let us tell the user where a setting comes from after patches and templates have been applied,
-// and edit it there.
+// Defines "traced" values: YAML values in which each part carries the file and line that determine it. They
+// let us tell the user where a setting comes from after patches and templates have been applied, and edit it
+// there.
 
 /** A line of a file. The first line is 1. */
 export interface FileLine {
@@ -12,15 +12,18 @@ export interface FileLine {
 }
 
 /**
- * Maps a line of a text, from 1, or a value on that line, to a line of the user's files. The value's columns
- * start at 0, and its end is exclusive.
+ * Returns where a line of some text, such as YAML inside a string, is in the user's files. Lines start at 1.
+ * The columns narrow the question to one value on that line; they start at 0, and the end is exclusive.
  */
-export type LineLocator = (line: number, start?: number, end?: number) => FileLine
+export type LineLocator = (line: number, startColumn?: number, endColumn?: number) => FileLine
 
-export interface TracedScalar {
+interface Located {
+  readonly at: FileLine
+}
+
+export interface TracedScalar extends Located {
   readonly kind: 'scalar'
   readonly value: null | boolean | number | string
-  readonly at: FileLine
   /** Locates each line of a multi-line string, if those are lines of a file too. */
   readonly lines?: LineLocator | undefined
   /** The encrypted text, if `value` is only a placeholder for it. */
@@ -28,16 +31,14 @@ export interface TracedScalar {
   readonly isQuoted?: true
 }
 
-export interface TracedList {
+export interface TracedList extends Located {
   readonly kind: 'list'
   readonly items: readonly Traced[]
-  readonly at: FileLine
 }
 
-export interface TracedMap {
+export interface TracedMap extends Located {
   readonly kind: 'map'
   readonly entries: ReadonlyMap<string, Traced>
-  readonly at: FileLine
 }
 
 /**
@@ -194,22 +195,24 @@ export function setTraced(
   // The line for the parents and nulls that are created. The empty file name stands for an unknown place.
   const at = value?.at ?? root?.at ?? { file: '', line: 1 }
   if (step === undefined) return value ?? { kind: 'scalar', value: null, at }
+  const removesChild = rest.length === 0 && value === undefined
   if (typeof step === 'number') {
     const items = root?.kind === 'list' ? [...root.items] : []
-    if (rest.length === 0 && value === undefined) items.splice(step, 1)
-    else {
+    if (removesChild) {
+      items.splice(step, 1)
+    } else {
       while (items.length < step) items.push({ kind: 'scalar', value: null, at })
       items[step] = setTraced(items[step], rest, value)
     }
     return { kind: 'list', items, at: root?.at ?? at }
   }
   const entries = new Map(root?.kind === 'map' ? root.entries : [])
-  if (rest.length > 0 || value !== undefined) entries.set(step, setTraced(entries.get(step), rest, value))
-  else entries.delete(step)
+  if (removesChild) entries.delete(step)
+  else entries.set(step, setTraced(entries.get(step), rest, value))
   return { kind: 'map', entries, at: root?.at ?? at }
 }
 
-/** Like `setTraced`, but the result is always a map. */
+/** Like `setTraced`, but ignores a change after which the root would no longer be a map. */
 export const setInMap = (root: TracedMap, steps: KeyPath, value: Traced | undefined): TracedMap => {
   const newRoot = setTraced(root, steps, value)
   return newRoot.kind === 'map' ? newRoot : root

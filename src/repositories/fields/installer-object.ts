@@ -3,31 +3,34 @@ import { formatPath } from '../../core/text/values/tree.ts'
 import type { FileLine, Traced, TracedMap } from '../evaluate/traced.ts'
 import type { FieldRole, FieldRule, FieldTable } from './tables/field-table.ts'
 
-// Describes the "installer" of a release in a form that is the same for Flux, Argo CD, Terraform and
-// Helmfile. Each object has a table that gives its fields a role. For example, `input` is a field from which
-// we compute the release, `folder-input` is one for which that needs the whole folder, and `harmless` cannot
-// affect it. Values are "traced": the `at` of each is its file and line.
+// Describes what installs a release, in a form that is the same for Flux, Argo CD, Terraform and Helmfile, so
+// that two versions of a repository can be compared. It also lists the fields of that description that need
+// their own comparison.
 
 /** An object, block or section that takes part in installing a release. */
 export interface InstallerObject {
   readonly kind: string
   readonly name: string
   /**
-   * Pairs it with its counterpart in another version. The fields of objects with the same key are compared
-   * together.
+   * Pairs it with its counterpart in the other version of the repository. The fields of objects with the same
+   * key are compared together.
    */
   readonly key: string
+  /** Says how a change of each field is treated. */
   readonly table: FieldTable
   readonly content: TracedMap
   /** The path of `content`, if it is only a part of the object. */
   readonly prefix?: Path
   /** It applies, generates or calls the release's own object, directly or through other owners. */
   readonly isOwner?: boolean
-  /** The keys of all owners that apply it directly. Only one of them is among the objects. */
+  /**
+   * The pairing keys of all owners that apply it directly. `InstallerDefinition.objects` has only one of
+   * these owners.
+   */
   readonly applierKeys?: readonly string[] | undefined
   /**
-   * The field that refers to it. If both versions have the object, only its content matters, and not its
-   * name.
+   * The field that refers to this object, and the pairing key of the object with that field. If both versions
+   * of the repository have this object, only its content matters, and not its name.
    */
   readonly referrer?: { readonly key: string; readonly field: string }
 }
@@ -45,13 +48,14 @@ export interface InstallerDefinition {
   readonly getFileName: (path: string) => string
 }
 
-/** A field whose role is neither `input` nor `harmless`. */
+/** A field that needs its own comparison. */
 export interface InstallerField {
   readonly object: InstallerObject
   /** The path without list indexes, such as `spec.syncPolicy.syncOptions.Replace`. */
   readonly id: string
   /** The path as it is written, with the key of an item such as `Replace=true` as its last part. */
   readonly path: Path
+  /** Whether the field is written as a text such as `Replace=true`, and not as a key with a value. */
   readonly isListItem: boolean
   readonly role: Exclude<FieldRole, 'input' | 'folder-input' | 'harmless'>
   readonly value: Traced
@@ -62,96 +66,121 @@ export interface InstallerField {
  * Lists the fields that need their own comparison: those that are not harmless, and whose effect does not
  * already show in the release's name, version or values.
  */
-export function listInstallerFields({
-  objects,
-  isEvaluated,
-}: InstallerDefinition): readonly InstallerField[] {
+export function listInstallerFields(definition: InstallerDefinition): readonly InstallerField[] {
   const fields: InstallerField[] = []
-  for (const object of objects) {
-    const visit = (value: Traced, rule: FieldRule, place: FieldPlace): void => {
-      if (isUnset(value)) return
-      if (typeof rule === 'object') {
-        const children = listChildren(value, place)
-        for (const [child, childPlace] of children ?? []) {
-          // The items of a list keep the `keys` of the list, and so its table.
-          const isItem = childPlace.keys === place.keys
-          visit(child, isItem ? rule : findRule(rule, childPlace.keys.at(-1) ?? ''), childPlace)
-        }
-        if (children) return
-      }
-      const role = resolveRole(rule, value, place.keys.at(-1) ?? '', isEvaluated)
-      if (role === null) return
-      const { keys, path, isListItem } = place
-      fields.push({ object, id: formatPath(keys), path, isListItem, role, value, at: value.at })
+  for (const object of definition.objects) {
+    const root: FieldNode = {
+      value: object.content,
+      treatment: object.table,
+      pathWithoutIndexes: [],
+      path: object.prefix ?? [],
+      isOption: false,
     }
-    visit(object.content, object.table, { keys: [], path: object.prefix ?? [], isListItem: false })
+    for (const leaf of walkLeaves(root)) {
+      const role = resolveRole(leaf, definition)
+      if (role === null) continue
+      const { value, path, pathWithoutIndexes, isOption } = leaf
+      fields.push({
+        object,
+        id: formatPath(pathWithoutIndexes),
+        path,
+        isListItem: isOption,
+        role,
+        value,
+        at: value.at,
+      })
+    }
   }
   return fields
 }
 
-interface FieldPlace extends Pick<InstallerField, 'path' | 'isListItem'> {
-  /** The path without list indexes. */
-  readonly keys: Path
+/** A value in an object, with what the object's table says about it. */
+interface FieldNode {
+  readonly value: Traced
+  /** A role, a function that chooses the role, or a table for the fields below it. */
+  readonly treatment: FieldRule
+  readonly path: Path
+  readonly pathWithoutIndexes: Path
+  readonly isOption: boolean
 }
 
-const isUnset = (value: Traced): boolean =>
-  value.kind === 'list' ? value.items.length === 0 : value.kind === 'scalar' && (value.value ?? '') === ''
+/** Descends as far as the tables go, and yields the fields that are set. */
+function* walkLeaves(node: FieldNode): Generator<FieldNode> {
+  if (isUnset(node.value)) return
+  const children = typeof node.treatment === 'object' ? listChildren(node, node.treatment) : null
+  if (children === null) {
+    yield node
+    return
+  }
+  for (const child of children) yield* walkLeaves(child)
+}
 
-const findRule = (table: FieldTable, key: string): FieldRule =>
-  (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked'
+function isUnset(value: Traced): boolean {
+  if (value.kind === 'list') return value.items.length === 0
+  return value.kind === 'scalar' && (value.value ?? '') === ''
+}
 
-/**
- * Returns the role of a field, or null if it needs no comparison. If the rule is a table but the value has no
- * fields, the field is unchecked.
- */
+/** Returns the role of a field, or null if it needs no comparison. */
 function resolveRole(
-  rule: FieldRule,
-  value: Traced,
-  key: string,
-  isEvaluated: boolean,
+  { treatment, value, pathWithoutIndexes }: FieldNode,
+  definition: InstallerDefinition,
 ): InstallerField['role'] | null {
-  if (typeof rule === 'object') return 'unchecked'
-  const role = typeof rule === 'function' ? rule(value, key) : rule
-  if (role === 'folder-input') return isEvaluated ? null : 'origin'
+  // The table expects fields below this value, but it has none, so we know nothing about its effect.
+  if (typeof treatment === 'object') return 'unchecked'
+  const role = typeof treatment === 'function' ? treatment(value, pathWithoutIndexes.at(-1) ?? '') : treatment
+  // Such a field refers to other files. Without them, we can only assume where it leads, as for `origin`.
+  if (role === 'folder-input') return definition.isEvaluated ? null : 'origin'
+  // The effect of an input already shows in the release's name, version or values.
   return role === 'input' || role === 'harmless' ? null : role
 }
-
-/**
- * Matches an option or a finalizer, such as `Replace=true`. Other texts may be secret, and never become a
- * name.
- */
-const optionPattern = /^([A-Z]\w*(?==)|[\w.-]+\.(?:io|com|sh)(?:\/[\w-]+)?$)(?:=(.*))?/
 
 /**
  * Lists the entries of a map, the items of a list, or the options in a text such as
  * `Prune=false,Replace=true`. Returns null for other texts.
  */
-function listChildren(
-  value: Traced,
-  { keys, path }: FieldPlace,
-): readonly (readonly [Traced, FieldPlace])[] | null {
-  const createChildPlace = (key: string, isListItem: boolean): FieldPlace => ({
-    keys: [...keys, key],
+function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[] | null {
+  const { value, path, pathWithoutIndexes } = parent
+  const createChild = (key: string, childValue: Traced): FieldNode => ({
+    value: childValue,
+    treatment: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
     path: [...path, key],
-    isListItem,
+    pathWithoutIndexes: [...pathWithoutIndexes, key],
+    isOption: false,
   })
-  if (value.kind === 'map')
-    return [...value.entries].map(([key, child]) => [child, createChildPlace(key, false)])
-  if (value.kind === 'list')
-    return value.items.map((item, index) => [
-      item,
-      { keys, path: item.kind === 'scalar' ? path : [...path, String(index)], isListItem: false },
-    ])
-  const options = String(value.value)
-    .split(',')
-    .map((text) => optionPattern.exec(text.trim()))
-  if (!options.every((option) => option !== null)) return null
-  // `Replace=true` has the key `Replace` and the setting `true`. A finalizer has no setting, so its text is
-  // used.
-  return options.map(([text, key = '', setting = text]) => [
-    { ...value, value: setting },
-    createChildPlace(key, true),
-  ])
+  if (value.kind === 'map') return [...value.entries].map(([key, child]) => createChild(key, child))
+  if (value.kind === 'list') {
+    // The table of a list applies to each of its items.
+    return value.items.map((item, index) => ({
+      ...parent,
+      value: item,
+      path: item.kind === 'scalar' ? path : [...path, String(index)],
+      isOption: false,
+    }))
+  }
+
+  const children: FieldNode[] = []
+  for (const text of String(value.value).split(',')) {
+    const option = parseOption(text.trim())
+    if (!option) return null
+    children.push({ ...createChild(option.name, { ...value, value: option.setting }), isOption: true })
+  }
+  return children
+}
+
+/** Matches a capitalised option, such as `Replace=true`. */
+const optionPattern = /^(?<name>[A-Z]\w*)=(?<setting>.*)/
+
+/** Matches a finalizer, such as `resources-finalizer.argocd.argoproj.io/background`. */
+const finalizerPattern = /^[\w.-]+\.(?:io|com|sh)(?:\/[\w-]+)?$/
+
+/**
+ * Parses an option or a finalizer. Other texts give null, because they may be secret, and must not become a
+ * name.
+ */
+function parseOption(text: string): { readonly name: string; readonly setting: string } | null {
+  const { name, setting = '' } = optionPattern.exec(text)?.groups ?? {}
+  if (name !== undefined) return { name, setting }
+  return finalizerPattern.test(text) ? { name: text, setting: text } : null
 }
 
 /**

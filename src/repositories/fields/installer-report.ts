@@ -17,7 +17,7 @@ interface FieldLocation extends FileLine {
   readonly object: string
 }
 
-/** A field that changes, or that gives the change another effect. */
+/** A field that changes. An unchanged field counts too if it alters what the change of the release does. */
 export interface InstallerChange extends FieldLocation {
   /** Short texts that are never secret. */
   readonly before: string
@@ -81,7 +81,7 @@ export function showValue({ id, path, isListItem, value }: InstallerField): stri
   const isShortName = /^[\w./-]{1,60}$/.test(text)
   const isShown = isBoolean || (displayableFieldPattern.test(id) && isShortName)
   if (!isListItem) return isShown ? text : null
-  // A list item is an option such as `Replace=true`, or a finalizer, which is its own key.
+  // An option is shown as `Replace=true`. A finalizer has the same text as key and value, and is shown once.
   const key = path.at(-1) ?? ''
   return key === text ? key : `${key}=${isShown ? text : '…'}`
 }
@@ -89,25 +89,30 @@ export function showValue({ id, path, isListItem, value }: InstallerField): stri
 export const isHarmful = ({ effect }: InstallerChange): boolean => effect?.severity === 'error'
 
 /** Lists the effects of the changed fields, each only once. */
-export const listEffects = ({ changes }: InstallerReport): readonly ChangeEffect[] => [
-  ...new Map(changes.flatMap(({ effect }) => (effect ? [[effect.effect, effect] as const] : []))).values(),
-]
+export function listEffects({ changes }: InstallerReport): readonly ChangeEffect[] {
+  const effectsByName = new Map<EffectName, ChangeEffect>()
+  for (const { effect } of changes) {
+    if (effect) effectsByName.set(effect.effect, effect)
+  }
+  return [...effectsByName.values()]
+}
 
-/** Checks whether the installer may do more than the values and the chart version show. */
 export const isInconclusive = ({ changes }: InstallerReport): boolean =>
   changes.some((change) => change.isUnknown || isHarmful(change))
 
 /**
- * Lists the effects of the whole change. If the installer may do more, it is not certain that nothing
- * restarts.
+ * Lists the effects of the installer's fields, followed by those of the values. The promise "no restart" is
+ * dropped if a field's change is harmful or has an unknown effect.
  */
-export const addInstallerEffects = (
+export function addInstallerEffects(
   valueEffects: readonly ChangeEffect[],
   report: InstallerReport,
-): readonly ChangeEffect[] => [
-  ...listEffects(report),
-  ...valueEffects.filter(({ effect }) => effect !== 'no-restart' || !isInconclusive(report)),
-]
+): readonly ChangeEffect[] {
+  const certainEffects = isInconclusive(report)
+    ? valueEffects.filter(({ effect }) => effect !== 'no-restart')
+    : valueEffects
+  return [...listEffects(report), ...certainEffects]
+}
 
 const effectTitles: Partial<Record<EffectName, () => string>> = {
   'release-uninstalled': () => t`Helmfile uninstalls the release`,

@@ -2,8 +2,8 @@ import { TemplateError } from '../../../core/text/go/template-error.ts'
 import type { FileLine } from '../traced.ts'
 
 /**
- * Thrown when a Flux or Argo CD object cannot be evaluated. The code that installs the object catches it and
- * reports the reason.
+ * Thrown when a Flux or Argo CD object cannot be evaluated. `tryEvaluating` catches it and reports the
+ * reason.
  */
 export class NotEvaluatedError extends Error {
   readonly place: FileLine | null
@@ -31,7 +31,8 @@ export class OutOfReachError extends NotEvaluatedError {
 export class ExternalGeneratorError extends OutOfReachError {}
 
 /**
- * Runs a function and returns its result. If something cannot be evaluated, reports that and returns null.
+ * Runs a function and returns its result. If it throws a `NotEvaluatedError` or the error of a Go template,
+ * reports that and returns null.
  */
 export function tryEvaluating<T>(report: (problem: NotEvaluatedError) => void, run: () => T): T | null {
   try {

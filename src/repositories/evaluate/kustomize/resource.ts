@@ -16,7 +16,7 @@ import type { Configuration, GroupVersionKind } from './configuration.ts'
 
 // Defines the objects of a Kustomize build, and the selectors with which patches and replacements find them.
 
-/** Thrown when Kustomize would reject a folder. The tools then apply nothing of it. */
+/** Thrown when Kustomize would reject a folder. Flux and Argo CD then apply nothing of it. */
 export class BuildError extends Error {}
 
 /** A name and namespace that an object has or had. References and patches may use any of them. */
@@ -54,16 +54,17 @@ export const createResource = (object: TracedMap, isHashed = false): Resource =>
 })
 
 /**
- * The kind of the objects that stand for a Helm chart in `helmCharts`. Kustomize renders the chart instead.
+ * Kustomize renders each entry of `helmCharts`. We do not, and put one object of this made-up kind in its
+ * place.
  */
 export const chartKind = 'RenderedHelmChart'
 
-/** Common kinds of Kubernetes without a namespace. Kustomize assumes one for all custom resources. */
-const clusterKinds =
+/** Matches the common kinds without a namespace. Kustomize treats all custom resources as namespaced. */
+const clusterWideKindPattern =
   /^(?:Namespace|ClusterRole(?:Binding)?|CustomResourceDefinition|APIService|PersistentVolume|(?:Storage|Priority|Ingress|Runtime)Class|\w+WebhookConfiguration)$/
 
 export const isClusterWide = (object: TracedMap): boolean =>
-  clusterKinds.test(getPlainString(object, ['kind']))
+  clusterWideKindPattern.test(getPlainString(object, ['kind']))
 
 export const getResourceIdentity = (object: TracedMap): Identity => ({
   name: getPlainString(object, namePath),
@@ -71,8 +72,8 @@ export const getResourceIdentity = (object: TracedMap): Identity => ({
 })
 
 /**
- * Returns the object, or throws if it is larger than a file may be. Each copy of a field into itself can
- * double it.
+ * Throws if an object is larger than a file may be. A replacement that copies a field into itself can double
+ * it.
  */
 export function requireSizeLimit<T extends Traced>(object: T): T {
   if (measureTracedSize(object) > inputLimits.length) throw new BuildError('an object is larger than 1 MiB')
@@ -101,8 +102,10 @@ export function updateResource(resource: Resource, object: TracedMap): Resource 
 const formatType = (object: Traced): string =>
   `${getPlainString(object, ['apiVersion'])} ${getPlainString(object, ['kind'])}`
 
-/** A test for resources, with the name and namespace that it requires, if any. */
-export interface Selector extends Readonly<Record<keyof Identity, string | null>> {
+export interface Selector {
+  /** The exact name and namespace that a matching resource must have. Null if there is none, or a pattern. */
+  readonly name: string | null
+  readonly namespace: string | null
   readonly fits: (resource: Resource) => boolean
 }
 
@@ -121,29 +124,18 @@ export function createIdentitySelector(object: TracedMap): Selector {
  * Creates a selector from the `target` of a patch, or the `select`, `reject` or `source` of a replacement. A
  * patch only matches the original and the current name. A `source` has no regular expressions.
  */
-export function createTargetSelector(target: Traced, purpose: 'patch' | 'replacement' | 'source'): Selector {
-  // Returns a field that is plain text, and null if it is missing or a regular expression.
-  const readLiteral = (name: string): string | null => {
-    const text = getTracedText(target, [name])?.value ?? null
-    return purpose === 'source' || /^[\w-]*$/.test(text ?? '') ? text : null
-  }
-  const createFieldTest = (name: string): ((text: string) => boolean) => {
-    const pattern = getTracedText(target, [name])?.value
-    if (pattern === undefined) return () => true
-    if (readLiteral(name) !== null) return (text) => text === pattern
-    const regex = new Regex(`^(?:${pattern})$`, () => undefined)
-    return (text) => text === pattern || regex.matches(text)
-  }
-  const hasGroup = createFieldTest('group')
-  const hasVersion = createFieldTest('version')
-  const hasKind = createFieldTest('kind')
-  const hasName = createFieldTest('name')
-  const hasNamespace = createFieldTest('namespace')
-  const [hasLabels, hasAnnotations] = [
-    createLabelTest(target, 'label'),
-    createLabelTest(target, 'annotation'),
-  ]
-  const fits = (resource: Resource): boolean => {
+export function createTargetSelector(selector: Traced, purpose: SelectorPurpose): Selector {
+  const hasGroup = createFieldTest(selector, 'group', purpose)
+  const hasVersion = createFieldTest(selector, 'version', purpose)
+  const hasKind = createFieldTest(selector, 'kind', purpose)
+  const hasName = createFieldTest(selector, 'name', purpose)
+  const hasNamespace = createFieldTest(selector, 'namespace', purpose)
+  const hasLabels = createMetadataTest(getTracedText(selector, ['labelSelector'])?.value, 'labels')
+  const hasAnnotations = createMetadataTest(
+    getTracedText(selector, ['annotationSelector'])?.value,
+    'annotations',
+  )
+  const matchesResource = (resource: Resource): boolean => {
     const { object } = resource
     const { group, version, kind } = parseGroupVersionKind(object)
     const identities = listIdentities(resource)
@@ -160,8 +152,36 @@ export function createTargetSelector(target: Traced, purpose: 'patch' | 'replace
       hasAnnotations(object)
     )
   }
-  return { name: readLiteral('name'), namespace: readLiteral('namespace'), fits }
+  return {
+    name: readLiteralField(selector, 'name', purpose),
+    namespace: readLiteralField(selector, 'namespace', purpose),
+    fits: matchesResource,
+  }
 }
+
+type SelectorPurpose = 'patch' | 'replacement' | 'source'
+
+/** Returns a field of a selector if it is plain text, and null if it is missing or a regular expression. */
+function readLiteralField(selector: Traced, field: string, purpose: SelectorPurpose): string | null {
+  const text = getTracedText(selector, [field])?.value
+  if (text === undefined) return null
+  const isRegularExpression = purpose !== 'source' && !/^[\w-]*$/.test(text)
+  return isRegularExpression ? null : text
+}
+
+function createFieldTest(
+  selector: Traced,
+  field: string,
+  purpose: SelectorPurpose,
+): (text: string) => boolean {
+  const pattern = getTracedText(selector, [field])?.value
+  if (pattern === undefined) return () => true
+  if (readLiteralField(selector, field, purpose) !== null) return (text) => text === pattern
+  const regex = new Regex(`^(?:${pattern})$`, ignoreWorkSteps)
+  return (text) => text === pattern || regex.matches(text)
+}
+
+const ignoreWorkSteps = (): void => undefined
 
 export function parseGroupVersionKind(object: Traced): GroupVersionKind {
   const apiVersion = getPlainString(object, ['apiVersion'])
@@ -173,38 +193,56 @@ export function parseGroupVersionKind(object: Traced): GroupVersionKind {
   }
 }
 
+/** One condition of a label selector, such as `tier=prod`, `!legacy` or `env in (a, b)`. */
+interface SelectorTerm {
+  readonly key: string
+  /** Null if the term is only about whether the key exists. */
+  readonly values: readonly string[] | null
+  readonly isNegated: boolean
+}
+
+const termPattern =
+  /^\s*(?<negation>!?)\s*(?<key>[^\s=!]+)\s*(?<operator>==?|!=|in\b|notin\b)?\s*(?<operand>.*?)\s*$/
+
 /** Creates the test for a label or annotation selector such as `tier=prod,!legacy,env in (a, b)`. */
-function createLabelTest(target: Traced, kind: 'label' | 'annotation'): (object: TracedMap) => boolean {
-  const selectorText = getTracedText(target, [`${kind}Selector`])?.value
+function createMetadataTest(
+  selectorText: string | undefined,
+  metadataField: 'labels' | 'annotations',
+): (object: TracedMap) => boolean {
   if (selectorText === undefined) return () => true
-  // Commas inside parentheses do not separate terms.
-  const terms = selectorText.split(/,(?![^(]*\))/).map((term) => {
-    const [, negation, key = '', operator, value = ''] =
-      /^\s*(!?)\s*([^\s=!]+)\s*(==?|!=|in\b|notin\b)?\s*(.*?)\s*$/.exec(term) ?? []
-    const values = value.replace(/^\(|\)$/g, '').split(/\s*,\s*/)
-    return {
-      key: key.trim(),
-      values: operator ? values : null, // Null if the term is only about whether the key exists.
-      isWanted: !negation && !/^(?:!=|notin)$/.test(operator ?? ''),
-    }
-  })
+  const commaOutsideParentheses = /,(?![^(]*\))/
+  const terms = selectorText.split(commaOutsideParentheses).map(parseSelectorTerm)
   return (object) =>
-    terms.every(({ key, values, isWanted }) => {
-      const label = getTracedText(object, ['metadata', `${kind}s`, key])
-      const exists = getTraced(object, ['metadata', `${kind}s`, key]) !== undefined
-      return (exists && (values === null || values.includes(label?.value ?? ''))) === isWanted
+    terms.every(({ key, values, isNegated }) => {
+      const path = ['metadata', metadataField, key]
+      const hasKey = getTraced(object, path) !== undefined
+      const isMatch = hasKey && (values === null || values.includes(getPlainString(object, path)))
+      return isNegated ? !isMatch : isMatch
     })
 }
 
-/** Adds the `labels` and `annotations` of a map to an object. */
-export const addToMetadata = (object: TracedMap, source: TracedMap): TracedMap =>
-  ['labels', 'annotations'].reduce((result, field) => {
-    const newEntries = getTracedMap(source, [field])
-    if (!newEntries) return result
-    const before = getTraced(result, ['metadata', field])
-    return setInMap(
+function parseSelectorTerm(text: string): SelectorTerm {
+  const { negation, key = '', operator, operand = '' } = termPattern.exec(text)?.groups ?? {}
+  const values = operand.replace(/^\(|\)$/g, '').split(/\s*,\s*/)
+  return {
+    key,
+    values: operator ? values : null,
+    isNegated: negation === '!' || operator === '!=' || operator === 'notin',
+  }
+}
+
+/** Adds the `labels` and `annotations` of `additions` to the metadata of an object. */
+export function addToMetadata(object: TracedMap, additions: TracedMap): TracedMap {
+  let result = object
+  for (const field of ['labels', 'annotations']) {
+    const newEntries = getTracedMap(additions, [field])
+    if (!newEntries) continue
+    const oldEntries = getTracedMap(result, ['metadata', field])
+    result = setInMap(
       result,
       ['metadata', field],
-      before?.kind === 'map' ? mergeTraced(before, newEntries) : newEntries,
+      oldEntries ? mergeTraced(oldEntries, newEntries) : newEntries,
     )
-  }, object)
+  }
+  return result
+}
