@@ -3,9 +3,7 @@ import type { FailureDomain, PlacementRule } from '../topology/placement.ts'
 import type { SecondsRange } from '../../chart/facts/failure-times.ts'
 
 // A small model of the Kubernetes scheduler. It predicts on which nodes of the host cluster the pods of a
-// virtual cluster run, from their anti-affinity and spread constraints. A (failure) domain is a node or a
-// zone. A rule is either pod anti-affinity (`apart`) or a `spread` constraint; `by` is its kind of domain,
-// and a strict rule is required, not preferred. Start reading at `placePods`.
+// virtual cluster run, from their anti-affinity and spread constraints. A failure domain is a node or a zone.
 
 /** A host node that can run these pods. `zone` is null without a zone label. */
 export interface SchedulableNode {
@@ -18,7 +16,7 @@ export type PlacedComponent = 'controlPlane' | 'etcd' | 'coredns'
 /** The properties of a workload that decide where its pods run, and how soon they recover from a failure. */
 export interface PlacedWorkload {
   readonly part: PlacedComponent
-  /** Prefix of its pod names. */
+  /** The prefix of its pod names. */
   readonly name: string
   readonly count: number
   /** A StatefulSet does not replace a pod that may still run. */
@@ -26,8 +24,9 @@ export interface PlacedWorkload {
   /** Its volumes contain the data of the virtual cluster. */
   readonly holdsData: boolean
   /**
-   * Where a pod can run with its existing volume: on the same node, in the same zone, or anywhere. `shared`:
-   * several pods can mount it at the same time. `none`: no volume outlives the pod.
+   * Where a pod can run with its existing persistent volume: on the same node, in the same zone, or anywhere.
+   * A `shared` volume can even be mounted by several pods at once. It is `none` if the pods have no
+   * persistent volume.
    */
   readonly volumeReach: 'none' | 'shared' | 'any' | FailureDomain
   /** Seconds until its pods are evicted from an unreachable node; infinite if they tolerate that forever. */
@@ -44,13 +43,13 @@ export interface PlacedWorkload {
    */
   readonly isSpreadByDefault: boolean
   /**
-   * Whether strict spread constraints would count a tainted node as an empty one, on which the pods cannot
-   * run.
+   * Whether the host may have tainted nodes that the pods do not exclude. The pods cannot run there, but a
+   * spread constraint still counts such a node as an empty one.
    */
   readonly countsTainted: boolean
   /** Limits evictions during a drain. */
   readonly budget: PodBudget | null
-  /** `placePods` puts its pods as close together as strict rules allow, not on their probable nodes. */
+  /** Makes `placePods` put its pods as close together as the required rules allow. */
   readonly usesWorstPlacement?: boolean
 }
 
@@ -70,229 +69,21 @@ export interface ScheduledPod {
   readonly isTerminating?: boolean
 }
 
-export const getFailureDomain = (domainKind: FailureDomain, { name, zone }: SchedulableNode): string | null =>
-  domainKind === 'node' ? name : zone
-
-function countPodsPerDomain(
-  domainKind: FailureDomain,
-  scheduledPods: readonly ScheduledPod[],
-): ReadonlyMap<string | null, number> {
-  const counts = new Map<string | null, number>()
-  for (const { node } of scheduledPods) {
-    const domain = getFailureDomain(domainKind, node)
-    counts.set(domain, (counts.get(domain) ?? 0) + 1)
-  }
-  return counts
-}
-
-const listDomains = (domainKind: FailureDomain, nodes: readonly SchedulableNode[]): ReadonlySet<string> =>
-  new Set(nodes.map((node) => getFailureDomain(domainKind, node)).filter((domain) => domain !== null))
-
-/**
- * Which nodes one strict rule allows for another pod. Anti-affinity counts terminating pods and ignores nodes
- * without the label; a spread constraint ignores terminating pods and excludes such nodes (kubernetes
- * pkg/scheduler/framework/plugins: interpodaffinity, podtopologyspread).
- */
-function createRuleFilter(
-  rule: PlacementRule,
-  scheduledPods: readonly ScheduledPod[],
-  nodes: readonly SchedulableNode[],
-) {
-  const { by: domainKind, kind, skew, minDomains } = rule
-  if (kind === 'apart') {
-    const counts = countPodsPerDomain(domainKind, scheduledPods)
-    return (node: SchedulableNode): boolean =>
-      getFailureDomain(domainKind, node) === null || !counts.has(getFailureDomain(domainKind, node))
-  }
-  const counts = countPodsPerDomain(
-    domainKind,
-    scheduledPods.filter(({ isTerminating }) => !isTerminating),
-  )
-  const domains = listDomains(domainKind, nodes)
-  // With fewer domains than `minDomains`, Kubernetes takes 0 as the minimum.
-  let minPodsPerDomain = domains.size < minDomains ? 0 : Infinity
-  for (const domain of domains) minPodsPerDomain = Math.min(minPodsPerDomain, counts.get(domain) ?? 0)
-  return (node: SchedulableNode): boolean => {
-    const domain = getFailureDomain(domainKind, node)
-    return domain !== null && (counts.get(domain) ?? 0) + 1 - minPodsPerDomain <= skew
-  }
-}
-
 export interface Host {
   readonly nodes: readonly SchedulableNode[]
   /** The nodes that are drained or have failed. */
   readonly unusableNodeNames: ReadonlySet<string>
 }
 
+/** Reasons against a node, the most important first. Each later number only breaks ties. */
+type Penalties = readonly number[]
+
 export const noNodes: ReadonlySet<string> = new Set()
-
-/**
- * The nodes that the workload's selectors and requests allow. The scheduler does not count the others, not
- * even as empty domains.
- */
-const filterAllowedNodes = (
-  { allowedNodeNames }: PodConstraints,
-  nodes: readonly SchedulableNode[],
-): readonly SchedulableNode[] =>
-  allowedNodeNames ? nodes.filter(({ name }) => allowedNodeNames.has(name)) : nodes
-
-/** Nodes that can run another pod of a workload, given those already placed. */
-function listNodesWithRoom(
-  workload: PodConstraints,
-  scheduledPods: readonly ScheduledPod[],
-  host: Host,
-): readonly SchedulableNode[] {
-  const { unusableNodeNames } = host
-  const nodes = filterAllowedNodes(workload, host.nodes)
-  const usableNodes =
-    unusableNodeNames.size === 0 ? nodes : nodes.filter(({ name }) => !unusableNodeNames.has(name))
-  const filters = workload.rules
-    .filter(({ isStrict }) => isStrict)
-    .map((rule) => createRuleFilter(rule, scheduledPods, rule.honorsTaints ? usableNodes : nodes))
-  return usableNodes.filter((node) => filters.every((test) => test(node)))
-}
-
-/**
- * The node that the scheduler probably chooses: by preferences, then an even spread, then the given order.
- * Null if there is none.
- */
-function chooseNode(
-  candidates: readonly SchedulableNode[],
-  { rules, isSpreadByDefault }: PlacedWorkload,
-  workloadPods: readonly ScheduledPod[],
-  allPods: readonly ScheduledPod[],
-): SchedulableNode | null {
-  const workloadPodCounts = {
-    node: countPodsPerDomain('node', workloadPods),
-    zone: countPodsPerDomain('zone', workloadPods),
-  }
-  const totalPodCounts = {
-    node: countPodsPerDomain('node', allPods),
-    zone: countPodsPerDomain('zone', allPods),
-  }
-  const countReplicasInDomain = (domainKind: FailureDomain, node: SchedulableNode): number =>
-    workloadPodCounts[domainKind].get(getFailureDomain(domainKind, node)) ?? 0
-  const preferences = rules.filter(({ isStrict }) => !isStrict)
-  // Measured with CoreDNS, which has only a strict per-node rule: its pods usually end up in different zones
-  // anyway.
-  const hasOnlyStrictNodeRules = rules.every(
-    ({ isStrict, by: domainKind }) => isStrict && domainKind === 'node',
-  )
-  // The lowest score wins. Each entry only breaks ties of those before it.
-  const computeScore = (node: SchedulableNode): readonly number[] => [
-    preferences.reduce(
-      (total, { by: domainKind, weight }) => total + weight * countReplicasInDomain(domainKind, node),
-      0,
-    ),
-    countReplicasInDomain('node', node),
-    isSpreadByDefault ? countReplicasInDomain('zone', node) : 0,
-    totalPodCounts.node.get(node.name) ?? 0,
-    ...(hasOnlyStrictNodeRules
-      ? [countReplicasInDomain('zone', node), totalPodCounts.zone.get(node.zone) ?? 0]
-      : []),
-  ]
-  let best: { readonly node: SchedulableNode; readonly score: readonly number[] } | null = null
-  for (const node of candidates) {
-    const nodeScore = computeScore(node)
-    if (!best || isScoreLower(nodeScore, best.score)) best = { node, score: nodeScore }
-  }
-  return best?.node ?? null
-}
-
-/** Compares two scores by their first entry that differs. */
-function isScoreLower(score: readonly number[], other: readonly number[]): boolean {
-  const index = score.findIndex((value, position) => value !== other[position])
-  return index >= 0 && (score[index] ?? 0) < (other[index] ?? 0)
-}
 
 export const hasNode = (pod: Pod): pod is Pod & ScheduledPod => pod.node !== null
 
-/**
- * The probable node of a pod that starts now; null if it stays Pending. An existing volume limits it to its
- * previous node or zone.
- */
-export function predictNode(
-  { workload, node: previousNode }: Pod,
-  otherPods: readonly Pod[],
-  host: Host,
-): SchedulableNode | null {
-  const allPods = otherPods.filter(hasNode)
-  const workloadPods = allPods.filter((pod) => pod.workload === workload)
-  const { volumeReach } = workload
-  const canAttach = (node: SchedulableNode): boolean => {
-    if (previousNode === null) return true
-    if (volumeReach === 'zone') return node.zone === previousNode.zone
-    return volumeReach !== 'node' || node.name === previousNode.name
-  }
-  return chooseNode(
-    listNodesWithRoom(workload, workloadPods, host).filter(canAttach),
-    workload,
-    workloadPods,
-    allPods,
-  )
-}
-
-/**
- * Picks the node for the next pod of a worst-case placement. Spread constraints that honour taints are
- * ignored: they let pods crowd together during a drain, and those pods do not move back.
- */
-function pickWorstNode(
-  workload: PodConstraints,
-  workloadPods: readonly ScheduledPod[],
-  nodes: readonly SchedulableNode[],
-): SchedulableNode | null {
-  const constraints = { ...workload, rules: workload.rules.filter(({ honorsTaints }) => !honorsTaints) }
-  const scoreCrowding = createCrowdingScore(constraints, workloadPods, nodes)
-  let worstNode: SchedulableNode | null = null
-  for (const node of listNodesWithRoom(constraints, workloadPods, { nodes, unusableNodeNames: noNodes }))
-    if (!worstNode || isScoreLower(scoreCrowding(worstNode), scoreCrowding(node))) worstNode = node
-  return worstNode
-}
-
-/**
- * Returns a function that scores a node for the next pod. The highest score brings the most pods together.
- * The aim is to fill the node of the first pod up to its limit, and after that the fullest of the other
- * nodes.
- */
-function createCrowdingScore(
-  constraints: PodConstraints,
-  workloadPods: readonly ScheduledPod[],
-  nodes: readonly SchedulableNode[],
-): (node: SchedulableNode) => readonly number[] {
-  const podsPerNode = countPodsPerDomain('node', workloadPods)
-  const podsPerZone = countPodsPerDomain('zone', workloadPods)
-  const countNodePods = ({ name }: SchedulableNode): number => podsPerNode.get(name) ?? 0
-  const countZonePods = ({ zone }: SchedulableNode): number => podsPerZone.get(zone) ?? 0
-  const firstNode = workloadPods[0]?.node
-  if (!firstNode || countNodePods(firstNode) >= countMaxPodsPerDomain(constraints, 'node', nodes))
-    return (node) => [countNodePods(node), countZonePods(node)]
-
-  // A spread constraint lets the first node take another pod only after the emptiest zones and nodes have
-  // caught up. So they come next whenever the first node is not allowed.
-  const hasStrictZoneRule = constraints.rules.some(({ by, isStrict }) => isStrict && by === 'zone')
-  return (node) => [
-    node.name === firstNode.name ? 1 : 0,
-    hasStrictZoneRule ? -countZonePods(node) : 0,
-    -countNodePods(node),
-  ]
-}
-
-/**
- * The node of each pod when the pods are packed as closely as strict rules allow. Pods that would stay
- * Pending are left out.
- */
-export function packPodsOntoNodes(
-  workload: PodConstraints,
-  nodes: readonly SchedulableNode[],
-): readonly SchedulableNode[] {
-  const workloadPods: ScheduledPod[] = []
-  while (workloadPods.length < workload.count) {
-    const node = pickWorstNode(workload, workloadPods, nodes)
-    if (!node) break
-    workloadPods.push({ node })
-  }
-  return workloadPods.map(({ node }) => node)
-}
+export const getFailureDomain = (domainKind: FailureDomain, { name, zone }: SchedulableNode): string | null =>
+  domainKind === 'node' ? name : zone
 
 /**
  * Assigns each pod its probable node, or the worst-case node if its workload has `usesWorstPlacement`. This
@@ -316,46 +107,251 @@ export function placePods(
   return pods
 }
 
-/** The most pods of a workload that strict rules allow on one node or in one zone. */
+/**
+ * Returns the probable node of a pod that starts now, or null if it stays Pending. An existing volume limits
+ * it to its previous node or zone.
+ */
+export function predictNode(
+  { workload, node: previousNode }: Pod,
+  otherPods: readonly Pod[],
+  host: Host,
+): SchedulableNode | null {
+  const allPods = otherPods.filter(hasNode)
+  const workloadPods = allPods.filter((pod) => pod.workload === workload)
+  const canAttachVolume = (node: SchedulableNode): boolean => {
+    if (previousNode === null) return true
+    if (workload.volumeReach === 'zone') return node.zone === previousNode.zone
+    if (workload.volumeReach === 'node') return node.name === previousNode.name
+    return true
+  }
+  const candidates = listNodesForNextPod(workload, workloadPods, host).filter(canAttachVolume)
+  return pickLeastPenalisedNode(candidates, createSchedulerPenalties(workload, workloadPods, allPods))
+}
+
+/** Rates nodes as the scheduler probably does: first by the preferred rules, then by an even spread. */
+function createSchedulerPenalties(
+  { rules, isSpreadByDefault }: PlacedWorkload,
+  workloadPods: readonly ScheduledPod[],
+  allPods: readonly ScheduledPod[],
+): (node: SchedulableNode) => Penalties {
+  const replicaCounts = countPodsPerNodeAndZone(workloadPods)
+  const allPodCounts = countPodsPerNodeAndZone(allPods)
+  const preferredRules = rules.filter((rule) => !rule.isStrict)
+  // Pods with only a required per-node rule usually end up in different zones anyway (measured with CoreDNS).
+  const shouldBreakTiesByZone = rules.every((rule) => rule.isStrict && rule.by === 'node')
+
+  return (node) => {
+    const replicasOnNode = replicaCounts.node.get(node.name) ?? 0
+    const replicasInZone = replicaCounts.zone.get(node.zone) ?? 0
+    let preferencePenalty = 0
+    for (const rule of preferredRules) {
+      preferencePenalty += rule.weight * (rule.by === 'node' ? replicasOnNode : replicasInZone)
+    }
+    const defaultSpreadPenalty = isSpreadByDefault ? replicasInZone : 0
+    const allPodsOnNode = allPodCounts.node.get(node.name) ?? 0
+    const penalties = [preferencePenalty, replicasOnNode, defaultSpreadPenalty, allPodsOnNode]
+    if (shouldBreakTiesByZone) penalties.push(replicasInZone, allPodCounts.zone.get(node.zone) ?? 0)
+    return penalties
+  }
+}
+
+/**
+ * Returns the node of each pod when the pods are packed as closely as the required rules allow. Pods that
+ * would stay Pending are left out.
+ */
+export function packPodsOntoNodes(
+  workload: PodConstraints,
+  nodes: readonly SchedulableNode[],
+): readonly SchedulableNode[] {
+  // Spread constraints that honour taints are ignored: they let pods crowd together during a drain, and those
+  // pods do not move back.
+  const constraints = { ...workload, rules: workload.rules.filter(({ honorsTaints }) => !honorsTaints) }
+  const workloadPods: ScheduledPod[] = []
+  while (workloadPods.length < workload.count) {
+    const candidates = listNodesForNextPod(constraints, workloadPods, { nodes, unusableNodeNames: noNodes })
+    const node = pickLeastPenalisedNode(candidates, createPackingPenalties(constraints, workloadPods, nodes))
+    if (!node) break
+    workloadPods.push({ node })
+  }
+  return workloadPods.map(({ node }) => node)
+}
+
+/**
+ * Rates nodes so that as many pods as possible come together. The node of the first pod is filled up to its
+ * limit, and after that the fullest of the other nodes.
+ */
+function createPackingPenalties(
+  constraints: PodConstraints,
+  workloadPods: readonly ScheduledPod[],
+  nodes: readonly SchedulableNode[],
+): (node: SchedulableNode) => Penalties {
+  const podCounts = countPodsPerNodeAndZone(workloadPods)
+  const countNodePods = ({ name }: SchedulableNode): number => podCounts.node.get(name) ?? 0
+  const countZonePods = ({ zone }: SchedulableNode): number => podCounts.zone.get(zone) ?? 0
+  const preferFullestNode = (node: SchedulableNode): Penalties => [-countNodePods(node), -countZonePods(node)]
+
+  const firstNode = workloadPods[0]?.node
+  if (!firstNode) return preferFullestNode
+  const isFirstNodeFull = countNodePods(firstNode) >= countMaxPodsPerDomain(constraints, 'node', nodes)
+  if (isFirstNodeFull) return preferFullestNode
+
+  // A spread constraint lets the first node take another pod only after the emptiest zones and nodes have
+  // caught up. So they come next whenever the first node is not allowed.
+  const hasRequiredZoneRule = constraints.rules.some((rule) => rule.isStrict && rule.by === 'zone')
+  return (node) => {
+    const otherNodePenalty = node.name === firstNode.name ? 0 : 1
+    const fullZonePenalty = hasRequiredZoneRule ? countZonePods(node) : 0
+    return [otherNodePenalty, fullZonePenalty, countNodePods(node)]
+  }
+}
+
+/** Of several equally good nodes, the first one wins. Returns null if there are no candidates. */
+function pickLeastPenalisedNode(
+  candidates: readonly SchedulableNode[],
+  getPenalties: (node: SchedulableNode) => Penalties,
+): SchedulableNode | null {
+  let best: { readonly node: SchedulableNode; readonly penalties: Penalties } | null = null
+  for (const node of candidates) {
+    const penalties = getPenalties(node)
+    if (!best || arePenaltiesLower(penalties, best.penalties)) best = { node, penalties }
+  }
+  return best?.node ?? null
+}
+
+/** Compares by the first number that differs: `[0, 9]` is lower than `[1, 0]`. */
+function arePenaltiesLower(penalties: Penalties, otherPenalties: Penalties): boolean {
+  const index = penalties.findIndex((penalty, position) => penalty !== otherPenalties[position])
+  return index >= 0 && (penalties[index] ?? 0) < (otherPenalties[index] ?? 0)
+}
+
+/**
+ * Lists the nodes on which the required rules allow another pod of a workload, given those already placed.
+ */
+function listNodesForNextPod(
+  workload: PodConstraints,
+  scheduledPods: readonly ScheduledPod[],
+  host: Host,
+): readonly SchedulableNode[] {
+  const { unusableNodeNames } = host
+  const nodes = filterAllowedNodes(workload, host.nodes)
+  const usableNodes =
+    unusableNodeNames.size === 0 ? nodes : nodes.filter(({ name }) => !unusableNodeNames.has(name))
+  const requiredRules = workload.rules.filter((rule) => rule.isStrict)
+  const ruleFilters = requiredRules.map((rule) => {
+    const isAntiAffinity = rule.kind === 'apart'
+    if (isAntiAffinity) return createAntiAffinityFilter(rule.by, scheduledPods)
+    return createSpreadFilter(rule, scheduledPods, rule.honorsTaints ? usableNodes : nodes)
+  })
+  return usableNodes.filter((node) => ruleFilters.every((allowsNode) => allowsNode(node)))
+}
+
+/**
+ * Anti-affinity counts terminating pods, and allows nodes without the label (kubernetes
+ * pkg/scheduler/framework/plugins/interpodaffinity).
+ */
+function createAntiAffinityFilter(domainKind: FailureDomain, scheduledPods: readonly ScheduledPod[]) {
+  const podsPerDomain = countPerDomain(
+    domainKind,
+    scheduledPods.map(({ node }) => node),
+  )
+  return (node: SchedulableNode): boolean => {
+    const domain = getFailureDomain(domainKind, node)
+    return domain === null || !podsPerDomain.has(domain)
+  }
+}
+
+/**
+ * A spread constraint ignores terminating pods, and excludes nodes without the label (kubernetes
+ * pkg/scheduler/framework/plugins/podtopologyspread).
+ */
+function createSpreadFilter(
+  rule: PlacementRule,
+  scheduledPods: readonly ScheduledPod[],
+  nodes: readonly SchedulableNode[],
+) {
+  const activePods = scheduledPods.filter(({ isTerminating }) => !isTerminating)
+  const podsPerDomain = countPerDomain(
+    rule.by,
+    activePods.map(({ node }) => node),
+  )
+  const countPods = (domain: string): number => podsPerDomain.get(domain) ?? 0
+  const domains = [...listDomains(rule.by, nodes)]
+  // With fewer domains than `minDomains`, Kubernetes takes 0 as the minimum.
+  const fewestPods = domains.length < rule.minDomains ? 0 : Math.min(...domains.map(countPods))
+  return (node: SchedulableNode): boolean => {
+    const domain = getFailureDomain(rule.by, node)
+    if (domain === null) return false
+    const skewWithNewPod = countPods(domain) + 1 - fewestPods
+    return skewWithNewPod <= rule.skew
+  }
+}
+
+/** Returns the most pods of a workload that its required rules allow on one node or in one zone. */
 export function countMaxPodsPerDomain(
   workload: PodConstraints,
   domainKind: FailureDomain,
   allNodes: readonly SchedulableNode[],
 ): number {
   const nodes = filterAllowedNodes(workload, allNodes)
-  const maxPerNode = Math.min(
-    countRuleLimit(workload, 'node', nodes),
-    countRuleLimit(workload, 'zone', nodes),
-  )
-  if (domainKind === 'node') return maxPerNode
-  return Math.min(
-    countRuleLimit(workload, 'zone', nodes),
-    Math.max(0, ...countNodesPerZone(nodes)) * countRuleLimit(workload, 'node', nodes),
-  )
+  const limitPerNode = computePodLimit(workload, 'node', nodes)
+  const limitPerZone = computePodLimit(workload, 'zone', nodes)
+  if (domainKind === 'node') return Math.min(limitPerNode, limitPerZone)
+  const largestZoneNodeCount = Math.max(0, ...countNodesPerZone(nodes))
+  return Math.min(limitPerZone, largestZoneNodeCount * limitPerNode)
 }
 
-/** The number of nodes in each zone. */
-export const countNodesPerZone = (nodes: readonly SchedulableNode[]): readonly number[] => [
-  ...countPodsPerDomain(
-    'zone',
-    nodes.map((node) => ({ node })),
-  ).values(),
-]
-
-/** Returns the most pods that the strict rules for this kind of domain allow in one domain. */
-function countRuleLimit(
-  { rules, count }: PodConstraints,
+/** Returns the most pods in one domain, considering only the required rules for this kind of domain. */
+function computePodLimit(
+  workload: PodConstraints,
   domainKind: FailureDomain,
   nodes: readonly SchedulableNode[],
 ): number {
-  const domains = listDomains(domainKind, nodes).size
-  const areAllLabelled = nodes.every((node) => getFailureDomain(domainKind, node) !== null)
-  const limits = rules
-    .filter((rule) => rule.isStrict && rule.by === domainKind)
-    .map(({ kind, skew, minDomains }) => {
-      if (kind === 'apart') return areAllLabelled ? 1 : count
-      // The fullest domain has at most `skew` more pods than each of the others.
-      return domains < minDomains ? skew : Math.floor((count + (domains - 1) * skew) / Math.max(1, domains))
-    })
-  return Math.min(count, ...limits)
+  const domainCount = listDomains(domainKind, nodes).size
+  const areAllNodesLabelled = nodes.every((node) => getFailureDomain(domainKind, node) !== null)
+  const requiredRules = workload.rules.filter((rule) => rule.isStrict && rule.by === domainKind)
+  const limits = requiredRules.map((rule) => {
+    const isAntiAffinity = rule.kind === 'apart'
+    if (isAntiAffinity) return areAllNodesLabelled ? 1 : workload.count
+    if (domainCount < rule.minDomains) return rule.skew
+    // The fullest domain has at most `maxSkew` more pods than each of the others.
+    return Math.floor((workload.count + (domainCount - 1) * rule.skew) / Math.max(1, domainCount))
+  })
+  return Math.min(workload.count, ...limits)
+}
+
+/**
+ * Keeps the nodes that the workload's selectors and requests allow. The scheduler does not count the others,
+ * not even as empty domains.
+ */
+function filterAllowedNodes(
+  { allowedNodeNames }: PodConstraints,
+  nodes: readonly SchedulableNode[],
+): readonly SchedulableNode[] {
+  return allowedNodeNames ? nodes.filter(({ name }) => allowedNodeNames.has(name)) : nodes
+}
+
+export function countNodesPerZone(nodes: readonly SchedulableNode[]): readonly number[] {
+  return [...countPerDomain('zone', nodes).values()]
+}
+
+function countPodsPerNodeAndZone(pods: readonly ScheduledPod[]) {
+  const podNodes = pods.map(({ node }) => node)
+  return { node: countPerDomain('node', podNodes), zone: countPerDomain('zone', podNodes) }
+}
+
+/** Counts the entries of the list in each domain. A node that is listed twice counts twice. */
+function countPerDomain(
+  domainKind: FailureDomain,
+  nodes: readonly SchedulableNode[],
+): ReadonlyMap<string | null, number> {
+  const countsByDomain = new Map<string | null, number>()
+  for (const node of nodes) {
+    const domain = getFailureDomain(domainKind, node)
+    countsByDomain.set(domain, (countsByDomain.get(domain) ?? 0) + 1)
+  }
+  return countsByDomain
+}
+
+function listDomains(domainKind: FailureDomain, nodes: readonly SchedulableNode[]): ReadonlySet<string> {
+  return new Set(nodes.map((node) => getFailureDomain(domainKind, node)).filter((domain) => domain !== null))
 }

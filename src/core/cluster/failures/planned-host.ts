@@ -19,123 +19,142 @@ export interface PlannedHost {
   readonly zones: readonly { readonly name: string; readonly nodeCount: number }[]
 }
 
+/** `cluster` has the counts that the user has stated, and `host` what was read from kubectl. */
+type HostKnowledge = Pick<Config, 'cluster' | 'host'>
+
 /** Larger numbers are usually typos and would only cost time. */
 const maxPods = 100
 const maxNodes = 1000
+/** Single-node clusters are rare. */
+const minAssumedNodeCount = 2
+/** Clusters up to this size are always modelled with all their nodes. */
+const minUsefulNodeCount = 60
+const zoneNames = 'abcdefghijklmnopqrstuvwxyz'
 
-/** The number of pods that are placed for a number of replicas. */
 export const countModelledPods = (replicas: number): number =>
   Math.min(maxPods, Math.max(0, Math.floor(replicas)))
 
-type KnownHost = Pick<Config, 'cluster' | 'host'>
-
-/**
- * The real nodes that can run a control plane. Undefined if no nodes were read, or the user has stated other
- * node or zone counts.
- */
-function listSchedulableNodes({ cluster, host }: KnownHost): readonly SchedulableNode[] | undefined {
-  const hostSummary = host && summariseHostCluster(host)
-  return hostSummary
-    ? listRealHostNodes(
-        { nodes: cluster.nodes ?? hostSummary.nodes, zones: cluster.zones ?? hostSummary.zones },
-        host,
-      )
-    : undefined
-}
-
-/**
- * The names of the real nodes that can run the pods of a workload; null if they are not known, or are created
- * on demand.
- */
-function listFittingNodeNames({ cluster, host }: KnownHost, workload: Workload): readonly string[] | null {
-  if (!host || !listSchedulableNodes({ cluster, host }) || hasNodesOnDemand(host)) return null
-  return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
-}
-
-/**
- * The nodes that a workload's selectors, tolerations and requests allow. Returns `{}` if all
- * nodes are allowed.
- */
-export function findAllowedNodes(
-  knownHost: KnownHost,
-  { nodes }: PlannedHost,
-  workload: Workload,
-): Pick<PodConstraints, 'allowedNodeNames'> {
-  if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
-  const names = listFittingNodeNames(knownHost, workload) ?? nodes.map(({ name }) => name)
-  // A pinned pod gets one node. If the pin matches no known node, the first node stands in for it.
-  const allowedNames = findPinnedNode(workload) === null ? names : names.slice(0, 1)
-  return allowedNames.length < nodes.length ? { allowedNodeNames: new Set(allowedNames) } : {}
-}
-
-/**
- * Lists the real nodes that can run a control plane, and the tainted ones that one of the workloads
- * tolerates.
- */
-function listRealNodes(
-  knownHost: KnownHost,
-  workloads: readonly Workload[],
-): readonly SchedulableNode[] | undefined {
-  const schedulableNodes = listSchedulableNodes(knownHost)
-  if (!schedulableNodes) return undefined
-  const names = new Set([
-    ...schedulableNodes.map(({ name }) => name),
-    ...workloads.flatMap((workload) => listFittingNodeNames(knownHost, workload) ?? []),
-  ])
-  return knownHost.host?.nodes
-    ?.filter(({ name }) => names.has(name))
-    .map(({ name, zone = null }) => ({ name, zone }))
-}
-
 /**
  * Models the host cluster: the real nodes if they were read, or else the stated number of nodes, distributed
- * evenly over the zones. Unknown counts are as large as the pods need. Large clusters are cut short for
- * speed, unless `allNodes` is set.
+ * evenly over the zones. Large clusters are cut short for speed, unless `shouldListAllNodes` is set.
  */
 export function modelHostCluster(
-  { cluster, host }: KnownHost,
+  hostKnowledge: HostKnowledge,
   workloads: readonly Workload[],
-  allNodes = false,
+  shouldListAllNodes = false,
 ): PlannedHost {
   // This is the real replica count, not limited by `maxPods`.
   const maxReplicas = Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
   // A host that adds nodes on demand grows until each replica has its own.
-  const minNodeCount = hasNodesOnDemand(host) ? maxReplicas : 0
-  const realNodes = listRealNodes({ cluster, host }, workloads)
+  const minNodeCount = hasNodesOnDemand(hostKnowledge.host) ? maxReplicas : 0
+  const realNodes = listRealNodesForWorkloads(hostKnowledge, workloads)
   if (realNodes && realNodes.length >= minNodeCount) return modelRealNodes(realNodes)
 
-  // Single-node clusters are rare, so assume at least 2 nodes.
-  const assumedNodeCount = Math.max(2, maxReplicas, cluster.zones ?? 0)
-  const nodeCount = Math.max(1, minNodeCount, cluster.nodes ?? assumedNodeCount)
-  const zoneCount = Math.min(
-    nodeCount,
-    cluster.zones ?? countNeededZones(workloads, maxReplicas),
-    zoneLetters.length,
-  )
-  const maxNodesPerZone = allNodes
-    ? maxNodes
-    : Math.ceil(countUsefulNodes(workloads) / Math.max(1, zoneCount))
+  // A count that the user has not stated is as large as the pods need.
+  const { nodes: statedNodeCount, zones: statedZoneCount } = hostKnowledge.cluster
+  const assumedNodeCount = Math.max(minAssumedNodeCount, maxReplicas, statedZoneCount ?? 0)
+  const nodeCount = Math.max(1, minNodeCount, statedNodeCount ?? assumedNodeCount)
+
+  // Each zone needs a node and a name.
+  const wantedZoneCount = statedZoneCount ?? countNeededZones(workloads, maxReplicas)
+  const zoneCount = Math.min(wantedZoneCount, nodeCount, zoneNames.length)
+
   const assumedCounts: ('nodes' | 'zones')[] = []
-  if (cluster.nodes === null) assumedCounts.push('nodes')
-  if (cluster.zones === null && zoneCount > 0) assumedCounts.push('zones')
+  if (statedNodeCount === null) assumedCounts.push('nodes')
+  if (statedZoneCount === null && zoneCount > 0) assumedCounts.push('zones')
+
+  const maxNodesPerZone = shouldListAllNodes ? maxNodes : countUsefulNodesPerZone(workloads, zoneCount)
   return { ...distributeNodes(nodeCount, zoneCount, maxNodesPerZone), nodeCount, assumedCounts }
 }
 
-/** Counts the zones that strict zone rules need. Without any zones, such pods would all stay Pending. */
+/**
+ * Finds the nodes that a workload's selectors, tolerations and requests allow. Returns `{}` if all nodes are
+ * allowed.
+ */
+export function findAllowedNodes(
+  hostKnowledge: HostKnowledge,
+  { nodes }: PlannedHost,
+  workload: Workload,
+): Pick<PodConstraints, 'allowedNodeNames'> {
+  if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
+  const fittingNames = listFittingNodeNames(hostKnowledge, workload) ?? nodes.map(({ name }) => name)
+  // A pod that is pinned to one node gets the first node that fits, whatever its name.
+  const isPinned = findPinnedNode(workload) !== null
+  const allowedNames = isPinned ? fittingNames.slice(0, 1) : fittingNames
+  return allowedNames.length < nodes.length ? { allowedNodeNames: new Set(allowedNames) } : {}
+}
+
+/**
+ * Lists the real nodes that take ordinary pods, and the tainted ones that one of the workloads tolerates.
+ * Returns null if the real nodes are not known.
+ */
+function listRealNodesForWorkloads(
+  hostKnowledge: HostKnowledge,
+  workloads: readonly Workload[],
+): readonly SchedulableNode[] | null {
+  const ordinaryNodes = listNodesForOrdinaryPods(hostKnowledge)
+  const allNodes = hostKnowledge.host?.nodes
+  if (!ordinaryNodes || !allNodes) return null
+  const usableNames = new Set([
+    ...ordinaryNodes.map(({ name }) => name),
+    ...workloads.flatMap((workload) => listFittingNodeNames(hostKnowledge, workload) ?? []),
+  ])
+  return allNodes.filter(({ name }) => usableNames.has(name)).map(({ name, zone = null }) => ({ name, zone }))
+}
+
+/** Returns null if no nodes were read, or if the user has stated other node or zone counts. */
+function listNodesForOrdinaryPods({ cluster, host }: HostKnowledge): readonly SchedulableNode[] | null {
+  const realCounts = host && summariseHostCluster(host)
+  if (!realCounts) return null
+  const statedCounts = { nodes: cluster.nodes ?? realCounts.nodes, zones: cluster.zones ?? realCounts.zones }
+  return listRealHostNodes(statedCounts, host) ?? null
+}
+
+/**
+ * Names the real nodes that can run the pods of a workload. Returns null if the nodes are not known, or are
+ * created on demand.
+ */
+function listFittingNodeNames(
+  { cluster, host }: HostKnowledge,
+  workload: Workload,
+): readonly string[] | null {
+  const areRealNodesKnown = listNodesForOrdinaryPods({ cluster, host }) !== null
+  if (!host || !areRealNodesKnown || hasNodesOnDemand(host)) return null
+  return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
+}
+
+function modelRealNodes(nodes: readonly SchedulableNode[]): PlannedHost {
+  const nodeCountsByZone = new Map<string, number>()
+  for (const { zone } of nodes) {
+    if (zone !== null) nodeCountsByZone.set(zone, (nodeCountsByZone.get(zone) ?? 0) + 1)
+  }
+  return {
+    nodes: nodes.slice(0, maxNodes),
+    nodeCount: nodes.length,
+    zones: [...nodeCountsByZone].map(([name, nodeCount]) => ({ name, nodeCount })),
+    assumedCounts: [],
+  }
+}
+
+/**
+ * Counts the zones that required zone rules need: as many as their `minDomains` asks for, or else one for
+ * each replica. Without any zones, such pods would all stay Pending.
+ */
 function countNeededZones(workloads: readonly Workload[], maxReplicas: number): number {
   const zoneRules = workloads
     .flatMap(readPlacementRules)
-    .filter(({ isStrict, by }) => isStrict && by === 'zone')
+    .filter((rule) => rule.isStrict && rule.by === 'zone')
   return Math.max(0, ...zoneRules.map(({ minDomains }) => (minDomains > 1 ? minDomains : maxReplicas)))
 }
 
 /**
- * Counts the nodes that are worth modelling. More empty ones hardly change the result, but cost time at each
- * keystroke.
+ * Counts the nodes of a zone that are worth modelling. More empty ones hardly change the result, but cost
+ * time at each keystroke.
  */
-function countUsefulNodes(workloads: readonly Workload[]): number {
+function countUsefulNodesPerZone(workloads: readonly Workload[], zoneCount: number): number {
   const podCount = workloads.reduce((total, { replicas }) => total + countModelledPods(replicas), 0)
-  return Math.max(60, 2 * podCount)
+  const usefulNodeCount = Math.max(minUsefulNodeCount, 2 * podCount)
+  return Math.ceil(usefulNodeCount / Math.max(1, zoneCount))
 }
 
 /**
@@ -146,30 +165,24 @@ function distributeNodes(
   zoneCount: number,
   maxNodesPerZone: number,
 ): Pick<PlannedHost, 'nodes' | 'zones'> {
-  if (zoneCount === 0) return { nodes: numberNodes(0, Math.min(nodeCount, maxNodesPerZone), null), zones: [] }
+  if (zoneCount === 0) {
+    return { nodes: createNumberedNodes(0, Math.min(nodeCount, maxNodesPerZone), null), zones: [] }
+  }
   const getFirstNodeIndex = (zoneIndex: number): number => Math.ceil((zoneIndex * nodeCount) / zoneCount)
   const zones = Array.from({ length: zoneCount }, (_, zoneIndex) => ({
-    name: zoneLetters[zoneIndex] ?? '',
+    name: zoneNames[zoneIndex] ?? '',
     nodeCount: getFirstNodeIndex(zoneIndex + 1) - getFirstNodeIndex(zoneIndex),
   }))
   const nodes = zones.flatMap((zone, zoneIndex) =>
-    numberNodes(getFirstNodeIndex(zoneIndex), Math.min(zone.nodeCount, maxNodesPerZone), zone.name),
+    createNumberedNodes(getFirstNodeIndex(zoneIndex), Math.min(zone.nodeCount, maxNodesPerZone), zone.name),
   )
   return { nodes, zones }
 }
 
-function modelRealNodes(nodes: readonly SchedulableNode[]): PlannedHost {
-  const nodesPerZone = new Map<string, number>()
-  for (const { zone } of nodes) if (zone !== null) nodesPerZone.set(zone, (nodesPerZone.get(zone) ?? 0) + 1)
-  return {
-    nodes: nodes.slice(0, maxNodes),
-    nodeCount: nodes.length,
-    zones: [...nodesPerZone].map(([name, nodeCount]) => ({ name, nodeCount })),
-    assumedCounts: [],
-  }
+function createNumberedNodes(
+  firstIndex: number,
+  count: number,
+  zone: string | null,
+): readonly SchedulableNode[] {
+  return Array.from({ length: count }, (_, index) => ({ name: String(firstIndex + index + 1), zone }))
 }
-
-const zoneLetters = 'abcdefghijklmnopqrstuvwxyz'
-
-const numberNodes = (start: number, count: number, zone: string | null): readonly SchedulableNode[] =>
-  Array.from({ length: count }, (_, index) => ({ name: String(start + index + 1), zone }))

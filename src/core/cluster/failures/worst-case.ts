@@ -10,69 +10,100 @@ import {
 import { countPodsNeededForApi } from '../topology/availability.ts'
 import { survivesZone, listVitalWorkloads } from './zone-failure.ts'
 
-// Judges how many node failures a virtual cluster survives if the scheduler packs its pods as closely as
-// their strict rules allow.
+// Judges how many node failures a virtual cluster survives in the worst placement, in which the scheduler
+// packs its pods as closely as their required anti-affinity and spread constraints allow.
 
-/**
- * The same installation in the worst placement that its strict rules allow. Pods that move later go to their
- * probable node.
- */
+/** What the API and DNS survive in the worst placement. */
+export interface WorstCase {
+  /**
+   * The colour of the title in the page. It is `plain` for a single replica, which nobody expects to survive,
+   * `warning` if the API or DNS may not survive, and `error` if one of them is down.
+   */
+  readonly tone: 'ok' | 'plain' | 'warning' | 'error'
+  readonly title: string
+  readonly failures: number
+  /** The pods that share a node, and stop the API or DNS if it fails. */
+  readonly crowded: readonly string[]
+}
+
+/** The pods of one workload in the worst placement. */
+export interface WorstSpread {
+  readonly running: number
+  readonly together: number
+  /** Whether too few pods run even without a failure. */
+  readonly isDown: boolean
+  /** How many nodes may fail, the fullest first, before too few pods are left. */
+  readonly failures: number
+  /** The pods that share a node whose failure leaves too few. */
+  readonly crowded: readonly number[]
+}
+
+interface PackedWorkload {
+  readonly workload: PlacedWorkload
+  readonly packing: WorstSpread
+}
+
+type Headline = Pick<WorstCase, 'tone' | 'title'>
+
+/** Returns a copy of the installation whose pods start in the worst placement when failures are simulated. */
 export const withWorstPlacement = (installation: PlannedInstallation): PlannedInstallation => ({
   ...installation,
   workloads: installation.workloads.map((workload) => ({ ...workload, usesWorstPlacement: true })),
 })
 
-/** What the API and DNS survive in the worst placement. */
-export interface WorstCase {
-  /**
-   * `plain`: a single replica, which nobody expects to survive. `warning`: the API or DNS may not survive.
-   * `error`: one of them is down.
-   */
-  readonly tone: 'ok' | 'plain' | 'warning' | 'error'
-  readonly title: string
-  /** How many nodes may fail. */
-  readonly failures: number
-  /** Pods that share a node, and stop the API or DNS if it fails. */
-  readonly crowded: readonly string[]
+/**
+ * Judges the worst placement. It only counts pods instead of simulating failures, because the page asks after
+ * every edit.
+ */
+export function judgeWorstPlacement(installation: PlannedInstallation): WorstCase {
+  const apiAndDnsWorkloads = listVitalWorkloads(installation)
+  const packedWorkloads = apiAndDnsWorkloads.map((workload) => ({
+    workload,
+    packing: computeWorstSpread(workload, installation.nodes),
+  }))
+  const crowded = packedWorkloads.flatMap(({ workload, packing }) =>
+    packing.crowded.map((ordinal) => `${workload.name}-${ordinal}`),
+  )
+
+  const hasReplicatedStore = apiAndDnsWorkloads.some((workload) => workload.holdsData && workload.count > 1)
+  if (installation.store === 'sqlite' && hasReplicatedStore) {
+    return { tone: 'error', title: t`The API is down: SQLite allows one replica`, failures: 0, crowded }
+  }
+  const failures = Math.min(...packedWorkloads.map(({ packing }) => packing.failures))
+  return { ...chooseHeadline(installation, packedWorkloads, failures), failures, crowded }
 }
 
-/** Judges the worst placement. It only counts pods, because the page asks after every edit. */
-export function judgeWorstPlacement(installation: PlannedInstallation): WorstCase {
-  const { nodes, zones, store } = installation
-  const vitalWorkloads = listVitalWorkloads(installation)
-  const spreads = vitalWorkloads.map((workload) => ({ ...workload, ...computeWorstSpread(workload, nodes) }))
-  const crowded = spreads.flatMap((spread) => spread.crowded.map((index) => `${spread.name}-${index}`))
-
-  // The API or DNS is down even without a failure.
-  if (store === 'sqlite' && vitalWorkloads.some(({ holdsData, count }) => holdsData && count > 1))
-    return { tone: 'error', title: t`The API is down: SQLite allows one replica`, failures: 0, crowded }
-  const failures = Math.min(...spreads.map((spread) => spread.failures))
-  const downWorkload = spreads.find(({ isDown }) => isDown)
-  if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload), failures, crowded }
+function chooseHeadline(
+  installation: PlannedInstallation,
+  packedWorkloads: readonly PackedWorkload[],
+  toleratedFailures: number,
+): Headline {
+  const downWorkload = packedWorkloads.find(({ packing }) => packing.isDown)?.workload
+  if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload) }
 
   // A single replica is not expected to survive, so that is no warning.
-  const hasOneReplica = vitalWorkloads.some(({ part, count }) => part === 'controlPlane' && count === 1)
-  if (hasOneReplica && crowded.length === 0) {
-    const isLost = vitalWorkloads.some(
-      ({ holdsData, volumeReach, count }) => holdsData && volumeReach === 'none' && count === 1,
+  const workloads = packedWorkloads.map(({ workload }) => workload)
+  const hasSingleControlPlane = workloads.some(({ part, count }) => part === 'controlPlane' && count === 1)
+  const hasCrowdedPods = packedWorkloads.some(({ packing }) => packing.crowded.length > 0)
+  if (hasSingleControlPlane && !hasCrowdedPods)
+    return { tone: 'plain', title: describeSingleReplica(workloads) }
+
+  if (toleratedFailures > 0) {
+    const survivalText = describeSurvival(toleratedFailures)
+    const areAllPodsRunning = packedWorkloads.every(
+      ({ workload, packing }) => packing.running === workload.count,
     )
-    const title = isLost ? t`If its node fails, all data is lost` : t`If its node fails, the API is down`
-    return { tone: 'plain', title, failures, crowded }
+    const canLoseZone = installation.zones.length > 1 && areAllPodsRunning && survivesZone(installation)
+    return { tone: 'ok', title: canLoseZone ? t`${survivalText} or a zone` : survivalText }
   }
 
-  // With several replicas, the result depends on how many nodes may fail.
-  if (failures > 0) {
-    const isSpread = zones.length > 1 && spreads.every(({ running, count }) => running === count)
-    const text = describeSurvival(failures)
-    const title = isSpread && survivesZone(installation) ? t`${text} or a zone` : text
-    return { tone: 'ok', title, failures, crowded }
-  }
-  const isApiAtRisk = spreads.some(
-    (spread) =>
-      spread.part !== 'coredns' && (hasOneReplica ? spread.crowded.length > 0 : spread.failures === 0),
-  )
+  const isApiAtRisk = packedWorkloads.some(({ workload, packing }) => {
+    if (workload.part === 'coredns') return false
+    // A single control plane never tolerates a failure, so only crowded pods are worth a warning then.
+    return hasSingleControlPlane ? packing.crowded.length > 0 : packing.failures === 0
+  })
   const title = isApiAtRisk ? t`The API may not survive a failed node` : t`DNS may not survive a failed node`
-  return { tone: 'warning', title, failures, crowded }
+  return { tone: 'warning', title }
 }
 
 function describeOutage({ part, count }: PlacedWorkload): string {
@@ -84,49 +115,53 @@ function describeOutage({ part, count }: PlacedWorkload): string {
     : t`The API is down: the control plane has 0 replicas`
 }
 
-function describeSurvival(failures: number): string {
-  if (failures === 1) return t`Survives one failed node`
-  return failures === 2 ? t`Survives two failed nodes` : t`Survives ${failures} failed nodes`
+function describeSingleReplica(workloads: readonly PlacedWorkload[]): string {
+  const isDataLostWithPod = workloads.some(
+    (workload) => workload.holdsData && workload.volumeReach === 'none' && workload.count === 1,
+  )
+  return isDataLostWithPod ? t`If its node fails, all data is lost` : t`If its node fails, the API is down`
 }
 
-/** The pods of one workload in the worst placement. */
-export interface WorstSpread {
-  /** The number of pods that find a node. */
-  readonly running: number
-  /** The most pods on one node. */
-  readonly together: number
-  /** Whether too few pods run even without a failure. */
-  readonly isDown: boolean
-  /** How many nodes may fail, the fullest first, before too few pods are left. */
-  readonly failures: number
-  /** The ordinals of the pods that share a node, if its failure leaves too few. */
-  readonly crowded: readonly number[]
+function describeSurvival(toleratedFailures: number): string {
+  if (toleratedFailures === 1) return t`Survives one failed node`
+  if (toleratedFailures === 2) return t`Survives two failed nodes`
+  return t`Survives ${toleratedFailures} failed nodes`
 }
 
 /**
- * Packs the pods of one workload as closely as possible. The diagram, the step list and the rules all judge
- * this same placement.
+ * Packs the pods of one workload as closely as possible. The diagram, the step list and the checks of the
+ * values all judge this same placement.
  */
 export function computeWorstSpread(
   workload: PodConstraints & Pick<PlacedWorkload, 'holdsData'>,
   nodes: readonly SchedulableNode[],
 ): WorstSpread {
   const podNodes = packPodsOntoNodes(workload, nodes)
-  const ordinalsPerNode = [
-    ...groupItems([...podNodes.keys()], (index) => podNodes[index]?.name ?? '').values(),
-  ].toSorted((group, other) => other.length - group.length)
-  const sparePods = podNodes.length - countPodsNeededForApi(workload)
-  let failures = 0
-  let lostPods = 0
-  for (const group of ordinalsPerNode) {
-    lostPods += group.length
-    if (lostPods <= sparePods) failures++
+  const podGroups = groupOrdinalsByNode(podNodes)
+  const neededPodCount = countPodsNeededForApi(workload)
+  const sparePodCount = podNodes.length - neededPodCount
+
+  let toleratedFailures = 0
+  let lostPodCount = 0
+  for (const group of podGroups) {
+    lostPodCount += group.length
+    if (lostPodCount <= sparePodCount) toleratedFailures++
   }
+  const crowdedGroups = podGroups.filter((group) => group.length > 1 && group.length > sparePodCount)
   return {
     running: podNodes.length,
-    together: ordinalsPerNode[0]?.length ?? 0,
-    isDown: sparePods < 0,
-    failures,
-    crowded: ordinalsPerNode.filter(({ length }) => length > Math.max(1, sparePods)).flat(),
+    together: podGroups[0]?.length ?? 0,
+    isDown: sparePodCount < 0,
+    failures: toleratedFailures,
+    crowded: crowdedGroups.flat(),
   }
+}
+
+/**
+ * Groups the pods that share a node, the largest group first. Pods on the nodes a, b, b give `[[1, 2], [0]]`.
+ */
+function groupOrdinalsByNode(podNodes: readonly SchedulableNode[]): readonly (readonly number[])[] {
+  const ordinals = podNodes.map((_, ordinal) => ordinal)
+  const ordinalsByNodeName = groupItems(ordinals, (ordinal) => podNodes[ordinal]?.name ?? '')
+  return [...ordinalsByNodeName.values()].toSorted((group, otherGroup) => otherGroup.length - group.length)
 }

@@ -1,15 +1,21 @@
 import type { Platform } from '../../chart/facts/platform.ts'
 import type { StorageKind } from '../../chart/facts/storage-classes.ts'
 
-/**
- * Facts about a host cluster, parsed from the output of kubectl. A list is null if it was not read, and empty
- * if nothing exists. A property that is missing was not read; if it is null, the object has none.
- */
+// The facts about a host cluster that are parsed from the output of kubectl. Links and drafts store them
+// under these property names, so the names must not change.
+//
+// An optional property is missing if the output did not include it, and null if the object has no such value.
+// Other properties are null if they are not known, unless their comment says otherwise.
+
+/** A list is null if it was not read, and empty if no such objects exist. */
 export interface HostFacts {
   readonly platform: Platform | null
-  /** Whether kubectl was connected to a virtual cluster, so that nothing here is about the host cluster. */
+  /**
+   * Whether kubectl was connected to a virtual cluster by mistake, so that nothing here is about the host
+   * cluster.
+   */
   readonly isVirtual: boolean | null
-  /** Minor versions of the kubelets. The API server is never older. */
+  /** The range of the kubelets' minor versions. The API server is never older. */
   readonly kubernetes: { readonly oldest: string; readonly newest: string } | null
   readonly nodes: readonly HostNode[] | null
   readonly storageClasses: readonly HostStorageClass[] | null
@@ -24,12 +30,11 @@ export interface HostFacts {
   readonly reading?: HostReading | undefined
 }
 
-/**
- * When the page read the facts, in milliseconds since 1970, and which answers about the host cluster it took
- * from them.
- */
+/** Records when the page read the facts, and which form fields it filled in from them. */
 export interface HostReading {
+  /** The time in milliseconds since 1970. */
   readonly at: number
+  /** The IDs of the questions that were answered from the facts. */
   readonly answers: readonly ('platform' | 'kubeVersion' | 'nodes' | 'zones')[]
 }
 
@@ -45,8 +50,8 @@ export interface HostNode {
   /** False if it is cordoned. */
   readonly schedulable: boolean
   /**
-   * Whether it takes ordinary pods, such as the control plane of a virtual cluster. Null if its taints are
-   * not known.
+   * Whether it takes ordinary pods, so that it can run the control plane of a virtual cluster. It is null if
+   * the taints are not known.
    */
   readonly runsControlPlane: boolean | null
   /** Whether it is a control-plane node of the host cluster. */
@@ -66,7 +71,7 @@ export interface HostStorageClass {
   readonly name: string
   readonly isDefault: boolean
   readonly provisioner: string | null
-  /** Null if its parameters do not tell. */
+  /** The kind of storage behind the class, or null if its parameters do not tell. */
   readonly disk: StorageKind | null
   /** The type in its parameters: `pd-ssd`, `gp3`, `Premium_ZRS`. */
   readonly diskType?: string | null | undefined
@@ -82,7 +87,7 @@ export interface HostNamespace {
   readonly enforce?: string | null | undefined
 }
 
-/** Quantities by resource, `requests.cpu`. */
+/** Quantities by resource name, such as `{ 'requests.cpu': '2' }`. */
 export type ResourceAmounts = Readonly<Record<string, string>>
 
 export interface HostQuota {
@@ -111,19 +116,20 @@ export interface LimitRangeItem {
 export interface RunningVirtualCluster {
   readonly name: string
   readonly namespace: string
-  /** Chart version, `0.34.3`; null if nothing names it. */
+  /** The chart version, such as `0.34.3`. */
   readonly chart: string | null
   readonly kind: 'StatefulSet' | 'Deployment' | null
   readonly distro: 'k3s' | 'k8s' | null
   /** Its Kubernetes version. */
   readonly kubernetes: string | null
   readonly replicas: number | null
+  /** The number of control-plane pods that are ready. */
   readonly ready: number | null
-  /** Its own etcd; null if there is none. */
+  /** The pod counts of its deployed etcd, or null if it has none. */
   readonly etcd: { readonly replicas: number; readonly ready: number } | null
   readonly pods: readonly RunningPod[] | null
   readonly claims: readonly RunningClaim[] | null
-  /** Null: Helm, or not known. */
+  /** It is null if Helm installed the release, or if the installer is not known. */
   readonly installer: 'flux' | 'argo-cd' | null
 }
 

@@ -11,11 +11,16 @@ export interface LabelNeed {
   readonly values: readonly string[]
 }
 
-/** What a check requires, in a form that `isHostNeedMet` can compare with the host cluster's facts. */
+/** All of these requirements must match. */
+type LabelRequirements = readonly LabelNeed[]
+
+/** The object that a check requires, in a form that can be compared with the host cluster's facts. */
 export interface HostNeed {
   /**
-   * The kind of the object: `StorageClass`, `Secret`, `Node`. `StorageClassList` asks for any class.
-   * `Registry` and `Chart` are outside the cluster.
+   * A Kubernetes kind, such as `StorageClass`, `Secret` or `Node`, or one of our own:
+   * - A kind with the suffix `List`, such as `StorageClassList`, asks for any object of that kind.
+   * - `Registry` and `Chart` are outside the cluster.
+   * - `Software` is anything else that only the command of the check can confirm.
    */
   readonly kind: string
   /** Null for objects without a namespace. */
@@ -26,11 +31,8 @@ export interface HostNeed {
   readonly keys?: readonly string[]
   /** The service account that a RoleBinding must name. */
   readonly subject?: string
-  /**
-   * Label requirements for a node, or for an item of a `…List`. The inner lists are alternatives: all
-   * requirements of one must match.
-   */
-  readonly labels?: readonly (readonly LabelNeed[])[]
+  /** The labels that the node or the listed object must have. One of the alternatives must match. */
+  readonly labels?: readonly LabelRequirements[]
   /** Whether all nodes must have the labels, not only one. */
   readonly isForAll?: boolean
   /** How many nodes must have the labels, if one is not enough. */
@@ -39,32 +41,37 @@ export interface HostNeed {
   readonly isByZone?: true
 }
 
-/** A requirement on the host cluster that no file can confirm: a driver, a class, a Secret. */
+/** Commands or a manifest that provide what a check requires. */
+interface HostCheckHelp {
+  /** What the commands achieve, such as `Install ebs.csi.aws.com`. */
+  readonly title?: string
+  /** The caption. For commands, it says when they apply, and what to replace in them. */
+  readonly label: string
+  /** The commands or the manifest. */
+  readonly text: string
+  /** `commands` are only needed if the check fails, whereas a `preparation` is always needed first. */
+  readonly kind: 'manifest' | 'commands' | 'preparation'
+  /** The same help for another kind of host cluster, shown while it is unknown which kind the user has. */
+  readonly other?: { readonly label: string; readonly text: string }
+}
+
+/** Something that must exist in the host cluster, such as a driver, a class or a Secret. */
 export interface HostCheck {
   /**
-   * Kind and name of the required object: `storageclass/gp3`. Also identifies the check when it is ticked.
+   * The kind and name of the required object, such as `storageclass/gp3`. It is stored when the user confirms
+   * the check.
    */
   readonly id: string
   readonly needs: HostNeed
   readonly title: string
-  /** The name of the EBS driver of Auto Mode, if the cluster may use that one instead. */
+  /** The name of the EBS driver of EKS Auto Mode, if the cluster may use that one instead. */
   readonly alternative?: string
-  /** The command that shows whether it exists. It changes nothing. */
+  /** The command that shows whether the object exists. It changes nothing. */
   readonly command: string
   /** What the command should print, if that is not simply the name of the object. */
   readonly expected?: string
-  readonly help?: {
-    /** What the commands achieve: `Install ebs.csi.aws.com`. */
-    readonly title?: string
-    /** For commands: when they apply, and what to replace in them. */
-    readonly label: string
-    readonly text: string
-    /** `preparation`: commands that this installation always needs first. */
-    readonly kind: 'manifest' | 'commands' | 'preparation'
-    /** The same help for another kind of host cluster, shown while it is unknown which kind the user has. */
-    readonly other?: { readonly label: string; readonly text: string }
-  }
-  /** The ID of the rule that gives the same advice. */
+  readonly help?: HostCheckHelp
+  /** The rule that gives the same advice. */
   readonly rule?: string
 }
 
@@ -77,7 +84,7 @@ export interface AnsweredCheck extends HostCheck {
 }
 
 /** The check titles for cluster-scoped objects, by kind. */
-const titles = {
+const titleBuildersByKind = {
   CSIDriver: (name: string) => t`The CSI driver ${name} is installed`,
   IngressClass: (name: string) => t`The ingress class ${name} exists`,
   Namespace: (name: string) => t`The namespace ${name} exists`,
@@ -87,27 +94,27 @@ const titles = {
 }
 
 /**
- * Creates a check for software in the host cluster, which the facts cannot confirm. `parts`: the arguments of
- * `kubectl get`.
+ * Creates a check that is never answered from the host facts. The user runs `kubectl get` with the given
+ * arguments instead.
  */
 export const buildSoftwareCheck = (
   name: string,
   title: string,
-  ...parts: readonly (string | Option)[]
+  ...kubectlGetArguments: readonly (string | Option)[]
 ): HostCheck => ({
   id: `software/${name}`,
   needs: { kind: 'Software', namespace: null, name },
   title,
-  command: formatCommand('kubectl get', ...parts),
+  command: formatCommand('kubectl get', ...kubectlGetArguments),
 })
 
 /** Creates a check that a cluster-scoped object exists. */
-export function buildClusterObjectCheck(kind: keyof typeof titles, name: string): HostCheck {
+export function buildClusterObjectCheck(kind: keyof typeof titleBuildersByKind, name: string): HostCheck {
   const id = `${kind.toLowerCase()}/${name}`
   return {
     id,
     needs: { kind, namespace: null, name },
-    title: titles[kind](name),
+    title: titleBuildersByKind[kind](name),
     command: formatCommand('kubectl get', id),
   }
 }
@@ -122,27 +129,29 @@ export function buildNamespacedObjectCheck(
   namespace: string,
   keys: readonly string[] = [],
 ): HostCheck {
-  const ref = `${kind.toLowerCase()}/${name}`
-  const keyList = keys.join(', ')
+  const kindAndName = `${kind.toLowerCase()}/${name}`
+  const namespaceFlag: Option = ['--namespace', namespace]
+  if (keys.length === 0) {
+    return {
+      id: kindAndName,
+      needs: { kind, namespace, name },
+      title: t`The ${kind} ${name} exists in ${namespace}`,
+      command: formatCommand('kubectl get', kindAndName, namespaceFlag),
+    }
+  }
   return {
-    id: [ref, ...keys].join('/'),
-    needs: { kind, namespace, name, ...(keys.length > 0 && { keys }) },
-    title:
-      keys.length === 0
-        ? t`The ${kind} ${name} exists in ${namespace}`
-        : t`The ${kind} ${name} exists in ${namespace} and contains ${keyList}`,
-    command: formatCommand(keys.length === 0 ? 'kubectl get' : 'kubectl describe', ref, [
-      '--namespace',
-      namespace,
-    ]),
+    id: [kindAndName, ...keys].join('/'),
+    needs: { kind, namespace, name, keys },
+    title: t`The ${kind} ${name} exists in ${namespace} and contains ${keys.join(', ')}`,
+    command: formatCommand('kubectl describe', kindAndName, namespaceFlag),
   }
 }
 
-/** Wraps commands (`text`) that create a required object as the help of a check. */
-export const toPreparationHelp = (text: string): NonNullable<HostCheck['help']> => ({
+/** Builds the help of a check from the commands that create the required object. */
+export const toPreparationHelp = (commands: string): HostCheckHelp => ({
   label: t`How to create it`,
   kind: 'preparation',
-  text,
+  text: commands,
 })
 
 /**

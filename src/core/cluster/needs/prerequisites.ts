@@ -16,22 +16,22 @@ export interface PostInstallStep {
 }
 
 /**
- * Lists the checks or steps of one feature. It is called with the effective values of every config, so it
- * must return none if the feature is off.
+ * A function that lists the checks or steps of one feature. It is called for every config, so it must return
+ * none if the feature is off.
  */
-export type FeatureItemLister<Item> = (
-  values: JsonObject,
+export type FeatureItemLister<CheckOrStep> = (
+  effectiveValues: JsonObject,
   config: Pick<Config, 'release' | 'cluster'>,
-) => readonly Item[]
+) => readonly CheckOrStep[]
 
 /**
- * What a feature needs beyond its settings. Objects that the manifests refer to, such as a Secret of a pod,
- * are found automatically.
+ * What a feature adds to the installation instructions. Objects that the manifests refer to, such as a Secret
+ * of a pod, are found automatically and need not be listed.
  */
 export interface Prerequisites {
   /**
-   * What the host cluster must have. The Install step checks each item, or creates it first if its help is a
-   * `preparation`.
+   * Lists what the host cluster must have. The instructions verify each object, or create it first if the
+   * check comes with commands that are always needed.
    */
   readonly host?: FeatureItemLister<HostCheck>
   readonly install?: FeatureItemLister<PostInstallStep>

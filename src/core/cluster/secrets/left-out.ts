@@ -3,56 +3,64 @@ import type { JsonObject, Path } from '../../text/json.ts'
 import { findTodoComments } from '../../text/values/todo-comments.ts'
 import { get } from '../../text/values/tree.ts'
 
-// The URL in the browser's address bar ("the address") leaves out values that could be secrets. When somebody
+// The URL of the page contains the configuration, but leaves out values that could be secrets. When somebody
 // opens such a URL, the values file gets a comment for each missing setting. This file defines these
 // comments, and finds them again.
 
 /**
- * The words of the to-do comment for a setting that an address lacked. Drafts and downloads contain them, so
- * they never change.
+ * The text of the to-do comment for a setting that the URL left out. It must never change, because saved and
+ * downloaded values files contain it.
  */
 export const leftOutWords = 'a value that the address lacks'
 
 /**
- * Builds the comment for a setting of which only a part arrived. A to-do comment would vanish with the next
- * edit, because the setting has a value.
+ * Marks that the URL left out values of the release that runs now. Although it is no check, it is stored in
+ * `confirmedChecks`, where it outlasts every edit of the file.
  */
-export const buildPartialSettingComment = (setting: string): string =>
-  `# Incomplete: the address lacks a part of\n# ${setting}\n`
+export const partialRunningValuesId = 'running-values-partial'
 
-/** Matches that comment, on one or two lines. Its group is the setting. */
-const partialPattern = /^# Incomplete: the address lacks a part of(?:\r?\n#)? ([\w.-]{1,200})\r?$/gm
+/** Matches the comment that `buildIncompleteSettingComment` writes, on one or two lines. */
+const incompleteCommentPattern =
+  /^# Incomplete: the address lacks a part of(?:\r?\n#)? (?<dottedPath>[\w.-]{1,200})\r?$/gm
 
-/** A setting that an address lacked. */
 interface LeftOutSetting {
   readonly path: Path
   /**
-   * Whether a part of its value arrived. It then counts as complete only after the user deletes its comment.
+   * Whether the URL had a part of its value. It then counts as complete only after the user deletes its
+   * comment.
    */
   readonly isPartial: boolean
 }
 
-/** The settings that the comments of a values file name as left out, and that are still not filled in. */
-export const listLeftOutSettings = (text: string, overrides: JsonObject): readonly LeftOutSetting[] => [
-  ...findTodoComments(text)
-    .filter(({ path, words }) => words === leftOutWords && get(overrides, path) === undefined)
-    .map(({ path }) => ({ path, isPartial: false })),
-  ...Array.from(text.matchAll(partialPattern), ([, setting = '']) => ({
-    path: setting.split('.'),
-    isPartial: true,
-  })),
-]
+/**
+ * Builds the comment for a setting of which the URL had only a part. It cannot be a to-do comment, because
+ * the next edit removes those from settings that have a value.
+ */
+export const buildPartialSettingComment = (dottedPath: string): string =>
+  `# Incomplete: the address lacks a part of\n# ${dottedPath}\n`
 
 /**
- * The ID in `confirmedChecks` that marks running values from an incomplete address. Unlike a comment, it
- * outlasts every edit of the file.
+ * Lists the settings that the comments of a values file name as left out, and that are still not filled in.
  */
-export const partialRunningValuesId = 'running-values-partial'
+export function listLeftOutSettings(valuesText: string, overrides: JsonObject): readonly LeftOutSetting[] {
+  const settings: LeftOutSetting[] = []
+  for (const { path, words } of findTodoComments(valuesText)) {
+    const isStillMissing = words === leftOutWords && get(overrides, path) === undefined
+    if (isStillMissing) settings.push({ path, isPartial: false })
+  }
+  for (const match of valuesText.matchAll(incompleteCommentPattern)) {
+    const dottedPath = match.groups?.['dottedPath'] ?? ''
+    settings.push({ path: dottedPath.split('.'), isPartial: true })
+  }
+  return settings
+}
 
 /**
- * Whether a change to a running virtual cluster cannot be judged, because values are missing on one of its
- * sides.
+ * Whether a change to a running virtual cluster cannot be judged, because the old or the new values are
+ * incomplete.
  */
-export const isEffectUnknown = ({ cluster, confirmedChecks, text, overrides }: Config): boolean =>
-  cluster.previous !== null &&
-  (confirmedChecks.includes(partialRunningValuesId) || listLeftOutSettings(text, overrides).length > 0)
+export function isEffectUnknown({ cluster, confirmedChecks, text, overrides }: Config): boolean {
+  if (cluster.previous === null) return false
+  const areOldValuesIncomplete = confirmedChecks.includes(partialRunningValuesId)
+  return areOldValuesIncomplete || listLeftOutSettings(text, overrides).length > 0
+}

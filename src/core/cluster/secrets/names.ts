@@ -1,12 +1,13 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 
 // Heuristics that decide from a name and its value whether the value is a secret, for redaction:
-// `DB_PASSWORD=abc` is one, but `secretName: db` and `token: $TOKEN` are not. Start reading at
-// `isNamedSecret`, at the end.
+// `DB_PASSWORD=abc` is one, but `secretName: db` and `token: $TOKEN` are not.
+
+// Patterns for the names of settings, variables, flags and fields.
 
 /**
  * Words that mark a secret anywhere in a name: `password`, `token`, `secret`, `credential`, `apiKey` and the
- * like.
+ * like. `tokenizer`, `tokenReview`, `secretsManager` and `secretary` do not count.
  */
 const secretWordPattern =
   /pass(?:wor[dt]|wd|phrase|code)|token(?!iz|review)|secret(?!sman|ary)|credential|(?:private|access|api|encryption|signing|ssh|client|licen[cs]e|shared|account|master|auth|deploy|storage|unseal|preshared|fernet|hmac|jwt|aes|crypto?|cipher|gossip)[-_.]?key|key[-_]data$/i
@@ -30,12 +31,105 @@ const secretIdPattern = /access[-_]?key[-_]?id$|secret[-_]id$|(?:vault|role)secr
 /** Names for a Secret, a key in it or a path in Vault: `imagePullSecret`, `existingSecret`, `passwordKey`. */
 const referenceNamePattern =
   /(?:pull|tls|cert|certificate|ca|registry|existing|external|env(?:vars|from)?)[-_]?secret$|(?:^|\.)existing|(?:password|token)key$|^agent-inject-|^checksum|\.(?:ya?ml|json|go)$/i
+/** `secretKey` or `SECRET_KEY`. */
 const secretKeyPattern = /secret[-_]?key$/i
-/** Names whose value is as often a file path or the name of a key as the secret itself. */
+/** External Secrets and charts also use `secretKey` and `…SecretKey` for the name of an entry in a Secret. */
+const secretEntryFieldPattern = /[sS]ecretKey$/
+/** Names whose value is as often a file path or the name of a Secret's entry as the secret itself. */
 const keyOrFilePattern = /^(?:tls\.key|(?:app|application|certificate)[-_]?key|\.docker(?:cfg|configjson))$/i
+/** `DB_PASSWORD`, `passphrase` or `rootpw`. */
+const passwordNamePattern = /pass(?:wor[dt]|wd|phrase|code)?$|pwd?$/i
+/** Names whose value is a login such as `root:abc`, for etcdctl and curl: `ETCDCTL_USER`, `proxy-user`. */
+const loginNamePattern = /(?:etcdctl|etcd|proxy)[-_]user$/i
+const authSuffixPattern = /auth$/i
+const nginxProxyPassPattern = /^proxy.pass$/i
+/** `routing_key`, `erlangCookie` or `salt`. */
+const generatedKeySuffixPattern = /(?:[-_.]key|cookie|seed|pepper|salt)$/i
+/**
+ * Keys that are public or only identify something: `publicKey`, `siteKey`, `hostKey`, `cacheKey`, `kmsKey`.
+ */
+const harmlessKeyWordPattern = /pub|site|host|cache|kms/i
+/** Fields that name a Kubernetes object: `name`, `storageClassName`, `targetNamespace`. */
+const objectNameFieldPattern =
+  /^(?:name|namespace)$|(?:release|[cC]lass|[sS]ecret|[aA]ccount|[sS]ervice|[cC]luster|[cC]laim)Name$|Namespace$/
 
 /** Only this many characters at the end of a name are examined. */
 export const maxExaminedNameLength = 300
+
+// Patterns for values.
+
+/** Our stand-in for a value in a Secret or ConfigMap that is not among the files: `${Secret db, key url}`. */
+export const objectReferenceSource = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
+const unreadValuePattern = new RegExp(`^${objectReferenceSource}$`)
+
+/** Values that stand where a secret could be, but reveal none. */
+const nonSecretValuePatterns = [
+  // A switch or a mask: `true`, `none`, `***`.
+  /^(?:true|false|yes|no|on|off|none|null|~|auto|enabled|disabled|required|optional|\*+|…)$/i,
+  // A command or a Kubernetes variable: `$(TOKEN)`.
+  /^\$\([^\n]*\)$/,
+  // `${TOKEN}`, but not `${TOKEN:-abc}`, whose default may be a secret.
+  /^\$\{[\w.:/-]*(?<!:-[\w.:/-]{1,200})\}$/,
+  // `$TOKEN`.
+  /^\$[A-Z_]+$/,
+  // A template, also on several lines: `{{ .Values.token }}`, `${{ secrets.TOKEN }}`.
+  /^\$?\{\{[^]*\}\}$/,
+  // A hint: `<your password>` or `<PASSWORD>`.
+  /^<[a-z _.-]*>$/,
+  /^<[A-Z _-]+>$/,
+  // How Argo CD refers to an entry of its Secret: `$oidc.clientSecret`.
+  /^\$[a-z]+[.-][a-z.-]*(?:secret|token|password|key)$/i,
+  unreadValuePattern,
+]
+
+/** The name of an algorithm, as in `jwtToken: RS256` or `password_encryption: scram-sha-256`. */
+const algorithmPattern =
+  /^(?:[HREP]S(?:256|384|512)|(?:scram-|hmac-)?sha-?(?:1|256|512)|md5|[bs]crypt|argon2(?:id?)?|pbkdf2|aes-?(?:128|256)?-?(?:gcm|cbc)|ed25519|ecdsa|rsa)$/i
+const authMethodOrUrlPattern = /^(?:basic|digest|bearer|oidc|ldap|oauth2?|token|password|\d|https?:.*)$/i
+/** Base64, or `user:password`. */
+const dockerLoginPattern = /^(?:[\w+/-]{8,}={0,2}|\w+:[^\s/]+)$/
+/** The `root:` of `root:abc`. */
+const loginUserPattern = /^[^:]*:?/
+/** `tls.key` or `app-key`. */
+const lowerCaseNamePattern = /^[a-z._-]+$/
+/** `okta:admins@corp.example`. */
+const rbacSubjectPattern = /^[\w-]+:[\w:.+-]+@[\w.-]+\.[a-z]+$/i
+const digitsPattern = /^\d+$/
+const absolutePathPattern = /^[.~]?(?:\/[\w.-]+)+$/
+const usualFolderOrExtensionPattern =
+  /^\/(?:etc|var|run|mnt|opt|home|root|tmp|vault|secrets?|config|data|app)\/|\.(?:json|ya?ml|pem|key|crt|txt|conf)$/
+
+const minRandomPasswordLength = 6
+const minLetterDigitPairs = 3
+const base64BlockLength = 4
+
+/**
+ * Whether a value is a secret because of its name. Some names have a second meaning, which the value reveals.
+ */
+export function isNamedSecret(name: string, value: string): boolean {
+  if (algorithmPattern.test(value) || looksLikeMountedFile(value)) return false
+  if (isAmbiguousKeyName(name) && looksLikeGeneratedKey(value)) return true
+  // `auth` holds a login in a Docker config, but is often just the name of a method.
+  if (name === 'auth') return looksLikeDockerLogin(value)
+  if (loginNamePattern.test(name)) {
+    const password = value.replace(loginUserPattern, '')
+    return isSecretValue(password)
+  }
+  return isSecretName(name) && isSecretValue(value) && !hasHarmlessMeaning(name, value)
+}
+
+/** Whether the value shows that a name which suggests a secret means something else here. */
+function hasHarmlessMeaning(name: string, value: string): boolean {
+  if (authSuffixPattern.test(name)) return authMethodOrUrlPattern.test(value)
+  if (keyOrFilePattern.test(name)) return isFilePath(value) || lowerCaseNamePattern.test(value)
+  // `PWD` is also the working directory.
+  if (name === 'PWD') return isFilePath(value)
+  if (nginxProxyPassPattern.test(name)) return value.includes('://')
+  if (secretEntryFieldPattern.test(name)) return looksLikeSecretEntryName(value)
+  // A duration is a lifetime, as in `token: 24h`, unless it is a password. A bare number may be a secret.
+  const isDuration = isSmallNumberOrDuration(value) && !digitsPattern.test(value)
+  return isDuration && !isPasswordName(name)
+}
 
 /**
  * Whether a setting, variable, flag or field of this name contains a secret (`DB_PASSWORD`, `apiKey`) rather
@@ -44,41 +138,34 @@ export const maxExaminedNameLength = 300
 export function isSecretName(name: string): boolean {
   if (name.startsWith('checksum/')) return false
   const localName = name.slice(name.lastIndexOf('/') + 1).slice(-maxExaminedNameLength)
-  if (
+  const isKeyOrSecretId =
     secretIdPattern.test(localName) ||
     keyOrFilePattern.test(localName) ||
     secretKeyPattern.test(localName) ||
     keyVariablePattern.test(localName)
-  )
-    return true
+  if (isKeyOrSecretId) return true
   if (referenceNamePattern.test(localName)) return false
-  return (
-    secretSuffixPattern.test(localName) ||
-    camelSecretSuffixPattern.test(localName) ||
-    (secretWordPattern.test(localName) && !harmlessSuffixPattern.test(localName))
-  )
+  if (secretSuffixPattern.test(localName) || camelSecretSuffixPattern.test(localName)) return true
+  return secretWordPattern.test(localName) && !harmlessSuffixPattern.test(localName)
 }
 
-export const isPasswordName = (name: string): boolean => /pass(?:wor[dt]|wd|phrase|code)?$|pwd?$/i.test(name)
+export const isPasswordName = (name: string): boolean => passwordNamePattern.test(name)
 
-/** Values that are switches or masks, such as `true`, `none` and `***`. */
-const keywordPattern =
-  /^(?:true|false|yes|no|on|off|none|null|~|auto|enabled|disabled|required|optional|\*+|…)$/i
 /**
- * The pattern of our stand-in for a value in a Secret or ConfigMap that is not among the files:
- * `${Secret db, key url}`.
+ * Whether a name is ambiguous, so that the value must decide: `routing_key` and `erlangCookie` hold secrets,
+ * but `topologyKey` and `sessionCookie: sid` do not.
  */
-export const objectReferenceSource = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
-const objectReferencePattern = new RegExp(`^${objectReferenceSource}$`)
+export function isAmbiguousKeyName(name: string): boolean {
+  const nameWithSnakeCaseKey = name.replace(/(?<=[a-z])Key$/, '_key')
+  return generatedKeySuffixPattern.test(nameWithSnakeCaseKey) && !harmlessKeyWordPattern.test(name)
+}
 
-export const isObjectReference = (text: string): boolean => objectReferencePattern.test(text)
-
-/** A variable or a template that provides the secret later, or a hint such as `<your password>`. */
-const placeholderPattern =
-  /^(?:\$\([^\n]*\)|\$\{[\w.:/-]*(?<!:-[\w.:/-]{1,200})\}|\$[A-Z_]+|<[a-z _.-]*>|\$?\{\{[^]*\}\})$/
-/** How Argo CD refers to a key of its Secret: `$oidc.clientSecret`. */
-const argoReferencePattern = /^\$[a-z]+[.-][a-z.-]*(?:secret|token|password|key)$/i
-const capitalHintPattern = /^<[A-Z _-]+>$/
+/**
+ * Whether the field holds the name of a Kubernetes object or of an RBAC subject, and its value looks like
+ * one.
+ */
+export const isNameField = (fieldName: string, value: string): boolean =>
+  objectNameFieldPattern.test(fieldName) && (looksLikeObjectName(value) || rbacSubjectPattern.test(value))
 
 /**
  * Whether a string can be a secret itself: not empty, not a switch, and not a variable or template that
@@ -87,113 +174,62 @@ const capitalHintPattern = /^<[A-Z _-]+>$/
 export function isSecretValue(text: string): boolean {
   const value = text.trim()
   if (value === '' || value === secretPlaceholder) return false
-  return (
-    !keywordPattern.test(value) &&
-    !placeholderPattern.test(value) &&
-    !isObjectReference(value) &&
-    !capitalHintPattern.test(value) &&
-    !argoReferencePattern.test(value)
-  )
+  return !nonSecretValuePatterns.some((pattern) => pattern.test(value))
 }
 
-/**
- * Whether a word looks generated: 6 or more characters with a letter, and with a digit, an inner symbol or
- * odd capitals (`aBCd`).
- */
+export const isObjectReference = (text: string): boolean => unreadValuePattern.test(text)
+
+/** Whether a word has a letter, and also a digit, an inner symbol or odd capitals (`aBCd`). */
 export const looksRandom = (word: string): boolean =>
-  word.length >= 6 &&
+  word.length >= minRandomPasswordLength &&
   !/\s/.test(word) &&
   /[a-z]/i.test(word) &&
   /\d|[!#$%^&*+?@]\w|[a-z][A-Z]{2}[a-z]/.test(word)
-
-/** The name of an object in the cluster, with or without namespace. */
-export const looksLikeObjectName = (text: string): boolean =>
-  /^[a-z\d][a-z\d.-]*(?:\/[a-z\d.-]+)?$/.test(text)
-
-const nameFieldPattern =
-  /^(?:name|namespace)$|(?:release|[cC]lass|[sS]ecret|[aA]ccount|[sS]ervice|[cC]luster|[cC]laim)Name$|Namespace$/
-const rbacSubjectPattern = /^[\w-]+:[\w:.+-]+@[\w.-]+\.[a-z]+$/i
-
-/**
- * Whether the key is a name field and the value looks like a name: of an object, or of an RBAC subject such
- * as `okta:admins@corp.example`.
- */
-export const isNameField = (key: string, value: string): boolean =>
-  nameFieldPattern.test(key) && (looksLikeObjectName(value) || rbacSubjectPattern.test(value))
-
-export const isFilePath = (text: string): boolean => /^[.~]?\/[a-z\d._/-]*$/.test(text)
-
-/**
- * Whether a value is a small number or a duration. Under a secret-like name, that is usually a setting such
- * as a lifetime.
- */
-export const isSmallNumberOrDuration = (text: string): boolean =>
-  /^(?:\d{1,4}|(?:\d{1,6}(?:ms|[smhd])){1,4})$/.test(text)
-
-/**
- * Whether a value looks like the name of a key in a Secret, such as `tls.key` or `postgresAdminPassword`, and
- * not like random letters.
- */
-const isKeyName = (text: string): boolean =>
-  /^[a-z][a-z._-]{0,40}$/i.test(text) &&
-  (!/[a-z]{20}/i.test(text) || /(?:Key|Password|Token|Secret|String|Name|Id|Url)$/.test(text))
-
-/**
- * Whether a name is ambiguous, so that the value must decide: `routing_key` and `erlangCookie` hold secrets,
- * but `topologyKey` and `sessionCookie: sid` do not.
- */
-export const isAmbiguousKeyName = (name: string): boolean =>
-  /(?:[-_.]key|cookie|seed|pepper|salt)$/i.test(name.replace(/(?<=[a-z])Key$/, '_key')) &&
-  !/pub|site|host|cache|kms/i.test(name)
 
 /**
  * Whether a value looks like hexadecimal, base64, a UUID or a run of capitals: long, and unlike the words of
  * a name or a path.
  */
-export const looksLikeGeneratedKey = (text: string): boolean =>
-  /^[\w+/-]{16,}={0,2}$/.test(text) &&
-  (/^[A-Z]+$/.test(text) || (text.match(/\d[a-z]|[a-z]\d/gi)?.length ?? 0) >= 3)
-
-/** The name of a method, as in `jwtToken: RS256` or `password_encryption: scram-sha-256`. */
-const algorithmPattern =
-  /^(?:[HREP]S(?:256|384|512)|(?:scram-|hmac-)?sha-?(?:1|256|512)|md5|[bs]crypt|argon2(?:id?)?|pbkdf2|aes-?(?:128|256)?-?(?:gcm|cbc)|ed25519|ecdsa|rsa)$/i
-
-/**
- * Whether a value is the path of a mounted file. A password may begin with a slash too, so only the usual
- * folders and extensions count.
- */
-const isMountedFile = (text: string): boolean =>
-  /^[.~]?(?:\/[\w.-]+)+$/.test(text) &&
-  /^\/(?:etc|var|run|mnt|opt|home|root|tmp|vault|secrets?|config|data|app)\/|\.(?:json|ya?ml|pem|key|crt|txt|conf)$/.test(
-    text,
-  )
+export function looksLikeGeneratedKey(text: string): boolean {
+  const isLongAndEncoded = /^[\w+/-]{16,}={0,2}$/.test(text)
+  if (!isLongAndEncoded) return false
+  const isAllCapitals = /^[A-Z]+$/.test(text)
+  const letterDigitPairs = text.match(/\d[a-z]|[a-z]\d/gi) ?? []
+  return isAllCapitals || letterDigitPairs.length >= minLetterDigitPairs
+}
 
 /**
- * Whether a value is a secret because of its name. Some names have a second meaning, which the value reveals.
+ * Whether a text looks like the name of a Kubernetes object, with or without namespace: `db` or `prod/db`.
  */
-export function isNamedSecret(name: string, value: string): boolean {
-  if (algorithmPattern.test(value) || isMountedFile(value)) return false
-  if (isAmbiguousKeyName(name) && looksLikeGeneratedKey(value)) return true
-  // `auth` holds a login in a Docker config (base64 or `user:password`), but is often just the name of a
-  // method.
-  if (name === 'auth')
-    return (
-      /^(?:[\w+/-]{8,}={0,2}|\w+:[^\s/]+)$/.test(value) &&
-      (value.length % 4 === 0 || looksRandom(value)) &&
-      isSecretValue(value)
-    )
-  // `root:abc`, for etcdctl and curl.
-  if (/(?:etcdctl|etcd|proxy)[-_]user$/i.test(name)) return isSecretValue(value.replace(/^[^:]*:?/, ''))
-  if (!isSecretName(name) || !isSecretValue(value)) return false
+export const looksLikeObjectName = (text: string): boolean =>
+  /^[a-z\d][a-z\d.-]*(?:\/[a-z\d.-]+)?$/.test(text)
 
-  // The name suggests a secret. These names also have harmless values: a method or URL, a file, the working
-  // directory, and nginx's `proxy_pass` target.
-  if (/auth$/i.test(name))
-    return !/^(?:basic|digest|bearer|oidc|ldap|oauth2?|token|password|\d|https?:.*)$/i.test(value)
-  if (keyOrFilePattern.test(name)) return !isFilePath(value) && !/^[a-z._-]+$/.test(value)
-  if (name === 'PWD') return !isFilePath(value)
-  if (/^proxy.pass$/i.test(name)) return !value.includes('://')
-  // External Secrets and charts name the key of a Secret like this.
-  if (/[sS]ecretKey$/.test(name)) return !isKeyName(value)
-  return isPasswordName(name) || /^\d+$/.test(value) || !isSmallNumberOrDuration(value)
+/** Whether a text is a lower-case path that starts with `/`, `./` or `~/`. */
+export const isFilePath = (text: string): boolean => /^[.~]?\/[a-z\d._/-]*$/.test(text)
+
+/**
+ * Whether a value is like `3600` or `1h30m`. Under a secret-like name, that is usually a setting such as a
+ * lifetime.
+ */
+export const isSmallNumberOrDuration = (text: string): boolean =>
+  /^(?:\d{1,4}|(?:\d{1,6}(?:ms|[smhd])){1,4})$/.test(text)
+
+/** A password may begin with a slash too, so only the usual folders and extensions count. */
+function looksLikeMountedFile(text: string): boolean {
+  return absolutePathPattern.test(text) && usualFolderOrExtensionPattern.test(text)
+}
+
+function looksLikeDockerLogin(text: string): boolean {
+  if (!dockerLoginPattern.test(text)) return false
+  const hasBase64Length = text.length % base64BlockLength === 0
+  return (hasBase64Length || looksRandom(text)) && isSecretValue(text)
+}
+
+/** Whether a value looks like `tls.key` or `postgresAdminPassword`, and not like random letters. */
+function looksLikeSecretEntryName(text: string): boolean {
+  const hasOnlyNameCharacters = /^[a-z][a-z._-]{0,40}$/i.test(text)
+  if (!hasOnlyNameCharacters) return false
+  const hasLongRunOfLetters = /[a-z]{20}/i.test(text)
+  const endsInKnownWord = /(?:Key|Password|Token|Secret|String|Name|Id|Url)$/.test(text)
+  return !hasLongRunOfLetters || endsInKnownWord
 }

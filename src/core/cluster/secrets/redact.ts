@@ -14,11 +14,10 @@ import {
 } from './spans.ts'
 import { type KeyedNode, type ClassifiedScalar, classifyScalars } from './walk.ts'
 
-// Replaces secrets by a placeholder before values or texts are shared: `redact` for Helm values, `redactText`
-// for any text, and `redactConfig` for a whole config. A `SecretSpan` is the position of a secret in a
-// string. A "mark" is the user's statement that a value is not a secret.
+// Replaces secrets by a placeholder before they are shared, in Helm values, in any text, or in a whole
+// config. The user can exempt a value by marking it "Not a secret".
 
-/** An omitted secret: its path, and why it was treated as one. */
+/** Where a secret was replaced, and why it was treated as one. */
 export interface Omission {
   readonly path: Path
   readonly reason: SecretReason
@@ -29,124 +28,128 @@ export interface Redacted {
   readonly omitted: readonly Omission[]
 }
 
-/** Finds the secrets in a text. */
-type Search = (text: string) => readonly SecretSpan[]
+export interface RedactedConfig {
+  readonly config: Config
+  /** The secrets in the overrides. */
+  readonly omitted: readonly Omission[]
+}
+
+/** Finds the positions of the secrets in a text. */
+type SecretSearch = (text: string) => readonly SecretSpan[]
 
 /** A node of the values, with its key, its children, and its text if it is a scalar. */
-interface ValueBranch extends KeyedNode<ValueBranch> {
+interface ValueNode extends KeyedNode<ValueNode> {
   readonly value: Json
 }
 
-function toValueTree(value: Json, key = ''): ValueBranch {
-  if (typeof value === 'string' || typeof value === 'number')
-    return { key, value, text: String(value), children: [] }
-  if (Array.isArray(value))
-    return { key, value, text: null, children: (value as JsonArray).map((item) => toValueTree(item)) }
-  const entries = isObject(value) ? Object.entries(value) : []
-  return { key, value, text: null, children: entries.map(([name, child]) => toValueTree(child, name)) }
-}
-
-/** A number is a secret only where nothing else makes sense: `password: 1234`, but not `maxTokens: 5`. */
-const canBeSecret = ({ node, name, reason }: ClassifiedScalar<ValueBranch>): boolean =>
-  typeof node.value === 'string' ||
-  reason !== 'name says secret' ||
-  isPasswordName(name) ||
-  /token$/i.test(name)
-
+/** The secrets in one string or number of the values. */
 interface ScalarSecrets {
-  readonly scalar: ClassifiedScalar<ValueBranch>
+  readonly scalar: ClassifiedScalar<ValueNode>
   readonly spans: readonly SecretSpan[]
-  /**
-   * The parts of the value that the user has marked "Not a secret". `undefined` stands for the whole value.
-   */
-  readonly markedParts: readonly NotSecret['part'][]
+  /** The parts of the value that the user has marked "Not a secret". */
+  readonly exemptParts: readonly string[]
 }
 
-const dropMarkedSpans = (
-  text: string,
-  spans: readonly SecretSpan[],
-  markedParts: ScalarSecrets['markedParts'],
-): readonly SecretSpan[] => spans.filter(({ start, end }) => !markedParts.includes(text.slice(start, end)))
+/** Replacing a secret can make a broken text parseable, which can reveal further secrets. */
+const maxRedactionRounds = 4
+const minDistinctiveSecretLength = 8
+/** `cluster-1` or `db.example.com`. */
+const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
 
-const findChild = (node: ValueBranch | undefined, key: string): ValueBranch | undefined =>
-  Array.isArray(node?.value) ? node.children[Number(key)] : node?.children.find((child) => child.key === key)
-
-function searchValues(root: ValueBranch, marks: readonly NotSecret[] = []): readonly ScalarSecrets[] {
-  const markedPartsPerNode = new Map<ValueBranch, ScalarSecrets['markedParts']>()
-  for (const { path, value, part } of marks) {
-    const node = path.reduce(findChild, root)
-    if (node?.value === value) markedPartsPerNode.set(node, [...(markedPartsPerNode.get(node) ?? []), part])
+/**
+ * Returns the values with every secret replaced by the placeholder, and the paths of the secrets. Secrets are
+ * detected by key, content, variable or flag name, and within strings of YAML, JSON or commands, whose other
+ * parts are kept. Redacting again changes nothing.
+ */
+export function redact(values: JsonObject, notSecretMarks?: readonly NotSecret[]): Redacted {
+  const root = toValueTree(values)
+  const redactionsByNode = new Map<ValueNode, RedactedText | null>()
+  for (const secrets of findSecretsAndCopiesInTree(root, notSecretMarks)) {
+    redactionsByNode.set(secrets.scalar.node, redactScalar(secrets))
   }
-  return classifyScalars(root).flatMap((scalar) => {
-    const markedParts = markedPartsPerNode.get(scalar.node) ?? []
-    if (!canBeSecret(scalar) || markedParts.includes(undefined)) return []
-    return [
-      {
-        scalar,
-        markedParts,
-        spans: dropMarkedSpans(scalar.text, findScalarSecrets(scalar), markedParts),
-      },
-    ]
-  })
-}
-
-/**
- * A secret that is only a guess has `guessedAfter`, the text before it (`&magic=`), and is returned with it.
- */
-const extractSecretTexts = (text: string, spans: readonly SecretSpan[]): string[] =>
-  spans.map(({ start, end, guessedAfter = '' }) => guessedAfter + text.slice(start, end))
-
-const isCertain = (span: SecretSpan): boolean => span.guessedAfter === undefined
-
-const listCertainSecrets = (results: readonly ScalarSecrets[]): string[] =>
-  results.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans.filter(isCertain)))
-
-/** Returns a search that finds the secrets of `values` wherever another text repeats them. */
-const createValuesCopySearch = (values: readonly JsonObject[], marks?: readonly NotSecret[]): Search =>
-  createCopySearch(values.flatMap((tree) => listCertainSecrets(searchValues(toValueTree(tree), marks))))
-
-/**
- * The most rounds of redaction. Replacing a secret can make a broken text parseable, which can reveal further
- * secrets.
- */
-const maxRounds = 4
-
-function hideRepeatedly(
-  text: string,
-  firstSpans: readonly SecretSpan[],
-  search: Search,
-): RedactedText | null {
-  let hidden = hideSpans(text, firstSpans)
-  for (let round = 1; hidden && round < maxRounds; round++) {
-    const next = hideSpans(hidden.text, search(hidden.text))
-    if (!next) break
-    hidden = { text: next.text, reason: hidden.reason }
+  const omitted: Omission[] = []
+  const rebuild = (node: ValueNode, path: Path): Json => {
+    const redaction = redactionsByNode.get(node)
+    if (redaction) omitted.push({ path, reason: redaction.reason })
+    if (Array.isArray(node.value))
+      return node.children.map((item, index) => rebuild(item, [...path, String(index)]))
+    if (!isObject(node.value)) return redaction?.text ?? node.value
+    return Object.fromEntries(node.children.map((child) => [child.key, rebuild(child, [...path, child.key])]))
   }
-  return hidden
+  const rebuiltValues = rebuild(root, [])
+  return { values: isObject(rebuiltValues) ? rebuiltValues : {}, omitted }
 }
 
-/**
- * Whether a secret is distinctive enough to hide its copies. Passwords such as `postgres` or `cluster-1` also
- * name other things.
- */
-function isDistinctive(secret: string): boolean {
-  const looksLikeName = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/.test(secret)
-  return secret.length >= 8 && looksRandom(secret) && !looksLikeName
-}
+/** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
+export const hideSecrets = (text: string, values: readonly JsonObject[]): string =>
+  redactWithCopySearch(text, createValuesCopySearch(values))
+
+/** Replaces every secret in any text by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
+export const redactText = (text: string): string => hideSecrets(text, [])
 
 /**
- * Like `searchValues`, but also finds copies of those secrets under harmless keys, as a YAML alias creates
- * them.
+ * Replaces every secret in a config by the placeholder: in the values, the user's text and comments, the
+ * installed release and the reasons for accepted findings.
  */
-function searchWithCopies(root: ValueBranch, marks?: readonly NotSecret[]): readonly ScalarSecrets[] {
-  const results = searchValues(root, marks)
-  const findCopies = createCopySearch(listCertainSecrets(results).filter(isDistinctive))
-  return results.map(({ scalar, spans, markedParts }) => {
-    const copySpans = isNameField(scalar.name, scalar.text)
-      ? []
-      : dropMarkedSpans(scalar.text, findCopies(scalar.text), markedParts)
-    return { scalar, markedParts, spans: [...spans, ...copySpans] }
-  })
+export function redactConfig(config: Config): RedactedConfig {
+  const { notSecret: _, ...configWithoutMarks } = config
+  const marks = listCurrentMarks(config)
+  const redaction = redact(config.overrides, marks)
+  const { values, omitted } = redaction
+  const findCopies = createValuesCopySearch(omitted.length > 0 ? [config.overrides] : [], marks)
+  return {
+    config: {
+      ...configWithoutMarks,
+      ...(marks.length > 0 && { notSecret: redactMarks(marks, values) }),
+      cluster: redactPreviousRelease(config.cluster, marks),
+      overrides: values,
+      text: redactValuesFile(config.text, redaction, marks, findCopies),
+      invalidText: config.invalidText === null ? null : redactWithCopySearch(config.invalidText, findCopies),
+      mutes: redactMuteReasons(config.mutes, findCopies),
+      // The answers that the user has switched away from each keep two sets of overrides.
+      aside: config.aside.map((savedAnswer) => ({
+        ...savedAnswer,
+        plain: redact(savedAnswer.plain).values,
+        wanted: redact(savedAnswer.wanted).values,
+      })),
+    },
+    omitted,
+  }
+}
+
+/** Redacts the user's values file, including its comments, and keeps its layout. */
+function redactValuesFile(
+  fileText: string,
+  redaction: Redacted,
+  marks: readonly NotSecret[],
+  findCopies: SecretSearch,
+): string {
+  const hasMarks = marks.length > 0
+  const hasSecretsOrMarks = redaction.omitted.length > 0 || hasMarks
+  const noDefaults = {}
+  const writeRedactedValues = (text: string): string =>
+    hasSecretsOrMarks ? reviseText(text, redaction.values, noDefaults) : text
+
+  const textWithRedactedValues = writeRedactedValues(fileText)
+  let text = redactWithCopySearch(textWithRedactedValues, findCopies)
+  // Redacting copies may also hit a name that equals a password. Writing the values again restores that name.
+  if (text !== textWithRedactedValues) text = redactText(writeRedactedValues(text))
+  // Redacting a text ignores the "Not a secret" marks, so the marked values are written back into it.
+  return hasMarks ? writeRedactedValues(text) : text
+}
+
+function redactPreviousRelease(cluster: Config['cluster'], marks: readonly NotSecret[]): Config['cluster'] {
+  const { previous } = cluster
+  if (!previous) return cluster
+  const redactedRelease = { ...previous, values: redact(previous.values, marks).values }
+  if (previous.file) redactedRelease.file = hideSecrets(previous.file, [previous.values])
+  return { ...cluster, previous: redactedRelease }
+}
+
+function redactMuteReasons(mutes: Mutes, findCopies: SecretSearch): Mutes {
+  return Object.fromEntries(
+    Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactWithCopySearch(reason, findCopies)]),
+  )
 }
 
 /**
@@ -158,119 +161,148 @@ export function createSecretPartsLookup(
   marks?: readonly NotSecret[],
 ): (path: Path) => readonly string[] {
   const root = toValueTree(values)
-  const resultsPerNode = new Map(searchWithCopies(root, marks).map((hit) => [hit.scalar.node, hit]))
+  const allSecrets = findSecretsAndCopiesInTree(root, marks)
+  const secretsByNode = new Map(allSecrets.map((secrets) => [secrets.scalar.node, secrets]))
   return (path) => {
-    const hit = resultsPerNode.get(path.reduce(findChild, root) ?? root)
-    const parts = new Set(hit?.spans.map(({ start, end }) => hit.scalar.text.slice(start, end)))
-    return [...parts].filter((part) => part !== '' && part !== secretPlaceholder)
+    const node = path.reduce(findChild, root)
+    const secrets = node && secretsByNode.get(node)
+    if (!secrets) return []
+    const secretTexts = new Set(secrets.spans.map(({ start, end }) => secrets.scalar.text.slice(start, end)))
+    return [...secretTexts].filter((text) => text !== '' && text !== secretPlaceholder)
   }
 }
 
+/** Lists the secrets of a text or of values, as they are written there. */
+export function listSecrets(input: string | JsonObject): readonly string[] {
+  if (typeof input === 'string') return extractSecretTexts(input, findReportSecrets(input))
+  const allSecrets = findSecretsInTree(toValueTree(input))
+  return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans))
+}
+
+function redactWithCopySearch(text: string, findCopies: SecretSearch): string {
+  const spans = [...findReportSecrets(text), ...findCopies(text)]
+  return redactInRounds(text, spans, findReportSecrets)?.text ?? text
+}
+
+function redactScalar({ scalar, spans, exemptParts }: ScalarSecrets): RedactedText | null {
+  const findMoreSecrets: SecretSearch = (text) =>
+    dropExemptSpans(text, findScalarSecrets({ ...scalar, text }), exemptParts)
+  return redactInRounds(scalar.text, spans, findMoreSecrets)
+}
+
 /**
- * Returns the values with every secret replaced by the placeholder, and the paths of the secrets. Secrets are
- * detected by key, content, variable or flag name, and within strings of YAML, JSON or commands, whose other
- * parts are kept. Redacting again changes nothing. Values that are marked as `notSecret` stay.
+ * Replaces the given spans, and then whatever the search finds in the result. Returns null if nothing was
+ * replaced.
  */
-export function redact(values: JsonObject, notSecret?: readonly NotSecret[]): Redacted {
-  const root = toValueTree(values)
-  const redactedScalars = new Map(
-    searchWithCopies(root, notSecret).map(({ scalar, spans, markedParts }) => [
-      scalar.node,
-      hideRepeatedly(scalar.text, spans, (text) =>
-        dropMarkedSpans(text, findScalarSecrets({ ...scalar, text }), markedParts),
-      ),
-    ]),
+function redactInRounds(
+  text: string,
+  firstSpans: readonly SecretSpan[],
+  findMoreSecrets: SecretSearch,
+): RedactedText | null {
+  const firstRound = hideSpans(text, firstSpans)
+  if (!firstRound) return null
+  let redactedText = firstRound.text
+  for (let round = 1; round < maxRedactionRounds; round++) {
+    const nextRound = hideSpans(redactedText, findMoreSecrets(redactedText))
+    if (!nextRound) break
+    redactedText = nextRound.text
+  }
+  return { text: redactedText, reason: firstRound.reason }
+}
+
+/** Also finds copies of the secrets under harmless keys, as a YAML alias creates them. */
+function findSecretsAndCopiesInTree(root: ValueNode, marks?: readonly NotSecret[]): readonly ScalarSecrets[] {
+  const allSecrets = findSecretsInTree(root, marks)
+  const findCopies = createCopySearch(listCertainSecrets(allSecrets).filter(isDistinctive))
+  return allSecrets.map((secrets) => {
+    const { scalar, spans, exemptParts } = secrets
+    // The name of an object stays, even if a password happens to equal it.
+    if (isNameField(scalar.name, scalar.text)) return secrets
+    const copySpans = dropExemptSpans(scalar.text, findCopies(scalar.text), exemptParts)
+    return { scalar, exemptParts, spans: [...spans, ...copySpans] }
+  })
+}
+
+function findSecretsInTree(root: ValueNode, marks: readonly NotSecret[] = []): readonly ScalarSecrets[] {
+  const marksByNode = groupMarksByNode(root, marks)
+  const allSecrets: ScalarSecrets[] = []
+  for (const scalar of classifyScalars(root)) {
+    const nodeMarks = marksByNode.get(scalar.node) ?? []
+    const isWholeValueExempt = nodeMarks.some(({ part }) => part === undefined)
+    if (isWholeValueExempt || isHarmlessNumber(scalar)) continue
+    const exemptParts = nodeMarks.map(({ part }) => part).filter((part) => part !== undefined)
+    const spans = dropExemptSpans(scalar.text, findScalarSecrets(scalar), exemptParts)
+    allSecrets.push({ scalar, exemptParts, spans })
+  }
+  return allSecrets
+}
+
+/** Leaves out the marks whose value has changed since. */
+function groupMarksByNode(root: ValueNode, marks: readonly NotSecret[]) {
+  const marksByNode = new Map<ValueNode, readonly NotSecret[]>()
+  for (const mark of marks) {
+    const node = mark.path.reduce(findChild, root)
+    if (node?.value === mark.value) marksByNode.set(node, [...(marksByNode.get(node) ?? []), mark])
+  }
+  return marksByNode
+}
+
+/** Whether a number is harmless despite its name, such as `maxTokens: 5`, but unlike `password: 1234`. */
+function isHarmlessNumber({ node, name, reason }: ClassifiedScalar<ValueNode>): boolean {
+  if (typeof node.value === 'string') return false
+  const isSuspectedByName = reason === 'name says secret'
+  const isPasswordOrToken = isPasswordName(name) || /token$/i.test(name)
+  return isSuspectedByName && !isPasswordOrToken
+}
+
+/** Returns a search that finds the secrets of `values` wherever another text repeats them. */
+function createValuesCopySearch(values: readonly JsonObject[], marks?: readonly NotSecret[]): SecretSearch {
+  const allSecrets = values.flatMap((tree) => findSecretsInTree(toValueTree(tree), marks))
+  return createCopySearch(listCertainSecrets(allSecrets))
+}
+
+/**
+ * Whether a secret is distinctive enough to redact its copies. Passwords such as `postgres` or `cluster-1`
+ * also name other things.
+ */
+function isDistinctive(secret: string): boolean {
+  return (
+    secret.length >= minDistinctiveSecretLength && looksRandom(secret) && !compoundNamePattern.test(secret)
   )
-  const omitted: Omission[] = []
-  const rebuild = (node: ValueBranch, path: Path): Json => {
-    const hit = redactedScalars.get(node)
-    if (hit) omitted.push({ path, reason: hit.reason })
-    if (Array.isArray(node.value))
-      return node.children.map((item, index) => rebuild(item, [...path, String(index)]))
-    if (!isObject(node.value)) return hit?.text ?? node.value
-    return Object.fromEntries(node.children.map((child) => [child.key, rebuild(child, [...path, child.key])]))
-  }
-  const rebuiltValues = rebuild(root, [])
-  return { values: isObject(rebuiltValues) ? rebuiltValues : {}, omitted }
 }
 
-export interface RedactedConfig {
-  readonly config: Config
-  /** Secrets that were replaced by the placeholder, by their path in the overrides. */
-  readonly omitted: readonly Omission[]
+/** Lists the texts of the secrets, without those that are only guessed from the text before them. */
+function listCertainSecrets(allSecrets: readonly ScalarSecrets[]): string[] {
+  return allSecrets.flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans.filter(isCertain)))
 }
 
-/**
- * The config with every secret replaced by the placeholder: in the values, the user's text and comments, the
- * installed release and the reasons of mutes.
- */
-export function redactConfig(config: Config): RedactedConfig {
-  const { notSecret: _, ...configWithoutMarks } = config
-  const marks = listCurrentMarks(config)
-  const { values, omitted } = redact(config.overrides, marks)
-  const findCopies = createValuesCopySearch(omitted.length > 0 ? [config.overrides] : [], marks)
-  // Writes the redacted values into the user's text, and keeps its comments and layout.
-  const revise = (text: string): string =>
-    omitted.length + marks.length > 0 ? reviseText(text, values, {}) : text
-  const revised = revise(config.text)
-  const text = hideSecretsAndCopies(revised, findCopies)
-  // Hiding copies may also hit a name that equals a password. Writing the redacted values into the text again
-  // restores that name.
-  const redactedText = text === revised ? text : redactText(revise(text))
-  return {
-    config: {
-      ...configWithoutMarks,
-      ...(marks.length > 0 && { notSecret: redactMarks(marks, values) }),
-      cluster: redactPreviousRelease(config.cluster, marks),
-      overrides: values,
-      // Redacting a text ignores the "Not a secret" marks, so the marked values are written back into it.
-      text: marks.length > 0 ? revise(redactedText) : redactedText,
-      invalidText: config.invalidText === null ? null : hideSecretsAndCopies(config.invalidText, findCopies),
-      mutes: redactMuteReasons(config.mutes, findCopies),
-      // `aside` has the answers that the user has switched away from, each with two sets of values.
-      aside: config.aside.map((savedAnswer) => ({
-        ...savedAnswer,
-        plain: redact(savedAnswer.plain).values,
-        wanted: redact(savedAnswer.wanted).values,
-      })),
-    },
-    omitted,
-  }
+function isCertain(span: SecretSpan): boolean {
+  return span.guessedAfter === undefined
 }
 
-function redactPreviousRelease(cluster: Config['cluster'], marks: readonly NotSecret[]): Config['cluster'] {
-  const { previous } = cluster
-  if (!previous) return cluster
-  const { values } = redact(previous.values, marks)
-  const { file } = previous
-  return {
-    ...cluster,
-    previous: { ...previous, values, ...(file && { file: hideSecrets(file, [previous.values]) }) },
-  }
+/** Cuts the secrets out of a text. A guessed secret includes the text that led to the guess: `&magic=abc`. */
+function extractSecretTexts(text: string, spans: readonly SecretSpan[]): string[] {
+  return spans.map(({ start, end, guessedAfter = '' }) => guessedAfter + text.slice(start, end))
 }
 
-const redactMuteReasons = (mutes: Mutes, findCopies: Search): Mutes =>
-  Object.fromEntries(
-    Object.entries(mutes).map(([rule, reason]) => [rule, hideSecretsAndCopies(reason, findCopies)]),
-  )
+function dropExemptSpans(
+  text: string,
+  spans: readonly SecretSpan[],
+  exemptParts: readonly string[],
+): readonly SecretSpan[] {
+  return spans.filter(({ start, end }) => !exemptParts.includes(text.slice(start, end)))
+}
 
-const hideSecretsAndCopies = (text: string, findCopies: Search): string =>
-  hideRepeatedly(text, [...findReportSecrets(text), ...findCopies(text)], findReportSecrets)?.text ?? text
+function toValueTree(value: Json, key = ''): ValueNode {
+  if (typeof value === 'string' || typeof value === 'number')
+    return { key, value, text: String(value), children: [] }
+  if (Array.isArray(value))
+    return { key, value, text: null, children: (value as JsonArray).map((item) => toValueTree(item)) }
+  const entries = isObject(value) ? Object.entries(value) : []
+  return { key, value, text: null, children: entries.map(([name, child]) => toValueTree(child, name)) }
+}
 
-/** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
-export const hideSecrets = (text: string, values: readonly JsonObject[]): string =>
-  hideSecretsAndCopies(text, createValuesCopySearch(values))
-
-/**
- * Any text with every secret replaced by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment.
- */
-export const redactText = (text: string): string => hideSecrets(text, [])
-
-/**
- * The secrets of a text or of values, as they are written there. A guessed secret includes the text before
- * it: `&magic=abc`.
- */
-export const listSecrets = (input: string | JsonObject): readonly string[] =>
-  typeof input === 'string'
-    ? extractSecretTexts(input, findReportSecrets(input))
-    : searchValues(toValueTree(input)).flatMap(({ scalar, spans }) => extractSecretTexts(scalar.text, spans))
+function findChild(node: ValueNode | undefined, key: string): ValueNode | undefined {
+  if (Array.isArray(node?.value)) return node.children[Number(key)]
+  return node?.children.find((child) => child.key === key)
+}

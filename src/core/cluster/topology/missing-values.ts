@@ -9,20 +9,20 @@ import { findMissingSnapshotTarget } from './snapshots.ts'
 // Some settings need a value that only the user knows, such as the host name of an Ingress or the address of
 // a database. This file finds those that are still missing, so that the wizard can ask for them.
 
-/** A kind of value that only the user knows. */
-interface UserValue {
-  /** The name of its field. */
+/** A kind of input that only the user can give. */
+interface UserInput {
+  /** The name of its form field. */
   readonly title: () => string
   /** What to enter. */
   readonly help: () => string
-  /** What it is, for the comment in the values file; in English, like the keys. */
+  /** Describes the input in the to-do comment of the values file, which is never translated. */
   readonly words: string
   /**
-   * The value has no key of its own: the last part of its path names a placeholder inside the setting, such
-   * as BUCKET.
+   * Whether the input replaces a placeholder inside a setting. Its path is then not a real one, but ends in
+   * the name of the placeholder, such as `BUCKET`.
    */
   readonly isVariable?: true
-  /** Returns the paths at which the effective values need this value and lack it. */
+  /** Returns the paths at which the effective values need this input and lack it. */
   readonly find: (values: JsonObject) => readonly Path[]
 }
 
@@ -53,12 +53,16 @@ const lacksEtcd = (values: JsonObject): boolean =>
   read.flag(values, paths.externalEtcdEnabled) && read.text(values, etcdEndpointPath).trim() === ''
 
 /** The `claimName` paths of the `dataVolume` entries that refer to a volume claim without naming one. */
-export const findUnnamedClaimPaths = (values: JsonObject): readonly Path[] =>
-  read.list(values, paths.dataVolume).flatMap((volume, index) => {
+export function findUnnamedClaimPaths(values: JsonObject): readonly Path[] {
+  const claimNamePaths: Path[] = []
+  for (const [index, volume] of read.list(values, paths.dataVolume).entries()) {
     const claim = isObject(volume) ? volume['persistentVolumeClaim'] : undefined
-    const isMissing = isObject(claim) && read.text(claim, ['claimName']) === ''
-    return isMissing ? [[...paths.dataVolume, String(index), 'persistentVolumeClaim', 'claimName']] : []
-  })
+    const isUnnamed = isObject(claim) && read.text(claim, ['claimName']) === ''
+    if (isUnnamed)
+      claimNamePaths.push([...paths.dataVolume, String(index), 'persistentVolumeClaim', 'claimName'])
+  }
+  return claimNamePaths
+}
 
 const apiServerArgsPath = [...paths.k8s, 'apiServer', 'extraArgs']
 
@@ -70,13 +74,17 @@ export function findMissingOidcFlags(
   values: JsonObject,
   names = ['issuer-url', 'client-id'],
 ): readonly Path[] {
-  const args = read.list(values, apiServerArgsPath).filter((arg) => typeof arg === 'string')
-  const hasFlag = (pattern: string): boolean =>
-    args.some((arg) => new RegExp(`^--${pattern}`).test(arg.replaceAll('_', '-')))
-  if (!hasFlag('oidc-') || hasFlag('authentication-config')) return []
+  const args = read
+    .list(values, apiServerArgsPath)
+    .filter((arg) => typeof arg === 'string')
+    .map((arg) => arg.replaceAll('_', '-'))
+  const usesOidcFlags = args.some((arg) => arg.startsWith('--oidc-'))
+  const usesConfigFile = args.some((arg) => arg.startsWith('--authentication-config'))
+  if (!usesOidcFlags || usesConfigFile) return []
   // A flag with nothing after its `=` counts as missing.
-  const missingNames = names.filter((name) => !hasFlag(`oidc-${name}(?!=$)`))
-  return missingNames.map((name) => [...apiServerArgsPath, `--oidc-${name}`])
+  const isSet = (flag: string): boolean => args.some((arg) => arg.startsWith(flag) && arg !== `${flag}=`)
+  const missingFlags = names.map((name) => `--oidc-${name}`).filter((flag) => !isSet(flag))
+  return missingFlags.map((flag) => [...apiServerArgsPath, flag])
 }
 
 const nodeSelectorPath = splitDottedPath('controlPlane.statefulSet.scheduling.nodeSelector')
@@ -88,9 +96,15 @@ const nodeSelectorPath = splitDottedPath('controlPlane.statefulSet.scheduling.no
 const lacksPool = (values: JsonObject): boolean =>
   poolLabels.some((label) => read.map(values, nodeSelectorPath)[label] === '')
 
+/** Whether the node selector still has the example label that is written while the platform is unknown. */
+function hasExamplePoolLabel(values: JsonObject): boolean {
+  const unknownPlatform = null
+  return Boolean(read.map(values, nodeSelectorPath)[getPoolLabel(unknownPlatform)])
+}
+
 const apiAddressTexts = { title: () => t`Address of the API`, words: 'the address of the API' }
 
-const userValues: readonly UserValue[] = [
+const requiredInputs: readonly UserInput[] = [
   {
     ...apiAddressTexts,
     help: () => t`The DNS name that leads to your Ingress controller, without https://`,
@@ -137,9 +151,7 @@ const userValues: readonly UserValue[] = [
     help: () => t`The node label that contains the name of the pool.`,
     words: 'the label of your node pool',
     isVariable: true,
-    // Without a platform, `getPoolLabel` gives a stand-in, which the user must replace.
-    find: (values) =>
-      read.map(values, nodeSelectorPath)[getPoolLabel(null)] ? [[...nodeSelectorPath, 'LABEL']] : [],
+    find: (values) => (hasExamplePoolLabel(values) ? [[...nodeSelectorPath, 'LABEL']] : []),
   },
   {
     title: () => t`Snapshot location`,
@@ -168,18 +180,18 @@ const userValues: readonly UserValue[] = [
   },
 ]
 
-/** A value that a virtual cluster needs, that only the user can know, and that is missing. */
-export interface MissingValue extends Omit<UserValue, 'find'> {
+/** An input that only the user can give, with the setting that it belongs to. */
+export interface MissingValue extends Omit<UserInput, 'find'> {
   readonly path: Path
 }
 
-/** All missing values that follow from the effective values. */
+/** Finds all inputs that the effective values need and lack. */
 export const findMissingUserValues = (values: JsonObject): readonly MissingValue[] =>
-  userValues.flatMap(({ find, ...rest }) => find(values).map((path) => ({ path, ...rest })))
+  requiredInputs.flatMap(({ find, ...rest }) => find(values).map((path) => ({ path, ...rest })))
 
 /**
- * Values that a starting point or the user can ask for with a comment in the file, although no other setting
- * needs them.
+ * Inputs that no other setting needs. The wizard asks for one only if a starting point or the user has put a
+ * to-do comment for it into the values file.
  */
 export const requestedValues: readonly MissingValue[] = [
   {

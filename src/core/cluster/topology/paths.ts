@@ -1,12 +1,12 @@
 import { splitDottedPath } from '../../text/values/tree.ts'
 
 const statefulSet = 'controlPlane.statefulSet'
-const store = 'controlPlane.backingStore'
-const etcd = `${store}.etcd.deploy.statefulSet`
+const backingStore = 'controlPlane.backingStore'
+const etcdStatefulSet = `${backingStore}.etcd.deploy.statefulSet`
 
 /**
- * The paths of frequently used settings in vCluster's Helm values, as lists of keys: `paths.coredns` is
- * `['controlPlane', 'coredns']`.
+ * The paths of frequently used settings in vCluster's Helm values, as lists of keys: `settingPaths.coredns`
+ * is `['controlPlane', 'coredns']`.
  */
 export const paths = {
   controlPlane: splitDottedPath(statefulSet),
@@ -20,22 +20,22 @@ export const paths = {
   dataVolume: splitDottedPath(`${statefulSet}.persistence.dataVolume`),
   addVolumes: splitDottedPath(`${statefulSet}.persistence.addVolumes`),
   addVolumeMounts: splitDottedPath(`${statefulSet}.persistence.addVolumeMounts`),
-  backingStore: splitDottedPath(store),
-  embeddedDatabase: splitDottedPath(`${store}.database.embedded`),
-  externalDatabase: splitDottedPath(`${store}.database.external`),
-  externalDatabaseEnabled: splitDottedPath(`${store}.database.external.enabled`),
-  dataSource: splitDottedPath(`${store}.database.external.dataSource`),
-  embeddedEtcd: splitDottedPath(`${store}.etcd.embedded`),
-  embeddedEtcdEnabled: splitDottedPath(`${store}.etcd.embedded.enabled`),
-  migrateFromDeployedEtcd: splitDottedPath(`${store}.etcd.embedded.migrateFromDeployedEtcd`),
-  externalEtcd: splitDottedPath(`${store}.etcd.external`),
-  externalEtcdEnabled: splitDottedPath(`${store}.etcd.external.enabled`),
-  deployedEtcdEnabled: splitDottedPath(`${store}.etcd.deploy.enabled`),
-  etcd: splitDottedPath(etcd),
-  etcdReplicas: splitDottedPath(`${etcd}.highAvailability.replicas`),
-  etcdClaim: splitDottedPath(`${etcd}.persistence.volumeClaim`),
-  etcdClaimEnabled: splitDottedPath(`${etcd}.persistence.volumeClaim.enabled`),
-  etcdClaimTemplates: splitDottedPath(`${etcd}.persistence.volumeClaimTemplates`),
+  backingStore: splitDottedPath(backingStore),
+  embeddedDatabase: splitDottedPath(`${backingStore}.database.embedded`),
+  externalDatabase: splitDottedPath(`${backingStore}.database.external`),
+  externalDatabaseEnabled: splitDottedPath(`${backingStore}.database.external.enabled`),
+  dataSource: splitDottedPath(`${backingStore}.database.external.dataSource`),
+  embeddedEtcd: splitDottedPath(`${backingStore}.etcd.embedded`),
+  embeddedEtcdEnabled: splitDottedPath(`${backingStore}.etcd.embedded.enabled`),
+  migrateFromDeployedEtcd: splitDottedPath(`${backingStore}.etcd.embedded.migrateFromDeployedEtcd`),
+  externalEtcd: splitDottedPath(`${backingStore}.etcd.external`),
+  externalEtcdEnabled: splitDottedPath(`${backingStore}.etcd.external.enabled`),
+  deployedEtcdEnabled: splitDottedPath(`${backingStore}.etcd.deploy.enabled`),
+  etcd: splitDottedPath(etcdStatefulSet),
+  etcdReplicas: splitDottedPath(`${etcdStatefulSet}.highAvailability.replicas`),
+  etcdClaim: splitDottedPath(`${etcdStatefulSet}.persistence.volumeClaim`),
+  etcdClaimEnabled: splitDottedPath(`${etcdStatefulSet}.persistence.volumeClaim.enabled`),
+  etcdClaimTemplates: splitDottedPath(`${etcdStatefulSet}.persistence.volumeClaimTemplates`),
   coredns: splitDottedPath('controlPlane.coredns'),
   dnsReplicas: splitDottedPath('controlPlane.coredns.deployment.replicas'),
   k8s: splitDottedPath('controlPlane.distro.k8s'),

@@ -1,6 +1,6 @@
 import { matchesLabelSelector } from './selector.ts'
 import { defaultTolerationSeconds } from '../../chart/facts/failure-times.ts'
-import type { Json, JsonObject } from '../../text/json.ts'
+import { asMap, type Json, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { affinityLists } from './anti-affinity.ts'
 import type { Workload } from './workloads.ts'
@@ -16,21 +16,21 @@ export interface PlacementRule {
   readonly by: FailureDomain
   /** Pods that would violate it stay Pending. */
   readonly isStrict: boolean
-  /** maxSkew of a spread constraint. */
+  /** The `maxSkew` of a spread constraint. */
   readonly skew: number
-  /** minDomains of a spread constraint: with fewer domains, the scheduler assumes an empty one. */
+  /** With fewer domains than this, a spread constraint assumes an empty one. */
   readonly minDomains: number
   /** Weight of a preferred rule. */
   readonly weight: number
   /**
-   * Whether a spread constraint leaves out tainted nodes, such as failed and drained ones. Others count them
-   * as empty.
+   * Whether a spread constraint leaves out tainted nodes, such as failed and drained ones. Otherwise it
+   * counts them as empty nodes.
    */
   readonly honorsTaints?: boolean
 }
 
 /** Supported topology keys. Others, such as regions or racks, are not known for the nodes. */
-const domainPerTopologyKey: Readonly<Record<string, FailureDomain>> = {
+const domainKindsByTopologyKey: Readonly<Record<string, FailureDomain>> = {
   'kubernetes.io/hostname': 'node',
   'topology.kubernetes.io/zone': 'zone',
 }
@@ -59,83 +59,112 @@ export const listTopologyKeys = ({ pod }: Pick<Workload, 'pod'>): readonly strin
     read.text(rule, ['topologyKey']),
   )
 
-/** Labels that differ for each pod. In matchLabelKeys, they leave a rule no other pod to count. */
-const uniqueLabels: ReadonlySet<Json> = new Set([
+/**
+ * Labels whose value differs for each pod. A rule with one of them in `matchLabelKeys` matches no other pod,
+ * and so has no effect.
+ */
+const perPodLabels: ReadonlySet<Json> = new Set([
   'apps.kubernetes.io/pod-index',
   'statefulset.kubernetes.io/pod-name',
 ])
 
-/** Placement rules of a workload that apply to its own pods. Rules about other pods are ignored. */
+/** The label of the host cluster's control-plane nodes, which usually have a taint as well. */
+export const controlPlaneLabel = 'node-role.kubernetes.io/control-plane'
+
+/** Reads the placement rules of a workload that apply to its own pods. Rules about other pods are ignored. */
 export function readPlacementRules({
   pod,
   labels,
 }: Pick<Workload, 'pod' | 'labels'>): readonly PlacementRule[] {
-  const toRules = (term: Json, rest: Omit<PlacementRule, 'by'>): readonly PlacementRule[] => {
-    if (read.list(term, ['matchLabelKeys']).some((key) => uniqueLabels.has(key))) return []
-    const by = domainPerTopologyKey[read.text(term, ['topologyKey'])]
-    return by && matchesLabelSelector(read.map(term, [])['labelSelector'], labels) ? [{ by, ...rest }] : []
-  }
-  const antiAffinityRules = listAntiAffinityTerms(pod).flatMap(({ item, term, isStrict }) => {
+  const rules: PlacementRule[] = []
+  for (const { item, term, isStrict } of listAntiAffinityTerms(pod)) {
+    const by = findDomainKindForOwnPods(term, labels)
+    if (!by) continue
     const weight = read.number(item, ['weight']) ?? 1
-    return toRules(term, { kind: 'apart', isStrict, skew: 1, minDomains: 1, weight })
-  })
-  const spreadRules = readSpreadConstraints(pod).flatMap((constraint) =>
-    toRules(constraint, {
+    rules.push({ by, kind: 'apart', isStrict, skew: 1, minDomains: 1, weight })
+  }
+  for (const constraint of readSpreadConstraints(pod)) {
+    const by = findDomainKindForOwnPods(asMap(constraint), labels)
+    if (!by) continue
+    rules.push({
+      by,
       kind: 'spread',
       isStrict: read.text(constraint, ['whenUnsatisfiable']) === 'DoNotSchedule',
       skew: Math.max(1, read.number(constraint, ['maxSkew']) ?? 1),
       minDomains: read.number(constraint, ['minDomains']) ?? 1,
       weight: 1,
       honorsTaints: read.text(constraint, ['nodeTaintsPolicy']) === 'Honor',
-    }),
-  )
-  return [...antiAffinityRules, ...spreadRules]
+    })
+  }
+  return rules
 }
 
-/** The label of control-plane nodes, which usually have a taint as well. */
-export const controlPlaneLabel = 'node-role.kubernetes.io/control-plane'
+/**
+ * Tells whether an affinity term or a spread constraint separates pods with these labels by node or by zone.
+ * Returns null if it does neither.
+ */
+function findDomainKindForOwnPods(term: JsonObject, podLabels: Workload['labels']): FailureDomain | null {
+  const matchesNoOtherPod = read.list(term, ['matchLabelKeys']).some((key) => perPodLabels.has(key))
+  if (matchesNoOtherPod) return null
+  const domainKind = domainKindsByTopologyKey[read.text(term, ['topologyKey'])]
+  if (!domainKind) return null
+  return matchesLabelSelector(term['labelSelector'], podLabels) ? domainKind : null
+}
 
-/** Whether the pods exclude control-plane nodes, so that spread constraints do not count these. */
+/** Whether the pods exclude the host's control-plane nodes, so that spread constraints do not count these. */
 export function avoidsControlPlanes({ pod }: Pick<Workload, 'pod'>): boolean {
-  const terms = read.maps(pod, ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms'])
-  const expressions = terms.map((term) => read.maps(term, ['matchExpressions']))
-  return (
-    terms.length > 0 && expressions.every((termExpressions) => termExpressions.some(excludesControlPlane))
-  )
+  const terms = readRequiredNodeTerms(pod)
+  return terms.length > 0 && terms.every(excludesControlPlaneNodes)
 }
 
-/** The only node that the pods can run on; null if their spec names none, or several. */
+function excludesControlPlaneNodes(term: JsonObject): boolean {
+  const expressions = read.maps(term, ['matchExpressions'])
+  return expressions.some(({ key, operator }) => key === controlPlaneLabel && operator === 'DoesNotExist')
+}
+
+/** Names the only node that the pods can run on. Returns null if their spec names none, or several. */
 export function findPinnedNode({ pod }: Pick<Workload, 'pod'>): string | null {
   const selectedHostname = read.scalar(pod, ['nodeSelector', 'kubernetes.io/hostname'])
   if (selectedHostname !== '') return selectedHostname
-  const terms = read.maps(pod, ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms'])
-  const [node, ...others] = new Set(terms.flatMap(listNamedNodes))
-  return typeof node === 'string' && others.length === 0 ? node : null
+  const nodeNames = new Set<Json>()
+  for (const term of readRequiredNodeTerms(pod)) {
+    const nameExpression = findNodeNameExpression(term)
+    // The terms are alternatives, so one that names no nodes allows others too.
+    if (!nameExpression) return null
+    for (const name of read.list(nameExpression, ['values'])) nodeNames.add(name)
+  }
+  const [nodeName] = nodeNames
+  return nodeNames.size === 1 && typeof nodeName === 'string' ? nodeName : null
 }
 
-/** Lists the nodes that one selector term allows by name. `[null]` stands for any node. */
-function listNamedNodes(term: JsonObject): readonly Json[] {
-  const nameExpression = [...read.maps(term, ['matchExpressions']), ...read.maps(term, ['matchFields'])].find(
+function findNodeNameExpression(term: JsonObject): JsonObject | undefined {
+  const expressions = [...read.maps(term, ['matchExpressions']), ...read.maps(term, ['matchFields'])]
+  return expressions.find(
     ({ key, operator }) => operator === 'In' && (key === 'kubernetes.io/hostname' || key === 'metadata.name'),
   )
-  return nameExpression ? read.list(nameExpression, ['values']) : [null]
 }
 
-const excludesControlPlane = ({ key, operator }: JsonObject): boolean =>
-  key === controlPlaneLabel && operator === 'DoesNotExist'
+function readRequiredNodeTerms(pod: JsonObject): readonly JsonObject[] {
+  return read.maps(pod, ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms'])
+}
 
 /**
- * Seconds until a pod is evicted from an unreachable node; infinite if it tolerates everything. The shortest
- * of several tolerations counts (kubernetes pkg/controller/tainteviction).
+ * Returns the seconds until a pod is evicted from an unreachable node, which are infinite if it tolerates
+ * everything. The shortest of several tolerations counts (kubernetes pkg/controller/tainteviction).
  */
 export function readUnreachableTolerationSeconds({ pod }: Pick<Workload, 'pod'>): number {
-  const tolerations = read.list(pod, ['tolerations']).filter((toleration) => {
-    const [key, effect] = [read.text(toleration, ['key']), read.text(toleration, ['effect'])]
-    const isForAll = key === '' && read.text(toleration, ['operator']) === 'Exists'
-    return (isForAll || key === 'node.kubernetes.io/unreachable') && (effect === '' || effect === 'NoExecute')
-  })
+  const tolerations = read.list(pod, ['tolerations']).filter(toleratesUnreachableNode)
   if (tolerations.length === 0) return defaultTolerationSeconds
   return Math.min(
     ...tolerations.map((toleration) => read.number(toleration, ['tolerationSeconds']) ?? Infinity),
   )
+}
+
+function toleratesUnreachableNode(toleration: Json): boolean {
+  const key = read.text(toleration, ['key'])
+  const effect = read.text(toleration, ['effect'])
+  const matchesEveryKey = key === '' && read.text(toleration, ['operator']) === 'Exists'
+  const matchesKey = matchesEveryKey || key === 'node.kubernetes.io/unreachable'
+  const matchesEffect = effect === '' || effect === 'NoExecute'
+  return matchesKey && matchesEffect
 }

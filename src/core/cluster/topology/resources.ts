@@ -15,44 +15,55 @@ export interface SizedContainer {
   readonly path: Path
 }
 
-/** Containers of the virtual cluster itself, without those of workloads. */
-export function listSizedContainers({ values, topology }: Settings): readonly SizedContainer[] {
-  return [
-    { name: 'control plane', path: [...paths.controlPlane, 'resources'] },
-    { name: 'init container', path: [...paths.k8s, 'resources'] },
-    ...(topology.etcd ? [{ name: 'etcd', path: [...paths.etcd, 'resources'] } as const] : []),
-    ...(hasDnsPods(values)
-      ? [{ name: 'CoreDNS', path: splitDottedPath('controlPlane.coredns.deployment.resources') } as const]
-      : []),
-  ]
+/** One request or limit of a container. */
+interface ResourceSetting {
+  readonly path: Path
+  /** The quantity as it is written, such as `512Mi`. It is undefined if the setting is missing or null. */
+  readonly configured: Json | undefined
+  /** The quantity in bytes or cores, or null if it is invalid. */
+  readonly amount: number | null
 }
 
 type ResourceName = 'cpu' | 'memory' | 'ephemeral-storage'
 export const resourceNames: readonly ResourceName[] = ['cpu', 'memory', 'ephemeral-storage']
 
-/** A request or limit of a container, as written and in bytes or cores (null if invalid). */
-export function readResourceAmount(
-  { values }: Settings,
-  container: SizedContainer,
-  kind: 'requests' | 'limits',
-  resource: string,
-): { readonly path: Path; readonly configured: Json | undefined; readonly amount: number | null } {
-  const path = [...container.path, kind, resource]
-  const configured = get(values, path) ?? undefined
-  return { path, configured, amount: quantityToNumber(configured) }
-}
-
-/** Settings that enable the quota and the LimitRange. */
 export const quotaSwitches = {
   quota: splitDottedPath('policies.resourceQuota.enabled'),
   limits: splitDottedPath('policies.limitRange.enabled'),
 }
 
+/** Lists the containers of the virtual cluster itself, without those of its tenants. */
+export function listSizedContainers({ values, topology }: Settings): readonly SizedContainer[] {
+  const containers: SizedContainer[] = [
+    { name: 'control plane', path: [...paths.controlPlane, 'resources'] },
+    { name: 'init container', path: [...paths.k8s, 'resources'] },
+  ]
+  if (topology.etcd) containers.push({ name: 'etcd', path: [...paths.etcd, 'resources'] })
+  if (hasDnsPods(values)) {
+    containers.push({ name: 'CoreDNS', path: splitDottedPath('controlPlane.coredns.deployment.resources') })
+  }
+  return containers
+}
+
+export function readResourceAmount(
+  { values }: Settings,
+  container: SizedContainer,
+  kind: 'requests' | 'limits',
+  resource: string,
+): ResourceSetting {
+  const path = [...container.path, kind, resource]
+  const configured = get(values, path) ?? undefined
+  return { path, configured, amount: quantityToNumber(configured) }
+}
+
 /**
- * Checks whether the chart renders the quota or the LimitRange, given one of `quotaSwitches`. Each is also
- * rendered if the other is enabled, unless it is disabled itself.
+ * Whether the chart renders the ResourceQuota or the LimitRange, given one of `policyEnabledPaths`. Each is
+ * also rendered if the other is enabled, unless it is disabled itself.
  */
-export function isPolicyRendered({ values }: Pick<Settings, 'values'>, policySwitch: Path): boolean {
-  const switchValues = [read.word(values, quotaSwitches.quota), read.word(values, quotaSwitches.limits)]
-  return switchValues.includes('true') && read.word(values, policySwitch) !== 'false'
+export function isPolicyRendered({ values }: Pick<Settings, 'values'>, enabledPath: Path): boolean {
+  // Each switch is `true`, `false` or `auto`, as a boolean or a string.
+  const isQuotaEnabled = read.word(values, quotaSwitches.quota) === 'true'
+  const isLimitRangeEnabled = read.word(values, quotaSwitches.limits) === 'true'
+  const isDisabled = read.word(values, enabledPath) === 'false'
+  return (isQuotaEnabled || isLimitRangeEnabled) && !isDisabled
 }

@@ -14,7 +14,7 @@ import { memoizePerObject } from '../../text/once-for.ts'
 /** A workload with the paths of its settings in the values, for findings and fixes. */
 export interface WorkloadSettings extends Workload {
   readonly name: 'control plane' | 'etcd' | 'CoreDNS'
-  /** Plural for messages, translated: `control-plane pods`. */
+  /** What messages call its pods, translated, such as `control-plane pods`. */
   readonly pods: string
   readonly scheduling: Path
   /** Labels that the chart sets on these pods. Fixes use them in selectors. */
@@ -22,10 +22,13 @@ export interface WorkloadSettings extends Workload {
   readonly replicasPath: Path
 }
 
-/** The control plane, etcd if the chart renders it, and CoreDNS if it runs in its own pods. */
-export const listWorkloadSettings = memoizePerObject(buildWorkloadSettings)
+/**
+ * Lists the control plane, etcd if the chart renders it, and CoreDNS if it runs in its own pods. The result
+ * is cached for each context.
+ */
+export const listWorkloadSettings = memoizePerObject(buildWorkloadsWithPaths)
 
-function buildWorkloadSettings(context: Settings): readonly WorkloadSettings[] {
+function buildWorkloadsWithPaths(context: Settings): readonly WorkloadSettings[] {
   const { release, minor, rendering } = context
   const { controlPlane, etcd, coredns } = findClusterComponents(context, rendering?.manifests ?? [])
   return [
@@ -64,10 +67,12 @@ export interface AffinityTerm {
   readonly workload: WorkloadSettings
   readonly kind: 'podAffinity' | 'podAntiAffinity'
   readonly isRequired: boolean
-  /** Path of the list item: the term itself if required, `{weight, podAffinityTerm}` if preferred. */
+  /**
+   * The path of `listEntry`. A required entry is the term itself, and a preferred one is
+   * `{ weight, podAffinityTerm }`.
+   */
   readonly path: Path
   readonly item: Json
-  /** The term itself, without its weight. */
   readonly term: Json | undefined
   readonly topologyKey: string
 }
@@ -78,18 +83,26 @@ export function listAffinityTerms(context: Settings): readonly AffinityTerm[] {
 }
 
 function listWorkloadTerms(context: Settings, workload: WorkloadSettings): readonly AffinityTerm[] {
-  const affinity = [...workload.scheduling, 'affinity']
   const terms: AffinityTerm[] = []
-  for (const kind of ['podAffinity', 'podAntiAffinity'] as const)
-    for (const list of [affinityLists.required, affinityLists.preferred]) {
-      const path = [...affinity, kind, list]
-      for (const [index, item] of read.list(context.values, path).entries()) {
-        const isRequired = list === affinityLists.required
+  for (const kind of ['podAffinity', 'podAntiAffinity'] as const) {
+    for (const listKey of [affinityLists.required, affinityLists.preferred]) {
+      const listPath = [...workload.scheduling, 'affinity', kind, listKey]
+      const isRequired = listKey === affinityLists.required
+      for (const [index, item] of read.list(context.values, listPath).entries()) {
         const term = isRequired ? item : read.map(item, ['podAffinityTerm'])
         const topologyKey = read.text(term, ['topologyKey'])
-        terms.push({ workload, kind, isRequired, path: [...path, String(index)], item, term, topologyKey })
+        terms.push({
+          workload,
+          kind,
+          isRequired,
+          path: [...listPath, String(index)],
+          item,
+          term,
+          topologyKey,
+        })
       }
     }
+  }
   return terms
 }
 
@@ -105,10 +118,10 @@ export interface SpreadConstraint {
 /** All topology spread constraints of all workloads, including the chart default for CoreDNS. */
 export function listSpreadConstraints(context: Settings): readonly SpreadConstraint[] {
   return listWorkloadSettings(context).flatMap((workload) => {
-    const list = [...workload.scheduling, 'topologySpreadConstraints']
-    return read.list(context.values, list).map((item, index) => ({
+    const listPath = [...workload.scheduling, 'topologySpreadConstraints']
+    return read.list(context.values, listPath).map((item, index) => ({
       workload,
-      path: [...list, String(index)],
+      path: [...listPath, String(index)],
       item,
       topologyKey: read.text(item, ['topologyKey']),
       whenUnsatisfiable: read.text(item, ['whenUnsatisfiable']),

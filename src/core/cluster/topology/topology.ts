@@ -11,12 +11,6 @@ import { paths } from './paths.ts'
 // plane is a StatefulSet or a Deployment, and how many replicas it has. `deriveTopology` works it out from
 // the values as the chart does.
 
-/** The longest release name with which Kubernetes creates all pods of the chart. */
-export function getMaxReleaseNameLength({ etcd, kind }: Topology): number {
-  if (etcd) return nameLimits.etcdStatefulSet
-  return kind === 'StatefulSet' ? nameLimits.statefulSet : nameLimits.helm
-}
-
 export type Store = 'sqlite' | 'deployed-etcd' | 'embedded-etcd' | 'external-etcd' | 'external-database'
 
 /**
@@ -35,12 +29,12 @@ export interface Topology {
    */
   readonly stores: readonly Store[]
   readonly kind: 'StatefulSet' | 'Deployment'
-  /** Control-plane pods. Kubernetes reads a missing value as 1. */
+  /** Kubernetes reads a missing value as 1. */
   readonly replicas: number
   readonly etcdReplicas: number
   /**
-   * Which setting provides `/data`: a claim template, `dataVolume`, or none. `findDataLocation` tells
-   * whether the data lasts.
+   * What provides `/data` in the control plane: a claim template, the setting `dataVolume`, or else an
+   * emptyDir. `findDataLocation` tells whether the data lasts.
    */
   readonly data: 'claim' | 'volume' | 'emptyDir'
   /**
@@ -50,7 +44,10 @@ export interface Topology {
   readonly etcd: boolean
 }
 
-/** The settings of a virtual cluster, with what the chart derives from them. */
+/**
+ * The values of a virtual cluster with what is needed to interpret them. Most readers of settings take it as
+ * their `context`.
+ */
 export interface Settings {
   /** Chart defaults merged with the overrides. */
   readonly values: JsonObject
@@ -58,53 +55,59 @@ export interface Settings {
   readonly minor: number
   readonly release: Release
   readonly topology: Topology
+  /** What the chart renders from the values, where that is available. */
   readonly rendering?: { readonly manifests?: readonly Manifest[] }
 }
 
 /** If several stores are enabled, the control plane uses the first one in this order. */
-const storeSwitches: readonly (readonly [Store, Path])[] = [
-  ['embedded-etcd', paths.embeddedEtcdEnabled],
-  ['external-etcd', paths.externalEtcdEnabled],
-  ['deployed-etcd', paths.deployedEtcdEnabled],
-  ['external-database', paths.externalDatabaseEnabled],
-  ['sqlite', [...paths.embeddedDatabase, 'enabled']],
+const storeSwitches: readonly { readonly store: Store; readonly path: Path }[] = [
+  { store: 'embedded-etcd', path: paths.embeddedEtcdEnabled },
+  { store: 'external-etcd', path: paths.externalEtcdEnabled },
+  { store: 'deployed-etcd', path: paths.deployedEtcdEnabled },
+  { store: 'external-database', path: paths.externalDatabaseEnabled },
+  { store: 'sqlite', path: [...paths.embeddedDatabase, 'enabled'] },
 ]
 
-/** The name of a flag or environment variable that sets the store of k3s. */
-const datastorePattern = /^(?:K3S_DATASTORE_ENDPOINT$|--datastore-endpoint(?:=|$))/
+const firstMinorWithStatefulEmbeddedEtcd = 21
+const firstMinorWithExternalEtcdSwitch = 25
+const firstMinorWithoutK3s = 33
 
-const setsDatastore = (item: Json): boolean =>
-  datastorePattern.test(typeof item === 'string' ? item : read.text(item, ['name']))
+const k3sDatastoreVariable = 'K3S_DATASTORE_ENDPOINT'
+const k3sDatastoreFlag = '--datastore-endpoint'
+const httpUrlPattern = /^https?:/
 
-/** The path of the `env` or `extraArgs` list that sets the datastore endpoint of k3s; null if none does. */
-export function findK3sDatastorePath(values: JsonObject): Path | null {
-  const k3s = splitDottedPath('controlPlane.distro.k3s')
-  const lists = [
-    [...k3s, 'env'],
-    [...paths.controlPlane, 'env'],
-    [...k3s, 'extraArgs'],
-  ]
-  return lists.find((path) => read.list(values, path).some(setsDatastore)) ?? null
+/** Derives the topology from effective values, for a minor version such as `0.36`. */
+export function deriveTopology(values: JsonObject, chartMinor: string): Topology {
+  const minorNumber = parseMinorNumber(chartMinor) ?? 0
+  const enabledStores = listEnabledStores(values, minorNumber)
+  const declaredStore = enabledStores[0] ?? 'sqlite'
+  const dataVolumeKind = deriveDataVolumeKind(values, declaredStore)
+  const hasClaims = dataVolumeKind === 'claim' || read.list(values, paths.volumeClaimTemplates).length > 0
+  const hasStatefulEtcd =
+    declaredStore === 'embedded-etcd' && minorNumber >= firstMinorWithStatefulEmbeddedEtcd
+  return {
+    store: declaredStore === 'sqlite' ? resolveStoreBehindSqlite(values, minorNumber) : declaredStore,
+    declared: declaredStore,
+    stores: enabledStores,
+    kind: hasClaims || hasStatefulEtcd ? 'StatefulSet' : 'Deployment',
+    replicas: read.number(values, paths.replicas) ?? 1,
+    etcdReplicas: read.number(values, paths.etcdReplicas) ?? 1,
+    data: dataVolumeKind,
+    etcd: rendersEtcdStatefulSet(values, declaredStore),
+  }
 }
 
-/**
- * The store that really runs when the switches select SQLite. A data source or k3s endpoint can point
- * elsewhere, unknown to the chart.
- */
-function resolveActualStore(values: JsonObject, minorNumber: number): Store {
-  // k3s exists only before 0.33.
-  const isK3s = minorNumber < 33 && read.flag(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
-  const path = isK3s ? findK3sDatastorePath(values) : null
-  const datastoreItems = readArgs(path ? read.list(values, path) : [])
-    .map(({ flag }) => flag)
-    .filter(setsDatastore)
-  const endpoints = [
-    read.text(values, [...paths.embeddedDatabase, 'dataSource']),
-    ...datastoreItems.map((item) => (typeof item === 'string' ? item : read.text(item, ['value']))),
-  ].map((endpoint) => endpoint.replace(/^--datastore-endpoint=/, ''))
-  const hasEndpoint = path !== null || endpoints.some((endpoint) => endpoint !== '')
-  if (!hasEndpoint || endpoints.some((endpoint) => endpoint.startsWith('sqlite:'))) return 'sqlite'
-  return endpoints.some((endpoint) => /^https?:/.test(endpoint)) ? 'external-etcd' : 'external-database'
+function listEnabledStores(values: JsonObject, minorNumber: number): readonly Store[] {
+  const hasSwitch = (store: Store): boolean =>
+    store !== 'external-etcd' || minorNumber >= firstMinorWithExternalEtcdSwitch
+  return storeSwitches
+    .filter(({ store, path }) => hasSwitch(store) && read.flag(values, path))
+    .map(({ store }) => store)
+}
+
+function deriveDataVolumeKind(values: JsonObject, store: Store): Topology['data'] {
+  if (hasDataClaim(values, store)) return 'claim'
+  return read.list(values, paths.dataVolume).length > 0 ? 'volume' : 'emptyDir'
 }
 
 /** Whether the control-plane StatefulSet has a claim template named `data`. */
@@ -112,33 +115,70 @@ function hasDataClaim(values: JsonObject, store: Store): boolean {
   const templates = read.list(values, paths.volumeClaimTemplates)
   if (templates.length > 0)
     return templates.some((template) => read.text(template, ['metadata', 'name']) === 'data')
-  const enabled = read.word(values, paths.volumeClaimEnabled)
-  return enabled === 'true' || (enabled === 'auto' && (store === 'sqlite' || store === 'embedded-etcd'))
+  const claimSwitch = read.word(values, paths.volumeClaimEnabled)
+  const keepsDataInPod = store === 'sqlite' || store === 'embedded-etcd'
+  return claimSwitch === 'true' || (claimSwitch === 'auto' && keepsDataInPod)
 }
 
-/** Derives the topology from effective values, for a minor version such as `0.36`. */
-export function deriveTopology(values: JsonObject, minor: string): Topology {
-  const minorNumber = parseMinorNumber(minor) ?? 0
-  // Charts before 0.25 have no switch for external etcd.
-  const stores = storeSwitches
-    .filter(([store, path]) => read.flag(values, path) && (store !== 'external-etcd' || minorNumber >= 25))
-    .map(([store]) => store)
-  const store = stores[0] ?? 'sqlite'
-  const hasClaim = hasDataClaim(values, store)
-  const hasTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
-  const hasVolume = read.list(values, paths.dataVolume).length > 0
-  const isStateful = hasClaim || hasTemplates || (store === 'embedded-etcd' && minorNumber >= 21)
-  const migrates = store === 'embedded-etcd' && read.flag(values, paths.migrateFromDeployedEtcd)
-  const dataWithoutClaim = hasVolume ? 'volume' : 'emptyDir'
-  return {
-    store: store === 'sqlite' ? resolveActualStore(values, minorNumber) : store,
-    declared: store,
-    stores,
-    kind: isStateful ? 'StatefulSet' : 'Deployment',
-    replicas: read.number(values, paths.replicas) ?? 1,
-    etcdReplicas: read.number(values, paths.etcdReplicas) ?? 1,
-    data: hasClaim ? 'claim' : dataWithoutClaim,
-    etcd:
-      (store === 'deployed-etcd' || migrates) && read.word(values, [...paths.etcd, 'enabled']) !== 'false',
-  }
+function rendersEtcdStatefulSet(values: JsonObject, store: Store): boolean {
+  const isMigrating = store === 'embedded-etcd' && read.flag(values, paths.migrateFromDeployedEtcd)
+  if (store !== 'deployed-etcd' && !isMigrating) return false
+  // The StatefulSet has a switch of its own, besides the one that selects the store.
+  return read.word(values, [...paths.etcd, 'enabled']) !== 'false'
+}
+
+/**
+ * Returns the store that really runs when the switches select SQLite. A data source or k3s endpoint can point
+ * elsewhere, unknown to the chart.
+ */
+function resolveStoreBehindSqlite(values: JsonObject, minorNumber: number): Store {
+  const isK3s =
+    minorNumber < firstMinorWithoutK3s &&
+    read.flag(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
+  const k3sListPath = isK3s ? findK3sDatastorePath(values) : null
+  const k3sEndpoints = k3sListPath ? readK3sEndpoints(values, k3sListPath) : []
+  const dataSource = read.text(values, [...paths.embeddedDatabase, 'dataSource'])
+  const endpoints = [dataSource, ...k3sEndpoints].map(stripDatastoreFlag)
+
+  const hasEndpoint = k3sListPath !== null || endpoints.some((endpoint) => endpoint !== '')
+  if (!hasEndpoint || endpoints.some((endpoint) => endpoint.startsWith('sqlite:'))) return 'sqlite'
+  return endpoints.some((endpoint) => httpUrlPattern.test(endpoint)) ? 'external-etcd' : 'external-database'
+}
+
+/**
+ * Returns the path of the `env` or `extraArgs` list that sets the datastore endpoint of k3s, or null if none
+ * does.
+ */
+export function findK3sDatastorePath(values: JsonObject): Path | null {
+  const k3sPath = splitDottedPath('controlPlane.distro.k3s')
+  const listPaths = [
+    [...k3sPath, 'env'],
+    [...paths.controlPlane, 'env'],
+    [...k3sPath, 'extraArgs'],
+  ]
+  return listPaths.find((path) => read.list(values, path).some(setsK3sDatastore)) ?? null
+}
+
+/** Returns the value of each variable that sets the endpoint, and the whole text of each such flag. */
+function readK3sEndpoints(values: JsonObject, listPath: Path): readonly string[] {
+  const flagsAndVariables = readArgs(read.list(values, listPath)).map(({ flag }) => flag)
+  return flagsAndVariables
+    .filter(setsK3sDatastore)
+    .map((entry) => (typeof entry === 'string' ? entry : read.text(entry, ['value'])))
+}
+
+function setsK3sDatastore(flagOrVariable: Json): boolean {
+  const text = typeof flagOrVariable === 'string' ? flagOrVariable : read.text(flagOrVariable, ['name'])
+  return text === k3sDatastoreVariable || text === k3sDatastoreFlag || text.startsWith(`${k3sDatastoreFlag}=`)
+}
+
+function stripDatastoreFlag(text: string): string {
+  const prefix = `${k3sDatastoreFlag}=`
+  return text.startsWith(prefix) ? text.slice(prefix.length) : text
+}
+
+/** Returns the length of the longest release name with which Kubernetes creates all pods of the chart. */
+export function getMaxReleaseNameLength(topology: Topology): number {
+  if (topology.etcd) return nameLimits.etcdStatefulSet
+  return topology.kind === 'StatefulSet' ? nameLimits.statefulSet : nameLimits.helm
 }

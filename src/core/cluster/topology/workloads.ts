@@ -33,18 +33,19 @@ export const toWorkload = memoizePerObject(readWorkload)
 
 function readWorkload(object: JsonObject): Workload {
   const isPod = object['kind'] === 'Pod'
-  const owner = object['kind'] === 'CronJob' ? read.map(object, ['spec', 'jobTemplate']) : object
-  const template = isPod ? object : read.map(owner, ['spec', 'template'])
-  const pod = read.map(template, ['spec'])
+  const templateHolder = object['kind'] === 'CronJob' ? read.map(object, ['spec', 'jobTemplate']) : object
+  const podTemplate = isPod ? object : read.map(templateHolder, ['spec', 'template'])
+  const pod = read.map(podTemplate, ['spec'])
   const countKey = object['kind'] === 'Job' || object['kind'] === 'CronJob' ? 'parallelism' : 'replicas'
   return {
     kind: read.text(object, ['kind']),
+    // A name that the chart does not quote can be a number.
     name: read.scalar(object, ['metadata', 'name']),
     // The default of Kubernetes is 1.
-    replicas: isPod ? 1 : (read.number(owner, ['spec', countKey]) ?? 1),
+    replicas: isPod ? 1 : (read.number(templateHolder, ['spec', countKey]) ?? 1),
     object,
     matchLabels: read.map(object, ['spec', 'selector', 'matchLabels']),
-    labels: pickStringLabels(read.map(template, ['metadata', 'labels'])),
+    labels: pickStringLabels(read.map(podTemplate, ['metadata', 'labels'])),
     pod,
     initContainers: read.maps(pod, ['initContainers']),
     containers: read.maps(pod, ['containers']),
@@ -64,8 +65,8 @@ const pickStringLabels = (map: JsonObject): Labels =>
     Object.entries(map).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
   )
 
-function findRenderedWorkload(manifests: readonly Manifest[], template: string): Workload | null {
-  const object = findRenderedObject(manifests, template)
+function findRenderedWorkload(manifests: readonly Manifest[], chartFileName: string): Workload | null {
+  const object = findRenderedObject(manifests, chartFileName)
   return object && toWorkload(object)
 }
 
@@ -81,11 +82,14 @@ export const findEtcdWorkload = (manifests: readonly Manifest[]): Workload | nul
 export const hasDnsPods = (values: JsonObject): boolean =>
   read.flag(values, [...paths.coredns, 'enabled']) && !read.flag(values, [...paths.coredns, 'embedded'])
 
-/** Where DNS runs: in its own pods on the host cluster, in the control plane, or elsewhere. */
-export function getDnsLocation(effective: JsonObject): 'pods' | 'embedded' | 'none' {
-  const isEnabled = read.flag(effective, [...paths.coredns, 'enabled'])
-  if (!isEnabled || read.flag(effective, ['privateNodes', 'enabled'])) return 'none'
-  return hasDnsPods(effective) ? 'pods' : 'embedded'
+/**
+ * Tells where CoreDNS runs on the host cluster: in its own `pods`, or `embedded` in the control plane. The
+ * result is `none` if it is disabled or runs on private nodes.
+ */
+export function getDnsLocation(values: JsonObject): 'pods' | 'embedded' | 'none' {
+  const isEnabled = read.flag(values, [...paths.coredns, 'enabled'])
+  if (!isEnabled || read.flag(values, ['privateNodes', 'enabled'])) return 'none'
+  return hasDnsPods(values) ? 'pods' : 'embedded'
 }
 
 /** The label of the CoreDNS pods, which changed in 0.22. */
@@ -97,16 +101,20 @@ export const getCorednsLabels = (minor: number): Labels => ({
  * CoreDNS on the host cluster; null if it has no pods there. Without a minor version, it has the labels of
  * the newest one.
  */
-export const findHostCoredns = (effective: JsonObject, minor = Infinity): Workload | null =>
-  getDnsLocation(effective) === 'pods' ? buildSyncedCoredns(effective, minor) : null
+export const findHostCoredns = (values: JsonObject, minor = Infinity): Workload | null =>
+  getDnsLocation(values) === 'pods' ? buildSyncedCoredns(values, minor) : null
 
+/** The node selector that vCluster adds to every pod that it syncs to the host cluster. */
 export const tenantSelectorPath = ['sync', 'fromHost', 'nodes', 'selector', 'labels']
 
-/** `key=value:effect` as a toleration; `*` tolerates everything. */
-function parseEnforcedToleration(text: Json): JsonObject {
-  const [, key = '', value, effect = ''] =
-    /^(?:\*$|([^=:]*)(?:=([^:]*))?(?::(.*))?)/.exec(read.text(text, [])) ?? []
-  return { key, effect, ...(value === undefined ? { operator: 'Exists' } : { value }) }
+/** Matches `dedicated=db:NoSchedule`, in which the value and the effect are optional. */
+const enforcedTolerationPattern = /^(?<key>[^=:]*)(?:=(?<value>[^:]*))?(?::(?<effect>.*))?/
+
+/** Turns an entry of `enforceTolerations` into a toleration. `*` tolerates everything. */
+function parseEnforcedToleration(entry: Json): JsonObject {
+  if (typeof entry !== 'string' || entry === '*') return { key: '', effect: '', operator: 'Exists' }
+  const { key = '', value, effect = '' } = enforcedTolerationPattern.exec(entry)?.groups ?? {}
+  return value === undefined ? { key, effect, operator: 'Exists' } : { key, effect, value }
 }
 
 /**
@@ -114,57 +122,64 @@ function parseEnforcedToleration(text: Json): JsonObject {
  * any pod of a tenant: it gets the tenants' tolerations, and their node selector wins over its own
  * (loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1).
  */
-export function buildSyncedCoredns(effective: JsonObject, minor: number): Workload {
-  const deployment = read.map(effective, [...paths.coredns, 'deployment'])
-  const enforcedTolerations = read.list(effective, ['sync', 'toHost', 'pods', 'enforceTolerations'])
+export function buildSyncedCoredns(values: JsonObject, minor: number): Workload {
+  const settings = read.map(values, [...paths.coredns, 'deployment'])
+  const enforcedTolerations = read.list(values, ['sync', 'toHost', 'pods', 'enforceTolerations'])
+  // The settings use the keys of a pod spec for scheduling, such as `affinity`, so they can stand in for one.
   const pod = {
-    ...deployment,
-    nodeSelector: { ...read.map(deployment, ['nodeSelector']), ...read.map(effective, tenantSelectorPath) },
+    ...settings,
+    nodeSelector: { ...read.map(settings, ['nodeSelector']), ...read.map(values, tenantSelectorPath) },
     tolerations: [
-      ...read.list(deployment, ['tolerations']),
+      ...read.list(settings, ['tolerations']),
       ...enforcedTolerations.map(parseEnforcedToleration),
     ],
   }
   return {
     kind: 'Deployment',
     name: 'coredns',
-    replicas: read.number(pod, ['replicas']) ?? 1,
+    replicas: read.number(settings, ['replicas']) ?? 1,
     object: {},
     matchLabels: getCorednsLabels(minor),
-    labels: { ...pickStringLabels(read.map(deployment, ['pods', 'labels'])), ...getCorednsLabels(minor) },
+    labels: { ...pickStringLabels(read.map(settings, ['pods', 'labels'])), ...getCorednsLabels(minor) },
     pod,
     initContainers: [],
-    containers: [{ name: 'coredns', resources: read.map(pod, ['resources']) }],
+    containers: [{ name: 'coredns', resources: read.map(settings, ['resources']) }],
     claimTemplates: [],
   }
 }
 
-/** The image of the first container with one of the names, init containers first; empty if there is none. */
-export function findContainerImage(workload: Workload | null, names: readonly string[]): string {
-  const containers = workload ? [...workload.initContainers, ...workload.containers] : []
-  return read.text(
-    containers.find((container) => names.includes(read.text(container, ['name']))),
-    ['image'],
-  )
+/**
+ * Returns the image of the first container with one of the names, or an empty string. Init containers are
+ * searched first.
+ */
+export function findContainerImage(workload: Workload | null, containerNames: readonly string[]): string {
+  if (!workload) return ''
+  const containers = [...workload.initContainers, ...workload.containers]
+  const container = containers.find((candidate) => containerNames.includes(read.text(candidate, ['name'])))
+  return read.text(container, ['image'])
 }
 
-/**
- * Where a volume keeps its files. `claims`: in a claim per pod, from a template. `claim`: in an existing
- * claim. `emptyDir`: in the pod, so they are deleted with it. `other`: elsewhere, such as a hostPath.
- */
+/** Where a volume keeps its files. */
 export type VolumeStorage =
+  /** Each pod gets its own claim from a claim template. */
   | { readonly kind: 'claims'; readonly template: string }
+  /** All pods use one existing claim. */
   | { readonly kind: 'claim'; readonly name: string }
+  /** The files are deleted with the pod. This also covers Secrets, ConfigMaps and other ephemeral sources. */
   | { readonly kind: 'emptyDir' }
+  /** The volume has another source, such as a hostPath. */
   | { readonly kind: 'other'; readonly volume: JsonObject }
 
-const temporarySources = ['emptyDir', 'ephemeral', 'secret', 'configMap', 'projected', 'downwardAPI']
+const ephemeralVolumeSources = ['emptyDir', 'ephemeral', 'secret', 'configMap', 'projected', 'downwardAPI']
 
-/** Whether the files of a volume are deleted with the pod. A volume without a source is an emptyDir. */
-export const isEphemeralVolume = (volume: JsonObject): boolean =>
-  Object.entries(volume).every(
-    ([key, source]) => key === 'name' || source === null || temporarySources.includes(key),
-  )
+/**
+ * Whether the files of a volume are deleted with the pod. A volume without a source is an emptyDir, and a
+ * source that is null counts as missing.
+ */
+export function isEphemeralVolume(volume: JsonObject): boolean {
+  const sourceKeys = Object.keys(volume).filter((key) => key !== 'name' && volume[key] !== null)
+  return sourceKeys.every((key) => ephemeralVolumeSources.includes(key))
+}
 
 /** Finds a volume by name, in the claim templates or in the pod; null if there is none. */
 export function findVolumeStorage({ claimTemplates, pod }: Workload, name: string): VolumeStorage | null {

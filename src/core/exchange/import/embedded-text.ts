@@ -6,50 +6,56 @@ import { memoizeRecent } from '../../text/keep-last.ts'
 
 // Cuts a nested map out of a YAML text with its comments, for example the `spec.values` of a HelmRelease.
 
-/** The place of the values in the original text. */
+/** Where imported values are written, so that a finding can point to its line in the imported file. */
 export interface TextOrigin {
-  /** A YAML text that contains them below `at`. */
+  /** The YAML that contains the values: the imported file, or a piece of it. */
   readonly text: string
+  /** The path of the values in `text`. */
   readonly at: Path
-  /**
-   * The offset of this text in the original: the number of lines before it, and of characters before each of
-   * its lines.
-   */
+  /** The number of lines before `text` in the imported file. */
   readonly line: number
+  /** The number of characters before each line of `text` in the imported file. */
   readonly column: number
 }
 
-/** The lines below a key of a YAML text, from 0 with an exclusive end, and their indentation. */
-interface Block {
+/** The lines below a key of a YAML text. */
+interface NestedBlock {
+  /** The lines of the whole text. The block goes from `startIndex` to just before `endIndex`. */
   readonly lines: readonly string[]
   readonly start: number
   readonly end: number
   readonly indent: number
 }
 
+/** Matches a line on which only a comment follows the colon, such as `values: # ours`. */
+const keyWithoutValuePattern = /:\s*(?:#.*)?$/
+
+const hasContent = (line: string): boolean => line.trim() !== '' && !line.trimStart().startsWith('#')
+
 /** The lines of a text, cached for the last one, because a file may contain thousands of releases. */
 export const splitLinesCached = memoizeRecent((text: string): readonly string[] => text.split(/\r\n?|\n/))
 
 /** Finds the lines below the key at a path. Returns null if the value is on the key's own line. */
-export function findNestedBlock(text: string, path: Path): Block | null {
-  // `place` counts lines and columns from 1. Its `depth` is the number of keys of the path that were found.
-  const place = createYamlLocator(text)(path)
-  if (!place || place.depth !== path.length) return null
+export function findNestedBlock(text: string, path: Path): NestedBlock | null {
+  const locateKey = createYamlLocator(text)
+  const keyPosition = locateKey(path)
+  const isWholePathFound = keyPosition?.depth === path.length
+  if (!keyPosition || !isWholePathFound) return null
+
+  // Positions count lines and columns from 1.
+  const keyLineIndex = keyPosition.startLine - 1
+  const keyIndent = keyPosition.startColumn - 1
   const lines = splitLinesCached(text)
-  const keyLine = lines[place.startLine - 1] ?? ''
-  // Only a comment may follow the colon.
-  if (!/:\s*(?:#.*)?$/.test(keyLine)) return null
-  const keyIndent = place.startColumn - 1
-  const start = place.startLine
+  if (!keyWithoutValuePattern.test(lines[keyLineIndex] ?? '')) return null
+
+  const start = keyLineIndex + 1
   let end = start
   const endsBlock = (line: string): boolean => line.trim() !== '' && measureIndent(line) <= keyIndent
   while (end < lines.length && !endsBlock(lines[end] ?? '')) end++
-  const firstContentLine = lines
-    .slice(start, end)
-    .find((line) => line.trim() !== '' && !line.trimStart().startsWith('#'))
-  return firstContentLine === undefined
-    ? null
-    : { lines, start, end, indent: measureIndent(firstContentLine) }
+
+  const firstContentLine = lines.slice(start, end).find(hasContent)
+  if (firstContentLine === undefined) return null
+  return { lines, start, end, indent: measureIndent(firstContentLine) }
 }
 
 /** Removes the blank lines around a part of a text and adds a final newline. */

@@ -50,10 +50,13 @@ export interface FoundRelease {
   }
   readonly release: ReleaseName
   readonly installer?: InstalledBy
-  /** A command has options that ours would drop, such as another context or repository. */
+  /**
+   * Whether the imported command has options that the wizard's own command would drop, such as another
+   * context or repository.
+   */
   readonly hasOtherOptions?: boolean
   readonly definition?: ReleaseDefinition
-  /** Revision of the release; the latest of several counts. */
+  /** The Helm revision. If the text has several revisions of a release, the latest one is used. */
   readonly revision?: number
   readonly notes: readonly ImportNote[]
   /** The document of the text that contains the release. */
@@ -62,7 +65,10 @@ export interface FoundRelease {
   readonly usedObjects?: readonly JsonObject[]
   /** Other documents of the text that are unrelated to the release, such as `HelmRepository loft`. */
   readonly unusedDocuments?: readonly string[]
-  /** The values files and `--set` options, unmerged. Only for tools that read files beside the text. */
+  /**
+   * The values files and `--set` options, unmerged. It is only set for installers that can refer to other
+   * files.
+   */
   readonly sources?: ValueSources
 }
 
@@ -81,11 +87,11 @@ export type ValueSource =
   | { readonly file: string; readonly note: ImportNote }
 
 /**
- * The sources from which the values of a release are merged, in order, and the lines that define the release.
+ * What a command or a block passes to Helm, in the order of merging, and the lines on which it is written.
  */
 export interface ValueSources extends LineSpan {
   readonly tool: InstalledBy['tool']
-  /** The name in a command, with its placeholders. */
+  /** The release name as a command spells it, with any placeholders. */
   readonly writtenName?: string | null
   readonly layers: readonly ValueSource[]
   readonly sets: readonly SetOption[]
@@ -99,14 +105,22 @@ export interface ValueSources extends LineSpan {
   readonly open?: readonly string[]
 }
 
-/**
- * `none`: a block without a loop. `item`: one iteration. `empty`: a loop without items. `unknown`: only
- * Terraform can evaluate its loop.
- */
-export type LoopState = 'none' | 'item' | 'empty' | 'unknown'
+export type LoopState =
+  /** The block has no loop. */
+  | 'none'
+  /** This is one iteration of the loop. */
+  | 'item'
+  /** The loop has no items. */
+  | 'empty'
+  /** Only Terraform can evaluate the loop. */
+  | 'unknown'
+
+/** Matches a hint such as `<your name>`. */
+const angleBracketHintPattern = /<.{1,60}>/
+const maxShownSourceLength = 120
 
 const isLiteralName = (text: string | null): text is string =>
-  text !== null && !isPlaceholder(text) && !/<.{1,60}>/.test(text)
+  text !== null && !isPlaceholder(text) && !angleBracketHintPattern.test(text)
 
 /**
  * Returns the name and namespace of a release, as far as known. Placeholders (`{{name}}`, `<name>`) count as
@@ -123,14 +137,13 @@ export function readNonEmptyText(value: Json, path: Path): string | null {
 }
 
 /**
- * Returns the version at a path, which YAML reads as a number if it has no patch part: `0.30` is 0.3. Returns
- * null if there is none.
+ * Returns the version at a path, or null if there is none. YAML reads an unquoted `0.30` as the number 0.3,
+ * which is turned back into `0.30`.
  */
 export function readVersionText(value: Json, path: Path): string | null {
-  const field = get(value, path)
-  return typeof field === 'number' && field > 0 && field < 1
-    ? field.toFixed(2)
-    : readNonEmptyText(value, path)
+  const version = get(value, path)
+  const isMinorReadAsNumber = typeof version === 'number' && version > 0 && version < 1
+  return isMinorReadAsNumber ? version.toFixed(2) : readNonEmptyText(value, path)
 }
 
 /** Creates a note that an upgrade starts from the values of the previous revision. */
@@ -146,4 +159,4 @@ export const notePostRenderer = (path: Path = []): ImportNote =>
 
 /** Creates a note that values are only referenced, so that any setting may be missing. */
 export const noteMissingValuesFile = (source: string, path: Path = []): ImportNote =>
-  noteMissingValues(t`The values in ${source.slice(0, 120)} are not in this file.`, path)
+  noteMissingValues(t`The values in ${source.slice(0, maxShownSourceLength)} are not in this file.`, path)

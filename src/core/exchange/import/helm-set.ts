@@ -11,7 +11,10 @@ import { put } from '../../text/values/tree.ts'
  */
 export const setKinds = ['json', 'auto', 'string', 'file', 'literal'] as const
 
-/** `auto`: `--set`; the others: `--set-json`, `--set-string`, `--set-file` and `--set-literal`. */
+/**
+ * `auto` is plain `--set`, which infers the type. The others are `--set-json`, `--set-string`, `--set-file`
+ * and `--set-literal`.
+ */
 export type SetKind = (typeof setKinds)[number]
 
 /** `--set TEXT` or one of its variants. */
@@ -40,6 +43,13 @@ const maxListIndex = 1000
 const maxPathLength = 30
 /** Limits the work. No real option has this many. */
 const maxAssignments = 500
+const maxShownJsonLength = 40
+
+/** `0`, `42` or `-007`, but not `007`. */
+const integerPattern = /^(?:0|[-+]\d+|[1-9]\d*)$/
+/** Matches a JSON string, number or keyword, exactly at `lastIndex`. */
+const jsonScalarPattern = /\s*(?:"(?:\\.|[^"\\])*"|[^\s,"[\]{}]+)/y
+const leadingSeparatorPattern = /^\s*,?/
 
 interface Reader {
   readonly text: string
@@ -91,20 +101,24 @@ function readToDelimiter(
   return { text, delimiter: null }
 }
 
-/** Reads the keys and list indices up to `=`. */
+/** Reads the keys and list indices up to `=`. For `a.b[0]=`, the result is `['a', 'b', 0]`. */
 function readPath(reader: Reader): SetPath {
-  const steps: (string | number)[] = []
+  const path: (string | number)[] = []
+  // In `--set-literal`, a comma is an ordinary character.
   const delimiters = reader.kind === 'literal' ? '=[.' : '=[,.'
-  let isKey = true
-  while (steps.length < maxPathLength) {
+  let isAfterListIndex = false
+  while (path.length < maxPathLength) {
     const { text, delimiter } = readToDelimiter(reader, delimiters)
-    if (isKey && text === '') throw new SetSyntaxError(t`a key is empty`)
-    if (!isKey && text !== '') throw new SetSyntaxError(t`there is text after a list index`)
-    if (isKey) steps.push(text)
-    if (delimiter === '=') return steps
-    if (delimiter === '[') steps.push(readIndex(reader))
+    if (isAfterListIndex) {
+      if (text !== '') throw new SetSyntaxError(t`there is text after a list index`)
+    } else {
+      if (text === '') throw new SetSyntaxError(t`a key is empty`)
+      path.push(text)
+    }
+    if (delimiter === '=') return path
+    if (delimiter === '[') path.push(readIndex(reader))
     else if (delimiter !== '.') throw new SetSyntaxError(t`${JSON.stringify(text)} has no value`)
-    isKey = delimiter === '.'
+    isAfterListIndex = delimiter === '['
   }
   throw new SetSyntaxError(t`the path is too long`)
 }
@@ -123,17 +137,26 @@ function readValue(reader: Reader): Json {
     return text.slice(start)
   }
   if (kind === 'json') return readJson(reader)
-  if (text.charAt(start) !== '{') return toTypedValue(readToDelimiter(reader, ',').text, kind)
-  reader.position++
+  if (text.charAt(start) === '{') return readList(reader)
+  return toTypedValue(readToDelimiter(reader, ',').text, kind)
+}
+
+/** Reads a list such as `{x,y}`, and the comma after it. */
+function readList(reader: Reader): Json {
+  skipCharacter(reader, '{')
   const items: Json[] = []
   for (;;) {
-    const { text: item, delimiter } = readToDelimiter(reader, ',}')
+    const { text, delimiter } = readToDelimiter(reader, ',}')
     if (delimiter === null) throw new SetSyntaxError(t`a list does not end with }`)
-    items.push(toTypedValue(item, kind))
-    if (delimiter === ',') continue
-    if (text.charAt(reader.position) === ',') reader.position++
-    return items
+    items.push(toTypedValue(text, reader.kind))
+    if (delimiter === '}') break
   }
+  skipCharacter(reader, ',')
+  return items
+}
+
+function skipCharacter(reader: Reader, character: string): void {
+  if (reader.text.charAt(reader.position) === character) reader.position++
 }
 
 /** Only `--set` has types. Numbers beyond JavaScript's safe range stay strings, which loses no digits. */
@@ -142,81 +165,96 @@ function toTypedValue(text: string, kind: SetKind): Json {
   const word = text.toLowerCase()
   if (word === 'true' || word === 'false') return word === 'true'
   if (word === 'null') return null
-  const number = /^(?:0|[-+]\d+|[1-9]\d*)$/.test(text) ? Number(text) : NaN
+  if (!integerPattern.test(text)) return text
+  const number = Number(text)
   // `|| 0` turns -0 into 0.
   return Number.isSafeInteger(number) ? number || 0 : text
 }
 
-/** Matches a JSON string, number or keyword. */
-const jsonValue = /\s*(?:"(?:\\.|[^"\\])*"|[^\s,"[\]{}]+)/y
-
 /** Reads exactly one JSON value. Helm reads the next setting right after it, with or without a comma. */
 function readJson(reader: Reader): Json {
   const { text, position: start } = reader
-  let depth = 0
+  const end = findJsonValueEnd(text, start)
+  const separator = leadingSeparatorPattern.exec(text.slice(end))?.[0] ?? ''
+  reader.position = end + separator.length
+  const jsonText = text.slice(start, end)
+  return jsonText.trim() === '' ? null : parseJson(jsonText)
+}
+
+/** Finds the end of the JSON value at `start` by counting its brackets. It does not validate the value. */
+function findJsonValueEnd(text: string, start: number): number {
+  let openBrackets = 0
   let end = start
-  do {
-    jsonValue.lastIndex = end
-    const scalar = jsonValue.exec(text)?.[0]
+  while (end < text.length) {
+    // A scalar is skipped as a whole, so that brackets inside strings do not count.
+    jsonScalarPattern.lastIndex = end
+    const scalar = jsonScalarPattern.exec(text)?.[0]
     if (scalar === undefined) {
       const character = text.charAt(end)
-      if (character === '') break
-      if ('{['.includes(character)) depth++
-      if ('}]'.includes(character)) depth--
-      if (depth === 0 && character === ',') break
+      if (character === ',' && openBrackets === 0) return end
+      if ('{['.includes(character)) openBrackets++
+      if ('}]'.includes(character)) openBrackets--
+      end++
+    } else {
+      end += scalar.length
     }
-    end += scalar?.length ?? 1
-  } while (depth > 0 || text.slice(start, end).trim() === '')
-  const jsonText = text.slice(start, end)
-  reader.position = end + (/^\s*,?/.exec(text.slice(end))?.[0].length ?? 0)
-  return jsonText.trim() === '' ? null : parseJson(jsonText)
+    const isComplete = openBrackets <= 0 && text.slice(start, end).trim() !== ''
+    if (isComplete) return end
+  }
+  return end
 }
 
 function parseJson(text: string): Json {
   try {
     return JSON.parse(text) as Json
   } catch {
-    throw new SetSyntaxError(t`${JSON.stringify(text.slice(0, 40))} is not valid JSON`)
+    throw new SetSyntaxError(t`${JSON.stringify(text.slice(0, maxShownJsonLength))} is not valid JSON`)
   }
 }
 
 /**
- * Sets one value as Helm does: creates missing parents and fills lists with nulls. Null if a parent is of
- * another type.
+ * Sets one value as Helm does: creates missing parents and fills lists with nulls. Returns null if a parent
+ * has another type than the path needs.
  */
 export function applySetAssignment(values: JsonObject, { steps, value }: Assignment): JsonObject | null {
   // Only `--set-json '{…}'` has no path.
   if (steps.length === 0) return isObject(value) ? mergeValues(values, value) : null
-  const changed = replaceValue(values, steps, value)
-  return isObject(changed) ? changed : null
+  const newValues = setInNode(values, steps, value)
+  return isObject(newValues) ? newValues : null
 }
 
 /**
- * Returns a copy of the node with the value at a path, or undefined if a parent has another type than the
- * path needs.
+ * Returns a copy of the node with the value at a path. A type conflict gives undefined, because null is a
+ * valid value.
  */
-function replaceValue(node: Json | undefined, steps: SetPath, value: Json): Json | undefined {
-  const [step, ...rest] = steps
-  if (step === undefined) return value
-  if (typeof step === 'number') {
-    if (node !== undefined && !Array.isArray(node)) return undefined
-    const list: Json[] = [...((node ?? []) as JsonArray)]
-    while (list.length < step) list.push(null)
-    // Helm replaces an item that is not a map, but not other parents.
-    const item = list[step] ?? undefined
-    const newChild = replaceValue(
-      typeof rest[0] === 'string' && !isObject(item) ? undefined : item,
-      rest,
-      value,
-    )
-    if (newChild === undefined) return undefined
-    list[step] = newChild
-    return list
-  }
+function setInNode(node: Json | undefined, path: SetPath, value: Json): Json | undefined {
+  const [segment, ...innerPath] = path
+  if (segment === undefined) return value
+  return typeof segment === 'number'
+    ? setInList(node, segment, innerPath, value)
+    : setInMap(node, segment, innerPath, value)
+}
+
+function setInList(node: Json | undefined, index: number, innerPath: SetPath, value: Json): Json | undefined {
+  if (node !== undefined && !Array.isArray(node)) return undefined
+  const list: Json[] = [...((node ?? []) as JsonArray)]
+  while (list.length < index) list.push(null)
+  // Helm starts a new item instead of failing if the old one is null, or if the path needs a map there.
+  const oldItem = list[index]
+  const needsMap = typeof innerPath[0] === 'string'
+  const shouldDiscardItem = oldItem === null || (needsMap && !isObject(oldItem))
+  const newItem = setInNode(shouldDiscardItem ? undefined : oldItem, innerPath, value)
+  if (newItem === undefined) return undefined
+  list[index] = newItem
+  return list
+}
+
+function setInMap(node: Json | undefined, key: string, innerPath: SetPath, value: Json): Json | undefined {
   if (node !== undefined && !isObject(node)) return undefined
   const map = { ...node }
-  const newChild = replaceValue(Object.hasOwn(map, step) ? map[step] : undefined, rest, value)
+  const oldChild = Object.hasOwn(map, key) ? map[key] : undefined
+  const newChild = setInNode(oldChild, innerPath, value)
   if (newChild === undefined) return undefined
-  put(map, step, newChild)
+  put(map, key, newChild)
   return map
 }

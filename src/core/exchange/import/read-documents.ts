@@ -9,7 +9,7 @@ import { quoteTemplates } from './templates.ts'
 // Parses the documents of a YAML text and finds the Kubernetes objects in them, including those nested in
 // other objects.
 
-/** A Kubernetes object, and its place in the document: at the root or inside another object. */
+/** A map, usually a Kubernetes object, and its place in a document: at the root or inside another object. */
 export interface PlacedObject {
   readonly object: JsonObject
   /** The path of the object in the document; empty for the root. */
@@ -17,7 +17,10 @@ export interface PlacedObject {
   readonly document: SourceDocument
   /** The parsed document. */
   readonly root: Json
-  /** How many outer levels of the object are missing from the document, if it is an excerpt. */
+  /**
+   * Only for an excerpt: how many enclosing keys were cut off. A text that starts with `values:` instead of
+   * `spec:` lacks one.
+   */
   readonly missingLevels?: number
 }
 
@@ -27,7 +30,7 @@ export interface ParsedDocument {
   readonly source: SourceDocument
 }
 
-interface ParsedDocuments {
+interface DocumentContents {
   readonly objects: readonly PlacedObject[]
   /** Maps that are not Kubernetes objects. */
   readonly maps: readonly PlacedObject[]
@@ -36,34 +39,34 @@ interface ParsedDocuments {
   readonly failure: ImportFailure | null
 }
 
-/**
- * Parses each document. If one is invalid, it is tried again with the placeholders of other tools in quotes.
- */
-export function readDocuments(documents: readonly SourceDocument[]): ParsedDocuments {
+/** The longest path at which real tools nest an object. */
+const maxNestedPathLength = 6
+const maxShownNameLength = 60
+/** Matches `kind: HelmRelease` at the start of a line. */
+const kindLinePattern = /^["']?kind["']?:[ \t]*(?<kind>\S+)/m
+/** Matches the first `name:` in the indented lines below `metadata:`. */
+const metadataNamePattern = /^metadata:[^\S\n]*\n(?:[ \t].*\n)*?[ \t]+name:[ \t]*(?<name>\S+)/m
+
+/** Parses each document, and sorts what it finds into Kubernetes objects and other maps. */
+export function readDocuments(documents: readonly SourceDocument[]): DocumentContents {
   const objects: PlacedObject[] = []
   const maps: PlacedObject[] = []
   const parsed: ParsedDocument[] = []
   let failure: ImportFailure | null = null
-  for (const source of documents) {
-    const firstAttempt = parseYaml(source.text)
-    const text = firstAttempt.ok ? source.text : quoteTemplates(source.text)
-    const result = firstAttempt.ok ? firstAttempt : parseYaml(text)
+  for (const originalDocument of documents) {
+    const { text, result } = parseWithTemplatesQuoted(originalDocument.text)
     if (!result.ok) {
-      failure ??= createImportFailure(
-        'unreadable',
-        getYamlErrorReason(result),
-        source.line + result.line,
-        result.column,
-      )
+      const linesBeforeDocument = originalDocument.line
+      const lineInFile = linesBeforeDocument + result.line
+      failure ??= createImportFailure('unreadable', getYamlErrorReason(result), lineInFile, result.column)
       continue
     }
-    const document = { ...source, text }
-    parsed.push({ value: result.value, source: document })
-    if (isObject(result.value)) {
-      if (isKubernetesObject(result.value))
-        objects.push(...findNestedObjects(result.value, [], { document, root: result.value }))
-      else maps.push({ object: result.value, path: [], document, root: result.value })
-    }
+    const document = { ...originalDocument, text }
+    const root = result.value
+    parsed.push({ value: root, source: document })
+    if (!isObject(root)) continue
+    if (hasKindAndApiVersion(root)) objects.push(...findNestedObjects(root, [], { document, root }))
+    else maps.push({ object: root, path: [], document, root })
   }
   return { objects, maps, parsed, failure }
 }
@@ -72,11 +75,15 @@ export function readDocuments(documents: readonly SourceDocument[]): ParsedDocum
 export const parseKubernetesObjects = (text: string): readonly JsonObject[] =>
   readDocuments(splitDocuments(text)).objects.map(({ object }) => object)
 
-const isKubernetesObject = (value: JsonObject): boolean =>
-  typeof value['kind'] === 'string' && typeof value['apiVersion'] === 'string'
-
-/** The deepest nesting of objects in real tools. */
-const maxLevels = 6
+/**
+ * Parses YAML. If it is invalid, it is tried again with the template expressions of other tools in quotes.
+ */
+function parseWithTemplatesQuoted(text: string) {
+  const result = parseYaml(text)
+  if (result.ok) return { text, result }
+  const quotedText = quoteTemplates(text)
+  return { text: quotedText, result: parseYaml(quotedText) }
+}
 
 /**
  * Finds the Kubernetes objects in a value, outer ones first. These include the items of a list from
@@ -86,31 +93,42 @@ const maxLevels = 6
 function findNestedObjects(
   value: Json,
   path: Path,
-  container: Pick<PlacedObject, 'document' | 'root'>,
+  documentInfo: Pick<PlacedObject, 'document' | 'root'>,
 ): readonly PlacedObject[] {
   if (typeof value !== 'object' || value === null) return []
-  const isResource =
-    isObject(value) && isKubernetesObject(value) && (path.length === 0 || isObject(value['metadata']))
-  const isList =
-    isResource &&
-    readNonEmptyText(value, ['kind'])?.endsWith('List') === true &&
-    Array.isArray(value['items'])
-  const nestedObjects = Object.entries(value).flatMap(([key, item]) =>
-    path.length < maxLevels ? findNestedObjects(item, [...path, key], container) : [],
-  )
-  return isResource && !isList ? [{ object: value, path, ...container }, ...nestedObjects] : nestedObjects
+  const nestedObjects =
+    path.length < maxNestedPathLength
+      ? Object.entries(value).flatMap(([key, child]) =>
+          findNestedObjects(child, [...path, key], documentInfo),
+        )
+      : []
+  if (!isObject(value) || !isSingleKubernetesObject(value, path)) return nestedObjects
+  return [{ object: value, path, ...documentInfo }, ...nestedObjects]
 }
 
-const shortenName = (text: string): string => text.replaceAll(/["']/g, '').slice(0, 60)
+function isSingleKubernetesObject(map: JsonObject, path: Path): boolean {
+  if (!hasKindAndApiVersion(map)) return false
+  // A reference to another object has a kind and an API version too, but no metadata.
+  const isReference = path.length > 0 && !isObject(map['metadata'])
+  const isList = readNonEmptyText(map, ['kind'])?.endsWith('List') === true && Array.isArray(map['items'])
+  return !isReference && !isList
+}
+
+function hasKindAndApiVersion(map: JsonObject): boolean {
+  return typeof map['kind'] === 'string' && typeof map['apiVersion'] === 'string'
+}
 
 /**
  * Returns a document's name for the list of unused documents: `HelmRepository loft`. Uses only its lines,
  * without parsing it.
  */
 export function describeDocument({ text, line }: SourceDocument): string {
-  const kind = /^["']?kind["']?:[ \t]*(\S+)/m.exec(text)?.[1]
+  const kind = kindLinePattern.exec(text)?.groups?.['kind']
   if (kind === undefined) return t`the one at line ${line + 1}`
-  // Matches the first `name:` in the indented lines below `metadata:`.
-  const name = /^metadata:[^\S\n]*\n(?:[ \t].*\n)*?[ \t]+name:[ \t]*(\S+)/m.exec(text)?.[1]
+  const name = metadataNamePattern.exec(text)?.groups?.['name']
   return name === undefined ? shortenName(kind) : `${shortenName(kind)} ${shortenName(name)}`
+}
+
+function shortenName(text: string): string {
+  return text.replaceAll(/["']/g, '').slice(0, maxShownNameLength)
 }

@@ -21,48 +21,62 @@ export interface Reference {
   readonly key: string | null
 }
 
+/** Limits the work: both the keys of one item, and the references of a whole list. */
 const maxReferences = 20
+const maxShownItemLength = 80
+const kindsByKeyRefField = { secretKeyRef: 'Secret', configMapKeyRef: 'ConfigMap' }
+const sopsEncryptedPrefix = 'ENC['
 
 /**
- * Returns the places that one item of `valuesFrom`, `valueFrom` or `valuesSecrets` names. Sources: the API
- * types of Crossplane's provider-helm, Fleet, Sveltos and the Helm controller of K3s.
+ * Returns the references in one item of `valuesFrom`, `valueFrom` or `valuesSecrets`. Sources: the API types
+ * of Crossplane's provider-helm, Fleet, Sveltos and the Helm controller of K3s.
  */
 export function parseValuesReferences(
   item: Json,
   namespace: string | null,
   defaultKey: string,
 ): readonly Reference[] {
-  // The form `secretKeyRef: { name, key }`.
-  for (const [field, kind] of Object.entries({ secretKeyRef: 'Secret', configMapKeyRef: 'ConfigMap' })) {
-    const name = readNonEmptyText(item, [field, 'name'])
-    if (name === null) continue
-    const referenceNamespace = readNonEmptyText(item, [field, 'namespace'])
-    return [
-      {
-        kind,
-        name,
-        namespace: referenceNamespace ?? namespace,
-        key: readNonEmptyText(item, [field, 'key']) ?? defaultKey,
-      },
-    ]
-  }
-  // The form `{ kind, name, key }`. An item without a name is of an unknown form, and is only described.
+  const keyRef = parseKeyRef(item, namespace, defaultKey)
+  if (keyRef) return [keyRef]
+
+  // Otherwise, the item has the form `{ kind, name, key }`.
   const name = readNonEmptyText(item, ['name'])
-  if (name === null)
-    return [{ kind: t`source`, name: JSON.stringify(item).slice(0, 80), namespace, key: null }]
-  const keys = get(item, ['keys'])
-  const listedKeys = Array.isArray(keys)
-    ? (keys as readonly Json[]).slice(0, maxReferences).map(String)
-    : null
-  const dataKeys = listedKeys ?? [
-    readNonEmptyText(item, ['valuesKey']) ?? readNonEmptyText(item, ['key']) ?? defaultKey,
-  ]
-  return dataKeys.map((dataKey) => ({
+  if (name === null) return [createUnknownReference(item, namespace)]
+  return listDataKeys(item, defaultKey).map((key) => ({
     kind: readNonEmptyText(item, ['kind']) ?? 'Secret',
     name,
     namespace: readNonEmptyText(item, ['namespace']) ?? namespace,
-    key: dataKey,
+    key,
   }))
+}
+
+/** Reads the form `secretKeyRef: { name, key }`, and the same with `configMapKeyRef`. */
+function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): Reference | null {
+  for (const [field, kind] of Object.entries(kindsByKeyRefField)) {
+    const name = readNonEmptyText(item, [field, 'name'])
+    if (name === null) continue
+    return {
+      kind,
+      name,
+      namespace: readNonEmptyText(item, [field, 'namespace']) ?? namespace,
+      key: readNonEmptyText(item, [field, 'key']) ?? defaultKey,
+    }
+  }
+  return null
+}
+
+/**
+ * Stands for an item of an unknown form. It matches no object, and only serves to show the item in a message,
+ * as in `source {"url":…}`.
+ */
+function createUnknownReference(item: Json, namespace: string | null): Reference {
+  return { kind: t`source`, name: JSON.stringify(item).slice(0, maxShownItemLength), namespace, key: null }
+}
+
+function listDataKeys(item: Json, defaultKey: string): readonly string[] {
+  const keys = get(item, ['keys'])
+  if (Array.isArray(keys)) return (keys as readonly Json[]).slice(0, maxReferences).map(String)
+  return [readNonEmptyText(item, ['valuesKey']) ?? readNonEmptyText(item, ['key']) ?? defaultKey]
 }
 
 export const describeReference = ({ kind, name, key }: Omit<Reference, 'namespace'>): string =>
@@ -97,49 +111,58 @@ export const createFileObject = (name: string, text: string): JsonObject => ({
   stringData: { text },
 })
 
-/** Returns a path without `.`, `..` and double slashes. */
-export function normalizeFilePath(path: string): string {
-  const parts: string[] = []
-  for (const part of path.split(/[/\\]/))
-    if (part === '..' && parts.length > 0) parts.pop()
-    // An empty first part is kept, because it stands for the leading slash.
-    else if (part !== '.' && (part !== '' || parts.length === 0)) parts.push(part)
-  return parts.join('/')
+/** Returns a file path without `.`, `..` and double slashes: `/a//b/../c` becomes `/a/c`. */
+export function normalizeFilePath(filePath: string): string {
+  const segments: string[] = []
+  for (const segment of filePath.split(/[/\\]/)) {
+    // An empty first segment is kept, because it stands for the leading slash.
+    const isExtraSlash = segment === '' && segments.length > 0
+    if (segment === '.' || isExtraSlash) continue
+    if (segment === '..' && segments.length > 0) segments.pop()
+    else segments.push(segment)
+  }
+  return segments.join('/')
 }
 
 /**
- * Finds the file at a path in the repository, which may itself be in any folder. Returns null unless exactly
- * one file matches.
+ * Finds the file whose path ends in `filePath`, because it is not known in which folder the repository is.
+ * Returns null unless exactly one file matches.
  */
 export function findFileObject(
   objects: readonly JsonObject[],
-  path: string,
+  filePath: string,
 ): { readonly object: JsonObject; readonly text: string } | null {
-  const pathSuffix = `/${normalizeFilePath(path).replace(/^\//, '')}`
-  const matches = objects.filter(
+  const pathSuffix = `/${normalizeFilePath(filePath).replace(/^\//, '')}`
+  const [object, ...otherMatches] = objects.filter(
     (candidate) =>
       candidate['kind'] === 'File' &&
       `/${readNonEmptyText(candidate, ['metadata', 'name'])}`.endsWith(pathSuffix),
   )
-  const [object] = matches
-  const text = object && readNonEmptyText(object, ['stringData', 'text'])
-  return object && text != null && matches.length === 1 ? { object, text } : null
+  if (!object || otherMatches.length > 0) return null
+  const text = readNonEmptyText(object, ['stringData', 'text'])
+  return text === null ? null : { object, text }
+}
+
+interface SiblingFile {
+  readonly object: JsonObject
+  readonly name: string
+  readonly text: string
 }
 
 /** Returns the other files in the folder of a file. */
-export function listSiblingFiles(
-  objects: readonly JsonObject[],
-  path: string,
-): readonly { readonly object: JsonObject; readonly name: string; readonly text: string }[] {
-  const filePath = normalizeFilePath(path)
-  const folder = filePath.replace(/[^/]*$/, '')
-  return objects.flatMap((object) => {
-    const name = object['kind'] === 'File' ? (readNonEmptyText(object, ['metadata', 'name']) ?? '') : ''
-    const isSibling = name !== filePath && name.startsWith(folder) && !name.includes('/', folder.length)
-    return name !== '' && isSibling
-      ? [{ object, name, text: readNonEmptyText(object, ['stringData', 'text']) ?? '' }]
-      : []
-  })
+export function listSiblingFiles(objects: readonly JsonObject[], filePath: string): readonly SiblingFile[] {
+  const ownPath = normalizeFilePath(filePath)
+  const folder = ownPath.slice(0, ownPath.lastIndexOf('/') + 1)
+  const siblings: SiblingFile[] = []
+  for (const object of objects) {
+    if (object['kind'] !== 'File') continue
+    const name = readNonEmptyText(object, ['metadata', 'name'])
+    if (name === null || name === ownPath) continue
+    const isDirectlyInFolder = name.startsWith(folder) && !name.includes('/', folder.length)
+    if (!isDirectlyInFolder) continue
+    siblings.push({ object, name, text: readNonEmptyText(object, ['stringData', 'text']) ?? '' })
+  }
+  return siblings
 }
 
 /**
@@ -154,21 +177,32 @@ export function readDataKey(object: JsonObject, key: string): string | null {
 export interface ReferencedValues {
   readonly values: JsonObject
   readonly notes: readonly ImportNote[]
-  /** The objects of the text that contain these values. */
+  /** The Secrets and ConfigMaps that contain these values. */
   readonly usedObjects: readonly JsonObject[]
 }
 
-/**
- * Returns the text that a reference names, with its Secret or ConfigMap, or null if it is not among the
- * objects, or encrypted by SOPS.
- */
-export function findReferencedText(objects: readonly JsonObject[], reference: Reference) {
-  const holder = findObject(objects, reference)
-  const text = holder && reference.key !== null ? readDataKey(holder, reference.key) : null
-  return holder && text !== null && !text.startsWith('ENC[') ? { holder, text } : null
+interface ReferencedText {
+  /** The Secret or ConfigMap that contains the text. */
+  readonly holder: JsonObject
+  readonly text: string
 }
 
-/** Reads the values that the field at a path refers to, or a note that they are not in the text. */
+/** Returns the text that a reference names, or null if it is not among the objects, or encrypted by SOPS. */
+export function findReferencedText(
+  objects: readonly JsonObject[],
+  reference: Reference,
+): ReferencedText | null {
+  const holder = findObject(objects, reference)
+  if (!holder || reference.key === null) return null
+  const text = readDataKey(holder, reference.key)
+  if (text === null || text.startsWith(sopsEncryptedPrefix)) return null
+  return { holder, text }
+}
+
+/**
+ * Reads the values that a reference names. If they are missing or invalid, a note about the field at `path`
+ * says so.
+ */
 export function readReferencedValues(
   reference: Reference,
   path: Path,
