@@ -2,9 +2,10 @@ import { openChart } from '../../src/cli/system/open-chart.ts'
 import { loadVersion } from '../../src/core/chart/load-version.ts'
 import { traceSettings } from '../../src/core/chart/origins/index.ts'
 import { derive } from '../../src/core/derive.ts'
-import { type Config, type LoadedChart, set } from '../../src/core/index.ts'
+import { type LoadedChart, set } from '../../src/core/index.ts'
 import { firstVisit, typed } from '../../src/wizard/actions/wander.fixture.ts'
 import { percentile } from './core.ts'
+import type { Config } from '../../src/core/config.ts'
 
 const runs = 9
 

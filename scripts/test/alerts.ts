@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
-import type { Config } from '../../src/core/index.ts'
 import { joinSafeName } from '../../src/core/operate/runbook/runbook-context.ts'
 import { acted, clicked, firstVisit, typed, viewOf } from '../../src/wizard/actions/wander.fixture.ts'
 import { getDottedValue } from '../../src/wizard/form/conditions.ts'
 import { findPromtool } from './runner/promtool.ts'
+import type { Config } from '../../src/core/config.ts'
 
 /** Runs the rendered alerts through `promtool test rules` (`npm run test:alerts`). */
 

@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual, parseArgs } from 'node:util'
-import { listFields } from '../../src/core/chart/catalog/lifetimes.ts'
 import { derive } from '../../src/core/derive.ts'
 import { targets } from '../../src/core/exchange/installers/shared/target-input.fixture.ts'
 import { diagnoseInput, loadErrorFacts } from '../../src/diagnosis/index.ts'
@@ -23,6 +22,7 @@ import { redact } from '../../src/core/exchange/share/index.ts'
 import { buildBundleFiles, type TargetInput } from '../../src/core/exchange/installers/index.ts'
 import { set } from '../../src/core/text/values/tree.ts'
 import { readCases } from './read-cases.ts'
+import { listFields } from '../../src/core/chart/catalog/list-settings.ts'
 
 /** A component that receives external text. */
 interface Suite<Input = unknown> {

@@ -11,11 +11,12 @@ import { setTimeout } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { parse, stringify } from 'yaml'
 import { buildOidcKubeconfigSteps } from '../../src/core/exchange/installers/shared/users-kubeconfig.ts'
-import { type Config, get, type Json, type JsonObject, dumpManifests } from '../../src/core/index.ts'
+import { get, type Json, type JsonObject, dumpManifests } from '../../src/core/index.ts'
 import { splitDottedPath, read } from '../../src/core/text/values/tree.ts'
 import { charts, clicked, firstVisit, viewOf } from '../../src/wizard/actions/wander.fixture.ts'
 import { apiServerArgsPath } from '../../src/wizard/steps/access/flags.ts'
 import { filledIn } from '../../src/wizard/steps/access/access.fixture.ts'
+import type { Config } from '../../src/core/config.ts'
 
 /**
  * Starts a real API server on loopback with what the audit log and the sign-in of Access write

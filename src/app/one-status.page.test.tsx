@@ -5,16 +5,7 @@ import { loadVersion } from '../core/chart/load-version.ts'
 import { modelInstallation, judgeWorstPlacement } from '../core/cluster/failures/index.ts'
 import { affinityLists, buildNodeAntiAffinityTerm } from '../core/cluster/topology/anti-affinity.ts'
 import { derive } from '../core/derive.ts'
-import {
-  apply,
-  type Config,
-  defaultConfig,
-  type Edit,
-  type Json,
-  filterListedFindings,
-  type Platform,
-  assessReadiness,
-} from '../core/index.ts'
+import { apply, defaultConfig, type Json, filterListedFindings, assessReadiness } from '../core/index.ts'
 import { allPresets } from '../wizard/steps/start/presets.ts'
 import { writeStartingPoint } from '../wizard/steps/start/write.ts'
 import type { WizardState } from './base/state/store.ts'
@@ -23,6 +14,8 @@ import { openPage } from './page.fixture.tsx'
 import { chooseDiagramHeadline, isUnableToRun } from './diagram/headline.ts'
 import { computeStepStatuses } from './shell/step-status.ts'
 import { runsOf } from '../testing/test-depth.setup.ts'
+import type { Edit, Config } from '../core/config.ts'
+import type { Platform } from '../core/chart/facts/platform.ts'
 
 beforeAll(() => Promise.all([import('./findings/Findings.tsx'), import('./diagram/WhatIf.tsx')]))
 

@@ -1,11 +1,4 @@
-import {
-  formatChartTitle,
-  type Config,
-  decodeLink,
-  defaultConfig,
-  isPackageId,
-  markMissing,
-} from '../core/index.ts'
+import { formatChartTitle, decodeLink, defaultConfig, isPackageId, markMissing } from '../core/index.ts'
 import { recogniseStart } from '../wizard/steps/start/recognise.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
 import { isSameConfig } from './base/text/describe-config.ts'
@@ -20,6 +13,7 @@ import { getWizardState } from './base/state/store.ts'
 import { newConfig } from './base/state/version-advice.ts'
 import './base/loading/zod-config.ts'
 import { beginDraft } from './drafts/keep-drafts.ts'
+import type { Config } from '../core/config.ts'
 
 // Opens a share link, which is a URL whose fragment contains an encoded configuration.
 

@@ -2,7 +2,7 @@ import { act, cleanup, render, screen, waitFor, within } from '@testing-library/
 import { PointerEventsCheckLevel, userEvent, type UserEvent } from '@testing-library/user-event'
 import type { Window as HappyWindow } from 'happy-dom'
 import { afterAll, expect, vi } from 'vitest'
-import { defaultConfig, type Config } from '../core/index.ts'
+import { defaultConfig } from '../core/index.ts'
 import { FormStep } from './form/form-engine.ts'
 import { dismissNotice } from './base/state/notices.ts'
 import { openOutputTab } from './base/state/output-view.ts'
@@ -16,6 +16,7 @@ import { loadActions, initialiseState } from './base/state/dispatch.ts'
 import { getWizardState, startEngine } from './base/state/store.ts'
 import { discardInputs } from './base/form/form.ts'
 import { useWhatIfState } from './base/state/what-if.ts'
+import type { Config } from '../core/config.ts'
 
 /** The page in happy-dom. Use `screen` to query the document and `config()` for the state. */
 export interface TestPage {

@@ -1,4 +1,4 @@
-import { type Config, isPackageId, type Json, type JsonObject, minors } from '../core/index.ts'
+import { isPackageId, type Json, type JsonObject, minors } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
 import { yieldToMain } from './base/loading/first-paint.tsx'
@@ -22,6 +22,7 @@ import { newConfig } from './base/state/version-advice.ts'
 import { readTabState } from './base/state/tab-state.ts'
 import { identifyTab, startSavingDrafts } from './drafts/keep-drafts.ts'
 import { startSavingTabState } from './drafts/keep-saving.ts'
+import type { Config } from '../core/config.ts'
 
 // Decides which configuration the page starts with: the state of this browser tab, a draft in local storage,
 // a share link in the address bar, or the defaults.

@@ -43,7 +43,7 @@ async function openUserChart(io: Pick<InputIo, 'readChart'>, path: string): Prom
   const { openPackage } = await importPackageSupport()
   try {
     const acceptsAnyChart = false
-    return await openPackage(await io.readChart(path), Date.now(), acceptsAnyChart)
+    return await openPackage(await io.readChart(path), Date.now(), { acceptsAnyChart })
   } catch (error) {
     throw new UsageError(`${path}: ${getErrorMessage(error)}`, { cause: error })
   }

@@ -5,7 +5,6 @@ import {
   type LoadedChart,
   mergeValuesFiles,
   renameToMatchSelectors,
-  type Release,
   type RenderedValues,
   renderValues,
   type ToolId,
@@ -38,6 +37,7 @@ import {
 import { addDependencyVersions } from './read-files.ts'
 import { type FileRemark, listFileRemarks } from './remarks.ts'
 import { type SetOptions, applySetFlags } from './set-values.ts'
+import type { Release } from '../core/config.ts'
 
 // Turns the files and options of a command into one release: its values, its name and namespace, and its
 // chart.

@@ -3,7 +3,6 @@ import {
   decodeLink,
   defaultConfig,
   encodeLink,
-  type Config,
   type EncodedLink,
   formatPath,
   findLinkContents,
@@ -31,6 +30,7 @@ import { loadRelease, acceptImport } from './inputs.ts'
 import { defineConfigurationOptions, type ConfigurationOptions, batchOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
+import type { Config } from '../core/config.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
 

@@ -2,7 +2,6 @@ import { rules, derive, buildExampleConfig } from '../core/derive.ts'
 import {
   allUnsureAnswerIds,
   defaultConfig,
-  type Config,
   type RuleExample,
   type Fix,
   severities as allSeverities,
@@ -14,6 +13,7 @@ import {
 import { loadVersion } from '../core/chart/load-version.ts'
 import { createNodeEnvironment } from './command.ts'
 import { describeRuleVersions, type DocumentedRule } from './documented-rules.ts'
+import type { Config } from '../core/config.ts'
 
 // Describes a rule for `rules`, `explain` and the manual, by running its examples. That takes seconds, so the
 // build replaces this module with its results (scripts/build/rule-summaries.ts).

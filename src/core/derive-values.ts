@@ -13,7 +13,7 @@ import type { AcceptedFinding } from './checks/team/team-check.ts'
 import { memoizeRecent } from './text/keep-last.ts'
 import { coalesceValues, minimiseOverrides } from './text/values/coalesce.ts'
 
-/** Everything that the page shows, computed from the config alone. */
+/** Everything that the page and the command line show for a config. `evaluateConfig` computes it. */
 export interface View {
   /** The chart defaults and the overrides, merged as Helm does it. */
   readonly effective: JsonObject
@@ -21,14 +21,15 @@ export interface View {
   readonly minimal: JsonObject
   readonly valuesYaml: string
   readonly findings: readonly Finding[]
-  /** Findings of silenced rules. */
+  /** The findings of the rules that the user has muted in the page. */
   readonly muted: readonly Finding[]
   /** Findings accepted by comments in the values file, or by the team. */
   readonly accepted: readonly AcceptedFinding[]
   /** Empty if the chart rejects the values. */
   readonly manifests: readonly Manifest[]
+  /** The reasons why Helm would refuse to render the values. */
   readonly rejections: readonly HelmRejection[]
-  /** Requirements on the host cluster that are left to the user, including ticked ones. */
+  /** The requirements on the host cluster that the user has to check, including those already confirmed. */
   readonly checks: readonly HostCheck[]
   /** All requirements on the host cluster, each with whether the host cluster is known to meet it. */
   readonly answers: readonly AnsweredCheck[]
@@ -47,17 +48,19 @@ export interface View {
 }
 
 /**
- * Caches the last 4 results, because an action of the wizard compares the values before and after each of its
- * steps.
+ * An action of the wizard compares the values before and after each of its steps, so it asks for the last few
+ * results again.
  */
+const cachedMergeCount = 4
+
 const mergeWithDefaults = memoizeRecent((defaults: JsonObject, overrides: JsonObject) => {
-  const minimal = minimiseOverrides(defaults, overrides)
-  return { effective: coalesceValues(defaults, minimal), minimal }
-}, 4)
+  const minimalOverrides = minimiseOverrides(defaults, overrides)
+  return { effective: coalesceValues(defaults, minimalOverrides), minimal: minimalOverrides }
+}, cachedMergeCount)
 
 /**
- * Computes only the values of a `View`. It needs no templates or rules, so a form can be shown before they
- * are loaded.
+ * Computes only the effective values and the minimal overrides, and leaves the other fields empty. It needs
+ * no templates or rules, so the form can be shown before they are loaded.
  */
 export function derivePartialView(config: Config, catalog: Catalog): View {
   return {

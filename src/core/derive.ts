@@ -7,7 +7,13 @@ import { newestKnownKubeMinor, validateObjects } from './checks/kubernetes/valid
 import { buildValuesFileText } from './exchange/values-file/file-text.ts'
 import { findValuesToFill, markAsMissing } from './checks/values-to-fill.ts'
 import { derivePartialView, type View } from './derive-values.ts'
-import { mergeConfigValues, renderConfig, buildRenderInput, type LoadedChart } from './chart/render-config.ts'
+import {
+  mergeConfigValues,
+  renderConfig,
+  buildRenderInput,
+  type LoadedChart,
+  type RenderedConfig,
+} from './chart/render-config.ts'
 import { buildRuleInput, type RuleEnvironment } from './checks/rule-input.ts'
 import { runRules } from './checks/engine/findings.ts'
 import { rules } from './checks/rules/index.ts'
@@ -29,167 +35,31 @@ export { renderReleaseForComparison } from './cluster/running-changes.ts'
 export { runningClusterRuleIds } from './checks/rules/release/running-cluster.ts'
 export { type DefectWarning, findTriggeredDefects } from './chart/facts/defects.ts'
 
-// `derive` computes everything that the page and the CLI show for a `Config`. It merges the values, renders
-// the chart, runs the rules, and lists what the host cluster must provide. The other functions are faster
-// variants for special cases.
+// Computes everything that the page and the command line show for a config. It merges the values, renders the
+// chart, runs the rules, and lists what the host cluster must provide.
 
-/** The number of rules to run in one step of the warm-up. They take about as long as one template. */
-const rulesPerWarmUpStep = 3
-
-/**
- * Runs the parts of `derive` one by one and discards the results. JavaScript engines compile a function on
- * its first call. Doing that in short, separate tasks keeps a slow phone responsive, and makes the first real
- * `derive` as fast as later ones.
- */
-export function* warmUp(config: Config, loadedChart: LoadedChart): Generator<undefined> {
-  const { catalog, chart } = loadedChart
-  const { minimal, effective } = derivePartialView(config, catalog)
-  yield
-  yield* chart.warmUp(buildRenderInput(config, effective))
-  const rejections = chart.rejections(effective)
-  yield
-  const result = chart.render(buildRenderInput(config, effective))
-  yield
-  const input = buildRuleInput(
-    toNewInstallation(config),
-    loadedChart,
-    {},
-    { catalog, minimal, effective, rejections, result },
-  )
-  for (const object of input.rendering?.objects ?? []) {
-    validateObjects([object], newestKnownKubeMinor)
-    yield
-  }
-  for (let index = 0; index < rules.length; index += rulesPerWarmUpStep) {
-    runRules(input, rules.slice(index, index + rulesPerWarmUpStep))
-    yield
-  }
-  dumpValuesYaml(catalog, minimal)
-  yield
-  buildValuesFileText(config, catalog, minimal)
-  yield
-  const rendering = { manifests: result.ok ? result.manifests : [], effective }
-  findNodeShortage(config, rendering)
-  yield
-  const noMirrorCommands = ''
-  listHostChecks(config, { ...rendering, lacksClusterRole: false }, noMirrorCommands)
-  yield
-  derive(config, loadedChart, { only: [] })
-  yield
-}
-
-/** Returns the config as a new installation, so that the rules do not render the running release as well. */
-const toNewInstallation = (config: Config): Config => ({
-  ...config,
-  release: { ...config.release, isUpgrade: false },
-  cluster: { ...config.cluster, previous: null },
-})
-
-/** Facts about the environment, provided by the caller. */
+/** What an evaluation needs to know besides the config and the chart. */
 export interface DeriveEnvironment extends RuleEnvironment {
-  /** The rules to run; default: all. */
+  /** By default, all built-in rules run. */
   readonly only?: readonly Rule[]
   /** A team's own rules, and the findings that it has accepted. */
   readonly team?: TeamCheck | undefined
   /**
-   * The wizard's set-ups (features that take several settings, such as a proxy), which add requirements on
-   * the host cluster.
+   * What the wizard's set-ups (features that take several settings, such as a proxy) require of the host
+   * cluster.
    */
   readonly setUps?: readonly Prerequisites[] | undefined
 }
 
-/**
- * Computes the `View` of a config: effective values, values file, manifests, findings and host cluster
- * checks. Pure and synchronous.
- */
-export function derive(
-  config: Config,
-  loadedChart: LoadedChart,
-  { team, setUps, only = rules, ...environment }: DeriveEnvironment = {},
-): View {
-  // Render the chart and the values file.
-  const rendered = renderConfig(config, loadedChart, environment.codec)
-  const { catalog, minimal, effective, rejections, result } = rendered
-  const text = buildValuesFileText(config, catalog, minimal)
-  const input = buildRuleInput(
-    config,
-    loadedChart,
-    { ...environment, file: environment.file ?? text },
-    rendered,
-  )
-  const { cluster, changes = null, renderObjects = () => [] } = input
-
-  // Run the rules, and set aside the findings that are accepted, muted, or depend on an unanswered question.
-  // Open values are those that only the user knows, and has not filled in yet.
-  const openValues = findValuesToFill(effective, text)
-  const rawFindings = markAsMissing(runRules(input, team ? [...only, ...team.rules] : only), openValues)
-  const teamVerdict = team?.applyToFindings(rawFindings, text, environment.today ?? '')
-  const unacceptedFindings = teamVerdict?.findings ?? rawFindings
-  const accepted = teamVerdict?.accepted ?? []
-  const reportedFindings = environment.isPage ? mergeWarningsByCause(unacceptedFindings) : unacceptedFindings
-  const mutedRuleIds = Object.keys(config.mutes)
-  const isMuted = (finding: Finding): boolean =>
-    // A binding finding cannot be muted.
-    finding.isBinding !== true && mutedRuleIds.some((id) => doesRuleIdMatchFinding(id, finding))
-  const { findings: activeFindings, questions } = splitQuestions(
-    reportedFindings.filter((finding) => !isMuted(finding)),
-    cluster,
-    config.confirmedChecks,
-  )
-
-  // Compare with the host cluster. Standalone and Docker, the two deployment modes, have none.
-  const hasHostCluster = !input.deploymentMode
-  const manifests = result?.ok ? result.manifests : []
-  const shortage = hasHostCluster ? findNodeShortage(config, { manifests, effective }) : null
-  const images = listMirroredImages({ values: effective, catalog, cluster, manifests })
-  const answers = hasHostCluster
-    ? listHostChecks(
-        config,
-        {
-          manifests,
-          effective,
-          setUps,
-          lacksClusterRole: lacksClusterRole({ effective, overrides: minimal }, renderObjects),
-        },
-        formatMirrorCommands(config, catalog, images),
-      )
-    : []
-  return {
-    effective,
-    minimal,
-    valuesYaml: text,
-    // If the user has accepted that nodes are missing, the finding about it is left out.
-    findings: shortage?.isAccepted
-      ? activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
-      : activeFindings,
-    muted: reportedFindings.filter(isMuted),
-    accepted,
-    manifests,
-    rejections: input.rendering?.rejection ? [input.rendering.rejection] : rejections,
-    checks: answers.filter(isOpenCheck),
-    answers,
-    questions,
-    unlicensed: reportedFindings.filter((finding) => finding.fact === 'licence' && !isMuted(finding)),
-    openValues,
-    changes,
-    shortage,
-  }
+interface LastEvaluation {
+  readonly config: Config
+  readonly view: View
 }
 
-/**
- * Renders only the manifests, which takes a fraction of the time of `derive`. Returns none if the chart
- * rejects the values.
- */
-export function deriveManifests(config: Config, loadedChart: LoadedChart): View['manifests'] {
-  const { result } = renderConfig(config, loadedChart)
-  return result?.ok ? result.manifests : []
-}
+type RulesInput = ReturnType<typeof buildRuleInput>
 
-/**
- * The config fields that `deriveIncrementally` compares: if one of them changes, the whole view is computed
- * again.
- */
-const semanticFields = [
+/** If one of these fields changes, the whole config has to be evaluated again. */
+const fieldsAffectingResults = [
   'chart',
   'release',
   'cluster',
@@ -199,43 +69,228 @@ const semanticFields = [
   'confirmedChecks',
 ] as const
 
-/** A config and its derived view. */
-interface Derived {
-  readonly config: Config
-  readonly view: View
+/** This many rules take about as long as one template. */
+const rulesPerWarmUpStep = 3
+
+/**
+ * Computes the effective values, values file, manifests, findings and host cluster checks of a config. It is
+ * pure and synchronous.
+ */
+export function derive(
+  config: Config,
+  loadedChart: LoadedChart,
+  { team, setUps, only: rulesToRun = rules, ...environment }: DeriveEnvironment = {},
+): View {
+  const renderedConfig = renderConfig(config, loadedChart, environment.codec)
+  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = renderedConfig
+  const manifests = getManifests(renderedConfig)
+  const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
+  const valuesToFill = findValuesToFill(effectiveValues, valuesYaml)
+
+  const environmentWithFile = { ...environment, file: environment.file ?? valuesYaml }
+  const ruleInput = buildRuleInput(config, loadedChart, environmentWithFile, renderedConfig)
+  const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
+  const allFindings = markAsMissing(runRules(ruleInput, allRules), valuesToFill)
+  const teamVerdict = team?.applyToFindings(allFindings, valuesYaml, environment.today ?? '')
+  const findingGroups = groupFindings(teamVerdict?.findings ?? allFindings, config, ruleInput, environment)
+
+  // The deployment modes, Standalone and Docker, have no host cluster.
+  const hasHostCluster = !ruleInput.deploymentMode
+  const nodeShortage = hasHostCluster
+    ? findNodeShortage(config, { manifests, effective: effectiveValues })
+    : null
+  const hostCheckResults = hasHostCluster ? checkHostCluster(config, renderedConfig, ruleInput, setUps) : []
+  const renderFailure = ruleInput.rendering?.rejection
+  return {
+    effective: effectiveValues,
+    minimal: minimalOverrides,
+    valuesYaml,
+    findings: nodeShortage?.isAccepted
+      ? findingGroups.activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
+      : findingGroups.activeFindings,
+    muted: findingGroups.mutedFindings,
+    accepted: teamVerdict?.accepted ?? [],
+    manifests,
+    rejections: renderFailure ? [renderFailure] : renderedConfig.rejections,
+    checks: hostCheckResults.filter(isOpenCheck),
+    answers: hostCheckResults,
+    questions: findingGroups.openQuestions,
+    unlicensed: findingGroups.licenceFindings,
+    openValues: valuesToFill,
+    changes: ruleInput.changes ?? null,
+    shortage: nodeShortage,
+  }
 }
 
 /**
- * Like `derive`, but reuses the `last` result. If the config differs only in its text (a typed comment, or
- * text that cannot be parsed for the moment), only the values file is computed again.
+ * Separates the muted findings from the others. A finding that depends on a fact which the user has not
+ * stated is replaced by a question about that fact.
+ */
+function groupFindings(
+  findings: readonly Finding[],
+  config: Config,
+  { cluster }: RulesInput,
+  environment: RuleEnvironment,
+) {
+  const reportedFindings = environment.isPage ? mergeWarningsByCause(findings) : findings
+  const mutedRuleIds = Object.keys(config.mutes)
+  const isMuted = (finding: Finding): boolean => {
+    const canBeMuted = finding.isBinding !== true
+    return canBeMuted && mutedRuleIds.some((id) => doesRuleIdMatchFinding(id, finding))
+  }
+  const unmutedFindings = reportedFindings.filter((finding) => !isMuted(finding))
+  const { findings: activeFindings, questions: openQuestions } = splitQuestions(
+    unmutedFindings,
+    cluster,
+    config.confirmedChecks,
+  )
+  return {
+    activeFindings,
+    openQuestions,
+    mutedFindings: reportedFindings.filter(isMuted),
+    licenceFindings: unmutedFindings.filter((finding) => finding.fact === 'licence'),
+  }
+}
+
+/** Lists the requirements on the host cluster, each with whether the host cluster is known to meet it. */
+function checkHostCluster(
+  config: Config,
+  renderedConfig: RenderedConfig,
+  { cluster, renderObjects = () => [] }: RulesInput,
+  setUps: DeriveEnvironment['setUps'],
+): View['answers'] {
+  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = renderedConfig
+  const manifests = getManifests(renderedConfig)
+  const images = listMirroredImages({ values: effectiveValues, catalog, cluster, manifests })
+  const isClusterRoleMissing = lacksClusterRole(
+    { effective: effectiveValues, overrides: minimalOverrides },
+    renderObjects,
+  )
+  return listHostChecks(
+    config,
+    { manifests, effective: effectiveValues, setUps, lacksClusterRole: isClusterRoleMissing },
+    formatMirrorCommands(config, catalog, images),
+  )
+}
+
+function getManifests({ result: renderResult }: RenderedConfig): View['manifests'] {
+  return renderResult?.ok ? renderResult.manifests : []
+}
+
+/**
+ * Renders only the manifests, which takes a fraction of the time of `evaluateConfig`. Returns none if the
+ * chart rejects the values.
+ */
+export function deriveManifests(config: Config, loadedChart: LoadedChart): View['manifests'] {
+  return getManifests(renderConfig(config, loadedChart))
+}
+
+/**
+ * Works like `evaluateConfig`, but reuses the last result. If the config differs only in its text (a typed
+ * comment, or text that cannot be parsed for the moment), only the values file is computed again.
  */
 export function deriveIncrementally(
-  last: Derived | null,
+  last: LastEvaluation | null,
   config: Config,
   loadedChart: LoadedChart,
-  environment: DeriveEnvironment = {},
+  options: DeriveEnvironment = {},
 ): View {
-  // Comments can affect more: with team rules they accept findings, and for a running cluster they mark the
-  // values that a URL left out.
-  const readsText = environment.team || last?.view.changes?.isUnknown || isEffectUnknown(config)
-  const fields = readsText ? ([...semanticFields, 'text'] as const) : semanticFields
-  if (!last || fields.some((field) => last.config[field] !== config[field]))
-    return derive(config, loadedChart, environment)
-  const text = buildValuesFileText(config, loadedChart.catalog, last.view.minimal)
-  if (text === last.view.valuesYaml) return last.view
-  // A comment with "TO FILL IN" is also a finding.
-  const hasSameOpenValues = equals(
-    findValuesToFill(last.view.effective, text).map(({ path }) => path),
-    last.view.openValues.map(({ path }) => path),
-  )
-  return hasSameOpenValues ? { ...last.view, valuesYaml: text } : derive(config, loadedChart, environment)
+  if (!last || needsFullEvaluation(last, config, options)) return derive(config, loadedChart, options)
+  const valuesYaml = buildValuesFileText(config, loadedChart.catalog, last.view.minimal)
+  if (valuesYaml === last.view.valuesYaml) return last.view
+
+  // A "TO FILL IN" comment causes a finding, so adding or removing one changes more than the file.
+  const pathsToFill = findValuesToFill(last.view.effective, valuesYaml).map(({ path }) => path)
+  const lastPathsToFill = last.view.openValues.map(({ path }) => path)
+  if (!equals(pathsToFill, lastPathsToFill)) return derive(config, loadedChart, options)
+  return { ...last.view, valuesYaml }
+}
+
+function needsFullEvaluation(last: LastEvaluation, config: Config, options: DeriveEnvironment): boolean {
+  if (fieldsAffectingResults.some((field) => last.config[field] !== config[field])) return true
+  if (last.config.text === config.text) return false
+  const canCommentsAcceptFindings = options.team !== undefined
+  if (canCommentsAcceptFindings) return true
+  // A shared link can omit values, and comments mark their places. As long as values are omitted, the effect
+  // on a running virtual cluster is unknown.
+  const hadOmittedValues = last.view.changes?.isUnknown === true
+  return hadOmittedValues || isEffectUnknown(config)
 }
 
 /**
  * Updates only the values and their file, as a quick first response to an edit. Everything else is taken from
- * `view`.
+ * the last result.
  */
-export function deriveOptimistic(view: View, config: Config, loadedChart: LoadedChart): View {
-  const { catalog, minimal, effective } = mergeConfigValues(config, loadedChart)
-  return { ...view, minimal, effective, valuesYaml: buildValuesFileText(config, catalog, minimal) }
+export function deriveOptimistic(lastResult: View, config: Config, loadedChart: LoadedChart): View {
+  const {
+    catalog,
+    minimal: minimalOverrides,
+    effective: effectiveValues,
+  } = mergeConfigValues(config, loadedChart)
+  const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
+  return { ...lastResult, minimal: minimalOverrides, effective: effectiveValues, valuesYaml }
+}
+
+/**
+ * Runs the parts of `evaluateConfig` one by one, pauses after each, and discards the results. JavaScript
+ * engines compile a function on its first call. Doing that in short, separate tasks keeps a slow phone
+ * responsive, and makes the first real evaluation as fast as later ones.
+ */
+export function* warmUp(config: Config, loadedChart: LoadedChart): Generator<undefined> {
+  const renderedConfig = yield* warmUpRendering(config, loadedChart)
+  yield* warmUpRules(config, loadedChart, renderedConfig)
+
+  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = renderedConfig
+  dumpValuesYaml(catalog, minimalOverrides)
+  yield
+  buildValuesFileText(config, catalog, minimalOverrides)
+  yield
+  const manifests = getManifests(renderedConfig)
+  findNodeShortage(config, { manifests, effective: effectiveValues })
+  yield
+  const noMirrorCommands = ''
+  listHostChecks(config, { manifests, effective: effectiveValues, lacksClusterRole: false }, noMirrorCommands)
+  yield
+  derive(config, loadedChart, { only: [] })
+  yield
+}
+
+function* warmUpRendering(
+  config: Config,
+  { catalog, chart }: LoadedChart,
+): Generator<undefined, RenderedConfig> {
+  const { minimal: minimalOverrides, effective: effectiveValues } = derivePartialView(config, catalog)
+  yield
+  yield* chart.warmUp(buildRenderInput(config, effectiveValues))
+  const rejections = chart.rejections(effectiveValues)
+  yield
+  const renderResult = chart.render(buildRenderInput(config, effectiveValues))
+  yield
+  return { catalog, minimal: minimalOverrides, effective: effectiveValues, rejections, result: renderResult }
+}
+
+function* warmUpRules(
+  config: Config,
+  loadedChart: LoadedChart,
+  renderedConfig: RenderedConfig,
+): Generator<undefined> {
+  const defaultEnvironment: RuleEnvironment = {}
+  const ruleInput = buildRuleInput(toNewInstallation(config), loadedChart, defaultEnvironment, renderedConfig)
+  for (const object of ruleInput.rendering?.objects ?? []) {
+    validateObjects([object], newestKnownKubeMinor)
+    yield
+  }
+  for (let index = 0; index < rules.length; index += rulesPerWarmUpStep) {
+    runRules(ruleInput, rules.slice(index, index + rulesPerWarmUpStep))
+    yield
+  }
+}
+
+/** Returns the config as a new installation, so that the rules do not render the running release as well. */
+function toNewInstallation(config: Config): Config {
+  return {
+    ...config,
+    release: { ...config.release, isUpgrade: false },
+    cluster: { ...config.cluster, previous: null },
+  }
 }

@@ -7,78 +7,114 @@ import { parseValuesDocumentCached } from './text/values/read-document.ts'
 import { get, equals, put, diffValues } from './text/values/tree.ts'
 import { readValues } from './text/values/yaml.ts'
 
-// Keeps the text in the values editor and the overrides of a config in step, in both directions: `reviseText`
-// writes changed overrides into the user's text, and `buildTypedTextPatch` turns typed text into a patch of
-// the config.
+// Keeps the text in the values editor and the overrides of a config in step. It writes changed overrides into
+// the user's text, and turns typed text into a change of the config.
 
-/**
- * Returns the values that a text should contain in order to have the effect of `target` on top of `defaults`.
- * Settings in `currentValues` that repeat a default are kept, but no new ones are added.
- */
-function reviseValues(currentValues: JsonObject, target: JsonObject, defaults: JsonObject): JsonObject {
-  const revisedValues: Record<string, Json> = {}
-  for (const [key, value] of Object.entries(currentValues)) {
-    const revisedValue = reviseValue(value, get(target, [key]), get(defaults, [key]))
-    if (revisedValue !== undefined) put(revisedValues, key, revisedValue)
-  }
-  for (const [key, value] of Object.entries(minimiseOverrides(defaults, target)))
-    if (!Object.hasOwn(currentValues, key)) put(revisedValues, key, value)
-  return revisedValues
+/** The three values that one key has. Each is undefined where the key is missing. */
+interface KeyValues {
+  readonly inText: Json
+  readonly inOverrides: Json | undefined
+  readonly inDefaults: Json | undefined
 }
 
-/** Returns the new value for one key of the text, or undefined if the key is to be removed. */
-function reviseValue(
-  value: Json,
-  target: Json | undefined,
-  defaultValue: Json | undefined,
-): Json | undefined {
-  if (defaultValue === undefined) return target
-  // A section is revised key by key, and removed if that empties it.
-  if (isObject(defaultValue) && isObject(value) && (target === undefined || isObject(target))) {
-    const nestedValues = reviseValues(value, target ?? {}, defaultValue)
-    return isEmpty(nestedValues) && !isEmpty(value) ? undefined : nestedValues
-  }
-  // The target leaves this key at its default. The text keeps it only if it repeats that default.
-  if (target === undefined) return value !== null && equals(value, defaultValue) ? value : undefined
-  if (!isObject(defaultValue) || !isObject(target)) return target
-  // The text has no section here, so only what differs from the defaults is written.
-  const minimalValues = minimiseOverrides(defaultValue, target)
-  return isEmpty(minimalValues) ? undefined : minimalValues
-}
-
-const isEmpty = (map: JsonObject): boolean => Object.keys(map).length === 0
-
 /**
- * Edits the user's values text to have the effect of `target` (sparse overrides) on top of the chart's
- * `defaults`, with minimal changes: comments, order, quotes, blank lines and line endings are kept, and so
- * are keys that repeat a default that still applies. Returns the identical text if it already has that effect
- * or is unreadable.
+ * Edits a values file as little as possible, so that it has the effect of `overrides`. Comments, order,
+ * quotes, blank lines and line endings are kept. Returns the same text if it already has that effect, or
+ * cannot be parsed.
+ * @param chartDefaults if given, keys that repeat one of these defaults stay in the text, but none are added
  */
-export function reviseText(text: string, target: JsonObject, defaults: JsonObject): string {
+export function reviseText(text: string, overrides: JsonObject, chartDefaults: JsonObject = {}): string {
   const document = parseValuesDocumentCached(text)
-  if (!document || equals(minimiseOverrides(defaults, document.values), minimiseOverrides(defaults, target)))
-    return text
-  return patchValuesText(text, reviseValues(document.values, target, defaults))
+  if (!document) return text
+  const hasSameEffect = equals(
+    minimiseOverrides(chartDefaults, document.values),
+    minimiseOverrides(chartDefaults, overrides),
+  )
+  if (hasSameEffect) return text
+  return patchValuesText(text, chooseSectionContent(document.values, overrides, chartDefaults))
 }
 
 /**
- * Builds the patch for `typedText`, which the user has typed over `shownText` in the editor. An unreadable
- * text is stored next to the last readable one. When it is readable again, it is merged with the edits made
- * in the form in the meantime, and the typed text wins conflicts.
+ * Returns the values that a section of the text should contain. For example, if the text has `{a: 1, b: 2}`,
+ * the overrides are `{c: 3}` and the defaults are `{a: 1, b: 0}`, the result is `{a: 1, c: 3}`.
+ */
+function chooseSectionContent(
+  valuesInText: JsonObject,
+  overrides: JsonObject,
+  defaults: JsonObject,
+): JsonObject {
+  const content: Record<string, Json> = {}
+  for (const [key, inText] of Object.entries(valuesInText)) {
+    const value = chooseKeyValue({
+      inText,
+      inOverrides: get(overrides, [key]),
+      inDefaults: get(defaults, [key]),
+    })
+    if (value !== undefined) put(content, key, value)
+  }
+  for (const [key, value] of Object.entries(minimiseOverrides(defaults, overrides))) {
+    const isNewKey = !Object.hasOwn(valuesInText, key)
+    if (isNewKey) put(content, key, value)
+  }
+  return content
+}
+
+/** Returns the new value for a key that the text has, or undefined if the key is to be removed. */
+function chooseKeyValue({ inText, inOverrides, inDefaults }: KeyValues): Json | undefined {
+  // Without a default, the text needs exactly what the overrides have.
+  if (inDefaults === undefined) return inOverrides
+
+  const staysSection = inOverrides === undefined || isObject(inOverrides)
+  if (isObject(inDefaults) && isObject(inText) && staysSection) {
+    const content = chooseSectionContent(inText, inOverrides ?? {}, inDefaults)
+    const hasLostAllKeys = isEmpty(content) && !isEmpty(inText)
+    return hasLostAllKeys ? undefined : content
+  }
+
+  if (inOverrides === undefined) {
+    // In Helm, a null deletes the default, so it never merely repeats it.
+    const repeatsDefault = inText !== null && equals(inText, inDefaults)
+    return repeatsDefault ? inText : undefined
+  }
+
+  if (isObject(inDefaults) && isObject(inOverrides)) {
+    // The text gets a new section, with only what differs from the defaults.
+    const newSection = minimiseOverrides(inDefaults, inOverrides)
+    return isEmpty(newSection) ? undefined : newSection
+  }
+  return inOverrides
+}
+
+function isEmpty(map: JsonObject): boolean {
+  return Object.keys(map).length === 0
+}
+
+/**
+ * Builds the change of the config after the user has typed `typedText` over `shownText` in the editor.
+ * Invalid text is stored next to the last valid text. When it is valid again, it is merged with the edits
+ * made in the form in the meantime, and the typed text wins conflicts.
  */
 export function buildTypedTextPatch(config: Config, typedText: string, shownText: string): Patch {
-  // Parsed with its nodes, because the text is revised next.
+  // `writeOverridesIntoText` gets the same text next, and finds it in this parser's cache.
   const typedDocument = parseValuesDocumentCached(typedText)
-  const wasUnreadable = config.invalidText !== null
-  if (!typedDocument)
-    return wasUnreadable ? { invalidText: typedText } : { text: shownText, invalidText: typedText }
-  const overrides = wasUnreadable ? mergeTextChanges(config, typedDocument.values) : typedDocument.values
-  return { text: typedText, invalidText: null, overrides }
+  const wasInvalid = config.invalidText !== null
+  if (typedDocument) {
+    const overrides = wasInvalid ? mergeTextChanges(config, typedDocument.values) : typedDocument.values
+    return { text: typedText, invalidText: null, overrides }
+  }
+  if (wasInvalid) return { invalidText: typedText }
+  // The last valid text is the one that was shown: unlike `config.text`, it includes the edits made in the
+  // form.
+  return { text: shownText, invalidText: typedText }
 }
 
-/** Applies to the overrides the changes that were made to the text since it was last readable. */
-function mergeTextChanges(config: Config, values: JsonObject): JsonObject {
-  const base = readValues(config.text)
-  if (!base.ok) return values
-  return diffValues(base.values, values).map(toEdit).reduce(applyEdit, config.overrides)
+/** Applies to the overrides the changes that were made to the text since it was last valid. */
+function mergeTextChanges(config: Config, typedValues: JsonObject): JsonObject {
+  const lastValidFile = readValues(config.text)
+  if (!lastValidFile.ok) return typedValues
+  let overrides = config.overrides
+  for (const difference of diffValues(lastValidFile.values, typedValues)) {
+    overrides = applyEdit(overrides, toEdit(difference))
+  }
+  return overrides
 }

@@ -1,44 +1,45 @@
 import names from './tool-names.json' with { type: 'json' }
 
-// Names and basic facts of the tools that install a release, such as Helm, Flux and Argo CD. The code of the
-// tools (exchange/installers) loads on demand, but the first page and the rules need these facts at once, so
-// `npm run generate:tools` copies them.
+// The titles and traits of the installers: the tools that install a release, such as Helm, Flux and Argo CD.
+// Their code (exchange/installers) loads on demand, but the first page and the rules need these traits at
+// once, so `npm run generate:tools` copies them into a JSON file.
 
-/** A tool that installs releases. */
 export type ToolId = keyof typeof names
 
+/**
+ * An installer's "own object" describes the release to it, such as Flux's HelmRelease or Argo CD's
+ * Application.
+ */
 export interface ToolNames {
   readonly title: string
-  /** The usual namespace of the tool's own object, if it is not that of the release. */
+  /** The usual namespace of the installer's own object, if it is not that of the release. */
   readonly objectNamespace?: string
-  /** A release without a namespace is installed into the namespace of the tool's own object. */
+  /** A release without a namespace is installed into the namespace of the installer's own object. */
   readonly defaultsToObjectNamespace?: boolean
   /**
-   * The file with the tool's own object, if users keep one in Git. NAME stands for the name of that object.
+   * The file with the installer's own object, if users keep one in Git. `NAME.yaml` means that it is named
+   * after the object.
    */
   readonly mainFile?: string
   /** The driver with which the vCluster CLI finds the virtual cluster, if it is not `helm`. */
   readonly cliDriver?: string
-  /** The tool only renders the chart, so Helm has no release of that name. */
+  /** The installer only renders the chart, so Helm has no release of that name. */
   readonly onlyRenders?: boolean
   /** A controller keeps the release equal to an object in Git. */
   readonly isGitOps?: boolean
-  /** The tool is only a command, so removing the script that runs it uninstalls nothing. */
+  /** The installer is only a command, so removing the script that runs it uninstalls nothing. */
   readonly isCommand?: boolean
-  /** The tool can replace `${NAME}` in the values before Helm sees them. */
+  /** The installer can replace `${NAME}` in the values before Helm sees them. */
   readonly substitutesVariables?: boolean
-  /** The tool runs vCluster's own validation before it installs. */
+  /** The installer runs vCluster's own validation before it installs. */
   readonly validatesValues?: boolean
-  /** The tool can also manage a virtual cluster that has no host cluster. */
+  /** The installer can also manage a virtual cluster that runs on machines, without a host cluster. */
   readonly managesMachines?: boolean
   /** The spelling of its ID in browser storage and in the names of downloads, if that differs. */
   readonly storedId?: string
 }
 
-/**
- * The facts that follow from a tool's support for fleets: several virtual clusters that share one values
- * file.
- */
+/** An installer's support for fleets, which are several virtual clusters that share one values file. */
 interface FleetSupport {
   readonly hasFleet: boolean
   /** The files of a fleet contain the URL of their Git repository. */
@@ -47,7 +48,7 @@ interface FleetSupport {
 
 export const toolNames: Readonly<Record<ToolId, ToolNames & FleetSupport>> = names
 
-/** The tool that we assume if neither the user nor a file names one. */
+/** The installer that we assume if neither the user nor a file names one. */
 export const defaultToolId: ToolId = 'helm'
 
 export const toolIds = Object.keys(names) as readonly ToolId[]

@@ -1,8 +1,8 @@
 import type { Catalog } from '../../../src/core/chart/catalog/catalog.ts'
-import { compareSettings, listFields } from '../../../src/core/chart/catalog/lifetimes.ts'
 import { formatGenericPath } from '../../../src/core/chart/catalog/schema.ts'
 import { isObject, type Json, type JsonObject } from '../../../src/core/text/json.ts'
 import { compactSchema } from './compact-schema.ts'
+import { listFields, compareSettings } from '../../../src/core/chart/catalog/list-settings.ts'
 
 /**
  * The facts of a minor version as they are stored: those of a package, without descriptions and in a stable

@@ -21,7 +21,7 @@ test('a new minor version is added to the sources', () => {
     markCandidate('0.99', true, core)
     makeDefault('0.99', core)
     expect(read('chart/catalog/catalog.ts')).toContain("'0.99': () => import('./facts/0.99.json')")
-    expect(read('chart/catalog/catalog.ts')).toContain("candidates: readonly string[] = ['0.99'")
+    expect(read('chart/catalog/catalog.ts')).toContain("releaseCandidateMinors: readonly string[] = ['0.99'")
     expect(read('chart/load-version.ts')).toContain("'0.99': () => import('./render/templates/index.ts')")
     expect(read('chart/load-version.ts')).toContain(`'${newest}': () => import('./render/v${newest}.ts')`)
     expect(read(`chart/render/v${newest}.ts`)).toContain("from './templates/index.ts'")

@@ -24,12 +24,16 @@ export function register(minor: string, before: string, core = sources): void {
 export function markCandidate(minor: string, isCandidate: boolean, core = sources): void {
   const catalog = join(core, 'chart/catalog/catalog.ts')
   const text = readFileSync(catalog, 'utf8')
-  const [line = '', listed = ''] = /candidates: readonly string\[\] = \[(.*)\]/.exec(text) ?? []
+  const [line = '', listed = ''] = /releaseCandidateMinors: readonly string\[\] = \[(.*)\]/.exec(text) ?? []
   const others = [...listed.matchAll(/'([^']+)'/g)]
     .map(([, item = '']) => item)
     .filter((item) => item !== minor)
   const list = isCandidate ? [minor, ...others] : others
-  replace(catalog, line, `candidates: readonly string[] = [${list.map((item) => `'${item}'`).join(', ')}]`)
+  replace(
+    catalog,
+    line,
+    `releaseCandidateMinors: readonly string[] = [${list.map((item) => `'${item}'`).join(', ')}]`,
+  )
 }
 
 /** Sets the default version of the command line and the prerendered page. */
@@ -44,11 +48,11 @@ function addOverlay(minor: string, before: string, core: string): void {
   if (existsSync(file)) throw new Error(`${file} exists`)
   writeFileSync(
     file,
-    `import { overlay } from './context.ts'
+    `import { deriveOlderChart } from './context.ts'
 import { chart as newer } from './templates/index.ts'
 
 /** Chart ${before}, as changes to ${minor}. */
-export const chart = overlay(newer, {})
+export const chart = deriveOlderChart(newer, {})
 `,
   )
   const [, next] = [

@@ -90,5 +90,5 @@ export function updateSupport(text: string, minor: string, asOf: string): string
     file,
     `{\n  "source": "${source}",\n  "checked": ${JSON.stringify(asOf)},\n  "releases": {\n${rows.join(',\n')}\n  }\n}\n`,
   )
-  return adviseVersion({ today: asOf }, true, releases).minor
+  return adviseVersion({ today: asOf }, { factsByMinor: releases }).minor
 }

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Catalog, minors } from '../../../src/core/chart/catalog/catalog.ts'
-import { listFields } from '../../../src/core/chart/catalog/lifetimes.ts'
 import { parseMinorNumber } from '../../../src/core/text/formats/minor.ts'
 import type { Json, JsonObject } from '../../../src/core/text/json.ts'
 import type { PackageVersion } from '../../../src/core/chart/package/open-package.ts'
@@ -9,6 +8,7 @@ import { set } from '../../../src/core/text/values/tree.ts'
 import { dumpYaml } from '../../../src/core/text/values/write-yaml.ts'
 import { readCases } from '../read-cases.ts'
 import type { Input } from './renderings.ts'
+import { listFields } from '../../../src/core/chart/catalog/list-settings.ts'
 
 const samples: Readonly<Record<string, readonly Json[]>> = {
   boolean: [true, false],

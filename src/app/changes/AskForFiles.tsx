@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
-import { resolveInstaller, type PreviousRelease } from '../../core/index.ts'
+import { resolveInstaller } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -14,6 +14,7 @@ import { setUserFiles } from '../base/state/own-files.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { readPickedFiles } from '../import/many-files.ts'
 import styles from './UpgradePane.module.css'
+import type { PreviousRelease } from '../../core/config.ts'
 
 // To offer a patch for a running virtual cluster, the page needs the files that install it. This panel asks
 // for them. `previous` describes the running release; its `label` is set if it was opened from a folder.

@@ -1,6 +1,6 @@
 import { Suspense, useState } from 'react'
 import { buildChangeRows } from '../../core/cluster/changes/index.ts'
-import { confirmFacts, type PreviousRelease, toolNames } from '../../core/index.ts'
+import { confirmFacts, toolNames } from '../../core/index.ts'
 import { emptyReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
@@ -22,6 +22,7 @@ import { UnknownEffect } from './UnknownEffect.tsx'
 import { useFileChange } from './use-file-change.ts'
 import { useInstallerReport } from './use-installer-report.ts'
 import { WhatChanges } from './WhatChanges.tsx'
+import type { PreviousRelease } from '../../core/config.ts'
 
 // The first step when the user edits a running virtual cluster. It compares the running release (`previous`)
 // with the current configuration, and lists each change with its effect, and then what was not checked.

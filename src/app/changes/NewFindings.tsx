@@ -1,14 +1,7 @@
 import { use, useMemo } from 'react'
 import { migrateRunningOverrides } from '../../core/cluster/changes/index.ts'
 import { type DefectWarning, findTriggeredDefects, derive, runningClusterRuleIds } from '../../core/derive.ts'
-import {
-  coalesceValues,
-  compareMinors,
-  type Config,
-  type Finding,
-  minors,
-  type PreviousRelease,
-} from '../../core/index.ts'
+import { coalesceValues, compareMinors, type Finding, minors } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
@@ -16,6 +9,7 @@ import { buildPageEnvironment, useWizard } from '../base/state/store.ts'
 import { loadCachedChart } from '../compare/sides.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
+import type { PreviousRelease, Config } from '../../core/config.ts'
 
 // Shows the errors and warnings that a change would add to a running virtual cluster (`previous`), and the
 // known defects of the chart versions that an upgrade passes through.

@@ -2,13 +2,11 @@ import { useId } from 'react'
 import {
   type Catalog,
   compareMinors,
-  type Config,
   formatChartTitle,
-  getPatchCatalog,
+  getLatestPatchCatalog,
   isLaterPatch,
   isPackageId,
   minors,
-  type PreviousRelease,
 } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -18,6 +16,7 @@ import { useWizard } from '../base/state/store.ts'
 import { describeChartSupport, describeUpgradeAdvice, recommendChart } from '../base/state/version-advice.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
+import type { PreviousRelease, Config } from '../../core/config.ts'
 
 // The row of Changes that chooses the vCluster version to upgrade to, and says which one is recommended.
 
@@ -84,7 +83,7 @@ function listTargetVersions(
   catalog: Catalog,
   config: Config,
 ): readonly { readonly value: string; readonly label: string }[] {
-  const { chartVersion } = getPatchCatalog(catalog, undefined)
+  const { chartVersion } = getLatestPatchCatalog(catalog)
   const hasPatch =
     catalog.minor === chart &&
     version !== undefined &&

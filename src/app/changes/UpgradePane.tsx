@@ -2,7 +2,7 @@ import { useEffect, useId, useMemo } from 'react'
 import { useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
 import { type Changes, findWayForward } from '../../core/cluster/changes/index.ts'
-import { type Config, parseKubeVersion } from '../../core/index.ts'
+import { parseKubeVersion } from '../../core/index.ts'
 import { type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { planManualUpgrade } from '../../repositories/edit/describe-edits.ts'
@@ -29,6 +29,7 @@ import { buildPullRequestText, downloadUpgradeValues } from './upgrade-files.ts'
 import { buildPagePlanInput, readsValuesFile, useFileChange } from './use-file-change.ts'
 import { useInstallerReport } from './use-installer-report.ts'
 import styles from './UpgradePane.module.css'
+import type { Config } from '../../core/config.ts'
 
 // The content of the Apply step: the steps that take a running virtual cluster to the current configuration.
 // `changes` compares the two configurations; `change` is the edit of the user's own files, if they are open.

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Changes } from '../../core/cluster/changes/index.ts'
-import { type Config, resolveInstaller } from '../../core/index.ts'
+import { resolveInstaller } from '../../core/index.ts'
 import { type PlanInput, commandTakesValuesFile } from '../../core/operate/plan/plan.ts'
 import { trackLoad } from '../../ui/pending-loads.ts'
 import { yieldToMain } from '../base/loading/first-paint.tsx'
@@ -11,6 +11,7 @@ import { getWizardState } from '../base/state/store.ts'
 import { messages } from './messages.ts'
 import { shallow } from 'zustand/shallow'
 import type { FileChange } from '../../repositories/edit/file-change.ts'
+import type { Config } from '../../core/config.ts'
 
 // Turns the edits that the user made to a running virtual cluster into a "file change": patches for the
 // user's own files, with the upgrade plan.

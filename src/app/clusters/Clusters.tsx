@@ -81,7 +81,7 @@ function formatHeading(clusters: readonly AssessedCluster[], faults: readonly Fa
 /** Names the version at which upgrades end, and says why if there is a newer one. */
 function VersionAdvice(): React.JSX.Element {
   const isNewCluster = false
-  const { minor } = adviseVersion({ today: getToday() }, isNewCluster)
+  const { minor } = adviseVersion({ today: getToday() }, { isNewCluster })
   const newOnlyMinor = minors.find(isForNewOnly)
   return (
     <p className={styles['advice']}>

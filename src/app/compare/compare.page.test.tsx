@@ -1,9 +1,10 @@
 import { act, configure, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { apply, type Config, defaultConfig, encodeLink } from '../../core/index.ts'
+import { apply, defaultConfig, encodeLink } from '../../core/index.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { saveDraft } from '../base/state/drafts.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
+import type { Config } from '../../core/config.ts'
 
 // A comparison suspends until its charts are loaded, which React's `act` around each event would cut short.
 configure({ eventWrapper: (event) => event() })

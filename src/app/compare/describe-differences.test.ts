@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { compareManifests } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
-import { type Config, defaultConfig, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, type JsonObject } from '../../core/index.ts'
 import { describeChangedObjects, listObjectEntries, buildManifestDiffTexts } from './describe-differences.ts'
 import { type DerivedSide, type DerivedSides, decodeSecretManifest, loadCachedChart } from './sides.ts'
+import type { Config } from '../../core/config.ts'
 
 async function end(changes: Partial<Config>): Promise<DerivedSide> {
   const config = { ...defaultConfig, chart: '0.36', ...changes }

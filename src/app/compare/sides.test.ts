@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { type Config, defaultConfig, minorsWithCandidatesLast } from '../../core/index.ts'
+import { defaultConfig, minorsWithCandidatesLast } from '../../core/index.ts'
 import { buildComparisonSides, type ComparisonSelection } from './sides.ts'
+import type { Config } from '../../core/config.ts'
 
 const config: Config = { ...defaultConfig, chart: '0.36', overrides: { logging: { encoding: 'json' } } }
 const old: Config = { ...config, chart: '0.24' }

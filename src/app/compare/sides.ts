@@ -9,13 +9,12 @@ import {
   type LoadedChart,
   minorsWithCandidatesLast,
   minors,
-  type Config,
-  type PreviousRelease,
   type View,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { loadAnyChart } from '../base/loading/chart-version.ts'
 import { buildPageEnvironment, type WizardState } from '../base/state/store.ts'
+import type { PreviousRelease, Config } from '../../core/config.ts'
 
 // The model of the tab "Compare". It holds the selected baseline, and builds the two configurations that are
 // compared: the "sides", `from` and `to`.

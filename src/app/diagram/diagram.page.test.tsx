@@ -1,10 +1,11 @@
 import { screen, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { summariseHostCluster, readHost } from '../../core/cluster/host/index.ts'
-import { defaultConfig, type Config } from '../../core/index.ts'
+import { defaultConfig } from '../../core/index.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage, visitPage } from '../page.fixture.tsx'
 import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
+import type { Config } from '../../core/config.ts'
 
 const threeOfEach: Config = {
   ...defaultConfig,

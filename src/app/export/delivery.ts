@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { type Config, defaultConfig, encodeAddress, memoizePerObject } from '../../core/index.ts'
+import { defaultConfig, encodeAddress, memoizePerObject } from '../../core/index.ts'
 import { deliver, type Delivery } from '../../wizard/delivery/deliver.ts'
 import type { BoundChart, DeliveryRequest, DeliveryKind } from '../../wizard/delivery/request.ts'
 import type { SecretChoice } from '../../wizard/delivery/secrets.ts'
@@ -8,6 +8,7 @@ import { tryAction } from '../base/state/dispatch.ts'
 import { getShownClusterState } from '../base/state/shown-cluster.ts'
 import { getWizardState, useWizard, deriveConfigView } from '../base/state/store.ts'
 import { getExportChoices, useExportChoices } from './choices.ts'
+import type { Config } from '../../core/config.ts'
 
 // Computes the files that the page offers for download. A "parcel" names what is requested (the values text,
 // the manifests, the files for the tool, or everything). A "delivery" is the result: the files, and the

@@ -1,9 +1,10 @@
 import { screen, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { decodeLink, defaultConfig, type Config } from '../../core/index.ts'
+import { decodeLink, defaultConfig } from '../../core/index.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
 import { getCurrentDelivery, useSecretAnswers } from './delivery.ts'
+import type { Config } from '../../core/config.ts'
 
 beforeEach(() => useSecretAnswers.setState({}, true))
 

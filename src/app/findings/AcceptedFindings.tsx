@@ -1,10 +1,4 @@
-import {
-  type Finding,
-  doesRuleIdMatchFinding,
-  type Mutes,
-  setNodeCount,
-  type View,
-} from '../../core/index.ts'
+import { type Finding, doesRuleIdMatchFinding, setNodeCount, type View } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -13,6 +7,7 @@ import { describeShortageRisk, describeWaitingPods } from '../base/text/shortage
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './Findings.module.css'
 import { acceptMessages as words } from './messages.ts'
+import type { Mutes } from '../../core/config.ts'
 
 // Lists the findings that the user or their team decided to keep, each with its reason and a button that
 // reports it again.

@@ -1,8 +1,9 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, test } from 'vitest'
-import { apply, defaultConfig, type Config } from '../../core/index.ts'
+import { apply, defaultConfig } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { getWizardState } from '../base/state/store.ts'
+import type { Config } from '../../core/config.ts'
 
 // The view is loaded on first use, which can be slow on a busy machine.
 beforeAll(() => import('./Findings.tsx'), 60_000)

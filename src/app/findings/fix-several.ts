@@ -1,11 +1,5 @@
-import {
-  type Config,
-  type Finding,
-  applyAllSafeFixes,
-  filterListedFindings,
-  type Patch,
-  type View,
-} from '../../core/index.ts'
+import { type Finding, applyAllSafeFixes, filterListedFindings, type View } from '../../core/index.ts'
+import type { Patch, Config } from '../../core/config.ts'
 
 // Combines the safe fixes of several findings into one patch, for the button "Fix 3 of 5" on the Findings
 // page.

@@ -1,12 +1,5 @@
 import { useEffect, useId, useRef } from 'react'
-import {
-  type Catalog,
-  candidates,
-  confirmFacts,
-  type Config,
-  minors,
-  type PreviousRelease,
-} from '../../core/index.ts'
+import { type Catalog, candidates, confirmFacts, minors } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -18,6 +11,7 @@ import { dispatchAnswer, dispatchEdit, usePendingAnswer } from '../base/state/di
 import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { recommendChart, describeChartSupport, describeUpgradeAdvice } from '../base/state/version-advice.ts'
 import { FindingCards } from './FieldFindings.tsx'
+import type { PreviousRelease, Config } from '../../core/config.ts'
 
 // The form rows that select the vCluster version, or open the user's own chart package.
 

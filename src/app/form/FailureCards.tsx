@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import { modelInstallation } from '../../core/cluster/failures/index.ts'
-import { type Config, derivePartialView } from '../../core/index.ts'
+import { derivePartialView } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import styles from '../../ui/Cards.module.css'
@@ -26,6 +26,7 @@ import {
   type WizardState,
 } from '../base/state/store.ts'
 import page from './StepPage.module.css'
+import type { Config } from '../../core/config.ts'
 
 // The cards on the High availability step that ask how many nodes may fail: none, one or two. Each card
 // previews the nodes and pods that its answer needs.

@@ -1,5 +1,4 @@
 import { useId } from 'react'
-import type { Platform } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { buildFieldIds } from '../../ui/Field.tsx'
@@ -16,6 +15,7 @@ import { dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
 import { markFieldInUse } from '../base/state/field-in-use.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Lets the user choose between a public and an internal load balancer. The choice is written as Service
 // annotations, so it is offered only for clouds whose annotations are known.

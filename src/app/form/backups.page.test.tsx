@@ -1,16 +1,11 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import {
-  type Config,
-  defaultConfig,
-  type JsonObject,
-  buildBackupJobManifest,
-  defaultBackupJob,
-} from '../../core/index.ts'
+import { defaultConfig, type JsonObject, buildBackupJobManifest, defaultBackupJob } from '../../core/index.ts'
 import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
 import { findFirstFieldPlace } from '../../wizard/steps/pages.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
+import type { Config } from '../../core/config.ts'
 
 const open = (config: Partial<Config> = {}, at = 'persistence') =>
   openPage({ at, config: { ...defaultConfig, ...config } })

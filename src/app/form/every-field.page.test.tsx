@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
-import { type Config, defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, get, type JsonObject } from '../../core/index.ts'
 import { mergeValues } from '../../core/text/values/coalesce.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
@@ -8,6 +8,7 @@ import { dispatchEdit, undo } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
+import type { Config } from '../../core/config.ts'
 
 // Queries by role and key-by-key typing would take minutes for all fields.
 type Input = HTMLInputElement | HTMLTextAreaElement

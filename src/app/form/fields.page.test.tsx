@@ -2,10 +2,11 @@ import { readFileSync } from 'node:fs'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { defaultConfig, get, type Config, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, get, type JsonObject } from '../../core/index.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
+import type { Config } from '../../core/config.ts'
 
 const withEtcd = (statefulSet: JsonObject, controlPlane: JsonObject = {}): Config => ({
   ...defaultConfig,

@@ -1,12 +1,6 @@
-import {
-  listAddedPermissions,
-  apply,
-  type Config,
-  type Edit,
-  type LoadedChart,
-  renderConfig,
-} from '../../core/index.ts'
+import { listAddedPermissions, apply, type LoadedChart, renderConfig } from '../../core/index.ts'
 import { describePermissions } from '../base/text/permission-words.ts'
+import type { Edit, Config } from '../../core/config.ts'
 
 /**
  * Describes the RBAC permissions that a setting adds, by rendering the chart with and without it. Returns an

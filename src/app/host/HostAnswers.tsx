@@ -1,8 +1,6 @@
 import {
   defaultKubeVersion,
-  type Fact,
   isTestedKubernetesVersion,
-  type Licence,
   type Parsed,
   parsePositive,
   getUnsureAnswerId,
@@ -24,6 +22,7 @@ import { dispatchAnswer } from '../base/state/dispatch.ts'
 import { parseHostVersion } from './host-version.ts'
 import { setCheckConfirmed } from './HostNeeds.tsx'
 import { answerMessages as messages } from './reading-messages.ts'
+import type { Licence, Fact } from '../../core/config.ts'
 
 // The fields in which the user states facts about the host cluster that rules need: its platform, nodes,
 // zones, Kubernetes version and the licence.

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
-import type { Cluster } from '../../core/index.ts'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import { languageId, translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
 import { readingMessages as messages } from './reading-messages.ts'
+import type { Cluster } from '../../core/config.ts'
 
 // Describes the facts that were read from the host cluster with kubectl, and how old they are.
 

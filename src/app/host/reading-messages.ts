@@ -1,5 +1,5 @@
-import type { Fact } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
+import type { Fact } from '../../core/config.ts'
 
 // The texts of the dialog "Host cluster".
 

@@ -1,10 +1,10 @@
-import type { Cluster, Config, Patch } from '../../core/index.ts'
 import {
   type HostFacts,
   summariseHostCluster,
   type HostReading,
   mergeHostFacts,
 } from '../../core/cluster/host/index.ts'
+import type { Patch, Config, Cluster } from '../../core/config.ts'
 
 // Builds the config patches that store or remove the facts read from a host cluster. The facts also fill in
 // the questions about the host (platform, version, nodes and zones) that the user has not answered.

@@ -1,9 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, type Config } from '../../core/index.ts'
+import { defaultConfig } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { setImportText, useImportState } from './import-session.ts'
 import { caseText } from './imported.fixture.ts'
+import type { Config } from '../../core/config.ts'
 
 const withReplicas: Config = {
   ...defaultConfig,

@@ -3,10 +3,7 @@ import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   convertPrivateSettingsToTodos,
   defaultConfig,
-  type FactId,
   renameToMatchSelectors,
-  type Patch,
-  type Release,
   renameRelease,
   readPrivateSettingPaths,
   type ToolId,
@@ -21,6 +18,7 @@ import { dispatch } from '../base/state/dispatch.ts'
 import { setUserFiles } from '../base/state/own-files.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { beginDraft } from '../drafts/keep-drafts.ts'
+import type { Release, Patch, FactId } from '../../core/config.ts'
 
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.

@@ -1,5 +1,4 @@
 import { useId } from 'react'
-import type { Fleet } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Segments } from '../../ui/Choices.tsx'
@@ -10,6 +9,7 @@ import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { formatTotalFootprint } from '../summary/totals.ts'
 import styles from './Install.module.css'
+import type { Fleet } from '../../core/config.ts'
 
 // The question "How many?" on the Install step. One configuration can install one virtual cluster, several,
 // or one for each pull request; the config calls this the "fleet".

@@ -1,9 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
-import { defaultConfig, type Config } from '../../core/index.ts'
+import { defaultConfig } from '../../core/index.ts'
 import { findToolFileName } from '../base/text/tool-file-name.ts'
 import { setExportChoices } from '../export/choices.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
+import type { Config } from '../../core/config.ts'
 
 const named: Config = {
   ...defaultConfig,

@@ -1,13 +1,6 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import {
-  type Config,
-  equals,
-  formatPath,
-  isPathPrefix,
-  createYamlLocator,
-  type Path,
-} from '../../core/index.ts'
+import { equals, formatPath, isPathPrefix, createYamlLocator, type Path } from '../../core/index.ts'
 import { findBlocks, hidesLine } from '../../editor/blocks.ts'
 import type { LineRequest } from '../../editor/CodePane.tsx'
 import { toEditorText } from '../../editor/text.ts'
@@ -28,6 +21,7 @@ import { compareFiles, type ValuesDifference, type PathTest } from './changed-li
 import { generatedManifestPattern } from './long-blocks.ts'
 import { messages } from './messages.ts'
 import { subscribeToFieldChoice } from './on-field-chosen.ts'
+import type { Config } from '../../core/config.ts'
 
 // Makes the values editor follow the form. It decides which lines to mark and scroll to, for the current
 // step, the field in use, or the last change.

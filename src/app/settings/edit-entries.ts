@@ -1,13 +1,6 @@
-import {
-  asMap,
-  describeField,
-  get,
-  type JsonObject,
-  asList,
-  type Patch,
-  type Path,
-} from '../../core/index.ts'
+import { asMap, describeField, get, type JsonObject, asList, type Path } from '../../core/index.ts'
 import type { QuestionInput } from '../../wizard/form/step.ts'
+import type { Patch } from '../../core/config.ts'
 
 // Builds the config patches that add and remove entries of lists and maps in the view "All settings".
 

@@ -1,11 +1,12 @@
 import { describe as suite, expect, test } from 'vitest'
-import { type Config, describeField, listLifetimes, loadCatalog, minors } from '../../core/index.ts'
+import { describeField, listLifetimes, loadCatalog, minors } from '../../core/index.ts'
 import { clicked, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { buildSearchIndex, searchSettings } from '../../wizard/search/search.ts'
 import { getEntryAnchor, formSteps, listFieldSets } from '../../wizard/steps/pages.ts'
 import { isEntryShown } from '../form/shown.ts'
 import { listSearchGuides } from './guides.ts'
 import { findSearchResultTarget } from './landing.ts'
+import type { Config } from '../../core/config.ts'
 
 async function searchIn(config: Config) {
   const catalog = await loadCatalog(config.chart)

@@ -1,4 +1,4 @@
-import { type Config, defaultConfig, memoizeRecent } from '../../core/index.ts'
+import { defaultConfig, memoizeRecent } from '../../core/index.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { isSameConfig } from '../base/text/describe-config.ts'
 import { isLinkFragment } from '../base/routing/link-fragment.ts'
@@ -12,6 +12,7 @@ import {
 } from '../base/routing/route.ts'
 import { getWizardState, subscribe } from '../base/state/store.ts'
 import { newConfig } from '../base/state/version-advice.ts'
+import type { Config } from '../../core/config.ts'
 
 // Keeps the current configuration encoded in the URL of the address bar, so that a bookmark restores it.
 

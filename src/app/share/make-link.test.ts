@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { apply, type Config, decodeLink, defaultConfig } from '../../core/index.ts'
+import { apply, decodeLink, defaultConfig } from '../../core/index.ts'
 import { acted, clicked, controlsOf, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { previewLink } from './make-link.ts'
+import type { Config } from '../../core/config.ts'
 
 const linkTo = (config: Config) => previewLink({ config, view: viewOf(config) })
 

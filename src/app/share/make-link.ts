@@ -1,6 +1,5 @@
 import {
   findSettingComments,
-  type Config,
   defaultConfig,
   type EncodedLink,
   encodeLink,
@@ -8,6 +7,7 @@ import {
   findLinkContents,
 } from '../../core/index.ts'
 import { getWizardState, type WizardState } from '../base/state/store.ts'
+import type { Config } from '../../core/config.ts'
 
 // Creates the share link for the current configuration. "Free text" means values and comments in the link
 // that could contain a password, and that the user must therefore see first.

@@ -6,11 +6,10 @@ import {
   type DecodedLink,
   defaultConfig,
   encodeLink,
-  type Config,
-  type Edit,
   type Json,
 } from '../../core/index.ts'
 import { openPage, type TestPage, visitPage } from '../page.fixture.tsx'
+import type { Edit, Config } from '../../core/config.ts'
 
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
 const members = 'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'

@@ -1,9 +1,10 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { type Config, defaultConfig, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, type JsonObject } from '../../core/index.ts'
 import { dispatchAnswer, dispatchEdit } from '../base/state/dispatch.ts'
 import { saveTabState } from '../base/state/tab-state.ts'
 import { openPage, savedBy, type TestPage, visitPage } from '../page.fixture.tsx'
+import type { Config } from '../../core/config.ts'
 
 const main = (): ReturnType<typeof within> => within(screen.getByRole('main'))
 const listed = (name: RegExp): Promise<HTMLElement> =>

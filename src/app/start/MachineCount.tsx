@@ -1,8 +1,9 @@
-import { type Config, planMachines } from '../../core/index.ts'
+import { planMachines } from '../../core/index.ts'
 import { Segments } from '../../ui/Choices.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'
+import type { Config } from '../../core/config.ts'
 
 const offeredCounts = [1, 2, 3, 4, 5]
 

@@ -1,8 +1,10 @@
-import { type Config, isAtLeast, type Platform, resolveDeploymentMode } from '../../core/index.ts'
+import { isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
 import { hostlessPresets, platformOfMode } from '../../wizard/steps/start/presets.ts'
 import { dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from '../../ui/Cards.module.css'
+import type { Config } from '../../core/config.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // The question "Where will it run?" on the first step. The platform decides about storage and warnings.
 

@@ -1,4 +1,4 @@
-import { type Config, isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
+import { isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -7,6 +7,7 @@ import { actionsModule, dispatchAnswer, usePendingAnswer } from '../base/state/d
 import { memoSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
+import type { Config } from '../../core/config.ts'
 
 // The cards on the first step with the most common starting points (presets): ready-made configurations such
 // as "Highly available".

@@ -5,7 +5,6 @@ import {
   type Json,
   renameToMatchSelectors,
   parseKubeVersion,
-  type PreviousRelease,
 } from '../../core/index.ts'
 import {
   chartField,
@@ -27,6 +26,7 @@ import { answerEach, type LineProblem } from '../lines.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues, type FindingJson, toFindingsJson, toPurposeFields } from './check-values.ts'
 import { optionValues } from '../options/common.ts'
+import type { PreviousRelease } from '../../core/config.ts'
 
 // `lint --batch`: each line of JSON describes one configuration, and is answered with its findings.
 

@@ -2,15 +2,13 @@ import {
   allUnsureAnswerIds,
   type AnsweredCheck,
   getPatchCatalog,
-  type Cluster,
-  type Config,
+  getLatestPatchCatalog,
   type ContextField,
   defaultConfig,
   type Finding,
   type Fix,
   get,
   type HostCheck,
-  type Intent,
   isPathPrefix,
   type LoadedChart,
   parseKubeVersion,
@@ -31,6 +29,7 @@ import { type SurroundingFiles, describeSurroundings } from './surroundings.ts'
 import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
 import type { LoadedRelease } from '../inputs.ts'
 import type { HostOptions } from '../options/common.ts'
+import type { Intent, Config, Cluster } from '../../core/config.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
 // file itself.
@@ -183,7 +182,7 @@ export function isInstalled({ kind, installer, origin }: ImportedRelease): boole
 function selectPatchRelease(version: LoadedChart, statedVersion: string | null): LoadedChart {
   const statedMinor = statedVersion?.replace(/\.\d+$/, '')
   if (statedVersion === null || statedMinor !== version.catalog.minor) return version
-  const isLatestPatch = version.catalog === getPatchCatalog(version.catalog, undefined)
+  const isLatestPatch = version.catalog === getLatestPatchCatalog(version.catalog)
   return isLatestPatch ? { ...version, catalog: getPatchCatalog(version.catalog, statedVersion) } : version
 }
 

@@ -1,6 +1,5 @@
 import {
   apply,
-  type Config,
   equals,
   type Fix,
   isObject,
@@ -8,11 +7,11 @@ import {
   type JsonObject,
   type LoadedChart,
   type Path,
-  type Release,
   dumpValuesYaml,
 } from '../../core/index.ts'
 import { redact } from '../../core/cluster/secrets/index.ts'
 import type { KnownSecrets } from '../secrets/known-secrets.ts'
+import type { Release, Config } from '../../core/config.ts'
 
 // The `fix` of a finding in the JSON output. It contains the whole fixed values file, unless that would
 // reveal a secret.

@@ -1,8 +1,6 @@
 import {
   apply,
-  type Config,
   diffValues,
-  type Edit,
   type Finding,
   isPathPrefix,
   type JsonObject,
@@ -17,6 +15,7 @@ import {
 } from '../../repositories/index.ts'
 import type { ExitCode, Io } from '../command.ts'
 import { formatChangedPaths, saveFixed } from './repair.ts'
+import type { Edit, Config } from '../../core/config.ts'
 
 // `lint --fix --write` for a repository. Each fix is written to the file that sets the value. If some fixes
 // cannot be written, for example because other virtual clusters share the value, a second attempt writes the

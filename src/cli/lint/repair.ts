@@ -1,7 +1,6 @@
 import { type DeriveEnvironment, deriveManifests } from '../../core/derive.ts'
 import {
   apply,
-  type Config,
   diffValues,
   equals,
   type Finding,
@@ -9,7 +8,6 @@ import {
   formatPath,
   noPresetStart,
   type PathChange,
-  type Release,
 } from '../../core/index.ts'
 import { type ExitCode, type Io, printExact, createNodeEnvironment, type CommandInput } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
@@ -23,6 +21,7 @@ import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namesp
 import type { LoadedRelease } from '../inputs.ts'
 import { findNearestMinor } from '../charts.ts'
 import { getLintExitCode, type FailOn, type ReportOptions } from './options.ts'
+import type { Release, Config } from '../../core/config.ts'
 
 // `lint --fix` for a single file: applies the safe fixes, and prints or saves the result.
 

@@ -1,6 +1,5 @@
 import {
   type HostCheck,
-  type Fact,
   formatPath,
   type Finding,
   severities,
@@ -17,6 +16,7 @@ import { isProminent, locateFindings, mergeEqualFindings, type LocatedFinding } 
 import { formatSarif } from './sarif.ts'
 import type { LintTarget } from './folder-targets.ts'
 import type { FailOn, ReportOptions } from './options.ts'
+import type { Fact } from '../../core/config.ts'
 
 // Formats the findings of `lint` as text or JSON. `sarif.ts` has the third format.
 

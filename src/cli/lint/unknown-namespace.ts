@@ -1,13 +1,6 @@
 import { derive, rules, type DeriveEnvironment } from '../../core/derive.ts'
-import {
-  type Config,
-  type Finding,
-  type Fix,
-  get,
-  type HostCheck,
-  type LoadedChart,
-  type View,
-} from '../../core/index.ts'
+import { type Finding, type Fix, get, type HostCheck, type LoadedChart, type View } from '../../core/index.ts'
+import type { Config } from '../../core/config.ts'
 
 // A values file does not say in which namespace it is installed, so `lint` renders it with an example. This
 // module keeps that example out of the results: a printed command with a made-up namespace could reach

@@ -1,15 +1,7 @@
-import {
-  type Intent,
-  type Licence,
-  type Platform,
-  platformIds,
-  type Release,
-  severities,
-  type Severity,
-  type ToolId,
-  toolIds,
-} from '../../core/index.ts'
+import { platformIds, severities, type Severity, type ToolId, toolIds } from '../../core/index.ts'
 import type { OptionTable, OptionValues } from './table.ts'
+import type { Release, Licence, Intent } from '../../core/config.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Options that several commands share. `table.ts` explains the fields of a declaration.
 

@@ -13,7 +13,7 @@ import {
   type RenderedRelease,
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
-import { type Installer, equals, type JsonObject } from '../../core/index.ts'
+import { equals, type JsonObject } from '../../core/index.ts'
 import { type InputFiles, type NewWarning, type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
 import {
   type ChangedFile,
@@ -31,6 +31,7 @@ import { type Input, getInputName, nativeCodec, createNodeEnvironment } from '..
 import { createTeamCheck } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
 import { describeSavingFiles } from './save-files.ts'
+import type { Installer } from '../../core/config.ts'
 
 // Plans one change for `plan --from FILE --to FILE`: asks the core for its effects and steps.
 //

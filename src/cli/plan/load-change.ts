@@ -2,11 +2,9 @@ import { buildPreviousRelease, type RenderedRelease } from '../../core/cluster/c
 import type { Team } from '../../core/checks/team/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
-  type Config,
   defaultConfig,
   resolveDeploymentMode,
   formatPath,
-  type Installer,
   resolveInstaller,
   type JsonObject,
   type LoadedChart,
@@ -37,6 +35,7 @@ import {
   readSide,
   resolveHeaders,
 } from './sides.ts'
+import type { Installer, Config } from '../../core/config.ts'
 
 // Reads the two sides of `plan --from FILE --to FILE`, and decides their chart versions, release names and
 // installer.

@@ -4,7 +4,6 @@ import {
   isLaterPatch,
   type LoadedChart,
   parsePatchNumber,
-  type Release,
 } from '../../core/index.ts'
 import {
   dropHeaderVersion,
@@ -18,6 +17,7 @@ import { addDependencyVersions } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { ChangeInput } from './options.ts'
 import { acceptImport } from '../inputs.ts'
+import type { Release } from '../../core/config.ts'
 
 // A change has two sides: what runs now (`--from`), and what should run (`--to`). This module reads each
 // side, and decides its chart version.

@@ -30,5 +30,5 @@ export const readChartFiles = async (path: string): Promise<Uint8Array | readonl
  */
 export async function openChart(path: string, anyChart = false): Promise<PackageVersion> {
   const { openPackage } = await importPackageSupport()
-  return openPackage(await readChartFiles(path), Date.now(), anyChart)
+  return openPackage(await readChartFiles(path), Date.now(), { acceptsAnyChart: anyChart })
 }

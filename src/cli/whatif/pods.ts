@@ -14,9 +14,9 @@ import {
   drainAllNodes,
   summariseResilience,
 } from '../../core/cluster/failures/index.ts'
-import type { Release } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import type { NodeFailure } from './node-failure.ts'
+import type { Release } from '../../core/config.ts'
 
 // The result of `whatif` for a virtual cluster on a host cluster. It is printed as JSON, so its field names
 // are published. `outlives` says whether the API survives the failure of any one node or zone.

@@ -1,8 +1,9 @@
 import { type Catalog, getInstalledCatalog } from './catalog/catalog.ts'
-import type { Chart, RenderInput } from './render/chart.ts'
+import type { HelmRejection } from './catalog/validate.ts'
+import type { Chart, RenderInput, RenderResult } from './render/chart.ts'
 import { type Config, defaultKubeVersion } from '../config.ts'
 import type { FastEncodings } from '../text/go/encodings.ts'
-import type { JsonObject } from '../text/json.ts'
+import type { JsonObject, Path } from '../text/json.ts'
 import { minimiseOverrides } from '../text/values/coalesce.ts'
 import { PathSet } from '../text/values/path-set.ts'
 import { get } from '../text/values/tree.ts'
@@ -12,23 +13,6 @@ import { isPlaceholder, findPlaceholderPaths, removePlaceholders } from '../text
 // Renders a config as `helm template` would. A config holds the user's overrides, the release and facts about
 // the host cluster. Merging the overrides with the chart defaults gives the effective values, which the
 // templates read.
-
-/**
- * Combines the effective `values` with the config's release and Kubernetes version, as `Chart.render` needs
- * them.
- */
-export const buildRenderInput = (
-  { release, cluster }: Config,
-  values: JsonObject,
-  codec?: FastEncodings,
-  chartVersion?: string,
-): RenderInput => ({
-  values,
-  release,
-  kubeVersion: cluster.kubeVersion ?? defaultKubeVersion,
-  chartVersion,
-  codec,
-})
 
 /**
  * A loaded chart version: its catalog (defaults, schema and descriptions of settings), and the functions that
@@ -46,78 +30,135 @@ export interface LoadedChart {
   readonly between?: readonly LoadedChart[]
 }
 
+interface MergedValues {
+  /** The catalog of the exact chart version that the config installs, such as 0.36.0. */
+  readonly catalog: Catalog
+  /** The overrides without those that equal a default. */
+  readonly minimal: JsonObject
+  readonly effective: JsonObject
+}
+
+interface MergedConfig extends MergedValues {
+  readonly effectiveOf: (overrides: JsonObject) => JsonObject
+}
+
+export interface RenderedConfig extends MergedValues {
+  /** The violations of the chart's schema. */
+  readonly rejections: readonly HelmRejection[]
+  /** Null if there are rejections, because nothing is rendered then. */
+  readonly result: RenderResult | null
+}
+
+/** Merges, validates and renders a config, like `helm template`. */
+export function renderConfig(
+  config: Config,
+  loadedChart: LoadedChart,
+  encodings?: FastEncodings,
+): RenderedConfig {
+  const { chart } = loadedChart
+  const mergedConfig = mergeConfigValues(config, loadedChart)
+  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = mergedConfig
+  // A chart that the user supplied keeps the version in its Chart.yaml.
+  const chartVersion = catalog.own ? undefined : catalog.chartVersion
+  const { valuesToRender, rejections } = validateDespitePlaceholders(mergedConfig, chart, chartVersion)
+  const renderResult =
+    rejections.length > 0
+      ? null
+      : chart.render(buildRenderInput(config, valuesToRender, encodings, chartVersion))
+  return { catalog, minimal: minimalOverrides, effective: effectiveValues, rejections, result: renderResult }
+}
+
 /**
- * Returns a function that merges overrides with the defaults of the catalog's exact patch release.
- * `chart.effective` alone uses those of the minor version's latest patch release, which can differ.
+ * Merges a config's overrides with the defaults of the exact chart version that it installs, without
+ * rendering.
+ */
+export function mergeConfigValues(
+  config: Config,
+  { catalog: minorCatalog, chart }: LoadedChart,
+): MergedConfig {
+  const catalog = getInstalledCatalog(config, minorCatalog)
+  const minimalOverrides = minimiseOverrides(catalog.defaults, config.overrides)
+  const mergeWithDefaults = createValuesMerger({ catalog, chart })
+  return {
+    catalog,
+    minimal: minimalOverrides,
+    effective: mergeWithDefaults(minimalOverrides),
+    effectiveOf: mergeWithDefaults,
+  }
+}
+
+/**
+ * Returns a function that merges overrides with the defaults of the catalog's exact version, such as 0.36.0.
+ * Left to itself, the chart uses those of the latest 0.36.x, which can differ.
  */
 export function createValuesMerger({ catalog, chart }: LoadedChart): (overrides: JsonObject) => JsonObject {
   return (overrides) => chart.effective(overrides, catalog.chartVersion)
 }
 
 /**
- * Merges a config's overrides with the defaults of the installed patch release, without rendering. Returns
- * that release's `catalog`, the overrides without repeated defaults (`minimal`), the values that templates
- * see (`effective`), and the merge function (`effectiveOf`).
+ * Combines the effective values with the config's release and Kubernetes version, as `Chart.render` needs
+ * them.
  */
-export function mergeConfigValues(config: Config, { catalog, chart }: LoadedChart) {
-  const patchCatalog = getInstalledCatalog(config, catalog)
-  const minimal = minimiseOverrides(patchCatalog.defaults, config.overrides)
-  const effectiveOf = createValuesMerger({ catalog: patchCatalog, chart })
-  return { catalog: patchCatalog, minimal, effective: effectiveOf(minimal), effectiveOf }
+export function buildRenderInput(
+  { release, cluster }: Config,
+  values: JsonObject,
+  encodings?: FastEncodings,
+  chartVersion?: string,
+): RenderInput {
+  return {
+    values,
+    release,
+    kubeVersion: cluster.kubeVersion ?? defaultKubeVersion,
+    chartVersion,
+    codec: encodings,
+  }
 }
 
 /**
- * Merges, validates and renders a config, like `helm template`. Returns the values as `mergeConfigValues`
- * does, the schema violations (`rejections`), and the render `result`, which is null if there are violations.
+ * Validates the values against the schema. A placeholder such as `replicas: ${REPLICAS}` is a string and
+ * fails the schema. So if there are violations, the defaults take the place of all placeholders, and the rest
+ * can still render.
  */
-export function renderConfig(config: Config, version: LoadedChart, codec?: FastEncodings) {
-  const { chart } = version
-  const { catalog, minimal, effective, effectiveOf } = mergeConfigValues(config, version)
-  // `catalog.own` marks a chart package that the user supplied, which keeps the version in its Chart.yaml.
-  const chartVersion = catalog.own ? undefined : catalog.chartVersion
+function validateDespitePlaceholders(
+  mergedConfig: MergedConfig,
+  chart: Chart,
+  chartVersion: string | undefined,
+): { readonly valuesToRender: JsonObject; readonly rejections: readonly HelmRejection[] } {
+  const { minimal: minimalOverrides, effective: effectiveValues } = mergedConfig
+  const rejections = chart.rejections(effectiveValues, chartVersion)
+  if (rejections.length === 0) return { valuesToRender: effectiveValues, rejections }
 
-  let valuesToRender = effective
-  let rejections = chart.rejections(effective, chartVersion)
-  // A placeholder such as `replicas: ${REPLICAS}` is a string and fails the schema. Use the default there, so
-  // that the rest renders.
-  const literalOverrides = rejections.length > 0 ? removePlaceholders(minimal) : minimal
-  // `removePlaceholders` returns the same object if there are none.
-  if (literalOverrides !== minimal) {
-    valuesToRender = effectiveOf(literalOverrides)
-    rejections = [
-      ...chart.rejections(valuesToRender, chartVersion),
-      ...findHiddenRejections(rejections, minimal, literalOverrides, catalog),
-    ]
-  }
+  const overridesWithoutPlaceholders = removePlaceholders(minimalOverrides)
+  const hasPlaceholders = overridesWithoutPlaceholders !== minimalOverrides
+  if (!hasPlaceholders) return { valuesToRender: effectiveValues, rejections }
 
-  const result =
-    rejections.length > 0 ? null : chart.render(buildRenderInput(config, valuesToRender, codec, chartVersion))
-  return { catalog, minimal, effective, rejections, result }
+  const valuesToRender = mergedConfig.effectiveOf(overridesWithoutPlaceholders)
+  const remainingRejections = chart.rejections(valuesToRender, chartVersion)
+  const hiddenRejections = findHiddenRejections(rejections, mergedConfig, overridesWithoutPlaceholders)
+  return { valuesToRender, rejections: [...remainingRejections, ...hiddenRejections] }
 }
 
 /**
  * Finds the real schema violations that removing the placeholders would hide: an unknown key whose value is a
  * placeholder, or an invalid item in a list that was removed because another item has a placeholder.
- * @param overrides the overrides with placeholders
- * @param literalOverrides the same overrides without them
  */
 function findHiddenRejections(
-  rejections: ReturnType<Chart['rejections']>,
-  overrides: JsonObject,
-  literalOverrides: JsonObject,
-  catalog: LoadedChart['catalog'],
-) {
-  const placeholderPaths = new PathSet(findPlaceholderPaths(overrides))
-  return rejections.filter(({ path }) => {
-    if (!path) return false
-    const wasRemoved = get(overrides, path) !== undefined && get(literalOverrides, path) === undefined
-    if (!wasRemoved) return false
-    // An item without a placeholder, which was removed together with its list.
-    if (!placeholderPaths.overlaps(path)) return true
-    // The value is a placeholder, so only an unknown key is a real violation.
-    const hasPlaceholderKey = path.some((key) => isPlaceholder(key))
-    return !hasPlaceholderKey && describeField(catalog, path) === null
-  })
+  rejections: readonly HelmRejection[],
+  { catalog, minimal: minimalOverrides }: MergedValues,
+  overridesWithoutPlaceholders: JsonObject,
+): readonly HelmRejection[] {
+  const placeholderPaths = new PathSet(findPlaceholderPaths(minimalOverrides))
+  const wasRemoved = (path: Path): boolean =>
+    get(minimalOverrides, path) !== undefined && get(overridesWithoutPlaceholders, path) === undefined
+  const isRealViolation = (path: Path): boolean => {
+    const involvesPlaceholder = placeholderPaths.overlaps(path)
+    return !involvesPlaceholder || isUnknownSetting(catalog, path)
+  }
+  return rejections.filter(({ path }) => path && wasRemoved(path) && isRealViolation(path))
 }
 
-export type RenderedConfig = ReturnType<typeof renderConfig>
+function isUnknownSetting(catalog: Catalog, path: Path): boolean {
+  // A key such as `${NAME}` may become a valid one when it is substituted.
+  const hasPlaceholderKey = path.some((key) => isPlaceholder(key))
+  return !hasPlaceholderKey && describeField(catalog, path) === null
+}

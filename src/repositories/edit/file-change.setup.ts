@@ -5,10 +5,11 @@ import { execFileSync } from '../../testing/child-process.setup.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
-import { apply, type Config, defaultConfig, noPresetStart } from '../../core/index.ts'
+import { apply, defaultConfig, noPresetStart } from '../../core/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { planFileChange } from './file-change.ts'
 import { importAllClusters } from './write-back.ts'
+import type { Config } from '../../core/config.ts'
 /**
  * Test helper: opens a virtual cluster from `files` as the page does, applies `change`, and returns what the
  * Apply step shows.

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { apply, type Config } from '../../core/index.ts'
+import { apply } from '../../core/index.ts'
 import { changeInFiles } from './file-change.setup.ts'
 import { application, filesOf, helmCommand, release, type Texts } from './files.fixture.ts'
+import type { Config } from '../../core/config.ts'
 
 const logText = (config: Config): Config =>
   apply(config, { edits: [{ op: 'set', path: ['logging', 'encoding'], value: 'text' }] })

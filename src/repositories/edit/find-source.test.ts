@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, type PreviousRelease } from '../../core/index.ts'
+import { apply, defaultConfig } from '../../core/index.ts'
 import { getUsualFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import { application, filesOf, logs, release, type Texts } from './files.fixture.ts'
 import { findConfiguredCluster, findFilesToEdit } from './find-source.ts'
 import { importAllClusters } from './write-back.ts'
+import type { PreviousRelease } from '../../core/config.ts'
 
 const running = (previous: Partial<PreviousRelease> = {}) =>
   apply(defaultConfig, {

@@ -1,12 +1,13 @@
 import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { dropHeaderVersion, type ImportedRelease } from '../../core/exchange/import/index.ts'
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import { type Config, equals, resolveInstaller, memoizeRecent, readValues } from '../../core/index.ts'
+import { equals, resolveInstaller, memoizeRecent, readValues } from '../../core/index.ts'
 import { getUsualFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import { importAllClusters } from './write-back.ts'
+import type { Config } from '../../core/config.ts'
 
 // Finds the files in which the virtual cluster of the form is defined, so that a change can be written back
 // to them. `config.cluster.previous` is the state that the user imported, which we take to be running.

@@ -7,12 +7,12 @@ import {
   type JsonObject,
   type Path,
   type PathChange,
-  type Release,
   toEdit,
 } from '../../core/index.ts'
 import { listClusterPaths } from '../evaluate/traced-cluster.ts'
 import { type FileLine, getTraced } from '../evaluate/traced.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
+import type { Release } from '../../core/config.ts'
 
 // Applies a change of one virtual cluster to its "relatives": the other virtual clusters of the
 // same tool that share a file with it, such as the overlays of one Kustomize base.

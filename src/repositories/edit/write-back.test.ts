@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
-import { apply, type Config } from '../../core/index.ts'
+import { apply } from '../../core/index.ts'
 import { listManualInstructions, formatGitPatch } from './describe-edits.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { filesOf, logs, release } from './files.fixture.ts'
 import { importAllClusters, type DesiredReleaseState, writeBack } from './write-back.ts'
+import type { Config } from '../../core/config.ts'
 
 const withLogs = '  values:\n    logging:\n      encoding: console # for people\n'
 

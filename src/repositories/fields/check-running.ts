@@ -1,11 +1,12 @@
 import type { Changes } from '../../core/cluster/changes/index.ts'
-import { type Config, resolveInstaller, memoizeRecent } from '../../core/index.ts'
+import { resolveInstaller, memoizeRecent } from '../../core/index.ts'
 import { getUsualFileName } from '../../core/operate/plan/plan.ts'
 import { findConfiguredCluster } from '../edit/find-source.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { compareInstallers } from './compare-installers.ts'
 import { findDefinition } from './find-definition.ts'
 import type { InstallerReport } from './installer-report.ts'
+import type { Config } from '../../core/config.ts'
 
 // Checks the fields of a release's installer, such as a Flux HelmRelease, for the virtual cluster that is
 // being edited in the form.

@@ -263,7 +263,7 @@ async function assessUpgrade(
     release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
   }
   const isNewCluster = false
-  const advisedMinor = adviseVersion(buildSupportContext(input, options), isNewCluster).minor
+  const advisedMinor = adviseVersion(buildSupportContext(input, options), { isNewCluster }).minor
   return findUpgradeOutlook(runningRelease, advisedMinor, options.codec)
 }
 

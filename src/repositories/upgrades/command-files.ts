@@ -1,9 +1,9 @@
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import type { Installer } from '../../core/index.ts'
 import type { OwnerLink } from '../evaluate/traced-cluster.ts'
 import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
 import { findTerraformInputs } from './terraform-inputs.ts'
+import type { Installer } from '../../core/config.ts'
 
 /**
  * Derives the facts that the commands of a plan need from the user's files: the file names to use, whether

@@ -1,5 +1,4 @@
 import { getLatestPatchVersion } from '../../core/chart/catalog/later-patches.ts'
-import type { Installer } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { getPatchCatalog, minors } from '../../core/chart/catalog/catalog.ts'
@@ -14,7 +13,7 @@ import {
   summariseEffect,
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
-import { type Config, defaultConfig } from '../../core/config.ts'
+import { type Installer, type Config, defaultConfig } from '../../core/config.ts'
 import { renderReleaseForComparison, type LoadedChart } from '../../core/derive.ts'
 import { compareMinors, isAtLeast, parseMinorNumber } from '../../core/text/formats/minor.ts'
 import type { FastEncodings } from '../../core/text/go/encodings.ts'

@@ -26,7 +26,7 @@ export function formatSupportStatus({ state, until }: Support, formatDate: (date
 /** Explains why upgrades end before the newest version, or returns null if they do not. */
 export function describeUpgradeLimit(supportContext: SupportContext): string | null {
   const isNewCluster = false
-  const { minor } = adviseVersion(supportContext, isNewCluster)
+  const { minor } = adviseVersion(supportContext, { isNewCluster })
   const newest = minorsWithCandidatesLast[0]
   return newest !== undefined && newest !== minor && isForNewOnly(newest)
     ? t`Upgrades end at ${minor}, because vCluster ${newest} is recommended for new virtual clusters only.`

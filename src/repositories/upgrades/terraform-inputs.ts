@@ -4,11 +4,12 @@ import {
   readOnlyTfvarsFile,
   collectTerraformDefaults,
 } from '../../core/exchange/import/index.ts'
-import type { Installer, Json } from '../../core/index.ts'
+import type { Json } from '../../core/index.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 import { joinPath } from '../evaluate/index.ts'
 import type { NamedFile } from './identify.ts'
 import { canInstallRelease } from './installer-files.ts'
+import type { Installer } from '../../core/config.ts'
 
 // Decides whether we know all inputs of a Terraform module, so that a plan can offer a complete
 // `terraform apply`.

@@ -1,5 +1,6 @@
-import type { Config, Edit, JsonObject, Patch } from '../../core/index.ts'
+import type { JsonObject } from '../../core/index.ts'
 import type { QuestionEntry, QuestionInput } from '../form/step.ts'
+import type { Patch, Edit, Config } from '../../core/config.ts'
 
 /** The user answers a question of the wizard, for example by choosing a backing store. */
 export interface AnswerAction {

@@ -1,7 +1,8 @@
 // When the user changes the answer to a question, the old answer is saved in `config.aside`, with the values
 // to restore if the user switches back. The latest entry comes first, and its `choice` is the ID of the
 // question. The wizard reads and writes that list only through this module.
-import { apply, type Config, equals, type JsonObject, type SetAside } from '../../core/index.ts'
+import { apply, equals, type JsonObject } from '../../core/index.ts'
+import type { SetAside, Config } from '../../core/config.ts'
 
 /** Lists the earlier answers to a question, the latest first. */
 export const listEarlierAnswers = ({ aside }: Config, questionId: string): readonly SetAside[] =>

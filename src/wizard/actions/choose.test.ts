@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import {
-  type Config,
   type JsonObject,
   buildDisruptionBudgetManifest,
   defaultConfig,
@@ -11,6 +10,7 @@ import {
 import { redactConfig } from '../../core/exchange/share/index.ts'
 import { clicked, faultsOf, filled, firstVisit, resultOf, typed, viewOf } from './wander.fixture.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
+import type { Config } from '../../core/config.ts'
 
 const statefulSet = { highAvailability: { replicas: 3 } }
 const etcd = (backing: JsonObject): JsonObject => ({ controlPlane: { backingStore: { etcd: backing } } })

@@ -2,14 +2,12 @@ import {
   apply,
   applyEdit,
   isNewerThanChart,
-  type Config,
   diffValues,
   equals,
   get,
   isUneditedManifest,
   type JsonObject,
   type PathChange,
-  type SetAside,
   toEdit,
 } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
@@ -18,6 +16,7 @@ import { mergeChanges, withItemsInOrder } from '../set-ups/merge.ts'
 import { listEarlierAnswers, hasSavedValues, rewriteSavedValues, withEarlierAnswers } from './aside.ts'
 import { type LoadedCharts, type Question, buildQuestionInput } from './question-input.ts'
 import { updateSetUps } from './update-set-ups.ts'
+import type { SetAside, Config } from '../../core/config.ts'
 
 // Changes the answer to a question, and saves the settings that the new answer removes, so that switching
 // back restores them. A set-up is a feature that takes several settings, such as a proxy.

@@ -2,14 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { evaluateRepository, toPlainJson } from '../../repositories/index.ts'
 import { addScriptAndModuleClusters } from '../../repositories/upgrades/installers.ts'
-import {
-  apply,
-  type Config,
-  type Fleet,
-  type JsonObject,
-  mergeValuesFiles,
-  readValues,
-} from '../../core/index.ts'
+import { apply, type JsonObject, mergeValuesFiles, readValues } from '../../core/index.ts'
 import { proxyUrlInput } from '../steps/start/proxy.ts'
 import { fleetOutput, withEtcdMembers } from './fleet.fixture.ts'
 import {
@@ -23,6 +16,7 @@ import {
   viewOf,
 } from './wander.fixture.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
+import type { Fleet, Config } from '../../core/config.ts'
 
 const fleet: Fleet = {
   kind: 'several',

@@ -1,8 +1,8 @@
 import { probe, writeFleet } from '../../core/exchange/installers/fleet/index.ts'
 import type { FleetOutput } from '../../core/exchange/installers/fleet/writer.ts'
 import { getFleetSupport, type TargetId } from '../../core/exchange/installers/index.ts'
-import type { Config, Fleet } from '../../core/index.ts'
 import { acted, charts, firstVisit, typed, viewOf } from './wander.fixture.ts'
+import type { Fleet, Config } from '../../core/config.ts'
 
 /** The files that the page would offer for a fleet. */
 export function fleetOutput(config: Config, target: TargetId, fleet: Fleet): FleetOutput {

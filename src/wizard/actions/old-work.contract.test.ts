@@ -5,7 +5,6 @@ import { expect, test } from 'vitest'
 import { decodeLink, encodeAddress } from '../../core/exchange/share/index.ts'
 import {
   findBackupJob,
-  type Config,
   defaultConfig,
   type FileHeader,
   type Json,
@@ -16,6 +15,7 @@ import {
 import { withBudget } from '../steps/high-availability/budgets.ts'
 import { editFile } from './perform.ts'
 import { acted, clicked, filled, firstVisit, viewOf } from './wander.fixture.ts'
+import type { Config } from '../../core/config.ts'
 
 interface Line extends Record<'link' | 'address', { fragment: string; config: Config }> {
   id: string

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { apply, type Config, defaultConfig, noPresetStart, type Platform } from '../../core/index.ts'
+import { apply, defaultConfig, noPresetStart } from '../../core/index.ts'
 import { buildDottedEdit, getDottedValue } from '../form/conditions.ts'
 import { filledIn } from '../steps/access/access.fixture.ts'
 import { proxyUrlInput } from '../steps/start/proxy.ts'
@@ -20,6 +20,8 @@ import {
   typedText,
   viewOf,
 } from './wander.fixture.ts'
+import type { Config } from '../../core/config.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 const at = ({ overrides }: Config, path: string) => getDottedValue(overrides, path)
 const startOf = (config: Config) => controlsOf(config).find(({ name }) => name === 'preset')

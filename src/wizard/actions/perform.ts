@@ -1,4 +1,4 @@
-import { apply, type Config, type Patch, get } from '../../core/index.ts'
+import { apply, get } from '../../core/index.ts'
 import { affectsQuestions, getQuestionById } from '../questions/index.ts'
 import { chooseStoreForFix } from '../steps/backing-store/prepare-fix.ts'
 import { presetQuestion, buildTeamQuestion } from '../steps/start/choices.ts'
@@ -15,6 +15,7 @@ import {
 import { changeAnswer } from './choose.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import { answerQuestion, buildSettingQuestion } from './rebase.ts'
+import type { Patch, Config } from '../../core/config.ts'
 
 // The entry point of the wizard: `perform` takes a config and a user action, and returns the new config.
 //

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
-import { apply, type Config, get, type Platform } from '../../core/index.ts'
+import { apply, get } from '../../core/index.ts'
 import { clicked, faultsOf, firstVisit, viewOf } from './wander.fixture.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
+import type { Config } from '../../core/config.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 const platforms = ['eks', 'gke', 'aks', 'openshift', 'bare-metal', 'kind'] as const
 

@@ -1,16 +1,8 @@
-import {
-  apply,
-  type Catalog,
-  type Config,
-  type Edit,
-  equals,
-  get,
-  type Manifest,
-  derivePartialView,
-} from '../../core/index.ts'
+import { apply, type Catalog, equals, get, type Manifest, derivePartialView } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { AnswerOption, QuestionEntry, QuestionInput } from '../form/step.ts'
 import { listEarlierAnswers, hasSavedValues } from './aside.ts'
+import type { Edit, Config } from '../../core/config.ts'
 
 // Defines how actions see a question of the wizard, such as "Which backing store?": as a pair of functions
 // that read the answer from the config and write a new one.

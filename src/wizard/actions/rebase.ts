@@ -1,9 +1,10 @@
-import { type Config, get, type Path, toEdit } from '../../core/index.ts'
+import { get, type Path, toEdit } from '../../core/index.ts'
 import { affectsQuestions, questions } from '../questions/index.ts'
 import type { QuestionDisplay } from '../questions/question.ts'
 import { listAnswersReplacedLater, listEarlierAnswers } from './aside.ts'
 import { type LoadedCharts, type Question, buildQuestionInput, withEdits } from './question-input.ts'
 import { changeAnswer } from './choose.ts'
+import type { Config } from '../../core/config.ts'
 
 // Lets the user take back an answer after having answered other questions that depend on it. As in a Git
 // rebase, the later answers are undone, the answer is taken back, and the later answers are given again.

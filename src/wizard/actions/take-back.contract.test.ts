@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Config, diffValues, formatPath } from '../../core/index.ts'
+import { diffValues, formatPath } from '../../core/index.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import {
@@ -12,6 +12,7 @@ import {
   shownEntries,
   typed,
 } from './wander.fixture.ts'
+import type { Config } from '../../core/config.ts'
 
 // Until the visitor chooses a starting point, the platform does.
 const start = { ...firstVisit(), start: { ...firstVisit().start, isGiven: undefined } }

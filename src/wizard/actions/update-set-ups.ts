@@ -1,4 +1,4 @@
-import { apply, type Config, equals } from '../../core/index.ts'
+import { apply, equals } from '../../core/index.ts'
 import type { QuestionInput } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import { withoutSetUp } from '../set-ups/items.ts'
@@ -6,6 +6,7 @@ import { mergeChanges } from '../set-ups/merge.ts'
 import type { SetUp } from '../set-ups/set-up.ts'
 import { listEarlierAnswers, withEarlierAnswers } from './aside.ts'
 import { type LoadedCharts, buildQuestionInput } from './question-input.ts'
+import type { Config } from '../../core/config.ts'
 
 // Keeps set-ups consistent with the rest of the config after a change. A set-up is a feature that takes
 // several settings, such as etcd backups. It may require something (etcd), and it may need settings elsewhere

@@ -2,7 +2,6 @@ import fc from 'fast-check'
 import { afterAll, expect, test, vi } from 'vitest'
 import { toSparseConfig } from '../../core/exchange/share/index.ts'
 import {
-  type Config,
   defaultConfig,
   diffValues,
   equals,
@@ -41,6 +40,7 @@ import {
   viewOf,
 } from './wander.fixture.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
+import type { Config } from '../../core/config.ts'
 
 const numRuns = isExhaustive ? 100 : 3
 vi.setConfig({ testTimeout: 60_000 + numRuns * 2000 })

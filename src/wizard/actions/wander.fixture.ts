@@ -1,7 +1,6 @@
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { derive, type LoadedChart, deriveManifests } from '../../core/derive.ts'
 import {
-  type Config,
   defaultConfig,
   resolveDeploymentMode,
   type Json,
@@ -21,6 +20,7 @@ import { buildSyncedKindQuestion, listSyncedKinds } from '../steps/workloads/syn
 import type { Action, AnswerAction } from './action.ts'
 import { type LoadedCharts, buildQuestionInput as choiceInputOf, type Question } from './question-input.ts'
 import { perform } from './perform.ts'
+import type { Config } from '../../core/config.ts'
 
 const loaded = new Map<string, LoadedChart | null>()
 for (const minor of minors) loaded.set(minor, await loadVersion(minor))

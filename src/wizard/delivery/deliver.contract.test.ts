@@ -8,9 +8,7 @@ import { joinScriptParts, type TargetId } from '../../core/exchange/installers/i
 import { targets } from '../../core/exchange/installers/shared/target-input.fixture.ts'
 import {
   apply,
-  type Config,
   defaultConfig,
-  type Fleet,
   get,
   isToolId,
   type Json,
@@ -24,6 +22,7 @@ import { acted, typed, viewOf } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
 import type { Delivery } from './deliver.ts'
 import { findSecrets, listSecretChoices } from './secrets.ts'
+import type { Fleet, Config } from '../../core/config.ts'
 
 const mark = 'Tr0ub4dor'
 /** Has the syntax of the shell, sed, Terraform, Flux and Go templates. */

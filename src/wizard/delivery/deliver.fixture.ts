@@ -1,9 +1,10 @@
 import type { TargetId } from '../../core/exchange/installers/index.ts'
-import { apply, type Config, type Fleet, isToolId } from '../../core/index.ts'
+import { apply, isToolId } from '../../core/index.ts'
 import { acted, charts, viewOf } from '../actions/wander.fixture.ts'
 import { deliver, type Delivery } from './deliver.ts'
 import type { DeliveryRequest } from './request.ts'
 import type { SecretChoice } from './secrets.ts'
+import type { Fleet, Config } from '../../core/config.ts'
 
 interface Wanted extends Partial<Pick<DeliveryRequest, 'parcel' | 'ociChart' | 'link' | 'answers'>> {
   readonly fleet?: Fleet

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { joinScriptParts } from '../../core/exchange/installers/index.ts'
-import { apply, type Config, defaultConfig, type Fleet } from '../../core/index.ts'
+import { apply, defaultConfig } from '../../core/index.ts'
 import { delivered } from './deliver.fixture.ts'
 import type { Delivery } from './deliver.ts'
+import type { Fleet, Config } from '../../core/config.ts'
 
 const password = 'Zq7hunter2x'
 const link = 'https://wizard.example/#2.abc'

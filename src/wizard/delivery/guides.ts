@@ -19,10 +19,10 @@ import {
   buildTargetValues,
   type ValuesDelivery,
 } from '../../core/exchange/installers/index.ts'
-import type { Fleet } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
 import type { BoundChart, DeliveryRequest } from './request.ts'
 import { buildFleetReadme, withShareLink } from './file-notes.ts'
+import type { Fleet } from '../../core/config.ts'
 
 // Builds the install guide for one virtual cluster or for a fleet: the files for an installer such as Helm or
 // Flux (the "target"), and the steps to apply them.

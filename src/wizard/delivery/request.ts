@@ -1,7 +1,8 @@
 import type { Shell, TargetId } from '../../core/exchange/installers/index.ts'
-import type { Catalog, Config, View } from '../../core/index.ts'
+import type { Catalog, View } from '../../core/index.ts'
 import type { Action } from '../actions/action.ts'
 import type { SecretChoice } from './secrets.ts'
+import type { Config } from '../../core/config.ts'
 
 // The input of `deliver`, which computes the files and install steps that the user copies or downloads.
 

@@ -9,7 +9,6 @@ import {
 import {
   apply,
   coalesceValues,
-  type Config,
   type JsonObject,
   noPresetStart,
   memoizePerObject,
@@ -24,6 +23,7 @@ import { sampleOf } from '../../testing/test-depth.setup.ts'
 import { acted, charts, clicked, firstVisit, typed } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
 import { withSecretReferences } from './secret-references.ts'
+import type { Config } from '../../core/config.ts'
 
 const size = 'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size'
 const env = 'controlPlane.statefulSet.env'

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { apply, type Cluster, defaultConfig, type JsonObject } from '../../core/index.ts'
+import { apply, defaultConfig, type JsonObject } from '../../core/index.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import { withSecretReferences } from './secret-references.ts'
+import type { Cluster } from '../../core/config.ts'
 
 const rewritten = (overrides: JsonObject, cluster: Partial<Cluster> = {}) =>
   withSecretReferences(apply(defaultConfig, { overrides, cluster: { tool: 'argo-cd', ...cluster } }))

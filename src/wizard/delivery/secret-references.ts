@@ -2,7 +2,6 @@ import { redact } from '../../core/cluster/secrets/index.ts'
 import { isGitOps } from '../../core/exchange/installers/index.ts'
 import {
   apply,
-  type Config,
   controlPlaneEnvPath,
   listControlPlaneVariables,
   equals,
@@ -19,6 +18,7 @@ import {
 import { toTextOrFallback } from '../form/words.ts'
 import { buildSecretVariable } from '../form/variable-rows.ts'
 import { withLoginSecret } from '../steps/start/proxy.ts'
+import type { Config } from '../../core/config.ts'
 
 /** An environment variable whose value contains a password. */
 interface PasswordVariable {

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { type Cluster, defaultConfig } from '../../core/index.ts'
+import { defaultConfig } from '../../core/index.ts'
 import { delivered } from './deliver.fixture.ts'
 import { listSecretChoices } from './secrets.ts'
+import type { Cluster } from '../../core/config.ts'
 
 const saved = (text: string, invalidText: string | null = null) =>
   delivered({ ...defaultConfig, text, invalidText, overrides: parse(text) ?? {} }, 'helm', {

@@ -1,12 +1,7 @@
 import { type TargetId, getTarget } from '../../core/exchange/installers/index.ts'
 import { type Omission, redact, redactConfig } from '../../core/exchange/share/index.ts'
-import {
-  type Config,
-  resolveDeploymentMode,
-  getActiveFleet,
-  reviseText,
-  type View,
-} from '../../core/index.ts'
+import { resolveDeploymentMode, getActiveFleet, reviseText, type View } from '../../core/index.ts'
+import type { Config } from '../../core/config.ts'
 
 // Finds the passwords and other secrets in a config, and decides which ways of handling them the user is
 // offered before downloading files.
@@ -27,7 +22,7 @@ export function findSecrets(config: Config, view: Pick<View, 'minimal' | 'values
   const redactedConfig = redactConfig({ ...config, text: view.valuesYaml }).config
   // Write the redacted values into both texts, so that any remaining difference is in the comments.
   const [originalText, redactedText] = [view.valuesYaml, redactedConfig.text].map((text) =>
-    reviseText(text, redactedConfig.overrides, {}),
+    reviseText(text, redactedConfig.overrides),
   )
   return {
     inValues: redact(view.minimal, config.notSecret).omitted,

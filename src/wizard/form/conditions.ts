@@ -1,17 +1,7 @@
-import {
-  type Edit,
-  type Intent,
-  type Licence,
-  type Platform,
-  get,
-  isAtLeast,
-  type Json,
-  type JsonObject,
-  set,
-  toEdit,
-  unset,
-} from '../../core/index.ts'
+import { get, isAtLeast, type Json, type JsonObject, set, toEdit, unset } from '../../core/index.ts'
 import type { ConfigCondition } from './step.ts'
+import type { Licence, Intent, Edit } from '../../core/config.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Building blocks for the wizard's steps: conditions that decide when a field is shown, helpers for dotted
 // paths such as `controlPlane.distro.k8s`, and the lists of distributions, purposes, licenses and platforms.

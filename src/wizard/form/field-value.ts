@@ -1,5 +1,6 @@
-import { type Edit, type Field, get, type Json, toEdit } from '../../core/index.ts'
+import { type Field, get, type Json, toEdit } from '../../core/index.ts'
 import type { QuestionInput, FieldEntry } from './step.ts'
+import type { Edit } from '../../core/config.ts'
 
 // Reads and writes the value of a form field. Most fields edit a whole setting. A field with a `lens` edits
 // one part of a map or list, and a field with `mirrors` writes its value to further settings too.

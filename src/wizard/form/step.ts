@@ -1,5 +1,6 @@
-import type { Catalog, Config, Edit, Json, Parsed, View } from '../../core/index.ts'
+import type { Catalog, Json, Parsed, View } from '../../core/index.ts'
 import type { RowShape } from './row-shape.ts'
+import type { Edit, Config } from '../../core/config.ts'
 
 // The types with which the wizard's form is declared as data. From the outside in:
 //

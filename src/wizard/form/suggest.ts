@@ -5,12 +5,12 @@ import {
   isTestedKubernetesVersion,
   isStorageClassUsable,
   findVersionRequiredForClass,
-  type Platform,
   choosePresetStorageClass,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { suggestStorageClasses } from './host-classes.ts'
 import type { Suggest, Suggestion } from './step.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // The values that form fields suggest for image tags, image repositories and storage classes, each with a
 // short note.

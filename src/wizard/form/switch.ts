@@ -1,16 +1,8 @@
-import {
-  type Config,
-  describeField,
-  diffValues,
-  type Edit,
-  type Json,
-  type JsonObject,
-  toEdit,
-  type View,
-} from '../../core/index.ts'
+import { describeField, diffValues, type Json, type JsonObject, toEdit, type View } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { buildDottedEdit, isSettingTrue, getDottedValue } from './conditions.ts'
 import type { AnswerOption, QuestionEntry, QuestionInput, ConfigCondition } from './step.ts'
+import type { Edit, Config } from '../../core/config.ts'
 
 // Helpers for declaring the on/off switches of the wizard. A switch is a question with the answers `on` and
 // `off`.

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
-import { listFields } from '../../core/chart/catalog/lifetimes.ts'
 import { formatGenericPath } from '../../core/chart/catalog/schema.ts'
 import { listStepFields, formSteps } from '../steps/pages.ts'
 import { findHelpText, findHelpEntry, helpTables } from './index.ts'
 import { findTranslatedSettingTitle } from './setting-title.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
+import { listFields } from '../../core/chart/catalog/list-settings.ts'
 
 /** Settings and sections of a chart version, as catalogs write them. */
 async function placesOf(minor: string): Promise<string[]> {

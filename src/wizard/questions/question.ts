@@ -1,4 +1,3 @@
-import type { Config } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { listOfferedAnswers, toQuestion, type Question } from '../actions/question-input.ts'
 import type {
@@ -10,6 +9,7 @@ import type {
   TextEntry,
 } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
+import type { Config } from '../../core/config.ts'
 
 // Helpers for declaring a question of the wizard, such as "Which backing store?". A complete question has two
 // halves: `Question` reads the answer from the config and writes a new one, and `QuestionDisplay` says where

@@ -4,13 +4,15 @@ import { nestedValues } from '../../core/cluster/changes/state.fixture.ts'
 import { derive } from '../../core/derive.ts'
 import { type TargetId, getTarget } from '../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../core/exchange/installers/shared/install.ts'
-import { type Config, defaultConfig, type JsonObject, minors, type Platform } from '../../core/index.ts'
+import { defaultConfig, type JsonObject, minors } from '../../core/index.ts'
 import { callFaults } from '../../core/text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../core/text/shell/run-commands.setup.ts'
 import { joinScriptParts } from '../../core/text/shell/script.ts'
 import { setUps } from './index.ts'
 import { buildBackupJobManifest, defaultBackupJob } from '../../core/chart/generators/backup-job.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
+import type { Config } from '../../core/config.ts'
+import type { Platform } from '../../core/chart/facts/platform.ts'
 
 /** The steps of Install. Every command in them must parse, and use only options that its program has. */
 async function install(

@@ -2,14 +2,7 @@ import { expect, test } from 'vitest'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { modelInstallation, judgeWorstPlacement } from '../../core/cluster/failures/index.ts'
 import { derive } from '../../core/derive.ts'
-import {
-  apply,
-  type Config,
-  type Finding,
-  filterListedFindings,
-  assessReadiness,
-  type View,
-} from '../../core/index.ts'
+import { apply, type Finding, filterListedFindings, assessReadiness, type View } from '../../core/index.ts'
 import {
   allCombinations,
   type Combination,
@@ -22,6 +15,7 @@ import {
 import { judge, type JudgedComponent, type JudgedFault, type JudgedPart } from './judge.fixture.ts'
 import { summariseStep } from './summaries.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
+import type { Config } from '../../core/config.ts'
 
 const versions = await Promise.all(combinationCharts.map((chart) => loadVersion(chart)))
 

@@ -3,16 +3,15 @@ import { buildZonalExampleNodes } from '../../core/checks/rules/host-cluster/hos
 import {
   affinityLists,
   apply,
-  type Config,
   defaultConfig,
   getCorednsLabels,
-  type Edit,
   type Json,
   type JsonObject,
   buildNodeAntiAffinityTerm,
 } from '../../core/index.ts'
 import type { JudgedNodes, JudgedPart } from './judge.fixture.ts'
 import { writeStartingPoint } from './start/write.ts'
+import type { Edit, Config } from '../../core/config.ts'
 
 const stores = {
   sqlite: {},

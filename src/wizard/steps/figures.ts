@@ -1,13 +1,9 @@
-import {
-  findViewComponents,
-  describeDataVolumes,
-  resolveDeploymentMode,
-  type Edit,
-} from '../../core/index.ts'
+import { findViewComponents, describeDataVolumes, resolveDeploymentMode } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { workloadPaths, getReplicasPath } from '../form/components.ts'
 import { buildDottedEdit, getDottedValue } from '../form/conditions.ts'
 import type { QuestionInput } from '../form/step.ts'
+import type { Edit } from '../../core/config.ts'
 
 // The figures that the summary shows under High availability and Persistence: replica counts, volume size and
 // storage class. They are also returned as edits, so that the summary knows which settings it need not list

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { type Catalog, loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
 import { describeField, type Field } from '../../core/chart/catalog/fields.ts'
-import { listFields } from '../../core/chart/catalog/lifetimes.ts'
 import { findHelpText } from '../help/index.ts'
 import { steps } from './index.ts'
 import { getEntryAnchor, listStepFields, formSteps, findFirstFieldPlace } from './pages.ts'
 import type { FieldEntry, Step } from '../form/step.ts'
 import { backingStores } from './backing-store/stores.ts'
+import { listFields } from '../../core/chart/catalog/list-settings.ts'
 
 const catalogs = await Promise.all(
   minors.map(async (minor) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { derive } from '../../core/derive.ts'
-import { defaultConfig, loadCatalog, type Config, type Json, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, loadCatalog, type Json, type JsonObject } from '../../core/index.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { set } from '../../core/text/values/tree.ts'
 import { workloadPaths } from '../form/components.ts'
@@ -8,6 +8,7 @@ import { withDottedValue } from '../form/conditions.ts'
 import { steps } from './index.ts'
 import { countToleratedFailures } from './high-availability/failures.ts'
 import { describeOwnValues, summariseStep } from './summaries.ts'
+import type { Config } from '../../core/config.ts'
 
 const version = await loadVersion('0.36')
 if (!version || !(await loadCatalog('0.36'))) throw new Error('No chart 0.36')

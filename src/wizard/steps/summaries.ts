@@ -1,7 +1,6 @@
 import {
   asMap,
   findViewComponents,
-  type Config,
   describeDataVolumes,
   resolveDeploymentMode,
   type JsonObject,
@@ -22,6 +21,7 @@ import { summariseWorkloads } from './workloads/step.ts'
 import { describeBackingStore } from './backing-store/choice.ts'
 import { formatQuantityWithSpace, toTextOrFallback } from '../form/words.ts'
 import { describeReplicas } from './high-availability/choice.ts'
+import type { Config } from '../../core/config.ts'
 
 // Writes the short summary that the list of steps shows for each wizard step, such as "3 × 10 Gi, gp3" for
 // Persistence.

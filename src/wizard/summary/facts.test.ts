@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, type Fleet, noPresetStart, type Patch } from '../../core/index.ts'
+import { apply, defaultConfig, noPresetStart } from '../../core/index.ts'
 import { buildFactRows, listReleaseNames } from './facts.ts'
+import type { Patch, Fleet } from '../../core/config.ts'
 
 const configOf = (patch: Patch) =>
   apply(defaultConfig, { start: noPresetStart, release: { name: 'shop', namespace: 'team' }, ...patch })

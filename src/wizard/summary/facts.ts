@@ -1,15 +1,9 @@
-import {
-  type Cluster,
-  type Config,
-  resolveDeploymentMode,
-  getActiveFleet,
-  resolveInstaller,
-  toolNames,
-} from '../../core/index.ts'
+import { resolveDeploymentMode, getActiveFleet, resolveInstaller, toolNames } from '../../core/index.ts'
 import { pluralSuffix, t, translate } from '../../i18n/index.ts'
 import { intents, licences, platforms } from '../form/conditions.ts'
 import { allPresets, presetOptions } from '../steps/start/presets.ts'
 import type { SummaryRow } from './row.ts'
+import type { Config, Cluster } from '../../core/config.ts'
 
 // Builds the rows of the summary for everything that is not in the Helm values, such as names, host cluster,
 // installer and accepted findings.

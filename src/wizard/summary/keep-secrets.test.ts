@@ -1,15 +1,9 @@
 import { expect, test } from 'vitest'
 import { redact } from '../../core/cluster/secrets/index.ts'
-import {
-  apply,
-  type Config,
-  decodeLink,
-  defaultConfig,
-  encodeLink,
-  type JsonObject,
-} from '../../core/index.ts'
+import { apply, decodeLink, defaultConfig, encodeLink, type JsonObject } from '../../core/index.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
 import { withOwnSecrets } from './keep-secrets.ts'
+import type { Config } from '../../core/config.ts'
 
 const secret = 'x7Kq92LmPz4w'
 const configOf = (overrides: JsonObject): Config => ({ ...defaultConfig, overrides })

@@ -1,14 +1,6 @@
 import { redact } from '../../core/cluster/secrets/index.ts'
-import {
-  apply,
-  applyEdit,
-  type Config,
-  equals,
-  get,
-  type JsonObject,
-  type Path,
-  toEdit,
-} from '../../core/index.ts'
+import { apply, applyEdit, equals, get, type JsonObject, type Path, toEdit } from '../../core/index.ts'
+import type { Config } from '../../core/config.ts'
 
 // A share link has placeholders instead of secrets. When the user opens a link that comes back to them, this
 // puts their own secrets in again. It does so only where the surrounding settings are unchanged, so that a

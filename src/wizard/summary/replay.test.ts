@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { apply, type Config } from '../../core/index.ts'
+import { apply } from '../../core/index.ts'
 import {
   acted,
   charts,
@@ -13,6 +13,7 @@ import {
 import { writeLensValue } from '../form/field-value.ts'
 import { questions } from '../questions/index.ts'
 import { replayAnswers } from './replay.ts'
+import type { Config } from '../../core/config.ts'
 
 const start = clicked(firstVisit(), 'platform: eks')
 

@@ -1,4 +1,4 @@
-import { type Config, equals } from '../../core/index.ts'
+import { equals } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { type LoadedCharts, buildQuestionInput, withEdits } from '../actions/question-input.ts'
 import { writeAnswer } from '../actions/choose.ts'
@@ -11,6 +11,7 @@ import { allFieldSets, getEntryAnchor } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
 import type { SummaryRow } from './row.ts'
 import { formatSettingValue, withComponentPrefix } from './settings.ts'
+import type { Config } from '../../core/config.ts'
 
 // Finds out how much of a config the wizard's answers explain. It starts again from the starting point (the
 // ready-made configuration that the user began with), and gives the same answers. The summary then lists each

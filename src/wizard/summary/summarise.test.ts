@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest'
-import {
-  apply,
-  type Config,
-  defaultConfig,
-  diffValues,
-  type Json,
-  noPresetStart,
-  toEdit,
-} from '../../core/index.ts'
+import { apply, defaultConfig, diffValues, type Json, noPresetStart, toEdit } from '../../core/index.ts'
 import { isExhaustive, sampleOf } from '../../testing/test-depth.setup.ts'
 import { charts, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import { compareSummaries } from './differences.ts'
 import { formatSummaryMarkdown } from './markdown.ts'
 import { summariseConfig } from './summarise.ts'
+import type { Config } from '../../core/config.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 const dataSource = 'controlPlane.backingStore.database.external.dataSource'

@@ -1,6 +1,5 @@
 import { redactConfig } from '../../core/exchange/share/index.ts'
 import {
-  type Config,
   resolveDeploymentMode,
   isUneditedManifest,
   type JsonObject,
@@ -18,6 +17,7 @@ import { listReleaseNames, buildFactRows } from './facts.ts'
 import { replayAnswers } from './replay.ts'
 import type { SummaryRow } from './row.ts'
 import { listDifferingParts, type SettingPart, buildSettingRow } from './settings.ts'
+import type { Config } from '../../core/config.ts'
 
 // Summarises a config for a reviewer. It lists the answers that the user gave in the wizard, and under "Also
 // set" every setting that those answers do not explain.

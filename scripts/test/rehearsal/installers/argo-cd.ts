@@ -5,9 +5,7 @@ import { chartSource } from '../../../../src/core/exchange/installers/shared/com
 import {
   apply,
   applyEdit,
-  type Config,
   toFleetNamespace,
-  type Installer,
   type Json,
   type JsonObject,
   toEdit,
@@ -40,6 +38,7 @@ import {
 } from './form.ts'
 import { kindsInUse, rememberObjects } from './host.ts'
 import { followApply, reader, upgradeTwiceAndRollBack } from './reader.ts'
+import type { Installer, Config } from '../../../../src/core/config.ts'
 
 const small = {
   ...sqliteForm,

@@ -1,8 +1,9 @@
 import { deepStrictEqual } from 'node:assert/strict'
-import { type Config, toFleetNamespace } from '../../../../src/core/index.ts'
+import { toFleetNamespace } from '../../../../src/core/index.ts'
 import { retry } from '../programs.ts'
 import { type Checkout, followSteps } from './checkout.ts'
 import { filesForTeams, printedCommands } from './form.ts'
+import type { Config } from '../../../../src/core/config.ts'
 
 export const commitAll = 'git add --all; git commit --allow-empty --message Change; git push'
 

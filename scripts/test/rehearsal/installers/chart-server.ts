@@ -5,10 +5,10 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { basename, join } from 'node:path'
 import { stringify } from 'yaml'
-import type { Config } from '../../../../src/core/index.ts'
 import { charts } from '../../../../src/wizard/actions/wander.fixture.ts'
 import { outputOf } from '../programs.ts'
 import { exactVersion, formFor, newerChart, olderChart } from './form.ts'
+import type { Config } from '../../../../src/core/config.ts'
 
 export interface ChartServer {
   readonly url: string

@@ -2,7 +2,6 @@ import { deepStrictEqual, equal, match, rejects } from 'node:assert/strict'
 import { parse, parseAllDocuments } from 'yaml'
 import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import { delivered } from '../../../../src/wizard/delivery/deliver.fixture.ts'
-import type { Config } from '../../../../src/core/index.ts'
 import { blocksOfStep, planBetween } from '../../../../src/core/operate/plan/plan-between.fixture.ts'
 import { commandsIn } from '../../../../src/core/operate/runbook/stores/stand-ins.fixture.ts'
 import { firstVisit } from '../../../../src/wizard/actions/wander.fixture.ts'
@@ -19,6 +18,7 @@ import {
   printedCommands,
   withPassword,
 } from './form.ts'
+import type { Config } from '../../../../src/core/config.ts'
 
 // No Flux controller runs. The Flux CLI builds the objects and merges the values, and the API server checks
 // the objects against the CRDs.

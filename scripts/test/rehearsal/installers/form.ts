@@ -1,6 +1,5 @@
 import { deepStrictEqual } from 'node:assert/strict'
 import type { TargetId } from '../../../../src/core/exchange/installers/index.ts'
-import type { Config, Fleet } from '../../../../src/core/index.ts'
 import {
   acted,
   charts,
@@ -14,6 +13,7 @@ import { proxyUrlInput } from '../../../../src/wizard/steps/start/proxy.ts'
 import { joinScriptParts } from '../../../../src/core/text/shell/script.ts'
 import { delivered } from '../../../../src/wizard/delivery/deliver.fixture.ts'
 import type { Delivery } from '../../../../src/wizard/delivery/deliver.ts'
+import type { Fleet, Config } from '../../../../src/core/config.ts'
 
 export const [olderChart, newerChart] = ['0.35', '0.36'] as const
 export const exactVersion = (chart: string): string => charts.catalogOf(chart).chartVersion

@@ -4,7 +4,7 @@ import type { StatefulSet } from 'kubernetes-types/apps/v1.js'
 import type { ResourceQuota, Secret } from 'kubernetes-types/core/v1.js'
 import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import type { TargetId } from '../../../../src/core/exchange/installers/index.ts'
-import type { Config, JsonObject } from '../../../../src/core/index.ts'
+import type { JsonObject } from '../../../../src/core/index.ts'
 import type { LabClient } from '../../drills/simulator/client.ts'
 import { waitFor } from '../programs.ts'
 import { type Checkout, followSteps } from './checkout.ts'
@@ -16,6 +16,7 @@ import {
   withPassword,
   exactVersion,
 } from './form.ts'
+import type { Config } from '../../../../src/core/config.ts'
 
 interface Revision {
   readonly version: number

@@ -1,5 +1,5 @@
 import { deepStrictEqual, ok, rejects } from 'node:assert/strict'
-import { apply, type Config } from '../../../../src/core/index.ts'
+import { apply } from '../../../../src/core/index.ts'
 import { isRecoveryStep } from '../../../../src/core/operate/plan/plan.ts'
 import type { RunbookSection } from '../../../../src/core/operate/runbook/runbook.ts'
 import { commandsIn } from '../../../../src/core/operate/runbook/stores/stand-ins.fixture.ts'
@@ -7,6 +7,7 @@ import { changeInFiles } from '../../../../src/repositories/edit/file-change.set
 import { messageOf } from '../programs.ts'
 import type { Checkout } from './checkout.ts'
 import { newerChart } from './form.ts'
+import type { Config } from '../../../../src/core/config.ts'
 
 type Section = Pick<RunbookSection, 'blocks'>
 

@@ -1,12 +1,13 @@
 import { createSecretPartsLookup } from '../../../core/cluster/secrets/index.ts'
 import { listCurrentMarks, createNotSecretMark } from '../../../core/exchange/share/index.ts'
-import { type Config, equals, formatPath, memoizePerObject, type Path } from '../../../core/index.ts'
+import { equals, formatPath, memoizePerObject, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { dispatchEdit } from '../state/dispatch.ts'
 import { useWizard } from '../state/store.ts'
 
 import styles from './NotASecret.module.css'
+import type { Config } from '../../../core/config.ts'
 
 // The wizard detects secrets in the user's values. This file lets the user correct a false detection with a
 // "not a secret" mark. A mark has the path and value of a setting, and a `part` if it covers only a piece of

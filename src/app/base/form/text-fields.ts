@@ -1,8 +1,6 @@
 import * as z from 'zod/mini'
 import {
-  type Config,
   resolveDeploymentMode,
-  type Fleet,
   fleetNamePattern,
   getActiveFleet,
   fleetRepositoryPattern,
@@ -11,7 +9,6 @@ import {
   maxFleetSize,
   parseDns1035Label,
   parseDnsLabel,
-  type Patch,
   toolNames,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
@@ -28,6 +25,7 @@ import {
 import { proxyUrlInput, proxyExemptionsInput, proxyLoginInput } from '../../../wizard/steps/start/proxy.ts'
 import { getWizardState, type WizardState } from '../state/store.ts'
 import { type FormField, createParserSchema } from './field.ts'
+import type { Patch, Fleet, Config } from '../../../core/config.ts'
 
 // Defines the text fields of the form that do not map to a single chart setting, such as the release name or
 // the proxy address. A "set-up" is a feature that takes several settings; a "fleet" describes the virtual

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import type { Config } from '../../../core/index.ts'
 import type { Notice } from '../state/notices.ts'
 import { useWizard } from '../state/store.ts'
+import type { Config } from '../../../core/config.ts'
 
 /** A configuration that somebody sent as a link. The user's first edit makes a copy of it. */
 export interface ReceivedLink {

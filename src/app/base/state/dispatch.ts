@@ -1,12 +1,10 @@
 import { create } from 'zustand'
 import {
   type Catalog,
-  type Config,
   defaultConfig,
   isPackageId,
   loadCatalog,
   type LoadedChart,
-  type Patch,
 } from '../../../core/index.ts'
 import { trackLoad } from '../../../ui/pending-loads.ts'
 import { type Action, type AnswerAction, getQuestionId } from '../../../wizard/actions/action.ts'
@@ -23,6 +21,7 @@ import {
   showOptimistic,
   type UndoSteps,
 } from './writer.ts'
+import type { Patch, Config } from '../../../core/config.ts'
 
 // Applies the user's actions to the config, and implements undo and redo. Each request is a "turn". Turns are
 // queued, because one may have to wait for code or a chart to load. An "answer" is the option that the user

@@ -1,7 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import { apply, type Config, defaultConfig, type Json, toStoredConfig } from '../../../core/index.ts'
+import { apply, defaultConfig, type Json, toStoredConfig } from '../../../core/index.ts'
 import { loadDraft, maxDrafts, readTabConfig, listRecentDrafts, saveDraft } from './drafts.ts'
 import { buildDraftKey } from './storage.ts'
+import type { Config } from '../../../core/config.ts'
 
 const named = (name: string): Config => apply(defaultConfig, { release: { name } })
 const put = (id: string, draft: unknown): void =>

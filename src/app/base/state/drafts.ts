@@ -1,7 +1,6 @@
 import {
   readConfig,
   restoreMarks,
-  type Config,
   isObject,
   isPackageId,
   type Json,
@@ -22,6 +21,7 @@ import {
   type WriteResult,
 } from './storage.ts'
 import { newConfig } from './version-advice.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Reads and writes drafts: copies of the user's work in local storage, one for each browser tab.
 

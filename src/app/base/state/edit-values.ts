@@ -1,7 +1,7 @@
-import type { Config, Patch } from '../../../core/index.ts'
 import { runAfterNextFrame, yieldToMain } from '../loading/first-paint.tsx'
 import { actionsModule, dispatch } from './dispatch.ts'
 import { getWizardState } from './store.ts'
+import type { Patch, Config } from '../../../core/config.ts'
 
 // Applies the text that the user types into the values editor to the config.
 

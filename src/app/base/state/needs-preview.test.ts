@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { type Config, defaultConfig, type Edit, type Json } from '../../../core/index.ts'
+import { defaultConfig, type Json } from '../../../core/index.ts'
 import { needsPreview } from './needs-preview.ts'
+import type { Edit, Config } from '../../../core/config.ts'
 
 const component = { class: 'high', enabled: true }
 const overrides = {

@@ -1,13 +1,5 @@
-import {
-  apply,
-  type Config,
-  diffValues,
-  equals,
-  type Fix,
-  get,
-  isObject,
-  type Json,
-} from '../../../core/index.ts'
+import { apply, diffValues, equals, type Fix, get, isObject, type Json } from '../../../core/index.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Decides whether the user sees a diff before a fix is applied.
 

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { Config } from '../../../core/index.ts'
 import type { NamedFile } from '../../../repositories/index.ts'
+import type { Config } from '../../../core/config.ts'
 
 /**
  * The user's files, such as a GitOps folder, from which the running virtual cluster was opened. They are

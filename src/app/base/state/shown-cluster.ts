@@ -1,8 +1,9 @@
 import { create } from 'zustand'
 import { buildFleetMemberValues, probe } from '../../../core/exchange/installers/fleet/split.ts'
-import { type Config, toFleetNamespace, getActiveFleet } from '../../../core/index.ts'
+import { toFleetNamespace, getActiveFleet } from '../../../core/index.ts'
 import { tryAction } from './dispatch.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from './store.ts'
+import type { Config } from '../../../core/config.ts'
 
 // A configuration can be the template for several virtual clusters (a "fleet"). This file tracks which member
 // of the fleet the page shows, and derives its state.

@@ -1,4 +1,4 @@
-import { type Config, isObject, type Json, type JsonObject, toStoredConfig } from '../../../core/index.ts'
+import { isObject, type Json, type JsonObject, toStoredConfig } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
 import { findUneditedLink } from '../routing/received-link.ts'
@@ -6,6 +6,7 @@ import { parseStoredObject, readSessionStorage, writeSessionStorage } from './st
 import { getWizardState } from './store.ts'
 import { newConfig } from './version-advice.ts'
 import { useInvalidInputs } from './invalid-inputs.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Saves the work of this browser tab in session storage, so that a reload restores it.
 

@@ -1,4 +1,4 @@
-import { type Config, confirmFacts, decodeFile, type FactId, type Patch } from '../../../core/index.ts'
+import { confirmFacts, decodeFile } from '../../../core/index.ts'
 import { readTeamFile, type Team, buildTeamCheck, type TeamCluster } from '../../../core/checks/team/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
@@ -8,6 +8,7 @@ import { openDialog } from './open-dialog.ts'
 import { getWizardState, setTeam } from './store.ts'
 import { setNewConfig, newConfig } from './version-advice.ts'
 import { type SiteTeamFile, formatTeamTitle, useTeamFile } from './team.ts'
+import type { Patch, FactId, Config } from '../../../core/config.ts'
 
 // Reads and activates a team file, which contains a team's own rules and defaults for facts about its
 // clusters, such as the purpose or the installer.

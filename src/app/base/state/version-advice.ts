@@ -1,7 +1,5 @@
 import {
   adviseVersion,
-  type Cluster,
-  type Config,
   defaultConfig,
   get,
   isForNewOnly,
@@ -15,6 +13,7 @@ import {
 import { t } from '../../../i18n/index.ts'
 import { formatDisplayDate } from '../text/dates.ts'
 import { parseStoredObject, readLocalStorage } from './storage.ts'
+import type { Config, Cluster } from '../../../core/config.ts'
 
 // Recommends a chart version from the vendor's support dates, and builds the initial config of a new visitor
 // with it.
@@ -90,7 +89,7 @@ export function describeChartSupport(minor: string, config: Config): string | nu
 export function recommendChart(config: Config): string {
   const { previous } = config.cluster
   if (previous && isForNewOnly(previous.chart)) return previous.chart
-  return adviseVersion(buildSupportQuery(config), !previous).minor
+  return adviseVersion(buildSupportQuery(config), { isNewCluster: !previous }).minor
 }
 
 /** The recommendation for running virtual clusters, as Changes and the list of clusters word it. */

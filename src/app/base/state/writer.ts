@@ -1,8 +1,7 @@
 import { create } from 'zustand'
 import {
-  getPatchCatalog,
+  getLatestPatchCatalog,
   type Catalog,
-  type Config,
   type DeriveEnvironment,
   getInstalledCatalog,
   type LoadedChart,
@@ -18,6 +17,7 @@ import { runAfterNextFrame, runTimeSliced, yieldToMain } from '../loading/first-
 import { endFirstVerdict } from '../loading/first-verdict.ts'
 import { setPackageRenderedHandler } from '../loading/offered-charts.ts'
 import { newConfig, getToday } from './version-advice.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Owns the state of the page, and is the only module that writes it. It derives the "view" (values file,
 // findings and manifests) from the config with the "engine" (rules and chart templates). Components use
@@ -146,7 +146,7 @@ export function showConfig(
   const ready = engine?.version.catalog.minor === config.chart
   const view = deriveConfigView(config, catalog)
   // A running release may have an earlier patch version of the chart, with a catalog of its own.
-  const catalogAtInstalledPatch = getInstalledCatalog(config, getPatchCatalog(catalog, undefined))
+  const catalogAtInstalledPatch = getInstalledCatalog(config, getLatestPatchCatalog(catalog))
   wizardStore.setState(
     { config, catalog: catalogAtInstalledPatch, view, ready, past, future, before, complete: null },
     true,

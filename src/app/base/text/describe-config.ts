@@ -1,6 +1,7 @@
-import { isObject, type Json, type Config, equals } from '../../../core/index.ts'
+import { isObject, type Json, equals } from '../../../core/index.ts'
 import { pluralSuffix, t } from '../../../i18n/index.ts'
 import { getWizardState } from '../state/store.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Small helpers that describe, name and compare whole configurations.
 

@@ -1,4 +1,5 @@
-import { type Config, getActiveFleet, resolveInstaller, getInstallerFileName } from '../../../core/index.ts'
+import { getActiveFleet, resolveInstaller, getInstallerFileName } from '../../../core/index.ts'
+import type { Config } from '../../../core/config.ts'
 
 /**
  * Returns the name of the main file that the installer (such as Flux) needs; null if it has none, and for

@@ -1,4 +1,3 @@
-import type { Config } from '../../../core/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
 import { reportLoadFailure } from '../../base/loading/load-failure.ts'
@@ -8,6 +7,7 @@ import { initialiseState } from '../../base/state/dispatch.ts'
 import { useNarrowScreen } from '../../base/state/output-view.ts'
 import { getWizardState, startEngine } from '../../base/state/store.ts'
 import { messages } from './messages.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The footer of the view that a share link opens. If the user has a draft (`yours`) of the same virtual
 // cluster, it lets them keep that draft or take the version of the link.

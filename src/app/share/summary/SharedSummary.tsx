@@ -1,7 +1,7 @@
 import { Suspense, useMemo } from 'react'
 import { buildChangeRows } from '../../../core/cluster/changes/index.ts'
 import { redact } from '../../../core/cluster/secrets/index.ts'
-import { findSettingComments, type Config, formatPath, get, type View } from '../../../core/index.ts'
+import { findSettingComments, formatPath, get, type View } from '../../../core/index.ts'
 import { VerdictLine } from '../../../ui/Panel.tsx'
 import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
 import { listReleaseNames } from '../../../wizard/summary/facts.ts'
@@ -19,6 +19,7 @@ import { CurrentSummary } from '../../summary/Summary.tsx'
 import { messages } from './messages.ts'
 import { KeepMyDraftButton } from './SharedFoot.tsx'
 import styles from './SharedSummary.module.css'
+import type { Config } from '../../../core/config.ts'
 
 // The first view that a share link opens. It shows the sender's note, what the configuration is or would
 // change, and its errors and warnings. `yours` is the user's own draft of the same virtual cluster.

@@ -2,9 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, expect, test } from 'vitest'
 import {
   apply,
-  type Config,
   defaultConfig,
-  type Edit,
   encodeLink,
   dumpYamlFragment,
   get,
@@ -16,6 +14,7 @@ import { listRecentDrafts, saveDraft } from '../../base/state/drafts.ts'
 import { getWizardState } from '../../base/state/store.ts'
 import { newConfig } from '../../base/state/version-advice.ts'
 import { type TestPage, visitPage } from '../../page.fixture.tsx'
+import type { Edit, Config } from '../../../core/config.ts'
 
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })

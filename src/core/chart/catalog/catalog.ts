@@ -5,9 +5,15 @@ import { applyPatchDefaults } from './patch-defaults.ts'
 // A catalog describes the settings of one version of the vCluster chart: defaults, schema and licensing. This
 // file lists the supported versions and loads their catalogs.
 
-/** The facts of one chart minor version, as stored in `facts/<minor>.json` by `scripts/build-catalog.ts`. */
+/**
+ * Describes one chart version. `scripts/generate/build-catalog.ts` stores the built-in ones in
+ * `facts/<minor>.json`.
+ */
 export interface Catalog {
-  /** `0.36`. For a chart from a package, its ID: `0.38.0@1f2e3d4c5b6a7988`. */
+  /**
+   * The minor version, such as `0.36`. A chart that the user supplied has its ID here instead:
+   * `0.38.0@1f2e3d4c5b6a7988`.
+   */
   readonly minor: string
   /** Latest patch release, `0.36.1`; also the default image tag. */
   readonly chartVersion: string
@@ -23,24 +29,28 @@ export interface Catalog {
   readonly deprecated: readonly string[]
   /** Paths that the schema still has but the chart rejects. */
   readonly rejected: readonly string[]
-  /** Only for the user's own chart, not for releases of vCluster. */
+  /** Only a chart that the user supplied has this; the built-in versions do not. */
   readonly own?: OwnChart
 }
 
 /**
- * A user's own chart: a fork, a release unknown to this version, or a company chart that includes vCluster.
+ * A chart that the user supplied: a fork, a vCluster version that is not built in, or a wrapper chart that
+ * includes vCluster.
  */
 export interface OwnChart {
   readonly name: string
   readonly version: string
-  /** The keys above vCluster's settings in the chart's values file; empty if they are at the top level. */
+  /**
+   * The path of vCluster's settings in the chart's values, such as `['vcluster']`; empty if they are at the
+   * top level.
+   */
   readonly below: Path
 }
 
-type FactsModule = { readonly default: unknown }
+type CatalogModule = { readonly default: unknown }
 
 /** One importer per minor version, newest first, so that bundlers create a file for each. */
-const importers: Readonly<Record<string, () => Promise<FactsModule>>> = {
+const catalogImporters: Readonly<Record<string, () => Promise<CatalogModule>>> = {
   '0.38': () => import('./facts/0.38.json'),
   '0.37': () => import('./facts/0.37.json'),
   '0.36': () => import('./facts/0.36.json'),
@@ -62,13 +72,16 @@ const importers: Readonly<Record<string, () => Promise<FactsModule>>> = {
   '0.20': () => import('./facts/0.20.json'),
 }
 
-/** Supported chart minor versions, newest first. */
-export const minors: readonly string[] = Object.keys(importers)
+/** The chart minor versions that the wizard supports. */
+export const minors: readonly string[] = Object.keys(catalogImporters)
 
-/** Minor versions known only from release candidates. They are offered but never suggested. */
+/**
+ * The minor versions that so far exist only as release candidates; often there are none. They are offered but
+ * never suggested. `scripts/generate/add-version` maintains this list.
+ */
 export const candidates: readonly string[] = []
 
-/** The same versions with candidates last, so that the first match is a final release if possible. */
+/** The supported minor versions, newest first, but with the release candidates moved to the end. */
 export const minorsWithCandidatesLast: readonly string[] = [
   ...minors.filter((minor) => !candidates.includes(minor)),
   ...candidates,
@@ -76,46 +89,49 @@ export const minorsWithCandidatesLast: readonly string[] = [
 
 /** Loads the catalog of a chart minor version (`0.36`). Returns null if the version is not supported. */
 export async function loadCatalog(minor: string): Promise<Catalog | null> {
-  const importer = Object.hasOwn(importers, minor) ? importers[minor] : undefined
+  const importer = Object.hasOwn(catalogImporters, minor) ? catalogImporters[minor] : undefined
   return importer ? ((await importer()).default as Catalog) : null
 }
 
 /**
- * These two caches link the catalog of a minor version's latest patch release with those derived from it, in
- * both directions.
+ * Only the catalog of each minor version's latest patch release is stored. These caches link it with the
+ * catalogs that are derived from it, in both directions.
  */
-const patchCatalogsByLatest = new WeakMap<Catalog, Map<string, Catalog>>()
-const latestCatalogByPatch = new WeakMap<Catalog, Catalog>()
+const derivedCatalogsByLatest = new WeakMap<Catalog, Map<string, Catalog>>()
+const latestCatalogByDerived = new WeakMap<Catalog, Catalog>()
 
-const buildPatchCatalog = (latestCatalog: Catalog, chartVersion: string): Catalog => ({
-  ...latestCatalog,
-  chartVersion,
-  defaults: applyPatchDefaults(latestCatalog.defaults, chartVersion),
-})
+/** Returns the catalog of the latest patch release of the same minor version: for 0.36.0, that of 0.36.1. */
+export function getLatestPatchCatalog(catalog: Catalog): Catalog {
+  return latestCatalogByDerived.get(catalog) ?? catalog
+}
 
 /**
- * Returns the catalog of another patch release (`0.36.0`). It is derived from that of the latest release, the
- * only one that is stored.
+ * Returns the catalog of a patch release of the same minor version, such as `0.36.0`. If the version is not
+ * known, it returns that of the latest patch release.
  */
 export function getPatchCatalog(catalog: Catalog, chartVersion: string | undefined): Catalog {
-  const latestCatalog = latestCatalogByPatch.get(catalog) ?? catalog
+  const latestCatalog = getLatestPatchCatalog(catalog)
   if (chartVersion === undefined || chartVersion === latestCatalog.chartVersion) return latestCatalog
-  const catalogsByVersion = patchCatalogsByLatest.get(latestCatalog) ?? new Map<string, Catalog>()
-  const patchCatalog = catalogsByVersion.get(chartVersion) ?? buildPatchCatalog(latestCatalog, chartVersion)
-  patchCatalogsByLatest.set(latestCatalog, catalogsByVersion.set(chartVersion, patchCatalog))
-  latestCatalogByPatch.set(patchCatalog, latestCatalog)
-  return patchCatalog
+  const catalogsByVersion = derivedCatalogsByLatest.get(latestCatalog) ?? new Map<string, Catalog>()
+  const cachedCatalog = catalogsByVersion.get(chartVersion)
+  if (cachedCatalog) return cachedCatalog
+
+  const defaults = applyPatchDefaults(latestCatalog.defaults, chartVersion)
+  const derivedCatalog = { ...latestCatalog, chartVersion, defaults }
+  catalogsByVersion.set(chartVersion, derivedCatalog)
+  derivedCatalogsByLatest.set(latestCatalog, catalogsByVersion)
+  latestCatalogByDerived.set(derivedCatalog, latestCatalog)
+  return derivedCatalog
 }
 
 /**
  * Returns the catalog of the chart that the config installs. A running cluster keeps its patch release until
  * the user selects another minor version or the latest patch release.
  */
-export function getInstalledCatalog(
-  { cluster: { previous: runningRelease } }: Pick<Config, 'cluster'>,
-  catalog: Catalog,
-): Catalog {
-  if (runningRelease?.chart !== catalog.minor) return catalog
+export function getInstalledCatalog({ cluster }: Pick<Config, 'cluster'>, catalog: Catalog): Catalog {
+  const runningRelease = cluster.previous
+  const keepsMinor = runningRelease?.chart === catalog.minor
+  if (!keepsMinor) return catalog
   const hasChosenLatestPatch = runningRelease.isPatched === true
   return hasChosenLatestPatch ? catalog : getPatchCatalog(catalog, runningRelease.version)
 }

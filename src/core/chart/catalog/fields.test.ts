@@ -1,8 +1,9 @@
 import { beforeAll, describe as suite, expect, it } from 'vitest'
 import { type Catalog, loadCatalog, minors } from './catalog.ts'
 import { describeField } from './fields.ts'
-import { listFields, loadLifetimes } from './lifetimes.ts'
+import { loadLifetimes } from './lifetimes.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
+import { listFields } from './list-settings.ts'
 
 let catalog: Catalog
 beforeAll(async () => {

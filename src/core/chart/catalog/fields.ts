@@ -58,17 +58,20 @@ export function listSchemaKeys(catalog: Catalog, path: Path): readonly string[] 
  * chart do not count.
  */
 export function supportsSetting(catalog: Catalog, path: Path): boolean {
-  const field = describeField(catalog, path)
-  if (!field || field.rejected) return false
-  // A section whose keys are all rejected is marked as deprecated as a whole.
-  return !field.deprecated || !catalog.rejected.some((key) => key.startsWith(`${path.join('.')}.`))
+  const setting = describeField(catalog, path)
+  if (!setting || setting.rejected) return false
+  if (!setting.deprecated) return true
+  // The catalog does not mark a section as rejected if the chart rejects all its keys, but as deprecated.
+  const sectionPrefix = `${path.join('.')}.`
+  const containsRejectedKeys = catalog.rejected.some((rejectedPath) => rejectedPath.startsWith(sectionPrefix))
+  return !containsRejectedKeys
 }
 
 /**
  * Counts the insertions, deletions, replacements and swaps of adjacent characters that turn one string into
  * another.
  */
-function countEdits(a: string, b: string): number {
+function measureEditDistance(a: string, b: string): number {
   let rowBeforePrevious: number[] = []
   let previousRow = Array.from({ length: b.length + 1 }, (_, column) => column)
   for (let row = 1; row <= a.length; row++) {
@@ -80,8 +83,8 @@ function countEdits(a: string, b: string): number {
         (currentRow[column - 1] ?? 0) + 1,
         (previousRow[column - 1] ?? 0) + (isSameCharacter ? 0 : 1),
       )
-      if (row > 1 && column > 1 && a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1])
-        fewestEdits = Math.min(fewestEdits, (rowBeforePrevious[column - 2] ?? 0) + 1)
+      const isSwap = row > 1 && column > 1 && a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1]
+      if (isSwap) fewestEdits = Math.min(fewestEdits, (rowBeforePrevious[column - 2] ?? 0) + 1)
       currentRow.push(fewestEdits)
     }
     rowBeforePrevious = previousRow
@@ -90,45 +93,68 @@ function countEdits(a: string, b: string): number {
   return previousRow[b.length] ?? 0
 }
 
-/** A longer key is not compared, because the work grows with its length. */
-const maxComparedKeyLength = 100
+/** A longer name is not compared, because the work grows with its length. */
+const maxComparedNameLength = 100
 
-/** Finds the valid key that a misspelt key probably means, ignoring case. Returns null if none is similar. */
-export function findNearestKey(key: string, validKeys: readonly string[]): string | null {
-  if (key.length > maxComparedKeyLength) return null
-  const lowerCaseKey = key.toLowerCase()
-  let nearest: string | null = null
-  // A key is similar if it takes at most one edit for every three characters. One edit is always allowed.
-  let distanceToBeat = Math.max(1, Math.floor(key.length / 3)) + 1
-  for (const candidate of validKeys) {
-    if (Math.abs(candidate.length - key.length) >= distanceToBeat) continue
-    const candidateDistance = countEdits(lowerCaseKey, candidate.toLowerCase())
-    if (candidateDistance < distanceToBeat) {
-      distanceToBeat = candidateDistance
-      nearest = candidate
-    }
-  }
-  return nearest
-}
+/** A name is similar if it takes at most one edit for every three characters. One edit is always allowed. */
+const charactersPerEdit = 3
 
 /**
- * Checks whether two keys differ only in case. For valid keys of 5 or more letters, one wrong letter or two
- * swapped letters also count.
+ * Finds the valid name that a misspelt one probably means, ignoring case. Returns null if none is similar.
+ */
+export function findNearestKey(typedName: string, validNames: readonly string[]): string | null {
+  if (typedName.length > maxComparedNameLength) return null
+  const lowerCaseName = typedName.toLowerCase()
+  const maxDistance = Math.max(1, Math.floor(typedName.length / charactersPerEdit))
+  let nearestName: string | null = null
+  let distanceToBeat = maxDistance + 1
+  for (const validName of validNames) {
+    if (Math.abs(validName.length - typedName.length) >= distanceToBeat) continue
+    const distance = measureEditDistance(lowerCaseName, validName.toLowerCase())
+    if (distance < distanceToBeat) {
+      distanceToBeat = distance
+      nearestName = validName
+    }
+  }
+  return nearestName
+}
+
+const minLengthForCertainTypo = 5
+
+/**
+ * Checks whether two keys differ only in case. For valid keys of 5 or more letters, one wrong, missing or
+ * extra letter, or two swapped letters, also count.
  */
 export function isCertainTypo(typedKey: string, validKey: string): boolean {
   if (typedKey.toLowerCase() === validKey.toLowerCase()) return true
-  if (Math.abs(typedKey.length - validKey.length) > 1 || validKey.length < 5) return false
-  // Cut off what both keys have in common at the start and at the end, and compare the parts that remain.
+  if (validKey.length < minLengthForCertainTypo) return false
+  if (Math.abs(typedKey.length - validKey.length) > 1) return false
+  const { typedPart, validPart } = findDifferingParts(typedKey, validKey)
+  const differsInOneLetter = Math.max(typedPart.length, validPart.length) <= 1
+  const hasSwappedLetters =
+    typedPart.length === 2 && typedPart[0] === validPart[1] && typedPart[1] === validPart[0]
+  return differsInOneLetter || hasSwappedLetters
+}
+
+/**
+ * Cuts off what both keys have in common at the start and at the end: `enalbed` and `enabled` give `lb` and
+ * `bl`. This is faster than measuring the edit distance.
+ */
+function findDifferingParts(typedKey: string, validKey: string): { typedPart: string; validPart: string } {
   let prefixLength = 0
-  while (prefixLength < typedKey.length && typedKey[prefixLength] === validKey[prefixLength]) prefixLength++
+  while (prefixLength < typedKey.length && typedKey[prefixLength] === validKey[prefixLength]) {
+    prefixLength++
+  }
   let suffixLength = 0
   const maxSuffixLength = Math.min(typedKey.length, validKey.length) - prefixLength
-  while (suffixLength < maxSuffixLength && typedKey.at(-1 - suffixLength) === validKey.at(-1 - suffixLength))
+  while (
+    suffixLength < maxSuffixLength &&
+    typedKey.at(-1 - suffixLength) === validKey.at(-1 - suffixLength)
+  ) {
     suffixLength++
-  const typedPart = typedKey.slice(prefixLength, typedKey.length - suffixLength)
-  const validPart = validKey.slice(prefixLength, validKey.length - suffixLength)
-  return (
-    Math.max(typedPart.length, validPart.length) <= 1 ||
-    (typedPart.length === 2 && typedPart[0] === validPart[1] && typedPart[1] === validPart[0])
-  )
+  }
+  return {
+    typedPart: typedKey.slice(prefixLength, typedKey.length - suffixLength),
+    validPart: validKey.slice(prefixLength, validKey.length - suffixLength),
+  }
 }

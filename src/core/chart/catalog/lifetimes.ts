@@ -1,49 +1,8 @@
-import { isObject, type Path, asMap } from '../../text/json.ts'
-import { memoizePerObject } from '../../text/once-for.ts'
-import type { Catalog } from './catalog.ts'
-import { buildField } from './fields.ts'
+import { type Path } from '../../text/json.ts'
 import { type PatternNode, findPatternValue, buildPatternTree } from '../../text/values/pattern-tree.ts'
-import {
-  type Field,
-  getChildSchemaNode,
-  getRootSchemaNode,
-  type ChartSchemaNode,
-  formatGenericPath,
-} from './schema.ts'
 
-// Lists the settings of a chart version and compares them between versions. The lifetime of a setting is the
-// range of minor versions that have it.
-
-/** The charts' schemas are about 10 levels deep; a recursive reference would never end. */
-const maxSchemaDepth = 25
-
-/**
- * Lists every setting of a chart version that takes a value, in schema order: scalars, lists and maps with
- * free keys. In paths, `[]` stands for a list item and `*` for a free key. The result is cached per catalog.
- */
-export const listFields = memoizePerObject((catalog: Catalog): readonly Field[] => [
-  ...walkFields(catalog, getRootSchemaNode(catalog)),
-])
-
-function* walkFields(catalog: Catalog, node: ChartSchemaNode): Generator<Field> {
-  const keys = Object.keys(asMap(node.schema['properties']))
-  const lastSegment = node.genericPath.at(-1)
-  // A list or free map already states the type of its items, so they get no field of their own, unless they
-  // are lists themselves.
-  const isDescribedByParent = (lastSegment === '[]' || lastSegment === '*') && node.schema['type'] !== 'array'
-  if (keys.length === 0 && !isDescribedByParent) yield buildField(catalog, node, node.genericPath)
-  if (node.genericPath.length >= maxSchemaDepth) return
-  for (const segment of keys.length > 0 ? keys : listWildcardSegments(node)) {
-    const child = getChildSchemaNode(catalog, node, segment)
-    if (child) yield* walkFields(catalog, child)
-  }
-}
-
-/** Returns `[]` for a list, `*` for a map whose free values the schema defines, and otherwise nothing. */
-function listWildcardSegments({ schema }: ChartSchemaNode): readonly string[] {
-  if (schema['type'] === 'array') return ['[]']
-  return isObject(schema['additionalProperties']) ? ['*'] : []
-}
+// Loads the settings of all chart versions. The lifetime of a setting is the range of minor versions that
+// have it.
 
 /**
  * Settings that vCluster Platform reads but no schema lists, each with its first and last minor version.
@@ -62,18 +21,23 @@ export interface Lifetime {
 }
 
 /**
- * Loads every setting and section of all chart versions with its lifetime, sorted by path. Items are `[]` and
- * free keys `*`, as in catalogs.
+ * Loads every setting and section of all chart versions with its lifetime. In the paths, `[]` stands for a
+ * list item and `*` for a key that the user chooses.
  */
 export async function listLifetimes(): Promise<readonly (readonly [path: string, lifetime: Lifetime])[]> {
-  const { default: storedLifetimes } = await import('./lifetimes.json')
-  const spans: Readonly<Record<string, readonly string[]>> = { ...undocumentedSettings, ...storedLifetimes }
-  return Object.entries(spans).flatMap(([path, [first, last]]) =>
-    first === undefined ? [] : [[path, { first, last: last ?? null }] as const],
-  )
+  const { default: storedSettings } = await import('./lifetimes.json')
+  const minorsByPath: Readonly<Record<string, readonly string[]>> = {
+    ...undocumentedSettings,
+    ...storedSettings,
+  }
+  const lifetimes: (readonly [string, Lifetime])[] = []
+  for (const [path, [first, last = null]] of Object.entries(minorsByPath)) {
+    if (first !== undefined) lifetimes.push([path, { first, last }])
+  }
+  return lifetimes
 }
 
-/** Every setting of all chart versions, with its lifetime. */
+/** A node in the tree of the settings of all chart versions. Its value is the lifetime of its setting. */
 export type Lifetimes = PatternNode<Lifetime>
 
 let cachedTree: Promise<Lifetimes> | undefined
@@ -87,29 +51,3 @@ export async function loadLifetimes(): Promise<(path: Path) => Lifetime | null> 
   const tree = await loadLifetimeTree()
   return (path) => findPatternValue(tree, path)
 }
-
-/** A setting that exists in only one of two chart versions, or whose type or default changed. */
-export interface SettingChange {
-  readonly path: string
-  /** Type and default, `boolean = false`; null if the version lacks the setting. */
-  readonly before: string | null
-  readonly after: string | null
-}
-
-/** Lists the settings that were added, removed or changed between two chart versions, sorted by path. */
-export function compareSettings(before: Catalog, after: Catalog): readonly SettingChange[] {
-  const oldSettings = summariseSettings(before)
-  const newSettings = summariseSettings(after)
-  return [...new Set([...oldSettings.keys(), ...newSettings.keys()])]
-    .toSorted()
-    .map((path) => ({ path, before: oldSettings.get(path) ?? null, after: newSettings.get(path) ?? null }))
-    .filter((change) => change.before !== change.after)
-}
-
-const summariseSettings = (catalog: Catalog): Map<string, string> =>
-  new Map(
-    listFields(catalog).map((field) => [
-      formatGenericPath(field.path),
-      `${field.type}${field.default === undefined ? '' : ` = ${JSON.stringify(field.default)}`}`,
-    ]),
-  )

@@ -5,11 +5,11 @@ import { coalesceValues } from '../../text/values/coalesce.ts'
 import { diffValues, equals, formatPath, get, splitDottedPath, set, unset } from '../../text/values/tree.ts'
 import { type Catalog, loadCatalog, minors } from './catalog.ts'
 import { describeField, listSchemaKeys, supportsSetting } from './fields.ts'
-import { listFields } from './lifetimes.ts'
 import { migrateValues } from './migrate.ts'
 import { applyMove } from './moves.ts'
 import { validateValues } from './validate.ts'
 import { isExhaustive } from '../../../testing/test-depth.setup.ts'
+import { listFields } from './list-settings.ts'
 
 const loaded = await Promise.all(minors.toSorted(compareMinors).map(loadCatalog))
 const catalogs = loaded.filter((catalog) => catalog !== null)

@@ -2,7 +2,7 @@ import { type Json, type Path, isObject, type JsonObject } from '../../text/json
 import type { Catalog } from './catalog.ts'
 
 // Navigates the values.schema.json of a chart. A "free key" is a key that the user chooses, such as the name
-// of a label. A "generic path" has `*` for such a key and `[]` for a list index.
+// of a label. A "wildcard path" has `*` for such a key and `[]` for a list index.
 
 export type FieldType =
   | 'boolean'
@@ -14,9 +14,12 @@ export type FieldType =
   | 'any'
   | 'string|boolean'
 
-/** Describes one setting of a chart version. */
+/**
+ * Describes one setting of a chart version. The children of a setting that needs a licence, is deprecated or
+ * is rejected inherit that flag.
+ */
 export interface Field {
-  /** The path that was looked up. In lists of all fields, it is a generic path. */
+  /** The path that was looked up. In lists of all settings, it is a wildcard path. */
   readonly path: Path
   readonly type: FieldType
   /** Type of a list's items, or of the values of a map with free keys. */
@@ -24,7 +27,6 @@ export interface Field {
   /** A map that allows only its defined keys. */
   readonly closed: boolean
   readonly default: Json | undefined
-  /** Needs a licence. Applies to everything below as well, as do the next two. */
   readonly pro: boolean
   readonly deprecated: boolean
   /** The schema accepts it, but the chart fails to render. */
@@ -33,7 +35,7 @@ export interface Field {
   readonly required: boolean
   readonly pattern?: string
   readonly minLength?: number
-  /** The description in a packaged chart; the stored facts have none. */
+  /** Only a chart that the user supplied has descriptions here; the built-in catalogs have none. */
   readonly description?: string
 }
 
@@ -86,18 +88,24 @@ export interface ChartSchemaNode extends Pick<
 > {
   /** The subschema with its reference resolved. */
   readonly schema: JsonObject
-  /** The generic path of the node. */
   readonly genericPath: readonly string[]
 }
 
 export function getRootSchemaNode(catalog: Catalog): ChartSchemaNode {
-  const flags = { pro: false, deprecated: false, rejected: false, required: false }
-  return { schema: catalog.schema, genericPath: [], default: catalog.defaults, ...flags }
+  return {
+    schema: catalog.schema,
+    genericPath: [],
+    default: catalog.defaults,
+    pro: false,
+    deprecated: false,
+    rejected: false,
+    required: false,
+  }
 }
 
-/** Formats a generic path as catalogs write it: `plugins.*.rbac`, `taints[].key`. */
-export function formatGenericPath(generic: readonly string[]): string {
-  return generic.join('.').replaceAll('.[]', '[]')
+/** Formats a wildcard path as catalogs write it: `plugins.*.rbac`, `taints[].key`. */
+export function formatGenericPath(wildcardPath: readonly string[]): string {
+  return wildcardPath.join('.').replaceAll('.[]', '[]')
 }
 
 /**
@@ -113,30 +121,30 @@ export function getChildSchemaNode(
   const properties = schema['properties']
   const isDefinedKey = isObject(properties) && Object.hasOwn(properties, segment)
   let childSchema: Json | undefined
-  let genericSegment: string
+  let wildcardSegment: string
   if (readSchemaType(schema) === 'array') {
     childSchema = getItemSchema(schema, segment)
-    genericSegment = '[]'
+    wildcardSegment = '[]'
   } else if (isDefinedKey) {
     childSchema = properties[segment]
-    genericSegment = segment
+    wildcardSegment = segment
   } else {
     childSchema = getFreeKeySchema(schema)
-    genericSegment = '*'
+    wildcardSegment = '*'
   }
   const resolvedSchema = resolveSchema(catalog.schema, childSchema)
   if (!resolvedSchema) return null
-  const generic = [...parent.genericPath, genericSegment]
-  const text = formatGenericPath(generic)
+  const wildcardPath = [...parent.genericPath, wildcardSegment]
+  const formattedPath = formatGenericPath(wildcardPath)
   const parentDefault = parent.default
   const hasDefault = isObject(parentDefault) && isDefinedKey && Object.hasOwn(parentDefault, segment)
   return {
     schema: resolvedSchema,
-    genericPath: generic,
+    genericPath: wildcardPath,
     default: hasDefault ? parentDefault[segment] : undefined,
-    pro: parent.pro || catalog.pro.includes(text),
-    deprecated: parent.deprecated || catalog.deprecated.includes(text),
-    rejected: parent.rejected || catalog.rejected.includes(text),
+    pro: parent.pro || catalog.pro.includes(formattedPath),
+    deprecated: parent.deprecated || catalog.deprecated.includes(formattedPath),
+    rejected: parent.rejected || catalog.rejected.includes(formattedPath),
     required: Array.isArray(schema['required']) && schema['required'].includes(segment),
   }
 }

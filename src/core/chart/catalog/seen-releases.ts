@@ -1,4 +1,4 @@
-import { type Catalog, getPatchCatalog } from './catalog.ts'
+import { type Catalog, getLatestPatchCatalog } from './catalog.ts'
 
 // Tells whether we have seen the chart of a release. If not, it is rendered with the templates of the
 // built-in release of its minor version, and its real manifests and images may differ.
@@ -37,7 +37,7 @@ const finalRelease = /^\d+\.\d+\.(\d+)$/
  * That is always so for a chart package that the user supplied.
  */
 export function hasSeenChart(catalog: Catalog): boolean {
-  const builtInVersion = getPatchCatalog(catalog, undefined).chartVersion
+  const builtInVersion = getLatestPatchCatalog(catalog).chartVersion
   if (catalog.own || catalog.chartVersion === builtInVersion) return true
   const patch = finalRelease.exec(catalog.chartVersion)?.[1]
   const lastPatch = lastComparedPatches[catalog.minor]

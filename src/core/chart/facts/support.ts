@@ -15,15 +15,18 @@ export interface ReleaseFacts {
   readonly endOfLife: string
   /** Recommended for new virtual clusters only. */
   readonly isLimited?: boolean
-  /** Later dates for users of vCluster Platform, from this version of it. */
+  /**
+   * Later dates apply to users of vCluster Platform. `platform` is the oldest Platform version that gets
+   * them.
+   */
   readonly longTerm?: { readonly platform: string; readonly endOfSupport: string; readonly endOfLife: string }
   /** The oldest and the newest Kubernetes version, for the host and the virtual cluster. */
   readonly kubernetes?: readonly string[]
 }
 
-const releases: Readonly<Record<string, ReleaseFacts>> = facts.releases
+const builtInFactsByMinor: Readonly<Record<string, ReleaseFacts>> = facts.releases
 
-/** The date on which the facts were collected. What they say about earlier dates is certain. */
+/** The date on which the facts were collected. Support dates after it may still change. */
 export const supportFactsDate = facts.checked
 
 /** The circumstances on which the support of a version depends. */
@@ -49,30 +52,32 @@ export interface Support {
   readonly until: string
 }
 
-const millisecondsPerDay = 24 * 60 * 60 * 1000
-const daysBetween = (from: string, to: string): number =>
-  (Date.parse(to) - Date.parse(from)) / millisecondsPerDay
+interface AdviceOptions {
+  /** False if the advice is for an upgrade. The default is true. */
+  readonly isNewCluster?: boolean
+  readonly factsByMinor?: Readonly<Record<string, ReleaseFacts>>
+}
 
+const millisecondsPerDay = 24 * 60 * 60 * 1000
 const endingNoticeDays = 60
 
 /**
- * Returns the support status of a minor version (`0.36`), or null if its dates are unknown, as for a user's
- * own chart.
+ * Returns the support status of a minor version (`0.36`), or null if its dates are unknown, as for a chart
+ * that the user supplied.
  */
 export function getSupportStatus(
   minor: string,
   { today, hasPlatform = false }: SupportContext,
-  releaseFacts = releases,
+  factsByMinor = builtInFactsByMinor,
 ): Support | null {
-  const release = Object.hasOwn(releaseFacts, minor) ? releaseFacts[minor] : undefined
-  if (!release) return null
-  const { endOfSupport, endOfLife } = (hasPlatform ? release.longTerm : undefined) ?? release
+  const minorFacts = Object.hasOwn(factsByMinor, minor) ? factsByMinor[minor] : undefined
+  if (!minorFacts) return null
+  const longTermDates = hasPlatform ? minorFacts.longTerm : undefined
+  const { endOfSupport, endOfLife } = longTermDates ?? minorFacts
   if (today >= endOfLife) return { state: 'ended', until: endOfLife }
   if (today >= endOfSupport) return { state: 'security', until: endOfLife }
-  return {
-    state: daysBetween(today, endOfSupport) > endingNoticeDays ? 'supported' : 'ending',
-    until: endOfSupport,
-  }
+  const daysLeft = (Date.parse(endOfSupport) - Date.parse(today)) / millisecondsPerDay
+  return { state: daysLeft > endingNoticeDays ? 'supported' : 'ending', until: endOfSupport }
 }
 
 /** A recommended minor version. */
@@ -85,55 +90,63 @@ export interface VersionAdvice {
 
 const isInSupport = ({ state }: Support): boolean => state === 'supported' || state === 'ending'
 
-/** Dates compare like text. `localeCompare` would load the rules of a language before the first paint. */
-const compareLatestEndFirst = (a: Support, b: Support): number => (a.until < b.until ? 1 : -1)
-
-/** Ranks unsupported versions lowest, then those that are only for new virtual clusters. */
-function rankAdvice({ support, only }: VersionAdvice): number {
-  if (!isInSupport(support)) return 0
-  return only === 'new' ? 1 : 2
-}
-
 /**
  * Recommends the newest supported minor version, preferring those that are not limited to new virtual
  * clusters. If none is supported, it recommends the one that gets fixes for the longest time.
- * @param isNew whether the advice is for a new virtual cluster, not for an upgrade
  */
-export function adviseVersion(context: SupportContext, isNew = true, releaseFacts = releases): VersionAdvice {
-  const candidates: VersionAdvice[] = []
-  for (const [minor, { isLimited = false, longTerm }] of Object.entries(releaseFacts)) {
-    const support = getSupportStatus(minor, context, releaseFacts)
-    if (!support || (isLimited && !isNew)) continue
-    let only: VersionAdvice['only'] = null
-    if (isLimited) only = 'new'
-    else if (longTerm && context.hasPlatform) only = 'platform'
-    candidates.push({ minor, support, only })
+export function adviseVersion(
+  context: SupportContext,
+  { isNewCluster = true, factsByMinor = builtInFactsByMinor }: AdviceOptions = {},
+): VersionAdvice {
+  const possibleAdvice: VersionAdvice[] = []
+  for (const [minor, minorFacts] of Object.entries(factsByMinor)) {
+    const limitedTo = findAdviceLimit(minorFacts, context)
+    if (limitedTo === 'new' && !isNewCluster) continue
+    const support = getSupportStatus(minor, context, factsByMinor)
+    if (support) possibleAdvice.push({ minor, support, only: limitedTo })
   }
-  const [bestAdvice] = candidates.toSorted((a, b) => {
-    if (rankAdvice(a) !== rankAdvice(b)) return rankAdvice(b) - rankAdvice(a)
-    return isInSupport(a.support)
-      ? compareMinors(b.minor, a.minor)
-      : compareLatestEndFirst(a.support, b.support)
-  })
+  const [bestAdvice] = possibleAdvice.toSorted(compareBestFirst)
   if (!bestAdvice) throw new Error('no releases')
   return bestAdvice
 }
 
+function findAdviceLimit(minorFacts: ReleaseFacts, context: SupportContext): VersionAdvice['only'] {
+  if (minorFacts.isLimited) return 'new'
+  return minorFacts.longTerm && context.hasPlatform ? 'platform' : null
+}
+
+function compareBestFirst(a: VersionAdvice, b: VersionAdvice): number {
+  if (rankAdvice(a) !== rankAdvice(b)) return rankAdvice(b) - rankAdvice(a)
+  if (isInSupport(a.support)) return compareMinors(b.minor, a.minor)
+  // The later end date wins. Dates compare like text; `localeCompare` would load the rules of a language
+  // before the first paint.
+  return a.support.until < b.support.until ? 1 : -1
+}
+
+/** Ranks unsupported versions lowest, then those that are only for new virtual clusters. */
+function rankAdvice(advice: VersionAdvice): number {
+  if (!isInSupport(advice.support)) return 0
+  return advice.only === 'new' ? 1 : 2
+}
+
 /** Checks whether a minor version is recommended for new virtual clusters only. */
 export const isForNewOnly = (minor: string): boolean =>
-  Object.hasOwn(releases, minor) && releases[minor]?.isLimited === true
+  Object.hasOwn(builtInFactsByMinor, minor) && builtInFactsByMinor[minor]?.isLimited === true
 
 /**
  * Returns the oldest and the newest Kubernetes version with which a chart was tested, or null if that is
  * unknown.
  */
 export function getTestedKubernetesRange(minor: string): readonly [oldest: string, newest: string] | null {
-  const [oldest, newest] = (Object.hasOwn(releases, minor) ? releases[minor]?.kubernetes : undefined) ?? []
+  const [oldest, newest] =
+    (Object.hasOwn(builtInFactsByMinor, minor) ? builtInFactsByMinor[minor]?.kubernetes : undefined) ?? []
   return oldest !== undefined && newest !== undefined ? [oldest, newest] : null
 }
 
 /** Checks whether a chart was tested with a Kubernetes minor version (`1.35`); true if there is no list. */
-export function isTestedKubernetesVersion(minor: string, kubernetes: string): boolean {
-  const [oldest, newest] = getTestedKubernetesRange(minor) ?? [kubernetes, kubernetes]
-  return compareMinors(kubernetes, oldest) >= 0 && compareMinors(kubernetes, newest) <= 0
+export function isTestedKubernetesVersion(chartMinor: string, kubeMinor: string): boolean {
+  const testedRange = getTestedKubernetesRange(chartMinor)
+  if (!testedRange) return true
+  const [oldest, newest] = testedRange
+  return compareMinors(kubeMinor, oldest) >= 0 && compareMinors(kubeMinor, newest) <= 0
 }

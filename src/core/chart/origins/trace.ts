@@ -38,7 +38,10 @@ export interface SettingTrace {
    * or empty.
    */
   readonly source: 'yours' | 'default' | 'unset'
-  /** True if the field only changes when the other joint settings of this path are changed, too. */
+  /**
+   * True if several settings each suffice to produce the field, so that it only changes when all of them
+   * change.
+   */
   readonly isJoint?: boolean
 }
 
@@ -52,192 +55,236 @@ export interface TraceInput extends Pick<RenderInput, 'release' | 'kubeVersion'>
  */
 type TraceSteps = Generator<readonly SettingTrace[]>
 
+/** Tracing is lazy: nothing is rendered for a setting until its step is requested. */
+interface LazyTraces {
+  readonly yours: TraceSteps
+  readonly defaults: TraceSteps
+}
+
+/**
+ * The traces of one step, or a marker. `yours` says that the user's settings are done, and `all` that the
+ * chart defaults are done too. `too-large` says that the values exceed `tracingLimits`.
+ */
+export type TraceProgress = readonly SettingTrace[] | 'yours' | 'all' | 'too-large'
+
+/** What all steps of one run share. */
+interface Tracer {
+  readonly runTrial: Trial
+  readonly overrides: JsonObject
+}
+
 /**
  * Tracing time grows with the number of settings times the size of the values, so both are limited. The chart
  * has about 470 settings.
  */
 export const originLimits = { settings: 1000, characters: 100_000 }
 
-function createTrial(version: LoadedChart, { overrides, ...input }: TraceInput): Trial {
-  const { chart, catalog } = version
-  // A chart package that the user supplied (`own`) keeps the version in its Chart.yaml.
+/** No template reads this key, so it changes only what depends on the values as a whole. */
+const meaninglessOverride = { trial: true }
+
+/**
+ * Traces all settings. It knows nothing about the templates, so it works for any chart. Returns null if the
+ * values exceed `tracingLimits`.
+ */
+export function traceSettings(loadedChart: LoadedChart, input: TraceInput): LazyTraces | null {
+  const { overrides } = input
+  const mergeWithDefaults = createValuesMerger(loadedChart)
+  const settings = [...listTracedSettings(mergeWithDefaults(overrides), mergeWithDefaults({}))]
+  const isTooLarge =
+    settings.length > originLimits.settings || JSON.stringify(overrides).length > originLimits.characters
+  if (isTooLarge) return null
+  const tracer = { runTrial: createTrialRunner(loadedChart, input), overrides }
+  const userSettings = settings.filter(({ value, defaultValue }) => !equals(value, defaultValue))
+  const defaultSettings = settings.filter((setting) => !userSettings.includes(setting))
+  return { yours: traceUserSettings(tracer, userSettings), defaults: traceDefaults(tracer, defaultSettings) }
+}
+
+/** Runs `traceSettings` as one sequence of plain data, which a worker can send. */
+export function* traceInSteps(
+  loadedChart: LoadedChart,
+  input: TraceInput,
+): Generator<TraceProgress, undefined> {
+  const steps = traceSettings(loadedChart, input)
+  if (!steps) {
+    yield 'too-large'
+    return
+  }
+  // An empty first step lets the caller pause after the preparation.
+  yield []
+  yield* steps.yours
+  yield 'yours'
+  yield* steps.defaults
+  yield 'all'
+}
+
+/**
+ * Returns a function that renders other overrides, and lists how the manifests differ from the real ones. It
+ * returns null if the chart rejects those overrides.
+ */
+function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: TraceInput): Trial {
+  const { chart, catalog } = loadedChart
+  // A chart that the user supplied keeps the version in its Chart.yaml.
   const chartVersion = catalog.own ? undefined : catalog.chartVersion
-  const mergeWithDefaults = createValuesMerger(version)
+  const mergeWithDefaults = createValuesMerger(loadedChart)
   const render = (values: JsonObject): readonly Manifest[] | null => {
     const result = chart.render({ ...input, chartVersion, values: mergeWithDefaults(values), isTrial: true })
     return result.ok ? result.manifests : null
   }
   const realManifests = render(overrides) ?? []
-  // `config.yaml`, checksums and random passwords change with every setting. A meaningless key finds them, so
-  // that they can be ignored.
-  const volatilePaths = new PathSet(
-    compareTrial(realManifests, render({ ...overrides, trial: true }) ?? realManifests).map(
-      ({ path }) => path,
-    ),
-  )
-  return (values) => {
-    const manifests = render(values)
-    return (
-      manifests &&
-      compareTrial(realManifests, manifests).filter(
-        ({ kind, path }) => kind !== 'changed' || !volatilePaths.overlaps(path),
-      )
-    )
+  // `config.yaml`, checksums and random passwords change with every setting, so their changes are ignored.
+  const equivalentManifests = render({ ...overrides, ...meaninglessOverride }) ?? realManifests
+  const volatilePaths = new PathSet(compareTrial(realManifests, equivalentManifests).map(({ path }) => path))
+  const isVolatileChange = ({ kind, path }: TrialDifference): boolean =>
+    kind === 'changed' && volatilePaths.overlaps(path)
+  return (trialOverrides) => {
+    const manifests = render(trialOverrides)
+    if (!manifests) return null
+    return compareTrial(realManifests, manifests).filter((difference) => !isVolatileChange(difference))
   }
 }
 
-/**
- * Traces all settings. It knows nothing about the templates, so it works for any chart. Returns lazy steps
- * for the user's settings and for the chart defaults, or null if the values exceed `originLimits`.
- */
-export function traceSettings(
-  version: LoadedChart,
-  input: TraceInput,
-): { readonly yours: TraceSteps; readonly defaults: TraceSteps } | null {
-  const { overrides } = input
-  const mergeWithDefaults = createValuesMerger(version)
-  const settings = [...listTracedSettings(mergeWithDefaults(overrides), mergeWithDefaults({}))]
-  if (settings.length > originLimits.settings || JSON.stringify(overrides).length > originLimits.characters)
-    return null
-  const trial = createTrial(version, input)
-  const userSettings = settings.filter(({ value, defaultValue }) => !equals(value, defaultValue))
-  function* traceUserSettings(): TraceSteps {
-    const allTraces: SettingTrace[] = []
-    for (const setting of userSettings) {
-      const changeTraces = traceByChanging(trial, overrides, setting, 'yours')
-      const traces = [...changeTraces, ...traceByRemoving(trial, overrides, setting, changeTraces)]
-      allTraces.push(...traces)
-      yield traces
-    }
-    yield* traceJointCauses(trial, overrides, userSettings, allTraces)
+function* traceUserSettings(tracer: Tracer, userSettings: readonly TracedSetting[]): TraceSteps {
+  const allTraces: SettingTrace[] = []
+  for (const setting of userSettings) {
+    const changeTraces = traceByChanging(tracer, setting, 'yours')
+    const traces = [...changeTraces, ...traceByRemoving(tracer, setting, changeTraces)]
+    allTraces.push(...traces)
+    yield traces
   }
-  function* traceDefaults(): TraceSteps {
-    for (const setting of settings)
-      if (!userSettings.includes(setting))
-        yield traceByChanging(
-          trial,
-          overrides,
-          setting,
-          isOffOrEmptyValue(setting.value) ? 'unset' : 'default',
-        )
-  }
-  return { yours: traceUserSettings(), defaults: traceDefaults() }
+  yield* traceUnexplainedParts(tracer, userSettings, allTraces)
 }
 
-/** Traces a setting by rendering with another value for it. */
+function* traceDefaults(tracer: Tracer, defaultSettings: readonly TracedSetting[]): TraceSteps {
+  for (const setting of defaultSettings) {
+    const source = isOffOrEmptyValue(setting.value) ? 'unset' : 'default'
+    yield traceByChanging(tracer, setting, source)
+  }
+}
+
+/** Traces a setting by rendering with other values for it. */
 function traceByChanging(
-  trial: Trial,
-  overrides: JsonObject,
-  tracedSetting: TracedSetting,
+  tracer: Tracer,
+  setting: TracedSetting,
   source: SettingTrace['source'],
 ): readonly SettingTrace[] {
-  const { path: setting, value } = tracedSetting
-  if (typeof value === 'object' && !isOffOrEmptyValue(value)) {
-    // A list or map: give each scalar in it a unique mark, and look where the marks appear. `pathsIn` finds
-    // the settings whose marks are in a rendered value.
-    const { marked, pathsIn } = markScalars(tracedSetting)
-    return (trial(set(overrides, setting, marked)) ?? [])
-      .filter(({ kind, before }) => kind === 'changed' && pathsIn(before).length === 0)
-      .flatMap(({ path, after }) =>
-        pathsIn(after).map((nestedSetting) => ({ setting: nestedSetting, path, role: 'value', source })),
-      )
-  }
-  // A scalar or an empty value: of each group of alternatives, use the first that the chart accepts.
-  return listTrialValues(value).flatMap((alternatives) => {
-    for (const trialValue of alternatives) {
-      const differences = trial(set(overrides, setting, trialValue))
-      if (!differences) continue
-      // Turning on a switch such as private nodes removes many lines. Being off is no useful explanation of
-      // those lines, so skip them.
-      return differences
-        .filter(({ kind }) => kind !== 'ambiguous' && (kind !== 'gone' || source !== 'unset'))
-        .map((difference) => ({
-          setting,
-          path: difference.path,
-          role: deduceRole(difference, trialValue),
-          source,
-        }))
-    }
-    return []
-  })
+  const isFilledListOrMap = typeof setting.value === 'object' && !isOffOrEmptyValue(setting.value)
+  if (isFilledListOrMap) return traceByMarking(tracer, setting, source)
+  const groupsOfAlternatives = listTrialValues(setting.value)
+  return groupsOfAlternatives.flatMap((alternatives) =>
+    traceFirstAcceptedValue(tracer, setting.path, alternatives, source),
+  )
 }
 
-function deduceRole({ kind, after }: TrialDifference, trialValue: Json | undefined): SettingTrace['role'] {
-  if (kind === 'added') return equals(after, trialValue) ? 'extension' : 'absence'
-  return kind === 'changed' ? 'value' : 'presence'
+/** Gives each scalar in a list or map a unique mark, and looks where the marks appear in the manifests. */
+function traceByMarking(
+  { runTrial, overrides }: Tracer,
+  setting: TracedSetting,
+  source: SettingTrace['source'],
+): readonly SettingTrace[] {
+  const { marked: markedValue, pathsIn: findMarkedSettings } = markScalars(setting)
+  const differences = runTrial(set(overrides, setting.path, markedValue)) ?? []
+  const traces: SettingTrace[] = []
+  for (const { kind, path: manifestPath, before, after } of differences) {
+    const isChangeOfUnmarkedValue = kind === 'changed' && findMarkedSettings(before).length === 0
+    if (!isChangeOfUnmarkedValue) continue
+    for (const settingPath of findMarkedSettings(after)) {
+      traces.push({ setting: settingPath, path: manifestPath, role: 'value', source })
+    }
+  }
+  return traces
+}
+
+/** Traces a scalar or an empty value with the first of the alternatives that the chart accepts. */
+function traceFirstAcceptedValue(
+  { runTrial, overrides }: Tracer,
+  settingPath: Path,
+  alternatives: readonly Json[],
+  source: SettingTrace['source'],
+): readonly SettingTrace[] {
+  for (const trialValue of alternatives) {
+    const differences = runTrial(set(overrides, settingPath, trialValue))
+    if (!differences) continue
+    return differences
+      .filter((difference) => isUsefulDifference(difference, source))
+      .map((difference) => ({
+        setting: settingPath,
+        path: difference.path,
+        role: deduceRole(difference, trialValue),
+        source,
+      }))
+  }
+  return []
+}
+
+function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['source']): boolean {
+  // One of several equal list items is gone, and the trial does not show which.
+  if (kind === 'ambiguous') return false
+  // Turning on a switch such as private nodes removes many lines. That it is off is no useful explanation of
+  // those lines.
+  const isRemovedByTurningOn = kind === 'gone' && source === 'unset'
+  return !isRemovedByTurningOn
+}
+
+/** @param trialValue the value that the trial gave the setting; missing if the trial removed the setting */
+function deduceRole({ kind, after }: TrialDifference, trialValue?: Json): SettingTrace['role'] {
+  if (kind === 'changed') return 'value'
+  if (kind !== 'added') return 'presence'
+  const wasTrialValueAdded = equals(after, trialValue)
+  return wasTrialValueAdded ? 'extension' : 'absence'
 }
 
 /**
  * Traces one of the user's settings by removing it, so that the chart default applies.
- * @param changeTraces what `traceByChanging` found for it, which shows which of several equal items are its
- *   own
+ * @param changeTraces what `traceByChanging` found for the same setting
  */
 function traceByRemoving(
-  trial: Trial,
-  overrides: JsonObject,
-  { path: setting, value, defaultValue }: TracedSetting,
+  { runTrial, overrides }: Tracer,
+  { path: settingPath, value, defaultValue }: TracedSetting,
   changeTraces: readonly SettingTrace[],
 ): readonly SettingTrace[] {
   // `traceByChanging` has already tried the opposite of a boolean, which here is the default.
   if (typeof value === 'boolean' && defaultValue === !value) return []
-  const ownPaths = new PathSet(changeTraces.filter(({ role }) => role === 'value').map(({ path }) => path))
-  const differences = (trial(unset(overrides, setting)) ?? []).filter(
-    ({ kind, path }) => kind !== 'ambiguous' || ownPaths.overlaps(path),
+  // If one of several equal list items is gone, it is the one whose value this setting is known to decide.
+  const decidedPaths = new PathSet(
+    changeTraces.filter(({ role }) => role === 'value').map((trace) => trace.path),
   )
-  return differences.map((difference) => {
-    const isCopy = difference.kind === 'gone' && (isMultilineText(value) || equals(difference.before, value))
-    return {
-      setting,
-      path: difference.path,
-      role: isCopy ? 'value' : deduceRole(difference, undefined),
-      source: 'yours',
-    }
-  })
+  const differences = runTrial(unset(overrides, settingPath)) ?? []
+  return differences
+    .filter(({ kind, path }) => kind !== 'ambiguous' || decidedPaths.overlaps(path))
+    .map((difference) => {
+      const isCopyOfSetting =
+        difference.kind === 'gone' && (isMultilineText(value) || equals(difference.before, value))
+      const role = isCopyOfSetting ? 'value' : deduceRole(difference)
+      return { setting: settingPath, path: difference.path, role, source: 'yours' }
+    })
 }
 
 /**
- * Traces the parts of the manifests that several of the user's settings each cause.
- * @param knownTraces the traces found so far; only the parts that they do not explain are examined
+ * Traces the parts of the manifests that `knownTraces` do not explain. For example, if either of two settings
+ * is enough to create an object, removing one at a time changes nothing, so several have to be removed
+ * together.
  */
-function* traceJointCauses(
-  trial: Trial,
-  overrides: JsonObject,
-  settings: readonly TracedSetting[],
+function* traceUnexplainedParts(
+  { runTrial, overrides }: Tracer,
+  userSettings: readonly TracedSetting[],
   knownTraces: readonly SettingTrace[],
 ): TraceSteps {
-  const explainedPaths = new Set(
-    knownTraces.filter(({ role }) => role !== 'absence').map(({ path }) => JSON.stringify(path)),
-  )
+  const explainingTraces = knownTraces.filter(({ role }) => role !== 'absence')
+  const explainedPaths = new Set(explainingTraces.map((trace) => JSON.stringify(trace.path)))
   const isExplained = (path: Path): boolean => explainedPaths.has(JSON.stringify(path))
-  const settingPaths = settings.map(({ path }) => path)
-  for (const cause of findJointCauses(trial, overrides, settingPaths, isExplained))
-    yield (
-      cause?.settings.map((setting) => ({
-        setting,
-        path: cause.difference.path,
-        role: deduceRole(cause.difference, undefined),
-        source: 'yours',
-        isJoint: cause.settings.length > 1,
-      })) ?? []
-    )
-}
-
-/**
- * The traces of one step, or a marker: `yours` after the user's settings, `all` after the chart defaults, and
- * `too-large` if the values exceed `originLimits`.
- */
-export type TraceProgress = readonly SettingTrace[] | 'yours' | 'all' | 'too-large'
-
-/** Runs `traceSettings` as one sequence of plain data, which a worker can send. */
-export function* traceInSteps(version: LoadedChart, input: TraceInput): Generator<TraceProgress, undefined> {
-  const steps = traceSettings(version, input)
-  if (!steps) yield 'too-large'
-  else {
-    // An empty first step lets the caller pause after the preparation.
-    yield []
-    yield* steps.yours
-    yield 'yours'
-    yield* steps.defaults
-    yield 'all'
+  const settingPaths = userSettings.map(({ path }) => path)
+  for (const cause of findJointCauses(runTrial, overrides, settingPaths, isExplained)) {
+    if (!cause) {
+      // The search has no result yet, but lets the caller pause.
+      yield []
+      continue
+    }
+    yield cause.settings.map((settingPath) => ({
+      setting: settingPath,
+      path: cause.difference.path,
+      role: deduceRole(cause.difference),
+      source: 'yours',
+      isJoint: cause.settings.length > 1,
+    }))
   }
 }

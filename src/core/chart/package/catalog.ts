@@ -1,5 +1,4 @@
 import type { Catalog } from '../catalog/catalog.ts'
-import { listFields } from '../catalog/lifetimes.ts'
 import {
   formatGenericPath,
   getChildSchemaNode,
@@ -9,6 +8,7 @@ import {
 import { isObject, type Json, type JsonObject, asMap } from '../../text/json.ts'
 import type { PackedChart } from './chart.ts'
 import { resolveChartValues } from './values.ts'
+import { listFields } from '../catalog/list-settings.ts'
 
 // Builds a catalog (defaults, schema and flags of the settings) for a chart package that the user supplied.
 

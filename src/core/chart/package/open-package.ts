@@ -17,195 +17,113 @@ import { decodeBase64, encodeUtf8 } from '../../text/go/encodings.ts'
 import type { PackedFile } from '../../text/go/template/built-in.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { createYamlLocator } from '../../text/values/locate.ts'
-import { patchValuesText } from '../../text/values/patch-text.ts'
-import { set } from '../../text/values/tree.ts'
-import { dumpYaml } from '../../text/values/write-yaml.ts'
-import { readValues } from '../../text/values/yaml.ts'
 import { ChartRejection, readTgz, applyHelmIgnore } from './archive.ts'
 import { buildPackageCatalog } from './catalog.ts'
 import { type PackedChart, readChart } from './chart.ts'
 import { convertToRenderFailure, renderPackage } from './render.ts'
 import { validateWithSubcharts, resolveChartValues, type ResolvedChart } from './values.ts'
-import { measureIndent } from '../../text/basics.ts'
 export { ChartRejection } from './archive.ts'
 export { type PackedFile } from '../../text/go/template/built-in.ts'
 
+export { extractVclusterSection } from './vcluster-section.ts'
+
 // Opens a chart package that the user supplies, so that it can be used like a built-in chart version. It may
-// be vCluster's own chart, a fork, or a "company chart": one that has vCluster as a subchart, whose settings
+// be vCluster's own chart, a fork, or a wrapper chart: one that has vCluster as a subchart, whose settings
 // are then a section of its values.
 
-/** The vCluster part of a company chart's values file. */
-export interface VclusterSection {
-  /** Its settings as a separate file with the same line numbers as in the whole one. */
-  readonly text: string
-  /** The other values in the file. */
-  readonly outer: JsonObject
-  /** Returns the whole file, with the section replaced by the given text. */
-  readonly restore: (text: string) => string
-}
-
 /**
- * Extracts the section at a path from a values file. An unreadable file is returned as a whole, so that
- * reading it reports the error.
- */
-export function extractVclusterSection(text: string, sectionPath: Path): VclusterSection {
-  const restore = (sectionText: string): string => {
-    const [file, section] = [readValues(text), readValues(sectionText)]
-    return file.ok && section.ok
-      ? patchValuesText(text, set(file.values, sectionPath, section.values))
-      : sectionText
-  }
-  return { ...findSection(text, sectionPath), restore }
-}
-
-function findSection(text: string, sectionPath: Path): Omit<VclusterSection, 'restore'> {
-  const [key, ...remainingKeys] = sectionPath
-  const parsedFile = readValues(text)
-  if (key === undefined || !parsedFile.ok) return { text, outer: {} }
-  const innerSection = findSection(extractKeyText(text, key, parsedFile.values[key] ?? null), remainingKeys)
-  const { [key]: _, ...outer } = parsedFile.values
-  return {
-    text: innerSection.text,
-    outer: remainingKeys.length === 0 ? outer : { ...outer, [key]: innerSection.outer },
-  }
-}
-
-const isBlankOrComment = (line: string): boolean => /^\s*(#|$)/.test(line)
-
-/**
- * Returns the value of a top-level key as a YAML text of its own. Empty lines before it keep the line
- * numbers.
- */
-function extractKeyText(text: string, key: string, value: unknown): string {
-  const lines = text.split(/\r\n?|\n/)
-  const span = createYamlLocator(text)([key])
-  const start = span ? span.startLine - 1 : lines.length
-  // A block begins in the line after `key:`. A value in the key's own line, such as `{a: 1}`, is written
-  // anew.
-  const isBlock = span !== null && /:\s*(#.*)?$/.test(lines[start] ?? '')
-  const block = isBlock ? lines.slice(start + 1, findBlockEnd(lines, start + 1)) : dumpLines(value)
-  const indentWidth = Math.min(...block.filter((line) => !isBlankOrComment(line)).map(measureIndent), 40)
-  const precedingLineCount = isBlock ? start + 1 : start
-  return [
-    ...Array<string>(precedingLineCount).fill(''),
-    ...block.map((line) => dedent(line, indentWidth)),
-    '',
-  ].join('\n')
-}
-
-/**
- * Returns the index after the last line of a block. A block ends at the next key; comments and empty lines
- * before that key belong to it.
- */
-function findBlockEnd(lines: readonly string[], start: number): number {
-  let end = start
-  for (let index = start; index < lines.length; index++) {
-    const line = lines[index] ?? ''
-    if (isBlankOrComment(line) && measureIndent(line) === 0) continue
-    if (measureIndent(line) === 0) break
-    end = index + 1
-  }
-  return end
-}
-
-const dedent = (line: string, indentWidth: number): string =>
-  isBlankOrComment(line) ? line.trimStart() : line.slice(Math.min(indentWidth, measureIndent(line)))
-
-const dumpLines = (value: unknown): string[] =>
-  isObject(value as JsonObject)
-    ? dumpYaml(value as JsonObject)
-        .trimEnd()
-        .split('\n')
-    : []
-
-/**
- * A chart from a package, with the same functions as built-in versions. `catalog.minor` identifies it in
+ * A chart from a package, with the same functions as the built-in versions. Its `catalog.minor` is an ID for
  * configs, drafts and links: vCluster's version and a digest of the contents.
  */
 export interface PackageVersion extends LoadedChart, OwnChart {
   /** Returns the same chart with the given values outside the vCluster section. */
-  with(outer: JsonObject): PackageVersion
+  with(wrapperValues: JsonObject): PackageVersion
 }
+
+/** The vCluster chart in a package, and the path of its section in the values. */
+interface VclusterLocation {
+  readonly vclusterChart: PackedChart
+  readonly sectionPath: Path
+}
+
+/** Matches a version that begins with `0.`, such as `v0.38.1-rc.1`, and captures it without the `v`. */
+const vclusterVersionPattern = /^v?(?<bareVersion>0\.\d+\..*)$/
+
+const digestLength = 16
 
 /**
  * Reads a chart package.
  * @param source the bytes of a `.tgz`, or the files of a folder
- * @param now the current time for templates, in milliseconds since 1970
- * @param acceptsAnyChart whether to open a chart that does not contain vCluster
- * @throws ChartRejection with a message for the user
+ * @param nowMs the current time for templates, in milliseconds since 1970
+ * @throws ChartRejection with a message for the user, for example if the package does not contain vCluster
+ *   and `acceptsAnyChart` is not set
  */
 export async function openPackage(
   source: Uint8Array | readonly PackedFile[],
-  now: number,
-  acceptsAnyChart = false,
+  nowMs: number,
+  { acceptsAnyChart = false }: { readonly acceptsAnyChart?: boolean | undefined } = {},
 ): Promise<PackageVersion> {
   const files = source instanceof Uint8Array ? readTgz(source) : applyHelmIgnore(source)
   const rootChart = readChart(files)
-  const { chart: resolvedChart, values } = resolveChartValues(rootChart, {})
-  // First by the names that the values give to subcharts, then including subcharts that are disabled by
-  // default.
-  const match =
-    findVcluster(resolvedChart) ??
-    findVcluster(rootChart) ??
-    (acceptsAnyChart ? { chart: rootChart, below: [] } : null)
-  if (!match)
+  const { chart: resolvedChart, values: defaultValues } = resolveChartValues(rootChart, {})
+  // The resolved chart names its subcharts as the values do, but lacks those that are disabled by default.
+  const location = findVcluster(resolvedChart) ?? findVcluster(rootChart)
+  if (!location && !acceptsAnyChart)
     throw new ChartRejection(t`${rootChart.name} is a Helm chart, but it does not contain vCluster.`)
-  const { chart, below: sectionPath } = match
-  const releaseFacts = await guessReleaseFacts(chart)
-  const ownChart: OwnChart = { name: rootChart.name, version: rootChart.version, below: sectionPath }
-  const minor = `${releaseFacts.minor}@${hashFiles(files)}`
-  const catalog = {
-    ...buildPackageCatalog(chart, { ...releaseFacts, minor }),
-    defaults: readSection(values, sectionPath),
-    own: ownChart,
+  const { vclusterChart, sectionPath } = location ?? { vclusterChart: rootChart, sectionPath: [] }
+
+  const { versionLabel, kubernetesVersionSupport } = await guessVersionFacts(vclusterChart.version)
+  const packageId = `${versionLabel}@${hashFiles(files)}`
+  const userChart: OwnChart = { name: rootChart.name, version: rootChart.version, below: sectionPath }
+  const catalog: Catalog = {
+    ...buildPackageCatalog(vclusterChart, { minor: packageId, kubernetesVersionSupport }),
+    defaults: readSection(defaultValues, sectionPath),
+    own: userChart,
   }
-  const createVersion = (outer: JsonObject): PackageVersion => ({
-    ...ownChart,
+  const withWrapperValues = (wrapperValues: JsonObject): PackageVersion => ({
+    ...userChart,
     catalog,
-    chart: createPackageChart(rootChart, sectionPath, outer, now),
-    with: createVersion,
+    chart: createPackageChart(rootChart, sectionPath, wrapperValues, nowMs),
+    with: withWrapperValues,
   })
-  return createVersion({})
+  return withWrapperValues({})
 }
 
-/**
- * Finds the vCluster chart, which is the chart itself or one of its subcharts. `below` is the path of its
- * section in the values, and empty for the chart itself.
- */
-function findVcluster(chart: PackedChart): { readonly chart: PackedChart; readonly below: Path } | null {
-  if (isObject(chart.values['controlPlane']) && isObject(chart.values['sync'])) return { chart, below: [] }
+/** Finds the vCluster chart, which is the chart itself or one of its subcharts. */
+function findVcluster(chart: PackedChart): VclusterLocation | null {
+  const isVcluster = isObject(chart.values['controlPlane']) && isObject(chart.values['sync'])
+  if (isVcluster) return { vclusterChart: chart, sectionPath: [] }
   for (const subchart of chart.subcharts) {
-    const match = findVcluster(subchart)
-    if (match) return { chart: match.chart, below: [subchart.name, ...match.below] }
+    const location = findVcluster(subchart)
+    if (location) return { ...location, sectionPath: [subchart.name, ...location.sectionPath] }
   }
   return null
 }
 
 /**
  * Guesses the facts that a package does not contain, from the nearest built-in version. If the package's
- * version does not look like one of vCluster, it is appended to the newest built-in one: `0.38+1.2.3`.
+ * version does not look like one of vCluster, its label appends it to the newest built-in one: `0.38+1.2.3`.
  */
-async function guessReleaseFacts({
-  version,
-}: PackedChart): Promise<Pick<Catalog, 'minor' | 'kubernetesVersionSupport'>> {
-  const [newest = ''] = minorsWithCandidatesLast
-  // `v0.38.1-rc.1` gives `0.38.1-rc.1`.
-  const [, bareVersion] = /^v?((?:0\.\d+)(?=\.).*)$/.exec(version) ?? []
-  const oldest = minors.at(-1) ?? ''
-  const isVclusterVersion = bareVersion !== undefined && isAtLeast(bareVersion, oldest)
-  const nearestMinor = isVclusterVersion ? `0.${parseMinorNumber(bareVersion)}` : newest
-  const { kubernetesVersionSupport = {} } =
-    (await loadCatalog(nearestMinor)) ?? (await loadCatalog(newest)) ?? {}
-  return { minor: isVclusterVersion ? bareVersion : `${newest}+${version}`, kubernetesVersionSupport }
+async function guessVersionFacts(packageVersion: string) {
+  const [newestMinor = ''] = minorsWithCandidatesLast
+  const oldestMinor = minors.at(-1) ?? ''
+  const bareVersion = vclusterVersionPattern.exec(packageVersion)?.groups?.['bareVersion']
+  const isVclusterVersion = bareVersion !== undefined && isAtLeast(bareVersion, oldestMinor)
+  const nearestMinor = isVclusterVersion ? `0.${parseMinorNumber(bareVersion)}` : newestMinor
+  const nearestCatalog = (await loadCatalog(nearestMinor)) ?? (await loadCatalog(newestMinor))
+  return {
+    versionLabel: isVclusterVersion ? bareVersion : `${newestMinor}+${packageVersion}`,
+    kubernetesVersionSupport: nearestCatalog?.kubernetesVersionSupport ?? {},
+  }
 }
 
-/** Identifies the contents, packed or not: 16 digits of a SHA-256 over names and files. */
+/** Identifies the contents, packed or not, by the start of a SHA-256 over names and files. */
 function hashFiles(files: readonly PackedFile[]): string {
   const hash = sha256.create()
-  for (const { name, data } of files.toSorted((a, b) => (a.name < b.name ? -1 : 1)))
+  for (const { name, data } of files.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
     hash.update(encodeUtf8(`${name}\n${data.length}\n`)).update(data)
-  return bytesToHex(hash.digest()).slice(0, 16)
+  }
+  return bytesToHex(hash.digest()).slice(0, digestLength)
 }
 
 const readSection = (values: JsonObject, path: Path): JsonObject =>
@@ -224,16 +142,16 @@ const nestValues = (path: Path, values: JsonObject): JsonObject =>
 function createPackageChart(
   rootChart: PackedChart,
   sectionPath: Path,
-  outer: JsonObject,
-  now: number,
+  wrapperValues: JsonObject,
+  nowMs: number,
 ): Chart {
   /** Maps the effective values of the section to the resolved values of the whole chart. */
   const resolvedChartsByValues = new WeakMap<JsonObject, ResolvedChart>()
   const resolveOverrides = (overrides: JsonObject): ResolvedChart =>
-    resolveChartValues(rootChart, mergeValues(outer, nestValues(sectionPath, overrides)))
+    resolveChartValues(rootChart, mergeValues(wrapperValues, nestValues(sectionPath, overrides)))
   const getResolvedChart = (values: JsonObject): ResolvedChart =>
     resolvedChartsByValues.get(values) ?? resolveOverrides(values)
-  const prefix = `${[rootChart.name, ...sectionPath].join('/charts/')}/`
+  const vclusterFolder = `${[rootChart.name, ...sectionPath].join('/charts/')}/`
   return {
     effective(overrides) {
       try {
@@ -242,8 +160,8 @@ function createPackageChart(
         resolvedChartsByValues.set(values, resolvedChart)
         return values
       } catch (error) {
-        // This call only rethrows unexpected errors. For the others, `rejections` returns the reason.
-        convertToRenderFailure(error)
+        // An expected failure is reported later, by `validate`.
+        rethrowIfUnexpected(error)
         return overrides
       }
     },
@@ -260,19 +178,28 @@ function createPackageChart(
     render(input) {
       try {
         const { chart, values } = getResolvedChart(input.values)
-        const result = renderPackage(chart, { ...input, values }, now)
-        return result.ok
-          ? { ok: true, manifests: result.manifests.map((manifest) => normaliseManifest(manifest, prefix)) }
-          : result
+        const result = renderPackage(chart, { ...input, values }, nowMs)
+        if (!result.ok) return result
+        for (const manifest of result.manifests) rememberConfigYaml(manifest)
+        return {
+          ok: true,
+          manifests: result.manifests.map((manifest) => removeFolderPrefix(manifest, vclusterFolder)),
+        }
       } catch (error) {
         return convertToRenderFailure(error)
       }
     },
+    // A package renders in one piece, so its warm-up has a single step.
     *warmUp(input) {
       this.render(input)
       yield
     },
   }
+}
+
+function rethrowIfUnexpected(error: unknown): void {
+  // The conversion throws every error that is not a failure of the chart.
+  convertToRenderFailure(error)
 }
 
 /**
@@ -285,13 +212,17 @@ function makePathRelative({ path = [], ...rejection }: HelmRejection, sectionPat
 }
 
 /**
- * Names template files of the vCluster chart like built-in versions do; others keep the chart's name as a
- * prefix.
+ * Names the templates of the vCluster chart as the built-in versions do: `templates/service.yaml`. Those of
+ * other charts keep their folder.
  */
-function normaliseManifest({ source, object }: Manifest, prefix: string): Manifest {
-  const data = object?.['kind'] === 'Secret' ? object['data'] : null
-  const config = isObject(data) ? data['config.yaml'] : null
-  // Remember the plain text of `config.yaml`, as the built-in templates do.
-  if (object && typeof config === 'string') configYamlBySecret.set(object, decodeBase64(config) ?? '')
-  return { source: source.startsWith(prefix) ? source.slice(prefix.length) : source, object }
+function removeFolderPrefix({ source, object }: Manifest, vclusterFolder: string): Manifest {
+  return { source: source.startsWith(vclusterFolder) ? source.slice(vclusterFolder.length) : source, object }
+}
+
+/** Remembers the plain text of a Secret's `config.yaml`, as the built-in templates do. */
+function rememberConfigYaml({ object }: Manifest): void {
+  if (object?.['kind'] !== 'Secret') return
+  const secretData = object['data']
+  const encodedConfig = isObject(secretData) ? secretData['config.yaml'] : null
+  if (typeof encodedConfig === 'string') configYamlBySecret.set(object, decodeBase64(encodedConfig) ?? '')
 }

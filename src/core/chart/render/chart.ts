@@ -15,26 +15,26 @@ export interface Manifest {
 
 /** The input for rendering a chart. */
 export interface RenderInput {
-  /** Effective values, as returned by `effective` and accepted by `rejections`. */
+  /** The values that `Chart.mergeWithDefaults` returned and `Chart.validate` accepted. */
   readonly values: JsonObject
   readonly release: Release
   /** Host Kubernetes version, `v1.31.1` or `1.31`. */
   readonly kubeVersion: string
   /**
-   * Overrides the chart's own version: `.Chart.Version`, and therefore the default image tag and the `chart`
-   * label.
+   * The version that templates see as `.Chart.Version`, if not the chart's own. It decides the default image
+   * tag and the `chart` label.
    */
   readonly chartVersion?: string | undefined
   /**
-   * The patch release whose templates a built-in chart uses. Default: `chartVersion` if that is a release of
-   * the chart's minor version, and otherwise the latest.
+   * The version whose templates a built-in chart runs, such as `0.36.0`. If it is missing, `chartVersion` is
+   * used. If the chart does not know that version either, it runs its latest templates.
    */
   readonly chartRelease?: string | undefined
-  /** Faster encodings provided by the host environment. */
+  /** Replaces the built-in encoding and hash functions with faster ones, such as those of Node.js. */
   readonly codec?: FastEncodings | undefined
   /**
-   * Set when tracing origins. The result is only compared with other trials, so a chart may leave
-   * `config.yaml` and its hash empty.
+   * Lets the chart leave `config.yaml` and its hash empty. It is set when many renders are only compared with
+   * each other, to find out which setting affects which field.
    */
   readonly isTrial?: true
 }
@@ -49,20 +49,20 @@ export type RenderResult =
     }
 
 /**
- * Renders values as Helm would. Implemented by the built-in chart versions, and by chart packages that the
- * user supplies. `chartRelease` selects a patch release of a built-in version (default: the latest), and
- * means nothing to a package.
+ * Renders values as Helm would. The built-in chart versions implement it, and so do chart packages that the
+ * user supplies. `templatesVersion` selects an exact version of a built-in chart, such as `0.36.0`; the
+ * default is the latest. Packages ignore it.
  */
 export interface Chart {
-  /** The values that templates see: the defaults with the user's overrides. */
-  effective(overrides: JsonObject, chartRelease?: string): JsonObject
-  /** The schema's violations in effective values; empty if they are valid. */
-  rejections(values: JsonObject, chartRelease?: string): readonly HelmRejection[]
-  /** `helm template`. If the chart rejects the values, the result says so; nothing is thrown. */
+  /** Returns the values that templates see. */
+  effective(overrides: JsonObject, templatesVersion?: string): JsonObject
+  /** Lists the violations of the schema; there are none if the values are valid. */
+  rejections(effectiveValues: JsonObject, templatesVersion?: string): readonly HelmRejection[]
+  /** Works like `helm template`. If the chart rejects the values, the result says so; nothing is thrown. */
   render(input: RenderInput): RenderResult
   /**
-   * Runs the rendering code once in small steps, so that the JavaScript engine compiles it while the page can
-   * still respond.
+   * Runs the rendering code once, so that the JavaScript engine compiles it. Each iteration of the result
+   * runs one small step, so that the page can respond in between.
    */
   warmUp(input: RenderInput): Iterable<undefined>
 }

@@ -7,9 +7,9 @@ import type { JsonObject, Json } from '../../text/json.ts'
 export { TemplateError, type TemplateErrorKind } from '../../text/go/template-error.ts'
 
 // The Helm templates of the vCluster chart are ported to TypeScript functions. This file defines the context
-// that those functions get, and the "parts": pieces of templates that differ between chart versions. Only the
-// newest version is written out in full; each older one is an "overlay" that replaces some templates and
-// parts of its successor. What patch releases changed is in `facts/old-behaviours.ts` instead.
+// that those functions get, including the pieces of templates that differ between chart minor versions. Only
+// the newest version is written out in full; each older one replaces some templates and pieces of its
+// successor. What patch releases changed is in `facts/old-behaviours.ts` instead.
 
 /** A rendered object as Kubernetes would read it. */
 export interface KubernetesObject {
@@ -30,20 +30,20 @@ export type Template = (context: TemplateContext) => readonly (KubernetesObject 
  */
 export interface ChartTemplates {
   readonly templates: Readonly<Record<string, Template>>
-  readonly parts: Parts
+  readonly parts: VersionSpecificParts
 }
 
 /**
  * The differences of an older minor version from the next later one. `null` removes a template that the older
  * chart lacks.
  */
-interface Overlay {
+interface OlderChartChanges {
   readonly templates?: Readonly<Record<string, Template | null>>
-  readonly parts?: Partial<Parts>
+  readonly parts?: Partial<VersionSpecificParts>
 }
 
 /** Builds an older chart minor version from the next later one, by replacing some templates and parts. */
-export function overlay(newer: ChartTemplates, changes: Overlay): ChartTemplates {
+export function overlay(newer: ChartTemplates, changes: OlderChartChanges): ChartTemplates {
   const templates: Record<string, Template> = { ...newer.templates }
   for (const [file, template] of Object.entries(changes.templates ?? {})) {
     if (template) templates[file] = template
@@ -59,17 +59,21 @@ export interface KubeVersion {
   readonly minor: string
 }
 
-/** The data of a template: Helm's built-in objects under Helm's names. */
-export interface TemplateContext {
-  /** Effective values: defaults coalesced with the user's overrides. */
+/** What a template can read. */
+interface TemplateData {
+  /** The chart defaults, merged with the user's overrides. */
   readonly values: JsonObject
   readonly release: { readonly name: string; readonly namespace: string; readonly isUpgrade: boolean }
   readonly chart: { readonly name: string; readonly version: string }
-  /** The patch release whose templates run (`0.31.1`). Unlike `chart.version`, it cannot be overridden. */
+  /** The exact version whose templates run (`0.31.1`). Unlike `chart.version`, it cannot be overridden. */
   readonly chartRelease: string
   readonly kubeVersion: KubeVersion
-  /** The named templates (`define` blocks and other pieces) of this chart version. */
-  readonly parts: Parts
+  readonly parts: VersionSpecificParts
+}
+
+/** The data and the functions that a template gets. */
+export interface TemplateContext extends TemplateData {
+  /** The functions for Base64 and hashes. */
   readonly codec: FastEncodings
   /**
    * Reads `.Values.a.b.c` by a dotted path of fixed keys (never a user's key, which may contain dots). A
@@ -77,11 +81,10 @@ export interface TemplateContext {
    */
   value(path: string): Json | undefined
   /**
-   * Runs one of the chart's named templates, like `include`. Returns undefined if that template is not
-   * supported.
+   * Runs one of the chart's `define` blocks, like Helm's `include`. Returns undefined if it is not supported.
    */
   named(name: string): string | undefined
-  /** Sets a value, like sprig's `set`: templates that run later see the change. */
+  /** Works like sprig's `set`: templates that run later see the change. */
   write(path: string, value: Json): void
   /**
    * Replaces the values for all templates that run later, after a template in the values may have changed
@@ -123,12 +126,14 @@ function copyWithValue(node: Json | undefined, keys: readonly string[], value: J
   return { ...map, [key]: copyWithValue(map[key], rest, value) }
 }
 
-/** The data of a context, without its functions. Without a codec, the built-in one is used. */
-type ContextInput = Omit<TemplateContext, 'value' | 'named' | 'write' | 'share' | 'codec'> & {
+interface ContextInput extends TemplateData {
+  /** The default is the built-in encodings. */
   readonly codec?: FastEncodings | undefined
 }
 
-/** Creates the context of one render. The given values are never changed; `write` works on a private copy. */
+/**
+ * Creates the context of one render. The given values are never changed; `setValue` works on a private copy.
+ */
 export function createContext(input: ContextInput): TemplateContext {
   let values = input.values
   const context: TemplateContext = {
@@ -154,7 +159,7 @@ export function createContext(input: ContextInput): TemplateContext {
  * Code shared by templates that differs between chart versions: the chart's named templates (`define`
  * blocks), and parts of large templates. An older minor version replaces only the parts that differ.
  */
-interface Parts extends NamingParts, RbacParts, WorkloadParts, NetworkParts {}
+interface VersionSpecificParts extends NamingParts, RbacParts, WorkloadParts, NetworkParts {}
 
 interface NamingParts {
   /** The value of the `chart` label (`vcluster.version.label`). */
@@ -170,7 +175,10 @@ export interface MetricsEndpoint {
 
 /** Differences in Services, routes, monitoring and policies. */
 export interface NetworkParts {
-  /** The release name in selectors of Services, policies and budgets; older charts omit the quotes. */
+  /**
+   * Returns the release name for the selectors of Services, policies and budgets; older charts omit the
+   * quotes.
+   */
   releaseSelector(context: TemplateContext): string
   /** Whether the control-plane pods run in the release's namespace. */
   runsWorkload(context: TemplateContext): boolean
@@ -180,9 +188,9 @@ export interface NetworkParts {
   readonly metricsEndpoints: Readonly<Record<string, MetricsEndpoint>>
   /** How often Prometheus reads the metrics, as YAML reads it. */
   scrapeInterval(context: TemplateContext): Json
-  /** The Ingress spec, from the user's spec and the chart's additions. */
+  /** Combines the user's Ingress spec with the fields that the chart adds. */
   ingressSpec(context: TemplateContext, userSpec: Json | undefined, chartFields: JsonObject): Json
-  /** The namespace of the quota, the limits and the workloads' network policy. */
+  /** Returns the namespace of the quota, the limits, and the network policy for the tenants' pods. */
   policyNamespace(context: TemplateContext): string
   /** Fields of a LimitRange besides its defaults. */
   readonly limitRangeBounds: readonly ('min' | 'max')[]
@@ -193,10 +201,10 @@ export interface NetworkParts {
 /** A condition on the values (and the host) for adding a feature's rules. */
 export type TemplateCondition = (context: TemplateContext) => boolean
 
-/** The rules that a feature adds to a Role or ClusterRole; empty if it is disabled. */
+/** Returns the RBAC rules that a feature adds to a Role or ClusterRole; none if it is disabled. */
 export type RuleSource = (context: TemplateContext) => readonly PolicyRule[]
 
-/** The location of the platform key for the virtual cluster. Strings, as Go prints them. */
+/** Locates the Secret with the API key by which the virtual cluster connects to vCluster Platform. */
 export interface PlatformKey {
   readonly createsRbac: boolean
   readonly namespace: string
@@ -204,7 +212,7 @@ export interface PlatformKey {
   readonly secretName: string | null
 }
 
-/** Named templates for RBAC. The records have the order of the output. */
+/** Differences in roles and their bindings. The entries of each record are in the order of the output. */
 export interface RbacParts {
   /** The rules of role.yaml, by feature. */
   readonly roleRules: Readonly<Record<string, RuleSource>>
@@ -230,14 +238,14 @@ export interface ChartDistro {
 }
 
 /**
- * Labels that contain the release name: the workload's own, its selector, its pods', and all of deployed
- * etcd's.
+ * A place where the release name appears as a label: on the control plane's StatefulSet or Deployment, in its
+ * selector, on its pods, or anywhere in deployed etcd.
  */
 export type ReleasePlace = 'workload' | 'selector' | 'pods' | 'etcd'
 
-/** Named templates of the workload, and differences in its templates. */
+/** Differences in the workload, which is the control plane's StatefulSet or Deployment. */
 export interface WorkloadParts {
-  /** Checks before the workload is rendered. Each throws a TemplateError if it fails. */
+  /** These run before the workload is rendered. Each throws a TemplateError if the values are invalid. */
   readonly checks: readonly ((context: TemplateContext) => void)[]
   /** `vcluster.kind`: the kind of the control plane's workload. */
   kind(context: TemplateContext): 'StatefulSet' | 'Deployment'
@@ -256,7 +264,6 @@ export interface WorkloadParts {
   kubernetesTag(context: TemplateContext): string
   /** `vcluster.vClusterConfigHash` */
   configHash(context: TemplateContext): string
-  /** Labels in which the chart omits the quotes around the release name. */
   readonly unquotedReleases: readonly ReleasePlace[]
   /** The timings and thresholds of a probe. */
   probeNumbers(
@@ -264,7 +271,7 @@ export interface WorkloadParts {
     probe: 'livenessProbe' | 'readinessProbe' | 'startupProbe',
   ): Omit<Probe, 'httpGet'>
   containerSecurityContext(context: TemplateContext): Pick<Container, 'securityContext'>
-  /** Environment variables with a field of the pod: name and field path. */
+  /** Maps the name of an environment variable to the path of the pod's field that it contains. */
   readonly podFields: Readonly<Record<string, string>>
   userEnv(context: TemplateContext): readonly EnvVar[]
   /** The chart's own volumes after those for binaries, and their mounts. */

@@ -14,7 +14,6 @@ import {
 } from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { minors } from '../catalog/catalog.ts'
-import { listFields } from '../catalog/lifetimes.ts'
 import type { Field, FieldType } from '../catalog/schema.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { loadVersion } from '../load-version.ts'
@@ -23,6 +22,7 @@ import { coalesceValues, minimiseOverrides } from '../../text/values/coalesce.ts
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { endsOf, runsOf } from '../../../testing/test-depth.setup.ts'
+import { listFields } from '../catalog/list-settings.ts'
 
 /** Valid names, and strings that YAML, Go or the templates could misread. */
 const text = constantFrom(

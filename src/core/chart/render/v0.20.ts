@@ -1,9 +1,11 @@
 import { printValue, isTruthyInGo } from '../../text/go/print.ts'
 import { type NetworkParts, type RbacParts, type WorkloadParts, overlay } from './context.ts'
-import { whenEnabled, reviseEntries, buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.21.ts'
 import { type ComponentTag, createComponentContainers } from './v0.24.ts'
 import { createCoreDnsTemplate } from './v0.25.ts'
+import { whenEnabled } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.20, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

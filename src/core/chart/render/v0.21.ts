@@ -1,16 +1,11 @@
 import { type NetworkParts, type RbacParts, type WorkloadParts, overlay } from './context.ts'
 import { renderYamlItems } from './templates/raw.ts'
-import {
-  whenAny,
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
-import { mergePlainSpec } from './templates/services.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.22.ts'
 import { createCoreDnsTemplate } from './v0.25.ts'
+import { whenEnabled, whenAny } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
+import { mergePlainSpec } from './templates/routes.ts'
 
 // The templates of vCluster chart 0.21, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

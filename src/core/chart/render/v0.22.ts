@@ -1,8 +1,8 @@
 import { type RbacParts, type WorkloadParts, overlay } from './context.ts'
-import { reviseEntries } from './templates/rbac.ts'
 import { chart as newer } from './v0.23.ts'
 import { createComponentContainers, createHostVersionTagChooser } from './v0.24.ts'
 import { createCoreDnsTemplate } from './v0.25.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.22, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

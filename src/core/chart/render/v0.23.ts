@@ -1,6 +1,8 @@
 import { type RbacParts, type WorkloadParts, overlay } from './context.ts'
-import { whenEnabled, reviseEntries, buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.24.ts'
+import { whenEnabled } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.23, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions.

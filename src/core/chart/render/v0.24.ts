@@ -8,10 +8,11 @@ import {
   overlay,
 } from './context.ts'
 import { formatControlPlaneImage, formatChartImage, buildBinaryCopyContainer } from './templates/container.ts'
-import { reviseEntries, buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.25.ts'
 import { createEgressPolicyTemplate } from './v0.30.ts'
 import { needsCustomResources } from './v0.34.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.24, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

@@ -11,22 +11,14 @@ import {
 import { buildCoreDnsConfigData, type CoreDnsShape, formatClusterZone } from './coredns-manifests.ts'
 import { k8sDistro } from './templates/container.ts'
 import { renderYamlIfSet, renderUnquoted } from './templates/raw.ts'
-import {
-  whenAll,
-  unconditional,
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  coreApiGroup,
-  hasSeveralReplicas,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { buildWakePorts } from './templates/services.ts'
 import { buildBaseVolumeMounts, buildBaseVolumes } from './templates/volumes.ts'
 import { chart as newer } from './v0.26.ts'
 import { usesK8sDistro, defineSingleBinaryDistro, createDistroChooser, k3sDistro } from './v0.32.ts'
 import { hasOldBehaviour } from '../facts/old-behaviours.ts'
+import { hasSeveralReplicas, whenEnabled, unconditional, whenAll } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.25, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

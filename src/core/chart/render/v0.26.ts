@@ -6,18 +6,13 @@ import {
   type WorkloadParts,
   overlay,
 } from './context.ts'
-import {
-  whenAll,
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { buildWakePorts } from './templates/services.ts'
 import { hostNodeRules, createCustomResourceRules } from './templates/shared-rules.ts'
 import { chart as newer } from './v0.27.ts'
 import { buildKonnectivityPorts } from './v0.30.ts'
+import { whenEnabled, whenAll } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.26, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

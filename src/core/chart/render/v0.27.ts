@@ -11,9 +11,6 @@ import {
 import { etcdStatefulSetTemplate } from './templates/etcd.ts'
 import {
   renderUserRules,
-  whenAny,
-  whenEnabled,
-  reviseEntries,
   buildPolicyRule,
   coreApiGroup,
   rbacVerbs,
@@ -26,6 +23,8 @@ import {
 } from './templates/services.ts'
 import { renderConfigYaml, controlPlaneTemplate } from './templates/statefulset.ts'
 import { chart as newer } from './v0.28.ts'
+import { whenEnabled, whenAny } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.27, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

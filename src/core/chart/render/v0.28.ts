@@ -1,18 +1,10 @@
 import { isTruthyInGo, printDoubleQuoted } from '../../text/go/print.ts'
 import { type NetworkParts, type RbacParts, type TemplateContext, overlay } from './context.ts'
 import { renderUnquoted } from './templates/raw.ts'
-import {
-  whenAll,
-  unconditional,
-  whenAny,
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  coreApiGroup,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.29.ts'
+import { whenEnabled, whenAny, unconditional, whenAll } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.28, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

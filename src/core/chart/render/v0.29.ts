@@ -1,14 +1,9 @@
 import { type RbacParts, type RuleSource, type WorkloadParts, overlay } from './context.ts'
 import { renderYamlIfSet } from './templates/raw.ts'
-import {
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  coreApiGroup,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.30.ts'
+import { whenEnabled } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.29, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

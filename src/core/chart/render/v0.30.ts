@@ -18,10 +18,11 @@ import {
 } from './context.ts'
 import { policyPeers } from './templates/policies.ts'
 import { renderUnquoted, renderYamlItems } from './templates/raw.ts'
-import { whenAll, whenEnabled } from './templates/rbac.ts'
-import { buildWakePorts, mergeAnnotations, buildChartMetadata } from './templates/services.ts'
+import { buildWakePorts } from './templates/services.ts'
 import { chart as newer } from './v0.31.ts'
 import { hasOldBehaviour } from '../facts/old-behaviours.ts'
+import { whenEnabled, whenAll } from './templates/conditions.ts'
+import { buildChartMetadata, mergeAnnotations } from './templates/metadata.ts'
 
 // The templates of vCluster chart 0.30, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions.

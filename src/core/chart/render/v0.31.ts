@@ -1,14 +1,9 @@
 import { printValue, quote, isTruthyInGo } from '../../text/go/print.ts'
 import { type TemplateContext, type PlatformKey, type RbacParts, overlay } from './context.ts'
-import {
-  digValue,
-  unconditional,
-  reviseEntries,
-  buildPolicyRule,
-  coreApiGroup,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, coreApiGroup, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.32.ts'
+import { unconditional, digValue } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.31, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

@@ -18,17 +18,10 @@ import {
   buildBinaryCopyContainer,
 } from './templates/container.ts'
 import { renderUnquoted, renderYamlValue } from './templates/raw.ts'
-import {
-  whenAll,
-  unconditional,
-  whenAny,
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.33.ts'
+import { whenEnabled, whenAny, unconditional, whenAll } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.32, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

@@ -1,6 +1,7 @@
 import { type NetworkParts, type RbacParts, overlay } from './context.ts'
-import { unconditional, whenAny, whenEnabled, reviseEntries } from './templates/rbac.ts'
 import { chart as newer } from './v0.34.ts'
+import { whenEnabled, whenAny, unconditional } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.33, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

@@ -1,14 +1,8 @@
 import { type NetworkParts, type RbacParts, overlay } from './context.ts'
-import {
-  whenAny,
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  hasSeveralReplicas,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.35.ts'
+import { hasSeveralReplicas, whenEnabled, whenAny } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.34, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

@@ -1,6 +1,5 @@
 import { type RbacParts, type WorkloadParts, overlay } from './context.ts'
 import { validateExportKubeConfig } from './templates/checks.ts'
-import { reviseEntries } from './templates/rbac.ts'
 import {
   readPersistentVolumesRules,
   syncsSnapshotClasses,
@@ -10,6 +9,7 @@ import {
   needsVolumeSnapshotRules,
 } from './templates/volume-snapshots.ts'
 import { chart as newer } from './v0.36.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.35, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

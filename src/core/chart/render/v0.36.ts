@@ -1,17 +1,10 @@
 import { type NetworkParts, overlay, type RbacParts, type WorkloadParts } from './context.ts'
 import { validateExportKubeConfig, createRemovedSettingsCheck } from './templates/checks.ts'
 import { chart as newer } from './v0.37.ts'
-import {
-  whenAny,
-  whenEnabled,
-  reviseEntries,
-  buildPolicyRule,
-  coreApiGroup,
-  hasSeveralReplicas,
-  rbacVerbs,
-  grantRulesWhen,
-} from './templates/rbac.ts'
+import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { buildRollingUpdateStrategy } from './templates/statefulset.ts'
+import { hasSeveralReplicas, whenEnabled, whenAny } from './templates/conditions.ts'
+import { reviseEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.36, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes

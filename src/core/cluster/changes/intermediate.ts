@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEdit } from '../../apply.ts'
-import { getPatchCatalog, type Catalog } from '../../chart/catalog/catalog.ts'
+import { getLatestPatchCatalog, type Catalog } from '../../chart/catalog/catalog.ts'
 import { type Migration, migrateValues } from '../../chart/catalog/migrate.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import type { Edit } from '../../config.ts'
@@ -124,7 +124,7 @@ function listUpgradeStops(
   if (!hasOfficialChart || !(needsEtcdPatch || needsConversion))
     return { stops: minorStops, startsWithEtcdPatch: false }
   // Updating etcd and converting k3s are both done with the latest patch release of the running chart.
-  const patchStop = renderStop({ ...running, catalog: getPatchCatalog(running.catalog, undefined) })
+  const patchStop = renderStop({ ...running, catalog: getLatestPatchCatalog(running.catalog) })
   return { stops: [patchStop, ...minorStops], startsWithEtcdPatch: needsEtcdPatch }
 }
 

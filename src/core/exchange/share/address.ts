@@ -135,7 +135,7 @@ export function markMissing(config: Config, missing: MissingContent): Config {
   const { settings, parts } = missing
   if (settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')) return config
   const { overrides, cluster, confirmedChecks } = config
-  const file = Object.keys(overrides).length > 0 ? reviseText(config.text, overrides, {}) : config.text
+  const file = Object.keys(overrides).length > 0 ? reviseText(config.text, overrides) : config.text
   const markedSettings = new Set(
     [...findTodoComments(file), ...listLeftOutSettings(file, overrides)].map(({ path }) => path.join('.')),
   )

@@ -330,7 +330,7 @@ function findObstacle(sparse: SparseConfig, fragment: string): string | null {
  * other values.
  */
 function buildSharedFile(config: Config, overrides: JsonObject): string | null {
-  const text = reviseText(redactConfig(config).config.text, overrides, {})
+  const text = reviseText(redactConfig(config).config.text, overrides)
   if (text.trim() === '' || text.length > noteLimits.file) return null
   const parsed = readValues(text)
   return parsed.ok && equals(parsed.values, overrides) ? text : null

@@ -1,8 +1,9 @@
-import { type Config, describeField } from '../../../core/index.ts'
+import { describeField } from '../../../core/index.ts'
 import { acted, inputOf } from '../../actions/wander.fixture.ts'
 import { writeField } from '../../form/field-value.ts'
 import { listStepFields } from '../pages.ts'
 import { accessStep } from './step.ts'
+import type { Config } from '../../../core/config.ts'
 
 /**
  * Types into the fields of Access that edit a part of a value, by their titles. Undefined empties a field.

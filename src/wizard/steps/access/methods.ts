@@ -1,6 +1,5 @@
 import {
   describeField,
-  type Edit,
   equals,
   type Json,
   type JsonObject,
@@ -13,6 +12,7 @@ import { type Address, extractAddress, isIp, formatAddress, formatServerUrl } fr
 import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
 import { buildClearSchemeEdits } from './load-balancer.ts'
 import type { QuestionEntry } from '../../form/step.ts'
+import type { Edit } from '../../../core/config.ts'
 
 // The ways to reach the API from outside the host cluster: load balancer, Ingress, Gateway or node port. The
 // user enters the address once, and it is written to the route, the certificate and the kubeconfig.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getTarget } from '../../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../../core/exchange/installers/shared/install.ts'
-import { type Config, defaultConfig, type JsonObject, minors } from '../../../core/index.ts'
+import { defaultConfig, type JsonObject, minors } from '../../../core/index.ts'
 import { joinScriptParts } from '../../../core/text/shell/script.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { clicked, controlsOf, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
@@ -10,6 +10,7 @@ import { buildAdministratorsLens } from './administrators.ts'
 import { apiServerArgsPath } from './flags.ts'
 import { filledIn } from './access.fixture.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
+import type { Config } from '../../../core/config.ts'
 
 const provider = {
   'Issuer URL': 'https://login.example.com',

@@ -1,12 +1,4 @@
-import {
-  apply,
-  type Config,
-  type Edit,
-  get,
-  isObject,
-  type Store,
-  deriveTopology,
-} from '../../../core/index.ts'
+import { apply, get, isObject, type Store, deriveTopology } from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import type { Question } from '../../actions/question-input.ts'
@@ -16,6 +8,7 @@ import { regenerateStartingPoint } from '../start/follow.ts'
 import { buildPresetInput } from '../start/write.ts'
 import { readStoreId, backingStores } from './stores.ts'
 import { withBackingStore } from './with-store.ts'
+import type { Edit, Config } from '../../../core/config.ts'
 
 // The question "Backing store": where the virtual cluster keeps its state. For a running virtual cluster,
 // switching from deployed to embedded etcd writes a migration.

@@ -1,10 +1,11 @@
-import { apply, type Config, resolveDeploymentMode, type Patch, deriveTopology } from '../../../core/index.ts'
+import { apply, resolveDeploymentMode, deriveTopology } from '../../../core/index.ts'
 import { type LoadedCharts, buildQuestionInput, withEdits } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import { getReplicasPath } from '../../form/components.ts'
 import { buildDottedEdit } from '../../form/conditions.ts'
 import { nodeFailuresQuestion } from '../high-availability/choice.ts'
 import { backingStoreQuestion } from './choice.ts'
+import type { Patch, Config } from '../../../core/config.ts'
 
 /**
  * If a fix changes the backing store of a new virtual cluster, answers the store question first, so that

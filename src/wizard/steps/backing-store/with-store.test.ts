@@ -1,13 +1,6 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
-import {
-  apply,
-  defaultConfig,
-  type JsonObject,
-  noPresetStart,
-  type Patch,
-  type Store,
-} from '../../../core/index.ts'
+import { apply, defaultConfig, type JsonObject, noPresetStart, type Store } from '../../../core/index.ts'
 import { acted, clicked, inputOf } from '../../actions/wander.fixture.ts'
 import { workloadPaths } from '../../form/components.ts'
 import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
@@ -15,6 +8,7 @@ import type { PresetInput } from '../start/parts.ts'
 import { buildPresetInput } from '../start/write.ts'
 import { describeBackingStore } from './choice.ts'
 import { isClaimSetting, withBackingStore } from './with-store.ts'
+import type { Patch } from '../../../core/config.ts'
 
 const [own, etcd] = [workloadPaths.controlPlane, workloadPaths.etcd]
 const [ownClaim, etcdClaim] = [`${own}.persistence.volumeClaim`, `${etcd}.persistence.volumeClaim`]

@@ -1,7 +1,8 @@
-import { type Config, isAtLeast, resolveDeploymentMode } from '../../../core/index.ts'
+import { isAtLeast, resolveDeploymentMode } from '../../../core/index.ts'
 import { readDistroId, distros, buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, ConfigWithView } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
+import type { Config } from '../../../core/config.ts'
 
 /**
  * Asks for the Kubernetes distribution of the virtual cluster: k8s, k3s or k0s. All are offered, even those

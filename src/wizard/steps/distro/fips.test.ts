@@ -3,7 +3,7 @@ import { getHostlessInstall } from '../../../core/exchange/installers/index.ts'
 import { standaloneTool } from '../../../core/exchange/installers/standalone/index.ts'
 import { buildHostlessInstallSteps } from '../../../core/exchange/installers/shared/hostless-install.ts'
 import type { HostlessInstall } from '../../../core/exchange/installers/shared/hostless-step.ts'
-import { type Config, defaultConfig } from '../../../core/index.ts'
+import { defaultConfig } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
   acted,
@@ -15,6 +15,7 @@ import {
   viewOf,
 } from '../../actions/wander.fixture.ts'
 import { fipsSetUp } from './fips.ts'
+import type { Config } from '../../../core/config.ts'
 
 const imagesOf = (config: Config): string[] =>
   viewOf(config).manifests.flatMap(({ object }) =>

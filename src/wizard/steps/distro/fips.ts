@@ -1,6 +1,5 @@
 import {
   applyEdit,
-  type Config,
   resolveDeploymentMode,
   fipsRepository,
   fipsImagePath,
@@ -17,6 +16,7 @@ import { readDistroId, getDottedValue, withDottedValue } from '../../form/condit
 import type { QuestionInput, ConfigCondition, FieldSet } from '../../form/step.ts'
 import { buildEditsToReach, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The switch "FIPS images". It selects the FIPS-compliant builds of vCluster and its components, and keeps
 // them correct when the chart version or the starting point changes.

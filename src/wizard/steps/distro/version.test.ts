@@ -1,19 +1,13 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
-import {
-  apply,
-  type Config,
-  defaultConfig,
-  type JsonObject,
-  noPresetStart,
-  type Patch,
-} from '../../../core/index.ts'
+import { apply, defaultConfig, type JsonObject, noPresetStart } from '../../../core/index.ts'
 import { listRequiredCharts } from '../../actions/perform.ts'
 import { charts, clicked, firstVisit, inputOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { hasBudgets } from '../high-availability/budgets.ts'
 import { distributionQuestion, describeDistro, findOlderChartObstacle } from './distribution.ts'
 import { versionQuestion } from './version.ts'
+import type { Patch, Config } from '../../../core/config.ts'
 
 const file = (settings: JsonObject, patch: Patch = {}): Config =>
   apply(defaultConfig, { start: noPresetStart, overrides: nestedValues(settings), ...patch })

@@ -3,7 +3,6 @@ import {
   apply,
   applyEdit,
   type Catalog,
-  type Config,
   describeField,
   diffValues,
   isAtLeast,
@@ -17,6 +16,7 @@ import { hasBudgets, withoutBudgets } from '../high-availability/budgets.ts'
 import { regenerateStartingPoint } from '../start/follow.ts'
 import type { Question } from '../../actions/question-input.ts'
 import { listEarlierAnswers, rewriteSavedValues } from '../../actions/aside.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The question that changes the chart version or the distribution, and migrates the values accordingly. The
 // two are one question, because k3s and k0s need an older chart. An answer looks like `k3s@0.32`.

@@ -5,7 +5,6 @@ import { redact } from '../../../core/cluster/secrets/redact.ts'
 import {
   findAlertSettings,
   areValidAlertLabels,
-  type Config,
   get,
   minors,
   deriveTopology,
@@ -26,6 +25,7 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { modelInstallation } from '../../../core/cluster/failures/installation.ts'
+import type { Config } from '../../../core/config.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 

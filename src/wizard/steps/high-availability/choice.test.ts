@@ -3,7 +3,6 @@ import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
 import {
   apply,
   buildDisruptionBudgetManifest,
-  type Config,
   defaultConfig,
   noPresetStart,
   deriveTopology,
@@ -23,6 +22,7 @@ import { getDottedValue } from '../../form/conditions.ts'
 import { describeAvailability, describeReplicas } from './choice.ts'
 import { readFailuresAnswer } from './failures.ts'
 import { pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
+import type { Config } from '../../../core/config.ts'
 
 const small = clicked(firstVisit(), 'preset: try-out')
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'

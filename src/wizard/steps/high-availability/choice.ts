@@ -1,4 +1,4 @@
-import { apply, type Config, type JsonObject, deriveTopology, type View } from '../../../core/index.ts'
+import { apply, type JsonObject, deriveTopology, type View } from '../../../core/index.ts'
 import { modelInstallation, judgeWorstPlacement } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
@@ -19,6 +19,7 @@ import {
   isAnswerUnmet,
 } from './failures.ts'
 import { scaleToSurviveFailures } from './pods.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The question "How many nodes may fail?", whose cards are None, One and Two. An answer sets the backing
 // store, the replicas, their anti-affinity and the disruption budgets.

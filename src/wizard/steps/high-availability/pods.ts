@@ -1,6 +1,5 @@
 import {
   apply,
-  type Config,
   equals,
   isObject,
   type Json,
@@ -37,6 +36,7 @@ import {
 import { buildPresetInput } from '../start/write.ts'
 import { runsDnsPods } from './step.ts'
 import { computeAddedLimits } from '../isolation/policies.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Scales the control plane, etcd and CoreDNS so that a given number of nodes may fail.
 // `scaleToSurviveFailures` is the entry point.

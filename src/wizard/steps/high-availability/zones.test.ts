@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { modelInstallation, judgeWorstPlacement } from '../../../core/cluster/failures/index.ts'
-import { apply, type Config, type JsonObject } from '../../../core/index.ts'
+import { apply, type JsonObject } from '../../../core/index.ts'
 import { clicked, firstVisit, inputOf, resultOf, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { workloadPaths, type PodComponentId, getReplicasPath } from '../../form/components.ts'
 import { zoneSwitch } from './zones.ts'
+import type { Config } from '../../../core/config.ts'
 
 const on = clicked(firstVisit(), 'zone-failure: on')
 const answerOf = (config: Config) => zoneSwitch.read(inputOf(config))

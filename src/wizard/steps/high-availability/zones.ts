@@ -4,12 +4,13 @@ import {
   survivesZone,
   listVitalWorkloads,
 } from '../../../core/cluster/failures/index.ts'
-import { type Config, requiredZoneCount, type View } from '../../../core/index.ts'
+import { requiredZoneCount, type View } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { workloadPaths, type PodComponentId } from '../../form/components.ts'
 import type { QuestionEntry, ConfigCondition } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { defineSpreadQuestion } from '../scheduling/anti-affinity.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The switch "Also survive the failure of a zone". It requires the pods of the control plane, etcd and
 // CoreDNS to spread over 3 zones. While it is off, that spread is only preferred.

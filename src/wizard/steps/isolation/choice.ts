@@ -1,4 +1,3 @@
-import type { Config } from '../../../core/index.ts'
 import { toQuestion, type Question, buildQuestionInput, withEdits } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import type { QuestionEntry } from '../../form/step.ts'
@@ -14,6 +13,7 @@ import {
 } from './hardening.ts'
 import { limitsSwitch, networkSwitch, quotaSwitch } from './policies.ts'
 import { securityQuestion } from './step.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The switch "Harden shared nodes". It answers all isolation questions strictly at once, and turns off the
 // features that would let tenants bypass them.

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import {
   apply,
-  type Config,
   defaultConfig,
   get,
   isAtLeast,
@@ -9,11 +8,12 @@ import {
   type JsonObject,
   asList,
   minors,
-  type Platform,
 } from '../../../core/index.ts'
 import { acted, clicked, viewOf, typed, firstVisit } from '../../actions/wander.fixture.ts'
 import { isHardened } from './hardening.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
+import type { Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const at = (value: Json | undefined, path: string) =>
   get({ value: value ?? null }, ['value', ...path.split('.')])

@@ -1,4 +1,4 @@
-import { type Edit, isAtLeast, type JsonObject, unreachableCidr, type View } from '../../../core/index.ts'
+import { isAtLeast, type JsonObject, unreachableCidr, type View } from '../../../core/index.ts'
 import { allHold, buildDottedEdit, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import type { QuestionInput, ConfigCondition } from '../../form/step.ts'
@@ -6,6 +6,7 @@ import { defineFeatureSwitch, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { networkPolicyPath } from './network.ts'
 import { hasLimits, hasNetworkIsolation, hasQuota, readPodSecurityLevel } from './policies.ts'
+import type { Edit } from '../../../core/config.ts'
 
 // Three switches that harden a virtual cluster on shared nodes, in addition to the quota, Pod Security and
 // network policies: internet access, kubelet metrics and tokens in Secrets.

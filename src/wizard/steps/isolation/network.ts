@@ -9,7 +9,6 @@ import {
   type JsonObject,
   asList,
   mayUseCloudIdentity,
-  type Platform,
   set,
   unset,
 } from '../../../core/index.ts'
@@ -17,6 +16,7 @@ import { t } from '../../../i18n/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type { Lens } from '../../form/step.ts'
 import { withZoneServers } from '../workloads/dns-zones.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Writes the rules for network isolation. Isolation blocks traffic that other features need, such as DNS or
 // an external database, so the wizard adds rules for that traffic, next to the user's own rules.

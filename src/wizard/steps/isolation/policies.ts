@@ -1,4 +1,4 @@
-import { asMap, type Edit, equals, type JsonObject, type View } from '../../../core/index.ts'
+import { asMap, equals, type JsonObject, type View } from '../../../core/index.ts'
 import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
 import {
   getNetworkRulePaths,
@@ -18,6 +18,7 @@ import {
   computeNodePortShare,
   buildRaisedQuota,
 } from './quota.ts'
+import type { Edit } from '../../../core/config.ts'
 
 // The switches for the quota, the default limits (LimitRange) and network isolation. Each has a set-up, whose
 // `needs` function keeps the policy up to date when other settings change.

@@ -1,16 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import {
   apply,
-  type Config,
   defaultConfig,
-  type Edit,
   get,
   isAtLeast,
   type Json,
   type JsonObject,
   mergeValuesFiles,
   minors,
-  type Platform,
 } from '../../../core/index.ts'
 import { enforcementCheckId } from '../../../core/cluster/needs/enforcement.ts'
 import { getDottedValue } from '../../form/conditions.ts'
@@ -28,6 +25,8 @@ import { allPresets } from '../start/presets.ts'
 import { writeStartingPoint } from '../start/write.ts'
 import { summariseIsolation } from './step.ts'
 import { endsOf, pairwise, sampleOf } from '../../../testing/test-depth.setup.ts'
+import type { Edit, Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 function start(presetId: string, chart: string, platform: Platform | null, more: JsonObject = {}): Config {
   const cluster = { platform, nodes: 30, zones: 3, licence: 'paid' } as const

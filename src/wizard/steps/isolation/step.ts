@@ -1,4 +1,4 @@
-import { asMap, type Config, resolveDeploymentMode, type View } from '../../../core/index.ts'
+import { asMap, resolveDeploymentMode, type View } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
   allHold,
@@ -27,6 +27,7 @@ import { isInValuesFile, type SwitchEntry } from '../../form/switch.ts'
 import { internetSwitch, kubeletSwitch, tokenSwitch } from './hardening.ts'
 import { isolationFolds } from './folds.ts'
 import { nodeSwitch } from '../workloads/features.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The form of the Isolation step, which restricts tenants: quota, default limits, Pod Security, network
 // isolation and a node pool.

@@ -1,7 +1,6 @@
 import {
   type BackupMethod,
   chooseBackupMethod,
-  type Config,
   resolveDeploymentMode,
   describeField,
   isObject,
@@ -22,6 +21,7 @@ import type { ConfigCondition, FieldEntry, FieldGroup, FieldSet, QuestionEntry }
 import { buildDottedEdits } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { etcdBackupRows } from './etcd-backups.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The group "Backups" of the Persistence step. This file declares the snapshots that vCluster Platform takes
 // on a schedule. Deployed etcd has its own backup job instead, which is in `etcd-backups.ts`.

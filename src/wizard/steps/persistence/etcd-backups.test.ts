@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import oldJobs from '../../../core/chart/generators/backup-job-1.1.0.fixture.json' with { type: 'json' }
 import { splitOffFreeText } from '../../../core/cluster/secrets/by-place.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
-import { findBackupJob, type Config, get, type Json, asList, minors } from '../../../core/index.ts'
+import { findBackupJob, get, type Json, asList, minors } from '../../../core/index.ts'
 import {
   acted,
   clicked,
@@ -16,6 +16,7 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
+import type { Config } from '../../../core/config.ts'
 
 const manifests = 'experimental.deploy.host.manifestsTemplate'
 

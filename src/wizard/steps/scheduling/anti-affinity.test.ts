@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { apply, defaultConfig, type Json, type Patch } from '../../../core/index.ts'
+import { apply, defaultConfig, type Json } from '../../../core/index.ts'
 import { inputOf } from '../../actions/wander.fixture.ts'
 import { nodeSpreadQuestions } from '../../form/components.ts'
 import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
 import { withEtcdAntiAffinity, defineSpreadQuestion } from './anti-affinity.ts'
+import type { Patch } from '../../../core/config.ts'
 
 const [host, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']
 const release = 'my-vcluster'

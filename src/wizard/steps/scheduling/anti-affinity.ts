@@ -1,7 +1,6 @@
 import {
   affinityLists,
   asMap,
-  type Config,
   getCorednsLabels,
   equals,
   get,
@@ -17,6 +16,7 @@ import {
 import { t } from '../../../i18n/index.ts'
 import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
 import type { AnswerOption, QuestionEntry } from '../../form/step.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Declares the questions that keep the pods of a component apart: with pod anti-affinity, or with a topology
 // spread constraint. Each question edits only the one term or constraint that the wizard writes, and leaves

@@ -7,7 +7,6 @@ import {
   type JsonObject,
   asList,
   listNodeManagers,
-  type Platform,
   set,
   spotLabels,
   unset,
@@ -16,6 +15,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import { parseLabelOrTaint } from './node-pool.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Keeps pods off spot nodes. Regular nodes often have no label for their capacity type, so a node selector
 // cannot exclude spot nodes. That needs a node affinity with NotIn.

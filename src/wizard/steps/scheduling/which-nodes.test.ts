@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest'
 import type { HostFacts } from '../../../core/cluster/host/index.ts'
-import { apply, type Config, get } from '../../../core/index.ts'
+import { apply, get } from '../../../core/index.ts'
 import {
   acted,
   charts,
@@ -17,6 +17,7 @@ import { writeLensValue } from '../../form/field-value.ts'
 import type { FieldEntry, QuestionEntry } from '../../form/step.ts'
 import { summariseConfig } from '../../summary/summarise.ts'
 import { nodesRow } from './which-nodes.ts'
+import type { Config } from '../../../core/config.ts'
 
 function enter(config: Config, title: string, text: string): Config {
   const entry = nodesRow.more?.find((field) => field.title === title) as FieldEntry

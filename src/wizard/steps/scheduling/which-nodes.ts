@@ -1,5 +1,4 @@
 import {
-  type Config,
   equals,
   hasKnownNodeLabels,
   hasNodesOnDemand,
@@ -8,7 +7,6 @@ import {
   type Json,
   type JsonObject,
   listNodeManagers,
-  type Platform,
   getPoolLabel,
   poolLabels,
   setBackupAffinity,
@@ -37,6 +35,8 @@ import {
   restrictsNodes,
   withSpotNodesExcluded,
 } from './spot-nodes.ts'
+import type { Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // The question "Nodes" of the Scheduling step: any node, no spot nodes, or a node pool. The answer is written
 // to the scheduling settings of the control plane, etcd and CoreDNS. Below, a "section" is the dotted path of

@@ -1,12 +1,10 @@
 import {
   apply,
-  type Config,
   confirmFacts,
   equals,
   isObject,
   type Json,
   type JsonObject,
-  type Patch,
   renameRelease,
   buildDefaultInstaller,
 } from '../../../core/index.ts'
@@ -14,6 +12,7 @@ import { rewriteSavedValues } from '../../actions/aside.ts'
 import { setUps } from '../../set-ups/index.ts'
 import { regenerateStartingPoint } from './follow.ts'
 import { buildPresetInput } from './write.ts'
+import type { Patch, Config } from '../../../core/config.ts'
 
 // Adapts the values when the user renames the virtual cluster or changes a fact about the host cluster, such
 // as its platform. `cluster.previous` is set if the virtual cluster is already installed.

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Config, defaultConfig, splitOffFreeText } from '../../../core/index.ts'
+import { defaultConfig, splitOffFreeText } from '../../../core/index.ts'
 import { platforms } from '../../form/conditions.ts'
 import { allPresets, presetOptions } from './presets.ts'
 import { writeStartingPoint } from './write.ts'
+import type { Config } from '../../../core/config.ts'
 
 test.each(allPresets)('the starting point $id has no free text on any platform', ({ id: presetId }) => {
   const choice = { presetId, presetOptions: presetOptions.map(({ id }) => id) }

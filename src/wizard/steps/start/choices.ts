@@ -1,11 +1,9 @@
 import {
   apply,
-  type Config,
   type DeploymentMode,
   resolveDeploymentMode,
   type JsonObject,
   noPresetStart,
-  type Platform,
   platformIds,
   deriveTopology,
 } from '../../../core/index.ts'
@@ -25,6 +23,8 @@ import { withDefaultPreset, withPreset, withPresetOption, withTeamValues } from 
 import { allPresets, platformOfMode } from './presets.ts'
 import { getPresetIdOfAnswer, readStartAnswer } from './promises.ts'
 import { buildStartingValues } from './write.ts'
+import type { Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // The questions of the Start step: the host platform, the deployment mode (host cluster, Standalone or
 // Docker), the starting point and its options. A starting point, or preset, is a ready-made configuration

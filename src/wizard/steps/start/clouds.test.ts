@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest'
 import { modelInstallation } from '../../../core/cluster/failures/index.ts'
 import { predictFailureOutcome } from '../../../core/cluster/failures/failure.ts'
-import { type Config, isUneditedManifest, splitManifestTexts, noPresetStart } from '../../../core/index.ts'
+import { isUneditedManifest, splitManifestTexts, noPresetStart } from '../../../core/index.ts'
 import { charts, clicked, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { isStartingPointEdited } from './follow.ts'
 import { parseStartValues } from './origin.ts'
 import { recogniseStart } from './recognise.ts'
+import type { Config } from '../../../core/config.ts'
 
 const onGke = clicked(firstVisit(), 'platform: gke')
 

@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest'
-import {
-  apply,
-  type Config,
-  defaultConfig,
-  get,
-  type Json,
-  noPresetStart,
-  type Platform,
-  readValues,
-} from '../../../core/index.ts'
+import { apply, defaultConfig, get, type Json, noPresetStart, readValues } from '../../../core/index.ts'
 import { acted } from '../../actions/wander.fixture.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { withPresetOption, withPreset, regenerateStartingPoint } from './follow.ts'
 import { allPresets, presetOptions } from './presets.ts'
 import { recogniseStart } from './recognise.ts'
+import type { Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const at = (config: Config, path: string): Json | undefined => get(config.overrides, path.split('.'))
 const edited = (config: Config, path: string, value: Json): Config =>

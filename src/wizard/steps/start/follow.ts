@@ -2,7 +2,6 @@ import {
   apply,
   applyEdit,
   type Catalog,
-  type Config,
   diffValues,
   equals,
   dumpYamlFragment,
@@ -14,7 +13,6 @@ import {
   moveTodoComments,
   noPresetStart,
   quantityToNumber,
-  type Patch,
   type Path,
   type PathChange,
   readFileHeader,
@@ -31,6 +29,7 @@ import { dataClaimPaths, isClaimSetting, withBackingStore } from '../backing-sto
 import { parseStartValues } from './origin.ts'
 import { normaliseOldPresetValues } from './parts.ts'
 import { buildPresetInput, type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
+import type { Patch, Config } from '../../../core/config.ts'
 
 // Keeps the values in step with their starting point. A starting point, or preset, is a ready-made
 // configuration such as "Highly available". Its generated file is stored in `config.start.text`, so the

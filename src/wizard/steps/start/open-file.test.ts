@@ -3,7 +3,6 @@ import { parseDocument } from 'yaml'
 import {
   apply,
   convertPrivateSettingsToTodos,
-  type Config,
   defaultConfig,
   readFileHeader,
   readPrivateSettingPaths,
@@ -24,6 +23,7 @@ import { platforms } from '../../form/conditions.ts'
 import { readDownloadFacts, editFile } from './open-file.ts'
 import { parseStartValues } from './origin.ts'
 import { allPresets } from './presets.ts'
+import type { Config } from '../../../core/config.ts'
 
 const fileOf = (config: Config): string => viewOf(config).valuesYaml
 const pasted = (config: Config, text: string): Config => apply(config, editFile(config, text, fileOf(config)))

@@ -1,21 +1,20 @@
 import {
   apply,
-  type Config,
   defaultConfig,
   type FileHeader,
   isHeading,
   minors,
   renameToMatchSelectors,
   noPresetStart,
-  type Patch,
   buildTypedTextPatch,
-  type Platform,
   platformIds,
   readFileHeader,
 } from '../../../core/index.ts'
 import { parseStartValues } from './origin.ts'
 import { recogniseStart } from './recognise.ts'
 import { platformHeadingSuffixes } from './write.ts'
+import type { Patch, Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Opens another values file, or takes one that is pasted into the editor. If the file was downloaded from the
 // wizard, its comments tell us the chart version, the platform, the name and the starting point.

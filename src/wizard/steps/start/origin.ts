@@ -1,12 +1,5 @@
-import {
-  type Config,
-  equals,
-  get,
-  type JsonObject,
-  memoizeRecent,
-  type Path,
-  readValues,
-} from '../../../core/index.ts'
+import { equals, get, type JsonObject, memoizeRecent, type Path, readValues } from '../../../core/index.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Compares the user's values with their starting point: the ready-made configuration whose file is stored in
 // `config.start.text`.

@@ -1,9 +1,10 @@
-import { type Config, type Store, type Topology, deriveTopology } from '../../../core/index.ts'
+import { type Store, type Topology, deriveTopology } from '../../../core/index.ts'
 import { listEarlierAnswers, hasSavedValues } from '../../actions/aside.ts'
 import { isSettingTrue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import { countToleratedFailures } from '../high-availability/failures.ts'
 import { allPresets, type PresetId } from './presets.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Decides which card is selected on the Start step. Each starting point (a ready-made configuration) makes a
 // promise, such as "keeps running when a node fails". When the user's edits break that promise, the card

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { splitVariableReferences } from '../../../core/checks/rules/persistence/expansion.ts'
-import { type Config, decodeLink, defaultConfig, encodeLink, get, asList } from '../../../core/index.ts'
+import { decodeLink, defaultConfig, encodeLink, get, asList } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
   clicked,
@@ -13,6 +13,7 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { buildSecretVariable } from '../../form/variable-rows.ts'
 import { proxyUrlInput, proxyLoginInput } from './proxy.ts'
+import type { Config } from '../../../core/config.ts'
 
 const url = 'http://proxy.example:3128'
 const behind = (config: Config, address = url): Config => typedText(config, proxyUrlInput, address)

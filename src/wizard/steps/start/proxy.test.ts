@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import {
-  type Config,
   decodeLink,
   defaultConfig,
   encodeLink,
@@ -18,6 +17,7 @@ import {
 } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { proxyUrlInput, proxyExemptionsInput } from './proxy.ts'
+import type { Config } from '../../../core/config.ts'
 
 const url = 'http://proxy.example.com:3128'
 const withProxyUrl = (config: Config, text: string): Config => typedText(config, proxyUrlInput, text)

@@ -1,6 +1,5 @@
 import {
   apply,
-  type Config,
   controlPlaneEnvPath,
   listNoProxyEntries,
   type EnvVariable,
@@ -29,6 +28,7 @@ import {
   withLoginVariables,
   withoutLogin,
 } from './proxy-login.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The three inputs for an HTTP proxy: its URL, the Secret with its login, and the exemptions (hosts in
 // NO_PROXY). They edit environment variables of the control plane. The wizard adds the exemptions that the

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { type Config, confirmFacts, resolvePurpose } from '../../../core/index.ts'
+import { confirmFacts, resolvePurpose } from '../../../core/index.ts'
 import { acted, clicked, faultsOf, firstVisit } from '../../actions/wander.fixture.ts'
+import type { Config } from '../../../core/config.ts'
 
 const forgetful = clicked(firstVisit(), 'store: sqlite', 'volume: none')
 const stated = (config: Config, intent: Config['cluster']['intent']) =>

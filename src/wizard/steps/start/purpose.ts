@@ -1,6 +1,7 @@
-import { apply, type Config, confirmFacts, defaultConfig, resolvePurpose } from '../../../core/index.ts'
+import { apply, confirmFacts, defaultConfig, resolvePurpose } from '../../../core/index.ts'
 import { listEarlierAnswers, withEarlierAnswers } from '../../actions/aside.ts'
 import { buildStartingValues } from './write.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The purpose of a virtual cluster is development, staging or production, and is stored as `cluster.intent`.
 // Unless the user states it, it is derived from the values. This file keeps a derived purpose from changing

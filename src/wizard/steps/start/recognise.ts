@@ -1,7 +1,8 @@
-import { type Config, diffValues, isHeading, readFileHeader, unwrapComments } from '../../../core/index.ts'
+import { diffValues, isHeading, readFileHeader, unwrapComments } from '../../../core/index.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import { allPresets, presetOptions } from './presets.ts'
 import { type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
+import type { Config } from '../../../core/config.ts'
 
 // Finds out from which starting point (a ready-made configuration, or preset) an opened file or link began,
 // so that the wizard can tell the user's edits from generated values.

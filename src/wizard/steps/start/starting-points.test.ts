@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { derive, type LoadedChart } from '../../../core/derive.ts'
 import {
   apply,
-  type Config,
   defaultConfig,
   computeFootprint,
   get,
@@ -10,7 +9,6 @@ import {
   isHeading,
   type JsonObject,
   minors,
-  type Platform,
   readValues,
   type View,
   resolveDeploymentMode,
@@ -23,6 +21,8 @@ import { allPresets, presetOptions, type Preset, mainPresets, hostlessPresets } 
 import { writeStartingPoint } from './write.ts'
 import { presetLayers } from './starting-points.ts'
 import { endsOf, sampleOf } from '../../../testing/test-depth.setup.ts'
+import type { Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const versions = new Map<string, LoadedChart | null>()
 for (const minor of minors) versions.set(minor, await loadVersion(minor))

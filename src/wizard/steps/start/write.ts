@@ -1,5 +1,4 @@
 import {
-  type Config,
   type DeploymentMode,
   type FileComment,
   fileComments,
@@ -11,12 +10,10 @@ import {
   markValuesToFill,
   mergeValuesFiles,
   type Path,
-  type Platform,
   reviseHeading,
   choosePresetStorageClass,
   type Store,
   unset,
-  type ValuesStart,
   wrapComment,
 } from '../../../core/index.ts'
 import { readDistroId } from '../../form/conditions.ts'
@@ -26,6 +23,8 @@ import { type PresetLayer, memberComments, type PresetInput } from './parts.ts'
 import { allPresets, hostlessPresets, type PresetId, presetOptions } from './presets.ts'
 import { presetLayers } from './starting-points.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
+import type { ValuesStart, Config } from '../../../core/config.ts'
+import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Generates the values and the commented values file of a starting point: a ready-made configuration, or
 // preset, such as "Highly available". The file is merged from layers: the preset, then OpenShift's settings

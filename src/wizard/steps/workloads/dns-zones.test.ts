@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { type Config, describeField, get, type Json, type JsonObject, asList } from '../../../core/index.ts'
+import { describeField, get, type Json, type JsonObject, asList } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import { acted, clicked, faultsOf, firstVisit, inputOf, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { readField, writeField } from '../../form/field-value.ts'
 import { initManifestsPath } from '../access/administrators.ts'
 import { dnsZonesSetUp, dnsZoneFields } from './dns-zones.ts'
 import { writeZoneFile, dnsZoneRows } from './zone-file.ts'
+import type { Config } from '../../../core/config.ts'
 
 const zones = { 'corp.example': '10.0.0.2 10.0.0.3', 'lab.example': 'fd00::53' }
 const embedded = (config: Config, isOn = true): Config =>

@@ -1,4 +1,4 @@
-import { asMap, type Config, type View } from '../../../core/index.ts'
+import { asMap, type View } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { not, getDottedValue } from '../../form/conditions.ts'
 import { buildSingleEntryRow, defineField, syncsWorkloadsToHost } from '../../form/field.ts'
@@ -15,6 +15,7 @@ import { workloadFolds } from './folds.ts'
 import { ownNodeFolds } from './own-nodes.ts'
 import { sleepsWhenIdle } from './sleep.ts'
 import { isInValuesFile } from '../../form/switch.ts'
+import type { Config } from '../../../core/config.ts'
 
 // The form of the Workloads step: what tenants may use of the host cluster, and what is synced. The file also
 // writes the step's summary for the list of steps.

@@ -8,17 +8,11 @@ import {
   buildRbacMetadata,
   rbacNames,
   buildControlPlaneSubject,
-  whenAll,
-  whenAny,
-  whenEnabled,
   buildPolicyRule,
   coreApiGroup,
   rbacVerbs,
   grantRulesWhen,
-  whenExactlyTrue,
   createExtraRuleSource,
-  whenKubeOvnEnabled,
-  runsVirtualScheduler,
 } from './rbac.ts'
 import { collectPolicyRules, createCustomResourceRules, createPluginRules } from './shared-rules.ts'
 import {
@@ -29,6 +23,14 @@ import {
   needsVolumeSnapshotRules,
 } from './volume-snapshots.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
+import {
+  runsVirtualScheduler,
+  whenKubeOvnEnabled,
+  whenExactlyTrue,
+  whenEnabled,
+  whenAny,
+  whenAll,
+} from './conditions.ts'
 
 // The chart's templates for cluster-wide permissions, ported to TypeScript. Each table maps a feature to the
 // RBAC rules that it needs. `context.parts` holds the tables of the chart version that is rendered.

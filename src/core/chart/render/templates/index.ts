@@ -33,19 +33,13 @@ import {
 } from './objects.ts'
 import { networkPoliciesTemplate } from './policies.ts'
 import { renderUnquoted } from './raw.ts'
-import { whenEnabled, readPlatformKeyLocation } from './rbac.ts'
+import { readPlatformKeyLocation } from './rbac.ts'
 import {
-  metricsEndpoints,
-  namedTemplates,
-  renderTemplatedSpec,
   buildWakePorts,
   etcdHeadlessServiceTemplate,
   etcdServiceTemplate,
   headlessServiceTemplate,
-  ingressTemplate,
-  serviceMonitorTemplate,
   controlPlaneServiceTemplate,
-  tlsRouteTemplate,
 } from './services.ts'
 import { roleRules, roleTemplate, roleBindingTemplate } from './shared-rules.ts'
 import {
@@ -61,6 +55,10 @@ import {
   buildBaseVolumes,
   isVolumeClaimEnabled,
 } from './volumes.ts'
+import { whenEnabled } from './conditions.ts'
+import { serviceMonitorTemplate, metricsEndpoints } from './monitoring.ts'
+import { namedTemplates } from './named-templates.ts'
+import { tlsRouteTemplate, ingressTemplate, renderTemplatedSpec } from './routes.ts'
 
 // Assembles the newest built-in version of the vCluster chart from its templates, which are ported to
 // TypeScript. The "parts" are pieces of those templates that older versions replace.

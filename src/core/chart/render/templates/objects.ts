@@ -16,7 +16,7 @@ import {
   renderYamlIfSet,
 } from './raw.ts'
 import { buildChartServiceAccount } from './rbac.ts'
-import { mergeAnnotations, buildChartMetadata } from './services.ts'
+import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 
 // The smaller templates of the vCluster chart, ported to TypeScript. Each section below names the template
 // file that it reproduces, and each function returns the objects that Helm would render from that file.

@@ -9,8 +9,8 @@ import { mergeLikeSprig } from '../../../text/go/merge.ts'
 import { toGoString, isTruthyInGo } from '../../../text/go/print.ts'
 import type { TemplateContext, KubernetesObject, Template } from '../context.ts'
 import { renderYamlValue, renderUnquoted, renderYamlItems } from './raw.ts'
-import { mergeAnnotations } from './services.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
+import { mergeAnnotations } from './metadata.ts'
 
 // The network policies that isolate a virtual cluster on its host, ported from the chart's
 // templates/networkpolicy.yaml to TypeScript.

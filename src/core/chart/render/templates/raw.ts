@@ -9,8 +9,14 @@ import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
 // Each helper here returns the value that one idiom of the chart would give after that parsing, including its
 // quirks; its comment names the idiom.
 
+/**
+ * An object with one key or none, for spreading into a Kubernetes object. Its type fits any field, because
+ * the user's value is not checked, and YAML determines the type of unquoted text.
+ */
+type OptionalField<Key extends string> = { [P in Key]?: never }
+
 /** Matches a key that contains no YAML syntax, such as `app.kubernetes.io/name`. */
-const plainWord = /^[A-Za-z0-9][A-Za-z0-9._/-]*$/
+const plainKeyPattern = /^[A-Za-z0-9][A-Za-z0-9._/-]*$/
 
 /**
  * Reproduces `{{ range $key, $value := map }}{{ $key }}: {{ $value | quote }}{{ end }}`: values become
@@ -19,15 +25,19 @@ const plainWord = /^[A-Za-z0-9][A-Za-z0-9._/-]*$/
  * @throws TemplateError('manifest') if a key breaks the YAML
  */
 export function renderQuotedEntries(map: Json | undefined): JsonObject | null {
-  if (!isObject(map ?? null)) return null
-  const keys = sortGoKeys(map as JsonObject)
-  const entries = keys.map((key) => [key, quote((map as JsonObject)[key])] as const)
-  if (entries.length === 0) return null
-  if (keys.every((key) => plainWord.test(key) && printUnquoted(key) === key))
-    return Object.fromEntries(entries)
+  if (!isObject(map)) return null
+  const keys = sortGoKeys(map)
+  if (keys.length === 0) return null
+  const entries = keys.map((key) => [key, quote(map[key])] as const)
+  if (keys.every(isReadBackUnchanged)) return Object.fromEntries(entries)
   // Some key may change its type or break the YAML, so print the map and parse it.
   const lines = entries.map(([key, value]) => `  ${key}: ${JSON.stringify(value)}\n`)
   return (fromYaml(`map:\n${lines.join('')}`) as JsonObject)['map'] as JsonObject
+}
+
+/** Checks that YAML reads an unquoted key as the same string. That is not so for `010` or `true`. */
+function isReadBackUnchanged(key: string): boolean {
+  return plainKeyPattern.test(key) && printUnquoted(key) === key
 }
 
 /** Applies sprig's `indent` by two spaces, including blank lines. */
@@ -48,10 +58,10 @@ export function parseYamlBlock(text: string): Json {
  * @throws TemplateError('manifest') if the string breaks the manifest
  */
 const roundTripYaml = (value: Json): Json =>
-  containsUnicodeBreak(value) ? parseNestedBlock(`${toYaml(value)}\n`) : value
+  containsUnicodeBreak(value) ? parseTwoLevelsDeep(`${toYaml(value)}\n`) : value
 
 /** Parses a text two levels deep, like annotations. A line without indentation ends the block. */
-function parseNestedBlock(text: string): Json {
+function parseTwoLevelsDeep(text: string): Json {
   const document = fromYaml(`outer:\n  key:\n${indentTwoSpaces(indentTwoSpaces(text))}`)
   const outer = isObject(document) ? document['outer'] : null
   return isObject(outer ?? null) ? ((outer as JsonObject)['key'] ?? null) : null
@@ -81,24 +91,25 @@ export const renderYamlValue = <T>(value: Json | undefined): T => roundTripYaml(
 export function renderYamlAtDocumentEnd<T>(map: JsonObject): T {
   if (!Object.values(map).some((value) => typeof value === 'string' && /[\n\u0085\u2028\u2029]/.test(value)))
     return map as T
-  return parseNestedBlock(toYaml(map).trimEnd()) as T
+  return parseTwoLevelsDeep(toYaml(map).trimEnd()) as T
 }
 
 /**
- * Reproduces a bug with several legacy v2 plugins. The chart omits the line break between them, so the hyphen
- * of the next item follows the last word of the previous one, and the keys of both belong to one container:
- * the last ones win.
+ * Reproduces a bug with several legacy v2 plugins. The chart omits the line break between them, and prints
+ * `mountPath: /a- name: second` instead of starting a new list item. So the last word of each container gets
+ * a hyphen, and all keys belong to one container, in which the last ones win.
  * @throws TemplateError('manifest') if that last word cannot be followed by a hyphen (`{}`, quoted strings)
  */
 export function mergeLegacyPluginContainers(containers: readonly Container[]): Container[] {
-  const [first, ...others] = containers
-  if (!first) return []
-  return [
-    others.reduce<Container>(
-      (merged, next, index) => ({ ...merged, ...appendHyphen(containers[index] ?? first), ...next }),
-      first,
-    ),
-  ]
+  const [firstContainer, ...laterContainers] = containers
+  if (!firstContainer) return []
+  let mergedContainer = firstContainer
+  let previousContainer = firstContainer
+  for (const container of laterContainers) {
+    mergedContainer = { ...mergedContainer, ...appendHyphen(previousContainer), ...container }
+    previousContainer = container
+  }
+  return [mergedContainer]
 }
 
 /**
@@ -110,31 +121,32 @@ function appendHyphen(container: Container): Partial<Container> {
   return { [key]: parseYamlBlock(`${toYaml(container[key] as Json | undefined)}-`) }
 }
 
-/**
- * Reproduces `{{ if value }}key: {{ value }}{{ end }}`, to be spread. The type fits any field, because YAML
- * determines the type of the text.
- */
-export const renderUnquotedIfSet = <K extends string>(
-  key: K,
+/** Reproduces `{{ if value }}key: {{ value }}{{ end }}`. */
+export function renderUnquotedIfSet<Key extends string>(
+  key: Key,
   value: Json | undefined,
-): { [P in K]?: never } =>
-  isTruthyInGo(value) ? ({ [key]: printUnquoted(value) } as unknown as { [P in K]?: never }) : {}
+): OptionalField<Key> {
+  return isTruthyInGo(value) ? toOptionalField(key, printUnquoted(value)) : {}
+}
 
-/**
- * Reproduces `{{ if value }}key: {{ toYaml value }}{{ end }}`, to be spread. The type fits any field, because
- * the user's value is not checked.
- */
-export const renderYamlIfSet = <K extends string>(key: K, value: Json | undefined): { [P in K]?: never } =>
-  isTruthyInGo(value) ? ({ [key]: roundTripYaml(value ?? null) } as unknown as { [P in K]?: never }) : {}
+/** Reproduces `{{ if value }}key: {{ toYaml value }}{{ end }}`. */
+export function renderYamlIfSet<Key extends string>(key: Key, value: Json | undefined): OptionalField<Key> {
+  return isTruthyInGo(value) ? toOptionalField(key, roundTripYaml(value ?? null)) : {}
+}
 
-/** Reproduces `{{ if words }}key:` with each word quoted separately, to be spread. */
-export const renderQuotedWords = <K extends 'command' | 'args'>(
-  key: K,
+/** Reproduces `{{ if words }}key:`, followed by a list in which each word is quoted separately. */
+export function renderQuotedWords<Key extends 'command' | 'args'>(
+  key: Key,
   words: Json | undefined,
-): { [P in K]?: never } =>
-  Array.isArray(words) && words.length > 0
-    ? ({ [key]: words.map((word: Json) => quote(word)) } as unknown as { [P in K]?: never })
-    : {}
+): OptionalField<Key> {
+  if (!Array.isArray(words) || words.length === 0) return {}
+  const quotedWords = words.map((word: Json) => quote(word))
+  return toOptionalField(key, quotedWords)
+}
+
+function toOptionalField<Key extends string>(key: Key, value: unknown): OptionalField<Key> {
+  return { [key]: value } as unknown as OptionalField<Key>
+}
 
 /**
  * Returns a value that the chart writes without quotes. Typed as the field that Kubernetes expects, but YAML
@@ -143,8 +155,8 @@ export const renderQuotedWords = <K extends 'command' | 'args'>(
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
 export const renderUnquoted = <T>(value: Json | undefined): T => printUnquoted(value) as T
 
-/** Matches printable ASCII text without a single quote. */
-const safeInSingleQuotes = /^[ -&(-~]*$/
+/** Matches printable ASCII text (from the space to the tilde) without a single quote. */
+const safeInSingleQuotes = /^(?!.*')[ -~]*$/
 
 /**
  * Returns the value of `key: 'text'` if a template inserts the text between the quotes.
@@ -153,15 +165,15 @@ const safeInSingleQuotes = /^[ -&(-~]*$/
 export const renderSingleQuoted = (text: string): string =>
   safeInSingleQuotes.test(text) ? text : toGoString(parseYamlBlock(`'${text}'`))
 
-const simpleWord = /^[A-Za-z]+$/
+const lettersOnlyPattern = /^[A-Za-z]+$/
 
 /**
- * Renders the access modes of a claim. The chart prints the list as Go does, so two modes become one string:
- * `[ReadWriteOnce ReadWriteMany]`.
+ * Renders the access modes of a claim. The chart prints the list as Go does, without commas. YAML reads
+ * `[ReadWriteOnce ReadWriteMany]` as a list with a single string.
  */
 export function renderAccessModes(modes: Json | undefined): string[] {
   const [onlyMode] = Array.isArray(modes) && modes.length === 1 ? (modes as readonly Json[]) : []
-  return typeof onlyMode === 'string' && simpleWord.test(onlyMode)
-    ? [renderUnquoted(onlyMode)]
-    : renderUnquoted(modes)
+  // In the usual case of one plain mode, the list does not have to be printed and parsed.
+  if (typeof onlyMode === 'string' && lettersOnlyPattern.test(onlyMode)) return [renderUnquoted(onlyMode)]
+  return renderUnquoted(modes)
 }

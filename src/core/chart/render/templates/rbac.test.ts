@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
 import { coalesceValues } from '../../../text/values/coalesce.ts'
 import { TemplateError } from '../context.ts'
-import { reviseEntries } from './rbac.ts'
+import { reviseEntries } from './older-entries.ts'
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
 

@@ -9,10 +9,8 @@ import {
   quote,
   printDoubleQuoted,
   trunc,
-  toInt,
 } from '../../../text/go/print.ts'
-import { TemplateError } from '../../../text/go/template-error.ts'
-import { type Json, isObject } from '../../../text/json.ts'
+import { type Json } from '../../../text/json.ts'
 import type {
   TemplateCondition,
   TemplateContext,
@@ -22,78 +20,61 @@ import type {
 } from '../context.ts'
 import { renderYamlValue, renderYamlAtDocumentEnd, renderUnquoted } from './raw.ts'
 import { renderServiceAccountName } from './statefulset.ts'
+import { digValue } from './conditions.ts'
 
-// Building blocks for the chart's RBAC templates, ported to TypeScript. A `TemplateCondition` tests the
-// values, and a `RuleSource` returns the rules that one feature needs.
+// Building blocks for the chart's roles, bindings and service accounts, ported to TypeScript from
+// `templates/_rbac.tpl` and the templates that use it.
 
-/** For rules without a condition. */
-export const unconditional: TemplateCondition = () => true
+/** The API group of pods, Services and the other core resources has no name. */
+export const coreApiGroup = ''
 
-/**
- * Creates a condition that holds if the value at a dotted path is true by Go's rules, which means that it is
- * not empty.
- */
-export const whenEnabled =
-  (path: string): TemplateCondition =>
-  (context) =>
-    isTruthyInGo(context.value(path))
+/** Common sets of verbs, in the chart's order. */
+export const rbacVerbs = {
+  all: ['create', 'delete', 'patch', 'update', 'get', 'list', 'watch'],
+  read: ['get', 'list', 'watch'],
+  /** The same permissions, in the order in which the chart's cluster rules list them. */
+  readCluster: ['get', 'watch', 'list'],
+  change: ['patch', 'update'],
+} as const
 
-/**
- * Creates a condition for a switch that can be `auto`. It holds only for `true`, not for `auto` or `True`.
- */
-export const whenExactlyTrue =
-  (path: string): TemplateCondition =>
-  (context) =>
-    toGoString(context.value(path)) === 'true'
+const maxNameLength = 63
 
-/** Combines conditions like Go's `or`: stops at the first true condition, so later paths need not exist. */
-export const whenAny =
-  (...conditions: readonly TemplateCondition[]): TemplateCondition =>
-  (context) =>
-    conditions.some((condition) => condition(context))
-
-/** Combines conditions like Go's `and`: stops at the first false condition. */
-export const whenAll =
-  (...conditions: readonly TemplateCondition[]): TemplateCondition =>
-  (context) =>
-    conditions.every((condition) => condition(context))
-
-/** Builds the control plane's service account as the subject of a binding. */
-export const buildControlPlaneSubject = (
-  context: TemplateContext,
-  namespace = context.release.namespace,
-): Subject => ({
-  kind: 'ServiceAccount',
-  name: renderServiceAccountName(context),
-  namespace: renderUnquoted(namespace),
-})
-
-// templates/_rbac.tpl, vcluster.createClusterRole
-
-/**
- * Whether a ClusterRole and its binding are created: `true` creates them even without rules; any other value
- * except `auto` does not.
- */
-export const createsClusterRole: TemplateCondition = (context) => {
-  const enabled = toGoString(context.value('rbac.clusterRole.enabled'))
-  if (enabled !== 'auto') return enabled === 'true'
-  for (const isNeeded of Object.values(context.parts.clusterRoleTriggers)) if (isNeeded(context)) return true
-  return false
+/** Names that must not conflict with those of other releases (`_rbac.tpl`). */
+export const rbacNames = {
+  /** `vcluster.clusterRoleName` */
+  clusterRole: (context: TemplateContext) => buildUniqueName('vc', context),
+  /** `vcluster.clusterRoleNameMultinamespace` */
+  multiNamespaceRole: (context: TemplateContext) => buildUniqueName('vc-mn', context),
+  /** `vcluster.rbac.platformRoleName` */
+  platformRole: (context: TemplateContext) => buildUniqueName('vc', context, '-platform-role'),
+  /**
+   * `vcluster.rbac.platformRoleBindingName`; for a long release name, the suffix is cut off, and the name
+   * equals the role's.
+   */
+  platformRoleBinding: (context: TemplateContext) => buildUniqueName('vc', context, '-platform-role-binding'),
 }
 
 /**
- * Ports sprig's `dig`: walks down maps and returns the fallback if a key is missing. An existing null is
- * returned.
- * @throws TemplateError if a parent of the last key is not a map
+ * Builds a name such as `vc-shop-v-team-a` for the prefix `vc`, the release `shop` and the namespace
+ * `team-a`. If the name is cut, sprig's `trimSuffix` removes only one trailing hyphen.
  */
-export function digValue(node: Json | undefined, keys: readonly string[], fallback: Json): Json {
-  for (const key of keys) {
-    if (!isObject(node)) throw new TemplateError('render', `dig: the parent of ${key} is not a map`)
-    if (!Object.hasOwn(node, key)) return fallback
-    node = node[key]
-  }
-  return node ?? null
+function buildUniqueName(prefix: string, { release }: TemplateContext, suffix = ''): string {
+  const name = trunc(maxNameLength, `${prefix}-${release.name}-v-${release.namespace}${suffix}`)
+  return name.endsWith('-') ? name.slice(0, -1) : name
 }
+
+/** Builds a rule for one API group. The lists are copied, so that rules never share one. */
+export const buildPolicyRule = (
+  apiGroup: string,
+  resources: readonly string[],
+  ruleVerbs: readonly string[],
+): PolicyRule => ({ apiGroups: [apiGroup], resources: [...resources], verbs: [...ruleVerbs] })
+
+/** Creates a source that returns the rules only if the condition holds. */
+export const grantRulesWhen =
+  (condition: TemplateCondition, ...rules: readonly PolicyRule[]): RuleSource =>
+  (context) =>
+    condition(context) ? rules : []
 
 /**
  * Returns the user's own rules. The chart prints each as JSON on one line, which YAML reads back unchanged.
@@ -107,11 +88,20 @@ export const createExtraRuleSource =
   (context) =>
     renderUserRules(context.value(path))
 
-// templates/_rbac.tpl, vcluster.rbac.createPlatformSecretRole, platformSecretNamespace and platformSecretName
+/**
+ * Ports `vcluster.createClusterRole`. With `enabled: auto`, the ClusterRole and its binding are created if a
+ * feature needs them. With `true`, they are created even without rules.
+ */
+export const createsClusterRole: TemplateCondition = (context) => {
+  const enabled = toGoString(context.value('rbac.clusterRole.enabled'))
+  if (enabled !== 'auto') return enabled === 'true'
+  return Object.values(context.parts.clusterRoleTriggers).some((isNeeded) => isNeeded(context))
+}
 
 /**
  * Reads where the API key of vCluster Platform is stored: `platform.apiKey`, by default in the release's
- * namespace.
+ * namespace. Ports `vcluster.rbac.createPlatformSecretRole`, `platformSecretNamespace` and
+ * `platformSecretName`.
  */
 export function readPlatformKeyLocation(context: TemplateContext): PlatformKey {
   const platform = context.value('platform') ?? {}
@@ -123,6 +113,16 @@ export function readPlatformKeyLocation(context: TemplateContext): PlatformKey {
     secretName: quote(isTruthyInGo(name) ? name : 'vcluster-platform-api-key'),
   }
 }
+
+/** Builds the control plane's service account as the subject of a binding. */
+export const buildControlPlaneSubject = (
+  context: TemplateContext,
+  namespace = context.release.namespace,
+): Subject => ({
+  kind: 'ServiceAccount',
+  name: renderServiceAccountName(context),
+  namespace: renderUnquoted(namespace),
+})
 
 /** Builds the labels of every role, binding and service account. */
 const buildRbacLabels = (context: TemplateContext): Record<string, string> => ({
@@ -147,95 +147,17 @@ export function buildRbacMetadata(context: TemplateContext, name: string, namesp
 }
 
 /**
- * Builds the name `vc-<release>-v-<namespace>`, cut to 63 characters; sprig's `trimSuffix` then removes only
- * one hyphen.
- */
-function buildUniqueName(prefix: string, { release }: TemplateContext, suffix = ''): string {
-  const name = trunc(63, `${prefix}-${release.name}-v-${release.namespace}${suffix}`)
-  return name.endsWith('-') ? name.slice(0, -1) : name
-}
-
-/** Names that must not conflict with those of other releases (`_rbac.tpl`). */
-export const rbacNames = {
-  /** `vcluster.clusterRoleName` */
-  clusterRole: (context: TemplateContext) => buildUniqueName('vc', context),
-  /** `vcluster.clusterRoleNameMultinamespace` */
-  multiNamespaceRole: (context: TemplateContext) => buildUniqueName('vc-mn', context),
-  /** `vcluster.rbac.platformRoleName` */
-  platformRole: (context: TemplateContext) => buildUniqueName('vc', context, '-platform-role'),
-  /**
-   * `vcluster.rbac.platformRoleBindingName`; for a long release name, the suffix is cut off, and the name
-   * equals the role's.
-   */
-  platformRoleBinding: (context: TemplateContext) => buildUniqueName('vc', context, '-platform-role-binding'),
-}
-
-/** A change of one entry: a replacement, null to remove it, or a new entry after a named one. */
-type Revision<T> = T | null | { readonly after: string; readonly add: T }
-
-/**
- * Derives an older version's table from a newer one, by replacing, removing or adding entries. Changes apply
- * in order, so a new entry may follow another new one.
- * @throws Error if a change names a missing entry: a mistake in the tables, found when the version is loaded
- */
-export function reviseEntries<T extends (...args: never[]) => unknown>(
-  newer: Readonly<Record<string, T>>,
-  changes: Readonly<Record<string, Revision<T>>>,
-): Readonly<Record<string, T>> {
-  const entries = Object.entries(newer)
-  for (const [name, change] of Object.entries(changes)) {
-    const isInsertion = typeof change === 'object' && change !== null
-    const target = isInsertion ? change.after : name
-    const index = entries.findIndex(([key]) => key === target)
-    if (index < 0) throw new Error(`no entry ${target} to change`)
-    if (isInsertion) entries.splice(index + 1, 0, [name, change.add])
-    else if (change) entries[index] = [name, change]
-    else entries.splice(index, 1)
-  }
-  return Object.fromEntries(entries)
-}
-
-/**
- * Creates a condition that holds if Kube-OVN, or the feature of it at `keys`, is enabled. The chart has no
- * default for these settings.
- */
-export const whenKubeOvnEnabled =
-  (...keys: readonly string[]): TemplateCondition =>
-  (context) => {
-    const manager = context.value('controlPlane.advanced.cloudControllerManager')
-    return isTruthyInGo(
-      digValue(isTruthyInGo(manager) ? manager : {}, ['kubeOvn', ...keys, 'enabled'], false),
-    )
-  }
-
-/** The API group of pods, Services and the other core resources has no name. */
-export const coreApiGroup = ''
-
-/** Builds a rule for one API group. The lists are copied, so that rules never share one. */
-export const buildPolicyRule = (
-  apiGroup: string,
-  resources: readonly string[],
-  ruleVerbs: readonly string[],
-): PolicyRule => ({ apiGroups: [apiGroup], resources: [...resources], verbs: [...ruleVerbs] })
-
-/** Whether a scheduler runs in the virtual cluster, which then needs to know the host's storage. */
-export const runsVirtualScheduler = whenAny(
-  whenEnabled('controlPlane.distro.k8s.scheduler.enabled'),
-  whenEnabled('controlPlane.advanced.virtualScheduler.enabled'),
-  whenEnabled('sync.toHost.pods.hybridScheduling.enabled'),
-)
-
-/**
- * Builds a service account as in `serviceaccount.yaml` and `workload-serviceaccount.yaml`. `section` is the
- * path of its values; its own annotations override the global ones, its own labels the built-in ones.
+ * Builds a service account as in `serviceaccount.yaml` and `workload-serviceaccount.yaml`. Its own
+ * annotations override the global ones, and its own labels the built-in ones.
+ * @param sectionKey the key of its settings below `controlPlane.advanced`
  */
 export function buildChartServiceAccount(
   context: TemplateContext,
-  section: 'serviceAccount' | 'workloadServiceAccount',
+  sectionKey: 'serviceAccount' | 'workloadServiceAccount',
   defaultName: string,
   pullSecrets: Json | undefined,
 ): ServiceAccount & KubernetesObject {
-  const path = `controlPlane.advanced.${section}`
+  const path = `controlPlane.advanced.${sectionKey}`
   const name = context.value(`${path}.name`)
   const labels = context.value(`${path}.labels`)
   const annotations = mergeLikeSprig(
@@ -243,6 +165,8 @@ export function buildChartServiceAccount(
     context.value(`${path}.annotations`),
     context.value('controlPlane.advanced.globalMetadata.annotations'),
   )
+  // Without pull secrets, the annotations end the document, where Helm trims white space.
+  const emulateAnnotations = isTruthyInGo(pullSecrets) ? renderYamlValue : renderYamlAtDocumentEnd
   return {
     apiVersion: 'v1',
     kind: 'ServiceAccount',
@@ -253,32 +177,10 @@ export function buildChartServiceAccount(
         ...buildRbacLabels(context),
         ...(isTruthyInGo(labels) && renderYamlValue<Record<string, string>>(labels)),
       },
-      // Without pull secrets, the annotations end the document, where Helm trims white space.
       ...(isTruthyInGo(annotations) && {
-        annotations: isTruthyInGo(pullSecrets)
-          ? renderYamlValue(annotations)
-          : renderYamlAtDocumentEnd(annotations),
+        annotations: emulateAnnotations<Record<string, string>>(annotations),
       }),
     },
     ...(isTruthyInGo(pullSecrets) && { imagePullSecrets: renderYamlValue(pullSecrets) }),
   }
 }
-
-/** Whether there are several control-plane replicas, which need a Lease for leader election. */
-export const hasSeveralReplicas: TemplateCondition = (context) =>
-  toInt(context.value('controlPlane.statefulSet.highAvailability.replicas')) > 1
-
-/** Common sets of verbs, in the chart's order. */
-export const rbacVerbs = {
-  all: ['create', 'delete', 'patch', 'update', 'get', 'list', 'watch'],
-  read: ['get', 'list', 'watch'],
-  /** The same permissions as `read`, in the order of cluster rules. */
-  readCluster: ['get', 'watch', 'list'],
-  change: ['patch', 'update'],
-} as const
-
-/** Creates a source that returns the rules only if the condition holds. */
-export const grantRulesWhen =
-  (condition: TemplateCondition, ...rules: readonly PolicyRule[]): RuleSource =>
-  (context) =>
-    condition(context) ? rules : []

@@ -7,21 +7,23 @@ import {
   buildPolicyRule,
   coreApiGroup,
   rbacVerbs,
-  whenEnabled,
-  whenAll,
-  whenAny,
-  whenExactlyTrue,
   grantRulesWhen,
   renderUserRules,
-  unconditional,
   createExtraRuleSource,
-  whenKubeOvnEnabled,
   buildRbacMetadata,
   rbacNames,
   buildControlPlaneSubject,
 } from './rbac.ts'
 import { snapshotRoleRules } from './volume-snapshots.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
+import {
+  whenKubeOvnEnabled,
+  unconditional,
+  whenExactlyTrue,
+  whenAny,
+  whenAll,
+  whenEnabled,
+} from './conditions.ts'
 
 // The control plane's Role and RoleBinding, ported from the chart's templates to TypeScript. The table
 // `roleRules` maps each feature to the RBAC rules that it needs. The ClusterRole reuses the helpers for

@@ -1,6 +1,7 @@
 import { toGoString } from '../../../text/go/print.ts'
 import type { TemplateCondition, RuleSource } from '../context.ts'
-import { whenAny, whenEnabled, buildPolicyRule, coreApiGroup, grantRulesWhen } from './rbac.ts'
+import { buildPolicyRule, coreApiGroup, grantRulesWhen } from './rbac.ts'
+import { whenEnabled, whenAny } from './conditions.ts'
 
 // The RBAC rules that the chart renders for volume snapshots, ported from its templates to TypeScript.
 

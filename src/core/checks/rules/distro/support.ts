@@ -32,7 +32,7 @@ const isNewCluster = ({ deployed, release }: RuleContext): boolean => deployed =
  * Returns the minor version to use instead, or null if the chart is already the best choice.
  */
 function findRecommendedVersion(context: RuleContext): string | null {
-  const { minor } = adviseVersion(buildSupportQuery(context), isNewCluster(context))
+  const { minor } = adviseVersion(buildSupportQuery(context), { isNewCluster: isNewCluster(context) })
   return isAtLeast(context.catalog.minor, minor) ? null : minor
 }
 

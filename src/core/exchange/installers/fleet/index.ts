@@ -49,7 +49,7 @@ export function writeFleet(
     secretPaths.length > 0 ? (name: string) => buildFleetMemberValues(secretValues, name) : null
   const split = splitFleetValues(publicValues)
   // `reviseText` changes the user's text to the shared values, and keeps its comments.
-  const sharedYaml = Object.keys(split.shared).length > 0 ? reviseText(text, split.shared, {}) : dumpYaml({})
+  const sharedYaml = Object.keys(split.shared).length > 0 ? reviseText(text, split.shared) : dumpYaml({})
   // The file header is removed, because it names a single release.
   const sharedText = appendPrivateSettingsComment(removeFileHeader(sharedYaml), probed, secretPaths)
   const output = write({ ...split, getSecretValues, fleet, config, chartVersion, sharedText })

@@ -161,7 +161,7 @@ function separateSecrets({ secrets, view }: TargetInput): TargetValues {
   const files = [
     createYamlFile(
       'values.yaml',
-      appendPrivateSettingsComment(reviseText(view.valuesYaml, plain, {}), whole, secretPaths),
+      appendPrivateSettingsComment(reviseText(view.valuesYaml, plain), whole, secretPaths),
     ),
     createPrivateFile(secretValuesFile, dumpYaml(secret)),
   ] as const

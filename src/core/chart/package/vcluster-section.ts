@@ -1,0 +1,96 @@
+import { measureIndent } from '../../text/basics.ts'
+import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { createYamlLocator } from '../../text/values/locate.ts'
+import { patchValuesText } from '../../text/values/patch-text.ts'
+import { set } from '../../text/values/tree.ts'
+import { dumpYaml } from '../../text/values/write-yaml.ts'
+import { readValues } from '../../text/values/yaml.ts'
+
+// A wrapper chart has vCluster as a subchart, so vCluster's settings are one section of its values file. This
+// file extracts that section as a values file of its own, and writes it back.
+
+export interface VclusterSection {
+  /** The section as a separate file, with the same line numbers as in the whole file. */
+  readonly text: string
+  /** The other values in the file. */
+  readonly outer: JsonObject
+  /** Returns the whole file, with the section replaced by the given text. */
+  readonly restore: (sectionText: string) => string
+}
+
+/** Matches a line such as `vcluster:` or `vcluster: # comment`, whose value follows on the next lines. */
+const blockKeyPattern = /:\s*(#.*)?$/
+
+/** At most this many spaces are removed from the start of a line. */
+const maxIndentWidth = 40
+
+/**
+ * Extracts the section at a path from a values file. An unreadable file is returned as a whole, so that
+ * reading it reports the error.
+ */
+export function extractVclusterSection(fileText: string, sectionPath: Path): VclusterSection {
+  const replaceInWholeFile = (sectionText: string): string => {
+    const file = readValues(fileText)
+    const section = readValues(sectionText)
+    if (!file.ok || !section.ok) return sectionText
+    return patchValuesText(fileText, set(file.values, sectionPath, section.values))
+  }
+  return { ...findSection(fileText, sectionPath), restore: replaceInWholeFile }
+}
+
+/** Descends one key of the path at a time, and collects the values beside it. */
+function findSection(text: string, sectionPath: Path): Pick<VclusterSection, 'text' | 'outer'> {
+  const [key, ...remainingKeys] = sectionPath
+  const parsedFile = readValues(text)
+  if (key === undefined || !parsedFile.ok) return { text, outer: {} }
+  const { [key]: value = null, ...siblingValues } = parsedFile.values
+  const innerSection = findSection(extractKeyText(text, key, value), remainingKeys)
+  return {
+    text: innerSection.text,
+    outer: remainingKeys.length === 0 ? siblingValues : { ...siblingValues, [key]: innerSection.outer },
+  }
+}
+
+/**
+ * Returns the value of a top-level key as a YAML text of its own. Empty lines before it keep the line
+ * numbers.
+ */
+function extractKeyText(text: string, key: string, value: Json): string {
+  const lines = text.split(/\r\n?|\n/)
+  const span = createYamlLocator(text)([key])
+  const keyLineIndex = span ? span.startLine - 1 : lines.length
+  // A block begins in the line after `key:`. A value in the key's own line, such as `{a: 1}`, is written
+  // anew.
+  const isBlock = span !== null && blockKeyPattern.test(lines[keyLineIndex] ?? '')
+  const valueLineIndex = isBlock ? keyLineIndex + 1 : keyLineIndex
+  const valueLines = isBlock
+    ? lines.slice(valueLineIndex, findBlockEnd(lines, valueLineIndex))
+    : dumpMapLines(value)
+  const emptyLines = Array<string>(valueLineIndex).fill('')
+  return [...emptyLines, ...removeCommonIndent(valueLines), ''].join('\n')
+}
+
+/** Returns the index after the last indented line before the next top-level key. */
+function findBlockEnd(lines: readonly string[], startIndex: number): number {
+  let endIndex = startIndex
+  for (let index = startIndex; index < lines.length; index++) {
+    const line = lines[index] ?? ''
+    if (measureIndent(line) !== 0) endIndex = index + 1
+    else if (!isBlankOrComment(line)) break
+  }
+  return endIndex
+}
+
+function removeCommonIndent(lines: readonly string[]): string[] {
+  const contentLines = lines.filter((line) => !isBlankOrComment(line))
+  const indentWidth = Math.min(...contentLines.map(measureIndent), maxIndentWidth)
+  return lines.map((line) => (isBlankOrComment(line) ? line.trimStart() : line.slice(indentWidth)))
+}
+
+function isBlankOrComment(line: string): boolean {
+  return /^\s*(#|$)/.test(line)
+}
+
+function dumpMapLines(value: Json): string[] {
+  return isObject(value) ? dumpYaml(value).trimEnd().split('\n') : []
+}

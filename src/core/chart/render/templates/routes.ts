@@ -1,0 +1,99 @@
+import { isTruthyInGo, quote, printUnquoted, toJson } from '../../../text/go/print.ts'
+import { fromYaml } from '../../../text/go/read-yaml.ts'
+import { toYaml } from '../../../text/go/to-yaml.ts'
+import { tpl } from '../../../text/go/tpl.ts'
+import { type JsonObject, type Json, isObject } from '../../../text/json.ts'
+import { type Template, type TemplateContext } from '../context.ts'
+import { renderYamlIfSet, renderUnquoted, indentTwoSpaces } from './raw.ts'
+import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
+
+// The chart's `templates/ingress.yaml` and `templates/tlsroute.yaml`, ported to TypeScript. Both make the
+// control plane's API reachable from outside the host cluster. The chart adds only those fields to the spec
+// that the user has not set.
+
+const ingressSection = 'controlPlane.ingress'
+const tlsRouteSection = 'controlPlane.tlsRoute'
+
+/** The Ingress for the control plane's API. */
+export const ingressTemplate: Template = (context) => {
+  if (!isTruthyInGo(context.value(`${ingressSection}.enabled`))) return []
+  const ingressMetadata = buildChartMetadata(context, {
+    name: context.release.name,
+    labels: context.value(`${ingressSection}.labels`),
+    annotations: mergeAnnotations.ownFirst(context, `${ingressSection}.annotations`),
+  })
+  const chartFields = isTruthyInGo(context.value(`${ingressSection}.spec.rules`))
+    ? {}
+    : { rules: [buildIngressRule(context)] }
+  return [
+    {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'Ingress',
+      metadata: ingressMetadata,
+      spec: context.parts.ingressSpec(context, context.value(`${ingressSection}.spec`), chartFields),
+    },
+  ]
+}
+
+/** Routes all requests for the host name to the Service. */
+const buildIngressRule = (context: TemplateContext): JsonObject => ({
+  host: quote(context.value(`${ingressSection}.host`)),
+  http: {
+    paths: [
+      {
+        backend: { service: { name: printUnquoted(context.release.name), port: { name: 'https' } } },
+        path: '/',
+        pathType: printUnquoted(context.value(`${ingressSection}.pathType`)),
+      },
+    ],
+  },
+})
+
+/** The Gateway API route to the control plane's API. */
+export const tlsRouteTemplate: Template = (context) => {
+  const readSetting = (name: string): Json | undefined => context.value(`${tlsRouteSection}.${name}`)
+  if (!isTruthyInGo(readSetting('enabled'))) return []
+  const chartFields = {
+    ...(!isTruthyInGo(readSetting('spec.parentRefs')) &&
+      renderYamlIfSet('parentRefs', readSetting('parentRefs'))),
+    ...(!isTruthyInGo(readSetting('spec.hostnames')) && { hostnames: [quote(readSetting('host'))] }),
+    ...(!isTruthyInGo(readSetting('spec.rules')) && {
+      rules: [{ backendRefs: [{ name: printUnquoted(context.release.name), port: 443 }] }],
+    }),
+  }
+  return [
+    {
+      apiVersion: renderUnquoted(readSetting('apiVersion')),
+      kind: 'TLSRoute',
+      metadata: buildChartMetadata(context, {
+        name: context.release.name,
+        labels: readSetting('labels'),
+        annotations: mergeAnnotations.ownFirst(context, `${tlsRouteSection}.annotations`),
+      }),
+      spec: renderTemplatedSpec(context, readSetting('spec'), chartFields),
+    },
+  ]
+}
+
+/**
+ * Renders a spec that the chart writes as YAML and then runs as a template; the chart's own keys follow. The
+ * template may change types.
+ * @throws TemplateError if the template fails, or its result is not valid YAML in this place
+ */
+export function renderTemplatedSpec(
+  context: TemplateContext,
+  spec: Json | undefined,
+  chartFields: JsonObject,
+): Json {
+  const containsTemplate = isTruthyInGo(spec) && JSON.stringify(spec).includes('{{')
+  if (!containsTemplate) return mergePlainSpec(context, spec, chartFields)
+  const specText = indentTwoSpaces(tpl(toYaml(spec), context))
+  const chartFieldLines = Object.entries(chartFields).map(([key, value]) => `  ${key}: ${toJson(value)}\n`)
+  const document = fromYaml(`spec:\n${specText}\n${chartFieldLines.join('')}`)
+  if (!isObject(document)) return null
+  return document['spec'] || null
+}
+
+/** Returns the user's spec unchanged, followed by the fields that the chart adds. */
+export const mergePlainSpec = (_: TemplateContext, spec: Json | undefined, chartFields: JsonObject): Json =>
+  isObject(spec) ? { ...spec, ...chartFields } : chartFields
